@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { labs } from '../labs/registry.ts'
+import { LABS } from '../labs/registry.ts'
 import { isEmbedded } from '../store/embedded.ts'
 import { useSession } from '../store/session.ts'
 import { type PageRoute, useView } from '../store/view.ts'
@@ -60,13 +60,13 @@ const SMALL_DIALOGS: readonly DialogName[] = ['help', 'glossary', 'run', 'qr', '
 const NO_SIGNS = [] as const
 
 function Page() {
-  useLink(labs)
+  useLink(LABS)
   useSpeaker()
   useTheme()
   const presenting = useView((view) => view.presenting)
   const page = useView((view) => view.page)
   const labId = useSession((session) => session.opened?.scenario.lab)
-  const named = labs.find(({ id }) => id === labOf(page, labId))
+  const named = LABS.find(({ id }) => id === labOf(page, labId))
   const lab = useListedLab(named)
   const views = useLabViews(page === undefined ? named : undefined)
   const layer = useLayer()
@@ -106,7 +106,7 @@ function Page() {
       {!isMirror && <FirstMinute />}
       <DropZone />
       <Keyboard />
-      <Palette labs={labs} commands={views && [...paneCommands(panes ?? views.panes), ...(views.commands ?? [])]} />
+      <Palette labs={LABS} commands={views && [...paneCommands(panes ?? views.panes), ...(views.commands ?? [])]} />
       <Suspense>
         {dialog !== undefined && SMALL_DIALOGS.includes(dialog) && (
           <SmallDialogs signs={views ? (layer?.views ?? views).legend : NO_SIGNS} />

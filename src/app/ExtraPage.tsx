@@ -1,7 +1,7 @@
 import { type ComponentType, useEffect, useState } from 'react'
 import type { Sentence } from '../engine/kernel/role.ts'
 import { claimChecksPass } from '../engine/run/claim.ts'
-import type { ListedLab, PageEntry, PageProps } from '../labs/lab.ts'
+import type { LabPageEntry, LabPageProps, LabWithContents } from '../labs/lab.ts'
 import { parseClaim } from '../scene/beats.ts'
 import { isInLecture } from '../store/lecture.ts'
 import { useNotices } from '../store/notices.ts'
@@ -12,12 +12,13 @@ import { LectureClaimContext } from '../ui/Narration.tsx'
 import styles from './ExtraPage.module.css'
 import { keepInAddress } from './useLink.ts'
 
-const loadVersus = async (): Promise<ComponentType<PageProps>> => (await import('./versus/VersusPage.tsx')).VersusPage
+const loadVersus = async (): Promise<ComponentType<LabPageProps>> =>
+  (await import('./versus/VersusPage.tsx')).VersusPage
 
 /** A lab page that is not a run, such as an experiment. It is loaded on demand and fills the space below the header. */
-export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<PageRoute, { kind: 'lab' }> }) {
+export function ExtraPage({ lab, page }: { lab: LabWithContents; page: Extract<PageRoute, { kind: 'lab' }> }) {
   const entry = lab.pages.find(({ id }) => id === page.id)
-  const [Content, setContent] = useState<ComponentType<PageProps>>()
+  const [Content, setContent] = useState<ComponentType<LabPageProps>>()
   useEffect(() => {
     let wanted = true
     if (entry === undefined) return
@@ -63,7 +64,7 @@ export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<PageRou
  * Returns the headline of the key step that matches the page's URL state, once the headline is verified to be true.
  * Returns undefined outside Key steps mode.
  */
-function useClaim(entry: PageEntry | undefined, rest: string): Sentence | undefined {
+function useClaim(entry: LabPageEntry | undefined, rest: string): Sentence | undefined {
   // The mode may be left over from an earlier run, so it applies only during a lecture.
   const byBeats = usePlayer((player) => player.steppingMode === 'beats') && isInLecture()
   const [judged, setJudged] = useState<{ readonly rest: string; readonly claim: Sentence }>()

@@ -1,4 +1,4 @@
-import type { Sign } from '../labs/lab.ts'
+import type { LegendEntry } from '../labs/lab.ts'
 import { usePreferences } from '../store/preferences.ts'
 import type { CommandGroup } from './commandGroups.ts'
 import { Dialog } from './Dialog.tsx'
@@ -15,7 +15,7 @@ const GROUPS: readonly { readonly group: CommandGroup; readonly title: string }[
 ]
 
 /** Shows the keyboard shortcuts, the legend, and help on dragging and files. */
-export function HelpDialog({ signs }: { signs: readonly Sign[] }) {
+export function HelpDialog({ signs }: { signs: readonly LegendEntry[] }) {
   const isOpen = useDialogs(({ open }) => open === 'help')
   const close = useDialogs((dialogs) => dialogs.close)
   if (!isOpen) return null

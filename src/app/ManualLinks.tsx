@@ -1,4 +1,4 @@
-import { type Topic, topicOf } from '../labs/topics.ts'
+import { findTopic, type Topic } from '../labs/topics.ts'
 import { builtInNameOf } from '../store/opened.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
@@ -7,9 +7,9 @@ import { topicManualUrl } from './topicManualUrl.ts'
 
 function useCurrentTopic(): Topic | undefined {
   const page = useView((view) => view.page)
-  const topicOfRun = useSession(({ opened }) => opened && topicOf(opened.scenario.lab, builtInNameOf(opened)))
+  const topicOfRun = useSession(({ opened }) => opened && findTopic(opened.scenario.lab, builtInNameOf(opened)))
   if (page === undefined) return topicOfRun
-  return page.kind === 'lab' ? topicOf(page.lab, page.id) : undefined
+  return page.kind === 'lab' ? findTopic(page.lab, page.id) : undefined
 }
 
 /** Links to the manual. They open a new tab, so that the current run stays open. */

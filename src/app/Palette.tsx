@@ -1,5 +1,5 @@
 import { type ComponentType, useEffect, useState } from 'react'
-import type { Lab, LabCommand, ListedLab } from '../labs/lab.ts'
+import type { Lab, LabCommand, LabWithContents } from '../labs/lab.ts'
 import { useNotices } from '../store/notices.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogs.ts'
@@ -9,7 +9,7 @@ import type { PaletteListProps } from './PaletteList.tsx'
 
 interface Loaded {
   readonly List: ComponentType<PaletteListProps>
-  readonly listed: readonly ListedLab[]
+  readonly listed: readonly LabWithContents[]
 }
 
 /** The command palette. Its list and the cmdk library are loaded when it first opens. */

@@ -1,7 +1,7 @@
 import { CommandEmpty, CommandGroup, CommandInput, CommandItem, CommandList, CommandRoot } from 'cmdk'
 import { Search } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { LabCommand, ListedLab } from '../labs/lab.ts'
+import type { LabCommand, LabWithContents } from '../labs/lab.ts'
 import { COMMAND_GROUP_LABELS, type CommandGroup as GroupName } from './commandGroups.ts'
 import { listCommands } from './commands.ts'
 import { Keys } from './Keys.tsx'
@@ -10,7 +10,7 @@ import styles from './Palette.module.css'
 import { searchCommands } from './searchCommands.ts'
 
 export interface PaletteListProps {
-  readonly labs: readonly ListedLab[]
+  readonly labs: readonly LabWithContents[]
   readonly labCommands: readonly LabCommand[] | undefined
   /** Called when the user chooses a command. */
   onDone(): void

@@ -1,6 +1,6 @@
 import { DropdownMenu } from 'radix-ui'
 import { useEffect, useState } from 'react'
-import type { ListedLab } from '../labs/lab.ts'
+import type { LabWithContents } from '../labs/lab.ts'
 import type { Topic } from '../labs/topics.ts'
 import menu from '../ui/Menu.module.css'
 import { useDialogs } from './dialogs.ts'
@@ -12,7 +12,7 @@ import { MAX_THUMBNAILS, pickerSections } from './pickerSections.ts'
 import styles from './ScenarioMenu.module.css'
 
 export interface ScenarioMenuProps {
-  readonly lab: ListedLab
+  readonly lab: LabWithContents
   readonly topic: Topic | undefined
   /** The name of the built-in scenario or the id of the page that is open. */
   readonly current: string | undefined

@@ -1,8 +1,8 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { type ComponentType, useState } from 'react'
-import type { ListedLab } from '../labs/lab.ts'
-import { topicOf } from '../labs/topics.ts'
+import type { LabWithContents } from '../labs/lab.ts'
+import { findTopic } from '../labs/topics.ts'
 import { useNotices } from '../store/notices.ts'
 import { useSession } from '../store/session.ts'
 import type { PageRoute } from '../store/view.ts'
@@ -11,7 +11,7 @@ import type { ScenarioMenuProps } from './ScenarioMenu.tsx'
 import styles from './ScenarioPicker.module.css'
 
 /** The header's button with the title of the open scenario or page. Its menu is loaded when it is first opened. */
-export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: PageRoute | undefined }) {
+export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: PageRoute | undefined }) {
   const opened = useSession((session) => session.opened?.scenario.title)
   const openedFrom = useSession((session) => session.opened?.source.builtIn)
   const basedOn = useSession((session) => session.opened?.scenario.basedOn)
@@ -49,7 +49,7 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: PageRoute 
         </Button>
       </DropdownMenu.Trigger>
       {isOpen && Menu && (
-        <Menu lab={lab} topic={topicOf(lab.id, source ?? basedOn)} current={source} isRun={entry === undefined} />
+        <Menu lab={lab} topic={findTopic(lab.id, source ?? basedOn)} current={source} isRun={entry === undefined} />
       )}
     </DropdownMenu.Root>
   )

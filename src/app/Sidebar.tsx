@@ -1,5 +1,5 @@
 import { type ComponentType, Fragment, useEffect, useMemo, useState } from 'react'
-import type { Pane } from '../labs/lab.ts'
+import type { SidebarPane } from '../labs/lab.ts'
 import { useModelCheckStore } from '../store/explore/canBreak.ts'
 import type { PaneId } from '../store/paneId.ts'
 import { sidebarTabOf, useSidebar } from '../store/sidebar.ts'
@@ -13,7 +13,7 @@ import { SidebarTabs } from './SidebarTabs.tsx'
 const TALL_PANES: readonly PaneId[] = ['Summary', 'TryIt']
 
 interface Props {
-  readonly panes: readonly Pane[]
+  readonly panes: readonly SidebarPane[]
   readonly presenting: boolean
   readonly QuickSettings: ComponentType | undefined
 }
@@ -40,7 +40,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   const tab = tabPanes.some(({ id }) => id === chosen) ? chosen : tabPanes[0]?.id
   const sharing = presenting ? [] : panes.filter(({ id, tabbed }) => tabbed && sidebarTabOf(id) === 'step')
   const inFront = useInFront(sharing)
-  const heightOf = (pane: Pane) =>
+  const heightOf = (pane: SidebarPane) =>
     sharing.includes(pane) ? 'tabbed' : TALL_PANES.includes(pane.id) ? 'full' : pane.kind
   // A summary that opens automatically takes the height of the pane that it replaces, so that the figure keeps its
   // size.
@@ -102,7 +102,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
 }
 
 /** Returns which of the tabbed panes is visible. Selecting a node brings the State pane to the front. */
-function useInFront(sharing: readonly Pane[]): PaneId | undefined {
+function useInFront(sharing: readonly SidebarPane[]): PaneId | undefined {
   const chosen = useView((view) => view.pane)
   const showPane = useView((view) => view.showPane)
   const selected = useView((view) => view.selected)
@@ -114,7 +114,7 @@ function useInFront(sharing: readonly Pane[]): PaneId | undefined {
 }
 
 /** The tab buttons for the panes that share one slot in the sidebar. */
-function SharedPlace({ panes, inFront }: { panes: readonly Pane[]; inFront: PaneId | undefined }) {
+function SharedPlace({ panes, inFront }: { panes: readonly SidebarPane[]; inFront: PaneId | undefined }) {
   const showPane = useView((view) => view.showPane)
   const hasChosen = useView((view) => panes.some(({ id }) => id === view.pane))
   // A challenge puts all its panes in these tabs, so it keeps the full row of buttons.

@@ -1,8 +1,8 @@
-import type { Sign } from '../labs/lab.ts'
+import type { LegendEntry } from '../labs/lab.ts'
 import styles from './Signs.module.css'
 
 /** The legend entries for shapes that all labs use. */
-const SIGNS: readonly Sign[] = [
+const SIGNS: readonly LegendEntry[] = [
   {
     drawing: (
       <>
@@ -63,7 +63,7 @@ const SIGNS: readonly Sign[] = [
 ]
 
 /** Explains the shapes in the figure: first the common shapes, then the shapes of the current lab. */
-export function Signs({ own }: { own: readonly Sign[] }) {
+export function Signs({ own }: { own: readonly LegendEntry[] }) {
   return (
     <ul className={styles.signs}>
       {[...SIGNS, ...own].map(({ drawing, name, meaning }) => (

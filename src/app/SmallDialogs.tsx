@@ -1,4 +1,4 @@
-import type { Sign } from '../labs/lab.ts'
+import type { LegendEntry } from '../labs/lab.ts'
 import { GlossaryDialog } from './GlossaryDialog.tsx'
 import { HelpDialog } from './HelpDialog.tsx'
 import { QrDialog } from './QrDialog.tsx'
@@ -9,7 +9,7 @@ import { RunDialog } from './RunDialog.tsx'
  * These dialogs share one lazily loaded chunk, which keeps them out of the initial bundle. Each renders only while it
  * is open.
  */
-export function SmallDialogs({ signs }: { signs: readonly Sign[] }) {
+export function SmallDialogs({ signs }: { signs: readonly LegendEntry[] }) {
   return (
     <>
       <HelpDialog signs={signs} />

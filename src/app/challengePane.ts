@@ -1,8 +1,8 @@
-import type { Pane } from '../labs/lab.ts'
+import type { SidebarPane } from '../labs/lab.ts'
 import { ChallengePane } from '../ui/challenge/ChallengePane.tsx'
 
 /** The pane for scenarios that have a goal. Every lab shows it before its own panes. */
-export const challengePane: Pane = {
+export const challengePane: SidebarPane = {
   id: 'Goal',
   label: 'Goal',
   Content: ChallengePane,

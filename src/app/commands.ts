@@ -1,5 +1,5 @@
-import type { LabCommand, ListedLab } from '../labs/lab.ts'
-import { TOPICS, topicOf } from '../labs/topics.ts'
+import type { LabCommand, LabWithContents } from '../labs/lab.ts'
+import { findTopic, TOPICS } from '../labs/topics.ts'
 import type { OpenRun } from '../store/opened.ts'
 import { usePreferences } from '../store/preferences.ts'
 import { useSession } from '../store/session.ts'
@@ -137,7 +137,7 @@ const topicCommands = TOPICS.map(
  *
  * @param labCommands the commands of the current lab.
  */
-export function listCommands(labs: readonly ListedLab[], ofLab: readonly LabCommand[] = []): readonly Command[] {
+export function listCommands(labs: readonly LabWithContents[], ofLab: readonly LabCommand[] = []): readonly Command[] {
   const session = opened()
   return [
     ...keyCommands,
@@ -162,9 +162,9 @@ export function stepCommand(step: number): Command {
   }
 }
 
-function openCommands(lab: ListedLab): Command[] {
+function openCommands(lab: LabWithContents): Command[] {
   const openTitle = (name: string, title: string) => {
-    const topic = topicOf(lab.id, name)?.title ?? lab.title
+    const topic = findTopic(lab.id, name)?.title ?? lab.title
     return title.startsWith(`${topic}:`) ? `Open ${title}` : `Open ${topic}: ${title}`
   }
   const open = lab.scenarios.map(

@@ -1,7 +1,7 @@
 import { formatErrorLines } from '../engine/scenario/fault.ts'
 import { type ScenarioParseResult, serializeScenario, validateScenario } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { labs } from '../labs/registry.ts'
+import { LABS } from '../labs/registry.ts'
 import { readScenario } from '../protocols/readScenario.ts'
 import { loadProtocol, scenarioFormats } from '../protocols/registry.ts'
 import { useNotices } from '../store/notices.ts'
@@ -109,7 +109,7 @@ interface PagePlace {
 /** Finds a lab page that reads the file directly. */
 async function pageReading(file: File): Promise<PagePlace | undefined> {
   const { page } = useView.getState()
-  for (const lab of await listLabs(labs)) {
+  for (const lab of await listLabs(LABS)) {
     for (const { id, urlStateForFile } of lab.pages) {
       const rest = await urlStateForFile?.(file, page?.kind === 'lab' && page.lab === lab.id && page.id === id)
       if (rest !== undefined) return { lab: lab.id, page: id, rest }
@@ -120,7 +120,7 @@ async function pageReading(file: File): Promise<PagePlace | undefined> {
 
 /** Finds a lab page that can show this text. Returns undefined for a scenario and for word count input. */
 async function pageFor(name: string, text: string): Promise<PagePlace | undefined> {
-  for (const lab of await listLabs(labs)) {
+  for (const lab of await listLabs(LABS)) {
     for (const { id, urlStateForText } of lab.pages) {
       const rest = await urlStateForText?.(name, text)
       if (rest !== undefined) return { lab: lab.id, page: id, rest }
@@ -140,7 +140,7 @@ function scenarioIn(file: File, text: string): Promise<ScenarioParseResult> {
 
 /** Creates a scenario with the text as its input, in the lab that processes text. */
 async function readText(name: string, text: string): Promise<ScenarioParseResult> {
-  const lab = (await listLabs(labs)).find(({ readsText }) => readsText)
+  const lab = (await listLabs(LABS)).find(({ readsText }) => readsText)
   if (lab === undefined) return readScenario(text)
   const [views] = await Promise.all([loadLabViews(lab), loadProtocol(lab.id)])
   const { scenario: current, source } = useSession.getState().opened ?? {}

@@ -1,9 +1,9 @@
 import { createContext } from 'react'
-import type { BuiltIn, LabViews } from '../labs/lab.ts'
+import type { BuiltInScenario, LabViews } from '../labs/lab.ts'
 
 export interface ShownLab {
   readonly views: LabViews
-  readonly scenarios: readonly BuiltIn[]
+  readonly scenarios: readonly BuiltInScenario[]
 }
 
 /** Provides the current lab to the panes that all labs share. */

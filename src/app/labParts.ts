@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Lab, LabViews, ListedLab } from '../labs/lab.ts'
+import type { Lab, LabViews, LabWithContents } from '../labs/lab.ts'
 import { useNotices } from '../store/notices.ts'
 import { COMPARE_PAGE_ID } from '../store/versus/side.ts'
 
@@ -36,7 +36,7 @@ const ANY_TWO = {
   title: 'Compare two runs',
   hint: 'Any two scenarios, branches or settings, side by side',
 }
-const listed = new LatePart<ListedLab>(async (lab) => {
+const listed = new LatePart<LabWithContents>(async (lab) => {
   const contents = await lab.loadContents()
   return { ...lab, ...contents, pages: [...contents.pages, ANY_TWO] }
 })
@@ -44,15 +44,15 @@ const listed = new LatePart<ListedLab>(async (lab) => {
 export const loadLabViews = (lab: Lab): Promise<LabViews> => views.load(lab)
 
 /** Loads a lab together with its list of scenarios and pages. */
-export const listLab = (lab: Lab): Promise<ListedLab> => listed.load(lab)
+export const listLab = (lab: Lab): Promise<LabWithContents> => listed.load(lab)
 
-export const listLabs = (labs: readonly Lab[]): Promise<ListedLab[]> => Promise.all(labs.map(listLab))
+export const listLabs = (labs: readonly Lab[]): Promise<LabWithContents[]> => Promise.all(labs.map(listLab))
 
 /** Returns a lab's views, or undefined until they are loaded. Code that opens a scenario loads them first. */
 export const useLabViews = (lab: Lab | undefined): LabViews | undefined => usePart(views, lab)
 
 /** Returns a lab with its scenarios and pages, or undefined until they are loaded. Opening a URL loads them first. */
-export const useListedLab = (lab: Lab | undefined): ListedLab | undefined => usePart(listed, lab)
+export const useListedLab = (lab: Lab | undefined): LabWithContents | undefined => usePart(listed, lab)
 
 function usePart<Part>(parts: LatePart<Part>, lab: Lab | undefined): Part | undefined {
   const [, setLoaded] = useState(false)

@@ -1,6 +1,6 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { findSimilarNames, formatSuggestions } from '../engine/text/alike.ts'
-import type { Lab, ListedLab } from '../labs/lab.ts'
+import type { Lab, LabWithContents } from '../labs/lab.ts'
 import { loadProtocol } from '../protocols/registry.ts'
 import { loadBuiltInScenario } from '../store/builtIn.ts'
 import { isEmbedded } from '../store/embedded.ts'
@@ -56,7 +56,7 @@ export async function loadTarget(path: string, labs: readonly Lab[]): Promise<Ta
 
 async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wrong> {
   const named = labs.find(({ id }) => id === path.split('/')[1])
-  let lab: ListedLab | undefined
+  let lab: LabWithContents | undefined
   try {
     if (named !== undefined) [lab] = await Promise.all([listLab(named), loadProtocol(named.id), loadLabViews(named)])
   } catch {
@@ -93,7 +93,7 @@ async function withBeats(scenario: Scenario): Promise<Scenario> {
   return beats ? { ...scenario, beats } : scenario
 }
 
-function unknownScenario(lab: ListedLab, name: string): Wrong {
+function unknownScenario(lab: LabWithContents, name: string): Wrong {
   const names = findSimilarNames(
     name,
     lab.scenarios.map((one) => one.name),

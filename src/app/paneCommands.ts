@@ -1,4 +1,4 @@
-import type { LabCommand, Pane } from '../labs/lab.ts'
+import type { LabCommand, SidebarPane } from '../labs/lab.ts'
 import { getVisibleRun } from '../store/inside.ts'
 import { useSidebar } from '../store/sidebar.ts'
 import { useView } from '../store/view.ts'
@@ -9,13 +9,13 @@ const WIDE = 900
 const view = () => useView.getState()
 
 /** Returns commands that bring a pane to the front or, in presenter mode, show it beside the figure. */
-export function paneCommands(panes: readonly Pane[]): readonly LabCommand[] {
-  const canShow = ({ appliesTo }: Pane) => {
+export function paneCommands(panes: readonly SidebarPane[]): readonly LabCommand[] {
+  const canShow = ({ appliesTo }: SidebarPane) => {
     const opened = getVisibleRun()
     const isMeant = opened !== undefined && (appliesTo?.(opened.scenario) ?? true)
     return isMeant && view().page === undefined && window.innerWidth >= WIDE
   }
-  const show = (pane: Pane): LabCommand => ({
+  const show = (pane: SidebarPane): LabCommand => ({
     id: `pane-${pane.id}`,
     title: `Show ${pane.label}`,
     group: 'view',

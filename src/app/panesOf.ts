@@ -1,5 +1,5 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import type { LabViews, Pane } from '../labs/lab.ts'
+import type { LabViews, SidebarPane } from '../labs/lab.ts'
 import type { PaneId } from '../store/paneId.ts'
 import { TRY_IT } from './tryIt/TryIt.tsx'
 
@@ -15,7 +15,7 @@ export function panesOf(
   presenting: boolean,
   wanted: PaneId | undefined,
   isLayer: boolean,
-): readonly Pane[] {
+): readonly SidebarPane[] {
   const own = views.panes.filter(({ appliesTo }) => appliesTo?.(scenario) ?? true)
   if (presenting)
     return own.filter(

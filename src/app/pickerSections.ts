@@ -1,5 +1,5 @@
-import type { ListedLab } from '../labs/lab.ts'
-import { type Topic, topicOf } from '../labs/topics.ts'
+import type { LabWithContents } from '../labs/lab.ts'
+import { findTopic, type Topic } from '../labs/topics.ts'
 
 /** The number of entries in the first section that get a thumbnail. They fill one row. */
 export const MAX_THUMBNAILS = 4
@@ -21,7 +21,7 @@ export interface PickerSection {
  * Returns the sections of the scenario picker: the lessons of the current topic in their groups, then its comparisons
  * and experiments, then the lab's other topic.
  */
-export function pickerSections(lab: ListedLab, topic: Topic): PickerSection[] {
+export function pickerSections(lab: LabWithContents, topic: Topic): PickerSection[] {
   const pages = lab.pages.map(({ id, title, hint }) => ({ name: id, title, hint }))
   const opening = pages.filter(({ name }) => topic.path === `/${lab.id}/${name}`)
   const all = [
@@ -30,7 +30,7 @@ export function pickerSections(lab: ListedLab, topic: Topic): PickerSection[] {
     ...pages
       .filter((entry) => !opening.includes(entry))
       .map((entry) => ({ entry, heading: 'Comparisons and experiments' })),
-  ].map((item) => ({ ...item, owner: topicOf(lab.id, item.entry.name) ?? topic }))
+  ].map((item) => ({ ...item, owner: findTopic(lab.id, item.entry.name) ?? topic }))
   const ordered = [
     ...all.filter(({ owner }) => owner === topic),
     ...all.filter(({ owner }) => owner !== topic).map((item) => ({ ...item, heading: item.owner.title })),

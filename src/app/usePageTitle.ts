@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import type { ListedLab } from '../labs/lab.ts'
+import type { LabWithContents } from '../labs/lab.ts'
 import { useSession } from '../store/session.ts'
 import { type PageRoute, useView } from '../store/view.ts'
 
@@ -7,7 +7,7 @@ import { type PageRoute, useView } from '../store/view.ts'
  * Sets the document title, so that history entries can be told apart. When the page changes and the focused element was
  * unmounted, moves the focus to the new page.
  */
-export function usePageTitle(shown: PageRoute | undefined, lab: ListedLab | undefined): void {
+export function usePageTitle(shown: PageRoute | undefined, lab: LabWithContents | undefined): void {
   const scenario = useSession((session) => session.opened?.scenario.title)
   const page = shown === undefined ? lab?.id : shown.kind === 'lab' ? `${shown.lab}/${shown.id}` : shown.kind
   const layer = useView((view) => view.lens?.title)
@@ -24,7 +24,7 @@ export function usePageTitle(shown: PageRoute | undefined, lab: ListedLab | unde
   }, [page])
 }
 
-function titleOf(shown: PageRoute | undefined, lab: ListedLab | undefined, scenario: string | undefined): string {
+function titleOf(shown: PageRoute | undefined, lab: LabWithContents | undefined, scenario: string | undefined): string {
   if (shown?.kind === 'lecture') return `${shown.id.replace('lecture-', 'Lecture ')} · Clusterscope`
   const page = shown?.kind === 'lab' ? lab?.pages.find(({ id }) => id === shown.id)?.title : scenario
   const names = shown?.kind === 'home' || lab === undefined ? [] : [page, lab.title]

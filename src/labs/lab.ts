@@ -8,10 +8,10 @@ import type { LayerLens } from '../store/lens.ts'
 import type { OpenRun } from '../store/opened.ts'
 import type { PaneId } from '../store/paneId.ts'
 import type { LabExplanations } from '../ui/why/explaining.ts'
-import type { Lessons } from './lesson.ts'
+import type { LabLessons } from './lesson.ts'
 
 /** A built-in scenario: a file in `public/scenarios`. */
-export interface BuiltIn {
+export interface BuiltInScenario {
   readonly name: string
   readonly title: string
   /** The heading in the scenario picker. Consecutive scenarios with the same group share one heading. */
@@ -23,7 +23,7 @@ export interface BuiltIn {
 }
 
 /** The props of a lab page, such as a comparison or an experiment. */
-export interface PageProps {
+export interface LabPageProps {
   /** The id of the page's lab. */
   readonly lab: string
   /** The part of the URL after the page's id. This is untrusted input. */
@@ -31,18 +31,18 @@ export interface PageProps {
   /** Stores the page's state in the URL, so that a link or a reload restores it. */
   saveUrlState(rest: string): void
   /** The two runs to compare, copied from the page's `LabPageEntry`. */
-  readonly runs?: PageEntry['runs']
+  readonly runs?: LabPageEntry['runs']
 }
 
 /** A key step on a lab page: a state of the page at which a lecture stops, and one claim about that state. */
-export interface PageBeat extends Omit<ScenarioKeyStep, 'at'> {
+export interface LabPageKeyStep extends Omit<ScenarioKeyStep, 'at'> {
   /** The page's state, encoded as the page writes it to the URL. */
   readonly rest: string
 }
 
 /** The key steps of a lab page, with the functions that check and preview them. */
-export interface PageBeats {
-  readonly beats: readonly PageBeat[]
+export interface LabPageKeySteps {
+  readonly beats: readonly LabPageKeyStep[]
   /**
    * Computes the page's results for a URL state, using the page's own code. The claims are checked against these
    * results.
@@ -53,21 +53,21 @@ export interface PageBeats {
 }
 
 /** A lab page that is not a step-by-step run, such as a comparison or an experiment. Its URL is `#/LAB/ID`. */
-export interface PageEntry {
+export interface LabPageEntry {
   /** The page's segment in the URL. It must differ from every scenario name. */
   readonly id: string
   readonly title: string
   /** A short description for the scenario picker. */
   readonly hint: string
   /** Loads the page's component. If omitted, the page shows `runs` side by side. */
-  readonly load?: () => Promise<ComponentType<PageProps>>
+  readonly load?: () => Promise<ComponentType<LabPageProps>>
   /**
    * The two runs to compare, as `/LAB/SCENARIO`. They may belong to different labs. They are aligned at the actions
    * that have the same `mark`.
    */
   readonly runs?: readonly [string, string]
   /** Loads the page's key steps, if a lecture stops at this page. */
-  readonly loadKeySteps?: () => Promise<PageBeats>
+  readonly loadKeySteps?: () => Promise<LabPageKeySteps>
   /**
    * Lets the page read a file of any size itself, and returns the URL state that shows the file. Returns undefined if
    * the page does not handle the file. Throws an error with a message for the user if the file is unreadable. `isHere`
@@ -97,9 +97,9 @@ export interface Lab {
 
 /** The scenarios and pages of a lab. */
 export interface LabContents {
-  readonly scenarios: readonly BuiltIn[]
+  readonly scenarios: readonly BuiltInScenario[]
   /** The pages that are not runs, in the order of the scenario picker. */
-  readonly pages: readonly PageEntry[]
+  readonly pages: readonly LabPageEntry[]
   /** The file in `public/scenarios` that is the template for a user's new scenario. */
   readonly blankScenario: string
   /**
@@ -114,7 +114,7 @@ export interface LabContents {
   readonly readsText?: true
 }
 
-export type ListedLab = Lab & LabContents
+export type LabWithContents = Lab & LabContents
 
 /** A lab-specific command that the command palette offers while a run of the lab is open. */
 export interface LabCommand {
@@ -147,7 +147,7 @@ export interface LabViews extends LabExplanations, LaneSource {
   }
   /** The one or two parameters that the lesson invites users to change. They appear above the sidebar's tabs. */
   readonly QuickSettings?: ComponentType
-  readonly lessons?: Lessons
+  readonly lessons?: LabLessons
   /** Whether operations stay open in a healthy run, as Mesos's agents and running tasks do. The summary omits them. */
   readonly hasOpenEndedOperations?: true
   /** Adapts the Try it tab to the lab. */
@@ -174,7 +174,7 @@ export interface LabViews extends LabExplanations, LaneSource {
    */
   readonly describeViolation?: (property: string, frame: Frame<unknown>) => string | undefined
   /** The sidebar's panes from top to bottom. On a narrow screen they become tabs. */
-  readonly panes: readonly Pane[]
+  readonly panes: readonly SidebarPane[]
   /**
    * Creates a scenario that uses the user's text as its input.
    * @param current the open scenario, if it belongs to this lab. Everything except its input is kept.
@@ -182,13 +182,13 @@ export interface LabViews extends LabExplanations, LaneSource {
    */
   createTextScenario?(name: string, text: string, current: Scenario | undefined, isBuiltIn: boolean): Scenario
   /** The legend entries for the shapes that only this lab draws. The help dialog shows them. */
-  readonly legend: readonly Sign[]
+  readonly legend: readonly LegendEntry[]
   /** Extra commands for the command palette, in display order. */
   readonly commands?: readonly LabCommand[]
 }
 
 /** A shape in the figure and its meaning. */
-export interface Sign {
+export interface LegendEntry {
   /** SVG content for an area of 64 by 32. */
   readonly drawing: ReactNode
   readonly name: string
@@ -196,7 +196,7 @@ export interface Sign {
 }
 
 /** One section of the sidebar. */
-export interface Pane {
+export interface SidebarPane {
   readonly id: PaneId
   /** The tab's label, which should be one short word. */
   readonly label: string
@@ -219,7 +219,7 @@ export interface Pane {
 }
 
 /** A small drawing of a frame without text, for lecture pages and the scenario picker. It is rendered at build time. */
-export interface Thumbnail {
+export interface LabThumbnail {
   readonly lab: string
   /**
    * Draws the frame as an SVG of the given size. It must not use `style` attributes, which the content security policy

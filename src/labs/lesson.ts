@@ -1,14 +1,14 @@
 import type { OpenRun } from '../store/opened.ts'
 
 /** A link to a scenario or page. */
-export interface Destination {
+export interface LessonLink {
   readonly title: string
   /** The URL after `#`, such as `/chord/chord-fingers-80`. */
   readonly path: string
 }
 
 /** One experiment that the summary suggests. Its button opens `path` or calls `run`. */
-export type Suggestion = { readonly question: string; readonly label: string } & (
+export type LessonSuggestion = { readonly question: string; readonly label: string } & (
   | { readonly path: string }
   | { run(): void }
 )
@@ -21,17 +21,17 @@ export interface Lesson {
   readonly source?: string
   /** The main idea in one or two sentences. It is shown only after the unchanged scenario. */
   readonly summary: string
-  readonly suggestion: Suggestion
-  readonly next: Destination
+  readonly suggestion: LessonSuggestion
+  readonly next: LessonLink
 }
 
-export interface Lessons {
+export interface LabLessons {
   /** The lessons by built-in scenario name. */
   readonly byScenario: Readonly<Record<string, Lesson>>
   /** Returns the lesson for an edited scenario, if the lab can confirm that the lesson is still true of that run. */
   readonly forEdited?: (opened: OpenRun) => Lesson | undefined
   /** Replaces `fallback` for the runs of a second topic in the same lab. */
-  readonly fallbackFor?: (opened: OpenRun) => Lessons['fallback'] | undefined
+  readonly fallbackFor?: (opened: OpenRun) => LabLessons['fallback'] | undefined
   /**
    * Used for the user's own scenarios, edited scenarios and branches. Edited scenarios and branches keep their
    * original's `next`.

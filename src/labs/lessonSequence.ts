@@ -1,4 +1,4 @@
-import type { Destination, Lesson } from './lesson.ts'
+import type { Lesson, LessonLink } from './lesson.ts'
 
 /**
  * Links each lesson of a lab to the next lesson.
@@ -6,10 +6,10 @@ import type { Destination, Lesson } from './lesson.ts'
  * @param lessons by scenario name, in teaching order.
  * @param afterLast the link that follows the last lesson.
  */
-export function inSequence(
+export function linkLessons(
   lab: string,
   lessons: Readonly<Record<string, Omit<Lesson, 'next'>>>,
-  afterLast: Destination,
+  afterLast: LessonLink,
 ): Record<string, Lesson> {
   const entries = Object.entries(lessons)
   const destinations = entries.map(([name, { subject }]) => ({ title: subject, path: `/${lab}/${name}` }))

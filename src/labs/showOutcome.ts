@@ -5,16 +5,16 @@ import { editScenario } from '../store/editScenario.ts'
 export const LAST_STEP = Number.MAX_SAFE_INTEGER
 
 /** Runs the changed scenario and shows its last step. `setting` names the change in error messages and in Undo. */
-export function showOutcome(setting: string, change: (scenario: Scenario) => Scenario): void {
+export function editAndShowOutcome(setting: string, change: (scenario: Scenario) => Scenario): void {
   editScenario(setting, change, LAST_STEP)
 }
 
 /** Like `editAndShowOutcome`, for a change of some values in the scenario's `config`. */
 export function showOutcomeWithConfig<Config extends object>(setting: string, values: Partial<Config>): void {
-  showOutcome(setting, (old) => ({ ...old, config: { ...(old.config as Config), ...values } }))
+  editAndShowOutcome(setting, (old) => ({ ...old, config: { ...(old.config as Config), ...values } }))
 }
 
 /** Like `editAndShowOutcome`, with exactly these lines of the pseudocode disabled. */
-export function showOutcomeWithout(...lines: string[]): void {
-  showOutcome('the pseudocode', (old) => ({ ...old, without: lines }))
+export function showOutcomeWithoutLines(...lines: string[]): void {
+  editAndShowOutcome('the pseudocode', (old) => ({ ...old, without: lines }))
 }

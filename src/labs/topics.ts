@@ -39,7 +39,7 @@ const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^scan$/
  * Returns the topic of a built-in scenario or page. Without a name, returns the lab's main topic.
  * @returns undefined for an unknown lab.
  */
-export function topicOf(lab: string, scenarioName = ''): Topic | undefined {
+export function findTopic(lab: string, scenarioName = ''): Topic | undefined {
   const id = lab === 'mapreduce' && HDFS_NAMES.test(scenarioName) ? 'hdfs' : lab
   return TOPICS.find((candidate) => candidate.id === id && candidate.lab === lab)
 }

@@ -1,4 +1,4 @@
-import { labs } from '../../src/labs/registry.ts'
+import { LABS } from '../../src/labs/registry.ts'
 import { selectors } from '../e2e/locators/browsers.ts'
 import { hashOf } from '../e2e/support/model.ts'
 import type { App } from './support/app.ts'
@@ -21,7 +21,7 @@ async function openAndStep(app: App, route: string): Promise<number[]> {
 }
 
 inEachBrowser(() => {
-  for (const { id, firstScenario } of labs) {
+  for (const { id, firstScenario } of LABS) {
     test(`${id} steps, exports and presents as in Chromium, and has the same hash as in Node.js`, async ({
       app,
       reference,

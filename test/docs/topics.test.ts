@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { TOPICS, topicOf } from '../../src/labs/topics.ts'
+import { findTopic, TOPICS } from '../../src/labs/topics.ts'
 import { getLoadedProtocol } from '../../src/protocols/registry.ts'
 import { publicNames, publicScenario, publicText } from '../support/scenarios.ts'
 import { appPathsOf } from './support/appUrls.ts'
@@ -57,7 +57,7 @@ describe.each(TOPICS)('the page of the topic $id', ({ id, lab }) => {
     const pages = TOPICS.filter((topic) => topic.lab === lab).map((topic) => readTopicPage(topic.id))
     const sections = (title: string) => pages.map((page) => sectionOf(page, title))
     const results = publicNames
-      .filter((name) => topicOf(JSON.parse(publicText(name)).lab, name)?.id === id)
+      .filter((name) => findTopic(JSON.parse(publicText(name)).lab, name)?.id === id)
       .map(publicScenario)
       .map((scenario) => simulate(getLoadedProtocol(scenario.lab), scenario))
     const fields = results.flatMap(Object.keys).filter((field) => !SHARED_FIELDS.includes(field))

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { directoryBeats } from '../../src/labs/chord/directory/beats.ts'
+import { directoryKeySteps } from '../../src/labs/chord/directory/beats.ts'
 import { stripClaimMarkup } from '../../src/scene/beats.ts'
 import { compressForUrl } from '../../src/store/pack.ts'
 import { common } from './locators/common.ts'
@@ -118,7 +118,7 @@ test('a lecture, and one of its pages in presenter mode, have no accessibility v
   await expect(lecture.start(page)).toBeVisible()
   await expectNoViolations(page, 'lecture 1')
   await lecture.stop(page, questionAt('directory')).click()
-  await expect(plainNarration(page)).toHaveText(stripClaimMarkup(directoryBeats.beats[0].claim))
+  await expect(plainNarration(page)).toHaveText(stripClaimMarkup(directoryKeySteps.beats[0].claim))
   await present(page)
   await expectNoViolations(page, 'chord/directory, presented')
 })

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
-import { loadText, machines } from '../../src/labs/chord/drawing/machineMarks.ts'
-import { TRIED_TEXT } from '../../src/labs/chord/picture/decision.ts'
-import { comparisonAt, lookupText } from '../../src/labs/chord/picture/lookups.ts'
-import { wrongText } from '../../src/labs/chord/picture/wrongAnswer.ts'
-import { labs } from '../../src/labs/registry.ts'
+import { formatRingMachineLoad, listRingMachines } from '../../src/labs/chord/drawing/machineMarks.ts'
+import { FINGER_CHECK_LABELS } from '../../src/labs/chord/picture/decision.ts'
+import { findLookupComparison, formatLookupProgress } from '../../src/labs/chord/picture/lookups.ts'
+import { describeWrongLookup } from '../../src/labs/chord/picture/wrongAnswer.ts'
+import { LABS } from '../../src/labs/registry.ts'
 import { machinesOfVirtualNodes } from '../../src/protocols/chord/machines.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
@@ -33,8 +33,8 @@ test('C4 (CS162 slide 29): a lookup with fingers is compared hop by hop with a l
   await page.keyboard.press('ArrowRight')
   await expect(page.locator('[data-inspected="80"]')).toBeVisible()
   expect(await tried(page).allInnerTexts()).toEqual([
-    ...Array.from({ length: 6 }, () => TRIED_TEXT.untried),
-    TRIED_TEXT.yes,
+    ...Array.from({ length: 6 }, () => FINGER_CHECK_LABELS.untried),
+    FINGER_CHECK_LABELS.yes,
   ])
   await expect(page.locator('[data-lit-interval="16 80"]')).toBeVisible()
   await open(page, '#/chord/chord-lookup-42/4')
@@ -43,7 +43,7 @@ test('C4 (CS162 slide 29): a lookup with fingers is compared hop by hop with a l
   await expectLookup(page, 'finger', 'found', 3)
   await expect(lookup(page, 'finger').getByRole('list')).toHaveAccessibleName('80, 20, 32, 45')
   await expect(page.locator('[data-lookup] > p')).toHaveText(
-    comparisonAt(recording.frame(lastStep), scenario.config).lookups.map(lookupText),
+    findLookupComparison(recording.frame(lastStep), scenario.config).lookups.map(formatLookupProgress),
   )
   await expectLookup(page, 'successor', 'found', 5)
   await expect(paths(page, 'inside')).toHaveCount(3)
@@ -159,7 +159,7 @@ test('an answer from a node that does not own the key is marked as wrong, also i
   await expect(form).toHaveCount(0)
   await page.keyboard.press('End')
   const wrong = page.locator('[data-wrong-answer="30"]')
-  await expect(wrong).toHaveText(wrongText({ key: 30, answered: 42, owner: 38 }))
+  await expect(wrong).toHaveText(describeWrongLookup({ key: 30, answered: 42, owner: 38 }))
   await expect(wrong).toBeVisible()
   await present(page)
   await expect(wrong).toBeVisible()
@@ -180,8 +180,8 @@ test('the pseudocode beside a finger table, virtual nodes, invariants per varian
     await open(page, '#/chord/chord-virtual-nodes')
     await expect(page.locator('[data-machine]')).toHaveCount(5)
     const { recording, scenario } = await modelOf('chord-virtual-nodes')
-    const [first] = machines(recording.frame(0), machinesOfVirtualNodes(scenario))
-    await expect(page.locator('[data-machine="A"]')).toContainText(loadText(first))
+    const [first] = listRingMachines(recording.frame(0), machinesOfVirtualNodes(scenario))
+    await expect(page.locator('[data-machine="A"]')).toContainText(formatRingMachineLoad(first))
     await expect(page.locator('[data-machine-arc^="A "]')).toHaveCount(4)
   })
 
@@ -206,7 +206,7 @@ test('the pseudocode beside a finger table, virtual nodes, invariants per varian
 
 test('parameters are in Settings, and the header does not overflow at 1200 px', async ({ page }) => {
   const chosen = { chord: 'chord-lookup-42', mesos: 'mesos-drf', quorum: 'quorum-overlap' }
-  for (const run of labs.map(({ id, firstScenario }) => `${id}/${chosen[id] ?? firstScenario}`)) {
+  for (const run of LABS.map(({ id, firstScenario }) => `${id}/${chosen[id] ?? firstScenario}`)) {
     await test.step(run, async () => {
       await page.setViewportSize({ width: 1024, height: 768 })
       await open(page, `#/${run}/0`)

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { measure } from '../../src/labs/chord/directory/measure.ts'
-import { directoriesAt, sentenceOf } from '../../src/labs/chord/directory/moves.ts'
-import { readPlace } from '../../src/labs/chord/directory/place.ts'
-import { queriesSentence, SCENES } from '../../src/labs/chord/directory/scenes.ts'
+import { measureLookupSystem } from '../../src/labs/chord/directory/measure.ts'
+import { computeKeyPlacement, narrateKeyPlacement } from '../../src/labs/chord/directory/moves.ts'
+import { parseDirectoryState } from '../../src/labs/chord/directory/place.ts'
+import { LOOKUP_DESIGN_STEPS, narrateLookupDesign } from '../../src/labs/chord/directory/scenes.ts'
 import { directory } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, ready, test } from './support/fixtures.ts'
@@ -18,16 +18,18 @@ const measured = (page: Page) => expect(page.locator('[data-measured="true"] td 
 
 /** Expects the narration that the model gives for `route`, the part of the URL after `directory/`. */
 async function expectKeysNarration(page: Page, route: string) {
-  const { keys } = readPlace(route).place
-  await expect(plainNarration(page)).toHaveText(sentenceToText(sentenceOf(directoriesAt(keys), keys.key)))
+  const { keys } = parseDirectoryState(route).place
+  await expect(plainNarration(page)).toHaveText(
+    sentenceToText(narrateKeyPlacement(computeKeyPlacement(keys), keys.key)),
+  )
 }
 
 async function expectQueriesNarration(page: Page, place) {
   const control = { progress: () => {}, cancelled: () => false }
   const system = { design: place.design, nodes: 2 ** place.power }
-  const now = await measure({ ...system, trouble: place.trouble }, control)
-  const base = await measure({ ...system, trouble: 'none' }, control)
-  await expect(plainNarration(page)).toHaveText(sentenceToText(queriesSentence(place, now, base)))
+  const now = await measureLookupSystem({ ...system, trouble: place.trouble }, control)
+  const base = await measureLookupSystem({ ...system, trouble: 'none' }, control)
+  await expect(plainNarration(page)).toHaveText(sentenceToText(narrateLookupDesign(place, now, base)))
 }
 
 /**
@@ -152,7 +154,7 @@ test('D4 (CS162 slides 11 and 12): the page steps from a central directory to a 
   // A small ring is measured quickly. The unit tests check the figures of larger rings.
   await open(page, '#/chord/directory/queries/5/directory/none')
   await expect(figure(page, 'directory entries')).toContainText('32')
-  for (const [i, { design, trouble }] of SCENES.entries()) {
+  for (const [i, { design, trouble }] of LOOKUP_DESIGN_STEPS.entries()) {
     if (i > 0) await page.keyboard.press('ArrowRight')
     await expectQueriesNarration(page, { power: 5, design, trouble })
   }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { formatExperimentCsv } from '../../src/experiments/csv.ts'
 import { loadExperiment } from '../../src/experiments/registry.ts'
-import { askedBy } from '../../src/labs/experiments/address.ts'
+import { parseExperimentUrl } from '../../src/labs/experiments/address.ts'
 import { runExperiment } from '../support/experiments.ts'
 import { common } from './locators/common.ts'
 import { experiments as ui } from './locators/experiments.ts'
@@ -123,7 +123,7 @@ test('a link with invalid values shows an error and is corrected, and a reload k
   page,
 }) => {
   const query = 'nodes=-5&seed=4&shape=round'
-  const { error } = askedBy(`path-length/${query}`, [await loadExperiment('chord/path-length')])
+  const { error } = parseExperimentUrl(`path-length/${query}`, [await loadExperiment('chord/path-length')])
   expect(error.lines).toHaveLength(2)
   await openExperiment(page, `${place}/${query}`)
   const notice = page.getByRole('alert').or(page.locator('[data-kind="error"]')).first()

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { keyMoves, moveSentence } from '../../src/labs/chord/hands/nodeMove.ts'
-import { groundOf } from '../../src/labs/chord/picture/ground.ts'
+import { findKeyOwnerChanges, narrateNodeMove } from '../../src/labs/chord/hands/nodeMove.ts'
+import { buildRingSnapshot } from '../../src/labs/chord/picture/ground.ts'
 import { frameFocus } from '../../src/scene/focus.ts'
 import type { Point } from '../../src/scene/geometry.ts'
 import { describeAllowedMoves } from '../../src/store/challenge/allowed.ts'
@@ -65,8 +65,8 @@ test('dragging a node previews the keys that would move, Escape cancels, and the
   const letGo = await drag(page, node(page, 32), await between(page, 20, 32))
   const model = await modelOf('chord-join-50')
   const frame = model.recording.frame(16)
-  const ground = groundOf(frame, frameFocus(frame))
-  const preview = (place: number) => sentenceToText(moveSentence(32, place, keyMoves(ground, 32, place)))
+  const ground = buildRingSnapshot(frame, frameFocus(frame))
+  const preview = (place: number) => sentenceToText(narrateNodeMove(32, place, findKeyOwnerChanges(ground, 32, place)))
   await expect(plainNarration(page)).toContainText(preview(26))
   await press(page, 'Escape')
   await letGo()

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { hdfsPictureOf } from '../../src/labs/mapreduce/hdfs/picture/picture.ts'
-import { sentenceOf } from '../../src/labs/mapreduce/hdfs/picture/reasons.ts'
+import { buildHdfsViewModel } from '../../src/labs/mapreduce/hdfs/picture/picture.ts'
+import { explainPlacementRule } from '../../src/labs/mapreduce/hdfs/picture/reasons.ts'
 import { common } from './locators/common.ts'
 import { actions, hdfs, job } from './locators/mapreduce.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -38,7 +38,7 @@ test('the picker opens HDFS scenarios; lost replicas are queued, and each target
   await expect(page.locator('[data-lacking]').first()).toContainText(/blk_1.*w4.*w5/)
   await expect(job.node(page, 'w1')).toContainText('9 s')
   const block = hdfs.blockPane(page)
-  await expect(block.locator('[data-target="w5"]')).toContainText(sentenceOf({ kind: 'otherRack' }))
+  await expect(block.locator('[data-target="w5"]')).toContainText(explainPlacementRule({ kind: 'otherRack' }))
   await expect(block.locator('[data-reason="w4 hasReplica"]')).toBeVisible()
   await seek(page, stepOnLine(model, 'copy.send', 'w4'))
   await expect(page.locator('[data-block="blk_1 w5"]')).toHaveAttribute('data-look', 'coming')
@@ -60,7 +60,7 @@ async function expectEveryAction(page: Page) {
     bytes: 8,
     at_step: model.lastStep,
   })
-  const { lastRequest } = hdfsPictureOf(appended.recording.frame(appended.lastStep), model.scenario.config)
+  const { lastRequest } = buildHdfsViewModel(appended.recording.frame(appended.lastStep), model.scenario.config)
   // The card may wrap the text at any space.
   await expect(job.node(page, 'client')).toContainText(new RegExp(lastRequest.words.replaceAll(' ', ' ?')))
 

@@ -1,4 +1,4 @@
-import { ownedWords } from '../../src/labs/chord/words.ts'
+import { formatOwnedKeyRange } from '../../src/labs/chord/words.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, present, test } from './support/fixtures.ts'
@@ -72,7 +72,7 @@ test('change highlighting, the run hash, a lookup with successors, and the keys 
     await open(page, '#/chord/chord-key-mapping')
     await asTable(page)
     await expect(page.locator('[data-row] [data-field="owns"]')).toHaveText(
-      start.addresses.map((id) => ownedWords(id, start.state(id), 64)),
+      start.addresses.map((id) => formatOwnedKeyRange(id, start.state(id), 64)),
     )
     await expect(page.locator('[data-row="15"] [data-field="keys"]')).toHaveText('14')
   })

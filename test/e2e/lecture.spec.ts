@@ -1,5 +1,5 @@
 import { lectures } from '../../src/app/lecture/lectures.ts'
-import { directoryBeats } from '../../src/labs/chord/directory/beats.ts'
+import { directoryKeySteps } from '../../src/labs/chord/directory/beats.ts'
 import { stripClaimMarkup } from '../../src/scene/beats.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
@@ -40,7 +40,7 @@ test('a page steps through its key steps, and stepping back from the next stop r
   await open(page, '#/lecture-1')
   await lecture.stop(page, questionAt('directory')).click()
   const narration = plainNarration(page)
-  const claims = directoryBeats.beats.map(({ claim }) => stripClaimMarkup(claim))
+  const claims = directoryKeySteps.beats.map(({ claim }) => stripClaimMarkup(claim))
   await expect(narration).toHaveText(claims[0])
   await page.keyboard.press('ArrowRight')
   await expect(narration).toHaveText(claims[1])

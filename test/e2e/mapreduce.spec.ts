@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { journeyOf } from '../../src/labs/mapreduce/picture/journey.ts'
-import { keysOf } from '../../src/labs/mapreduce/picture/reduces.ts'
-import { sentenceOf } from '../../src/labs/mapreduce/picture/touchWords.ts'
-import { trailOf } from '../../src/labs/mapreduce/picture/trail.ts'
-import { workerWords } from '../../src/labs/mapreduce/words.ts'
+import { summarizeWordByPhase } from '../../src/labs/mapreduce/picture/journey.ts'
+import { describeReducerKeys } from '../../src/labs/mapreduce/picture/reduces.ts'
+import { describeWordEvent } from '../../src/labs/mapreduce/picture/touchWords.ts'
+import { findWordEvents } from '../../src/labs/mapreduce/picture/trail.ts'
+import { describeWorkerActivity } from '../../src/labs/mapreduce/words.ts'
 import { formatJobFailure } from '../../src/protocols/mapreduce/failures.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce/functions/readyJobs.ts'
 import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
@@ -29,7 +29,9 @@ const expectHolds = (page: Page, name: string) =>
   expect(page.locator(`[data-property="${name}"]`)).toHaveAttribute('data-holds', 'true')
 
 const expectWorkerStatus = (page: Page, model: RunModel, step: number, worker: string) =>
-  expect(page.locator(`[data-worker="${worker}"]`)).toContainText(workerWords(model.recording.frame(step), worker).text)
+  expect(page.locator(`[data-worker="${worker}"]`)).toContainText(
+    describeWorkerActivity(model.recording.frame(step), worker).text,
+  )
 
 test('R6: the word count goes from the stored input to its result', { tag: '@quick' }, async ({ page }) => {
   const model = await modelOf('mapreduce-word-count')
@@ -104,11 +106,13 @@ test('a frame is the same however it is reached: forward, back, and by scrubbing
 test('a student follows "rose" from the text to the output', async ({ page }) => {
   const { recording, scenario } = await modelOf('mapreduce-word-count')
   const { shape } = mapReduceSettingsOf(scenario.config)
-  const trailOfWord = (word: string) => trailOf(recording, recording.length, word, shape)
+  const trailOfWord = (word: string) => findWordEvents(recording, recording.length, word, shape)
   const pane = job.wordPane(page)
   const stage = (kind: string) => pane.locator(`[data-stage="${kind}"]`)
   const expectStage = (word: string, kind: string) => {
-    const { count, words, places } = journeyOf(word, trailOfWord(word), shape).find((one) => one.kind === kind)
+    const { count, words, places } = summarizeWordByPhase(word, trailOfWord(word), shape).find(
+      (one) => one.kind === kind,
+    )
     return expect(stage(kind)).toHaveText(`${count}${words}${places}`)
   }
   await open(page, `${WORD_COUNT}/30`)
@@ -127,7 +131,7 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
   await expectStep(page, trail[0].step)
   await seek(page, trail.at(-2).step)
   await job.nextStepWithWord(pane).click()
-  await expect(common.narration(page)).toHaveText(sentenceToText(sentenceOf(trail.at(-1), 'rose', trail, true)))
+  await expect(common.narration(page)).toHaveText(sentenceToText(describeWordEvent(trail.at(-1), 'rose', trail, true)))
   await expect(job.nextStepWithWord(pane)).toBeDisabled()
   await expect(stage('output')).toHaveAttribute('data-now', 'true')
   await expect(page.locator('[data-thread="output"]')).toHaveCount(1)
@@ -269,7 +273,9 @@ test('texts and sizes: a typed text, a file, reducers, mappers and workers', asy
     await job.textField(page).fill('It was 42')
     await job.runText(page).click()
     await expectStep(page, 0)
-    await expect(job.task(page, 'r0')).toContainText(keysOf(0, { partitioner: 'firstLetter', reducers: 4 }, true))
+    await expect(job.task(page, 'r0')).toContainText(
+      describeReducerKeys(0, { partitioner: 'firstLetter', reducers: 4 }, true),
+    )
   })
 
   await test.step('a text file is counted', async () => {

@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test'
-import { START } from '../../src/labs/mapreduce/scan/address.ts'
-import { scanning_s, seeking_s } from '../../src/labs/mapreduce/scan/times.ts'
+import { DEFAULT_UPDATE_WORKLOAD } from '../../src/labs/mapreduce/scan/address.ts'
+import { randomAccessSeconds, sequentialScanSeconds } from '../../src/labs/mapreduce/scan/times.ts'
 import { formatHumanDuration } from '../../src/ui/amounts.ts'
 import { scan } from './locators/mapreduce.ts'
 import { expect, open, ready, test } from './support/fixtures.ts'
 import { pick } from './support/mapreduce.ts'
 
 const way = (page: Page, name: string) => page.locator(`[data-way="${name}"]`)
-const seekTime = (change) => formatHumanDuration(seeking_s({ ...START, ...change }))
+const seekTime = (change) => formatHumanDuration(randomAccessSeconds({ ...DEFAULT_UPDATE_WORKLOAD, ...change }))
 
 test('R7: the picker opens the page, its chart responds to keys and drags, and its fields are validated', async ({
   page,
@@ -15,7 +15,7 @@ test('R7: the picker opens the page, its chart responds to keys and drags, and i
   await open(page, '#/mapreduce/mapreduce-hdfs-write')
   await pick(page, 'scan')
   await expect(way(page, 'seek')).toContainText(seekTime({}))
-  await expect(way(page, 'scan')).toContainText(formatHumanDuration(scanning_s(START)))
+  await expect(way(page, 'scan')).toContainText(formatHumanDuration(sequentialScanSeconds(DEFAULT_UPDATE_WORKLOAD)))
   await scan.chart(page).focus()
   await page.keyboard.press('ArrowRight')
   await expect(scan.percentField(page)).toHaveValue('1.5')

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { mapWords } from '../../src/labs/mesos/agents/words.ts'
-import { sentenceOf } from '../../src/labs/mesos/answer/sentence.ts'
-import { identitiesOf } from '../../src/labs/mesos/identity.ts'
-import { openAnswers } from '../../src/labs/mesos/picture/answers.ts'
-import { decisionWords, frameworkWords, reasonWords } from '../../src/labs/mesos/words.ts'
+import { describeAgentMap } from '../../src/labs/mesos/agents/words.ts'
+import { narrateOfferDraft } from '../../src/labs/mesos/answer/sentence.ts'
+import { getActiveFrameworkStyles } from '../../src/labs/mesos/identity.ts'
+import { findOpenManualOffers } from '../../src/labs/mesos/picture/answers.ts'
+import { describeFrameworkStatus, describeOfferDecision, explainOfferDecision } from '../../src/labs/mesos/words.ts'
 import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
 import { formatResourceAmount, formatResourceShare, formatResources } from '../../src/protocols/mesos/resources.ts'
 import { publicText } from '../support/scenarios.ts'
@@ -126,7 +126,7 @@ test('M8 and M3 (CS162 slides 61 and 49): the figure shows input files and jobs,
   await open(page, `#/mesos/mesos-jobs-and-tasks/${step}`)
   await expect(ui.bar(page, 'S1', 'cpus')).toContainText('J1·2')
   await expect(ui.node(page, 'Hadoop')).toContainText(
-    frameworkWords(frame.state('Hadoop'), [], identitiesOf(frame).get('Hadoop')),
+    describeFrameworkStatus(frame.state('Hadoop'), [], getActiveFrameworkStyles(frame).get('Hadoop')),
   )
   await asTable(page)
   await expect(ui.jobColumn(page)).toBeVisible()
@@ -141,14 +141,14 @@ test('DRF (NSDI 2011, section 4.1): the offer history explains why each framewor
   const [last, ...earlier] = recording.frame(step).state('master').ledger.toReversed()
   await open(page, `#/mesos/mesos-drf/${step}`)
   await selectMaster(page)
-  await expect(ui.ledger(page)).toContainText(decisionWords(last, 'drf'))
+  await expect(ui.ledger(page)).toContainText(describeOfferDecision(last, 'drf'))
   await ui.ledger(page).getByRole('button').click()
   const why = ui.ledgerTable(page, 'A')
   await expect(why.getByRole('row', { name: /^A / })).toHaveText(`A${formatResourceShare(8 / 18)}12`)
   await expect(why.getByRole('columnheader').last()).toBeInViewport()
-  await expect(page.getByText(reasonWords(last, 'drf'))).toBeInViewport()
+  await expect(page.getByText(explainOfferDecision(last, 'drf'))).toBeInViewport()
   await expect(ui.earlierOffers(page).getByRole('listitem')).toHaveText(
-    earlier.map((decision) => decisionWords(decision, 'drf')),
+    earlier.map((decision) => describeOfferDecision(decision, 'drf')),
   )
 
   await test.step('an earlier offer expands to show the shares at that time', async () => {
@@ -227,13 +227,13 @@ test('a quota is set in Settings, reserves resources for a framework, and can be
 test('a user answers the offer by mouse and by keyboard', { tag: '@quick' }, async ({ page }) => {
   const model = await modelOf('mesos-answer-yourself')
   const end = model.recording.frame(model.lastStep)
-  const [answer] = openAnswers(end)
-  const preview = (draft) => sentenceToText(sentenceOf(answer, draft, (task) => `H${task.at(-1)}`))
+  const [answer] = findOpenManualOffers(end)
+  const preview = (draft) => sentenceToText(narrateOfferDraft(answer, draft, (task) => `H${task.at(-1)}`))
   await open(page, `#/mesos/mesos-answer-yourself/${model.lastStep}`)
   await ui.ticket(page).click()
   const sheet = ui.answerSheet(page, 'Hadoop')
   await expect(ui.task(sheet, 'task 1')).toBeFocused()
-  await expect(ui.offerReason(page)).toContainText(reasonWords(end.state('master').ledger.at(-1), 'drf'))
+  await expect(ui.offerReason(page)).toContainText(explainOfferDecision(end.state('master').ledger.at(-1), 'drf'))
 
   await test.step('dragging a task over an agent previews the remaining resources', async () => {
     const from = await ui.task(sheet, 'task 1').boundingBox()
@@ -377,7 +377,7 @@ test('a user builds a new cluster on the page by adding an agent, a framework an
 test('hundreds of agents are drawn as squares, and clicking one shows its tasks', async ({ page }) => {
   const allocated = Array(200).fill({ standing: 'member', held: [{ framework: 'Hadoop', share: 1 }] })
   await open(page, '#/mesos/mesos-200-agents/2604')
-  await expect(page.getByText(mapWords(allocated))).toBeVisible()
+  await expect(page.getByText(describeAgentMap(allocated))).toBeVisible()
   // This step involves S151, which is outlined. S150 is to its left.
   const outline = await page.locator('svg rect[data-node="S151"]').boundingBox()
   if (outline === null) throw new Error('S151 has no outline')

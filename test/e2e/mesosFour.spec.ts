@@ -1,5 +1,5 @@
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES } from '../../src/experiments/mesos/utilizationRun.ts'
-import { sentenceAt, whyOf } from '../../src/labs/mesos/four/sentences.ts'
+import { explainSchedulerWorkload, narrateSchedulerRuns } from '../../src/labs/mesos/four/sentences.ts'
 import { mesos, comparison as ui } from './locators/mesos.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
@@ -26,7 +26,7 @@ test('M1, M2, M5 and M6 (CS162 slides 48 to 57): one playhead controls four arch
     await expect(page.locator('[data-seconds="8"]')).toBeVisible()
     await page.keyboard.press('ArrowRight')
     await page.keyboard.press('ArrowRight')
-    await expect(plainNarration(page)).toHaveText(sentenceAt(outcomes, 10e6))
+    await expect(plainNarration(page)).toHaveText(narrateSchedulerRuns(outcomes, 10e6))
     await expect(ui.figure(ui.row(page, 'sharedState'), 'conflicts')).toHaveText('5')
     for (const outcome of outcomes) await expectResults(ui.row(page, outcome.scheduler), outcome)
   })
@@ -34,12 +34,12 @@ test('M1, M2, M5 and M6 (CS162 slides 48 to 57): one playhead controls four arch
   await test.step('playback runs to the end and stops', async () => {
     await ui.time(page).fill('32')
     await ui.play(page).click()
-    await expect(plainNarration(page)).toHaveText(sentenceAt(outcomes, 33e6))
+    await expect(plainNarration(page)).toHaveText(narrateSchedulerRuns(outcomes, 33e6))
     await expect(ui.play(page)).toBeVisible()
   })
 
   await test.step('the page explains a workload on which resource offers perform worse, and a run opens in the lab', async () => {
-    const why = page.getByText(whyOf(architecturesOn('slow')))
+    const why = page.getByText(explainSchedulerWorkload(architecturesOn('slow')))
     await ui.load(page).selectOption('slow')
     await expect(why).toBeVisible()
     await ui.row(page, 'mesos').getByRole('link').click()
@@ -54,7 +54,7 @@ test('M4 (CS162 slide 52): the page compares long and short tasks, and a run ope
   await open(page, '#/mesos/grain')
   for (const outcome of outcomes) await expectResults(ui.grainRow(page, outcome.load), outcome)
   await page.keyboard.press('End')
-  await expect(plainNarration(page)).toHaveText(sentenceAt(outcomes, 201e6))
+  await expect(plainNarration(page)).toHaveText(narrateSchedulerRuns(outcomes, 201e6))
   await ui.grainRow(page, 'fine').getByRole('link').click()
   await expect(page.locator('main')).toHaveAttribute('data-lab', 'mesos')
 })

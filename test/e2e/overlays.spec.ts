@@ -1,6 +1,6 @@
-import { pictureOf } from '../../src/labs/overlays/picture/picture.ts'
-import { STATUS_WORDS } from '../../src/labs/overlays/picture/progress.ts'
-import { reasonOf } from '../../src/labs/overlays/picture/reason.ts'
+import { buildOverlayViewModel } from '../../src/labs/overlays/picture/picture.ts'
+import { CANDIDATE_STATUS_LABELS } from '../../src/labs/overlays/picture/progress.ts'
+import { getPrefixRoutingReason } from '../../src/labs/overlays/picture/reason.ts'
 import { dht, overlays } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -58,8 +58,10 @@ test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {
     await page.keyboard.press('End')
     const put = { do: 'put', from, key: 22, value: 'V22', at_step: 14 }
     const { recording, lastStep } = (await modelOf('overlays-tapestry-lookup')).withActions(put)
-    const { hops: stations, errand } = pictureOf(recording.frame(lastStep)).request
-    await expect(page.locator('[data-station="23"]')).toContainText(reasonOf(stations.at(-1), errand).label)
+    const { hops: stations, errand } = buildOverlayViewModel(recording.frame(lastStep)).request
+    await expect(page.locator('[data-station="23"]')).toContainText(
+      getPrefixRoutingReason(stations.at(-1), errand).label,
+    )
     await expect(page.locator('[data-node]:has([data-badge="pointer"])')).toHaveText(['23', '29'])
   })
 
@@ -68,6 +70,6 @@ test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {
     await expect(page.locator('[data-candidate="23"] [data-marked]')).toHaveCount(2)
     await expect(page.locator('[data-node]:has([data-badge="stored"])')).toHaveText(['21', '23'])
     await asTable(page)
-    await expect(page.getByRole('row', { name: `23 3 29 ${STATUS_WORDS.answered}` })).toBeVisible()
+    await expect(page.getByRole('row', { name: `23 3 29 ${CANDIDATE_STATUS_LABELS.answered}` })).toBeVisible()
   })
 })

@@ -1,10 +1,10 @@
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { scenarioOf } from '../../src/labs/overlays/compare/asRun.ts'
-import { percentRight } from '../../src/labs/overlays/compare/counts.ts'
-import { fieldOf, meansOf } from '../../src/labs/overlays/compare/field.ts'
-import { FIRST, needOf } from '../../src/labs/overlays/compare/place.ts'
-import { raceOf } from '../../src/labs/overlays/compare/race.ts'
-import { deedAt, sentenceAt } from '../../src/labs/overlays/compare/words.ts'
+import { createLookupScenario } from '../../src/labs/overlays/compare/asRun.ts'
+import { getPercentCorrect } from '../../src/labs/overlays/compare/counts.ts'
+import { buildDhtNetworks, measureDhtMeans } from '../../src/labs/overlays/compare/field.ts'
+import { DEFAULT_DHT_COMPARE_STATE, validateIdOrName } from '../../src/labs/overlays/compare/place.ts'
+import { compareDhtLookups } from '../../src/labs/overlays/compare/race.ts'
+import { describeDhtLookupStep, narrateDhtComparison } from '../../src/labs/overlays/compare/words.ts'
 import { overlayComparison as controls } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -14,8 +14,8 @@ import { clickMoreAction } from './support/stageMenus.ts'
 const noRest = async () => {}
 
 async function modelAt(changes) {
-  const place = { ...FIRST, ...changes }
-  return raceOf(await fieldOf(place.nodes, place.fail, noRest), place)
+  const place = { ...DEFAULT_DHT_COMPARE_STATE, ...changes }
+  return compareDhtLookups(await buildDhtNetworks(place.nodes, place.fail, noRest), place)
 }
 
 test('D5 (CS162 slide 12): one lookup steps through five overlays, with different sizes and with crashed nodes', async ({
@@ -23,7 +23,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
 }) => {
   const column = (name: string) => controls.column(page, name)
   const expectSentence = (race, step: number) =>
-    expect(plainNarration(page)).toHaveText(sentenceToText(sentenceAt(race, step)))
+    expect(plainNarration(page)).toHaveText(sentenceToText(narrateDhtComparison(race, step)))
   const race = await modelAt({})
   const pastry = race.runs.find(({ name }) => name === 'pastry')
   await open(page, '#/overlays/compare')
@@ -34,9 +34,9 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
     await expect(column('chord').locator('[data-to="25"]')).toBeVisible()
     await expect(column('kademlia').locator('[data-to]')).toHaveCount(2)
     await common.stepSlider(page).fill('3')
-    await expect(column('pastry')).toContainText(deedAt(pastry, 3))
+    await expect(column('pastry')).toContainText(describeDhtLookupStep(pastry, 3))
     await controls.stepBack(page).click()
-    await expect(column('pastry')).toContainText(deedAt(pastry, 2))
+    await expect(column('pastry')).toContainText(describeDhtLookupStep(pastry, 2))
     await common.stepSlider(page).fill(String(race.end - 2))
     await common.play(page).click()
     await expectSentence(race, race.end)
@@ -47,7 +47,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
     const key = controls.keyField(page)
     await common.moreActions(page).click()
     await key.fill('64')
-    await expect(page.getByRole('alert').filter({ hasText: needOf('64', 16) })).toBeVisible()
+    await expect(page.getByRole('alert').filter({ hasText: validateIdOrName('64', 16) })).toBeVisible()
     await key.fill('a/b & 5%+ü')
     await page.keyboard.press('Escape')
     await controls.nodesField(page).selectOption({ value: '64' })
@@ -59,8 +59,8 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
     await page.keyboard.press('Escape')
     const halved = await modelAt({ nodes: 64, fail: 50, key: 'a/b & 5%+ü' })
     await expectSentence(halved, 0)
-    const [chordMeans] = await meansOf(halved.networks, noRest)
-    const percent = new RegExp(`(^|\\D)${percentRight(chordMeans)}\\s?%`)
+    const [chordMeans] = await measureDhtMeans(halved.networks, noRest)
+    const percent = new RegExp(`(^|\\D)${getPercentCorrect(chordMeans)}\\s?%`)
     await expect(column('chord').locator('[data-count="right"]')).toContainText(percent)
     await common.tableViewToggle(page).check()
     await expect(page.locator('[data-count="right"] td').first()).toContainText(percent)
@@ -74,7 +74,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
     expect(of40).toMatchObject({ key: 40, from: 8 })
     for (const trip of of40.runs.slice(0, 2)) {
       await clickMoreAction(page, page.locator(`[data-open-run="${trip.name}"]`))
-      await expect(page.getByRole('button', { name: scenarioOf(trip, 0).title })).toBeVisible()
+      await expect(page.getByRole('button', { name: createLookupScenario(trip, 0).title })).toBeVisible()
       await page.goBack()
     }
   })

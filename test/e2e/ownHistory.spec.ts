@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { judgeText } from '../../src/labs/quorum/history/judgeText.ts'
-import { operationText, reasonOf } from '../../src/labs/quorum/history/ownOperations.ts'
+import { checkUserHistory } from '../../src/labs/quorum/history/judgeText.ts'
+import { describeUserOperation, explainKeyViolation } from '../../src/labs/quorum/history/ownOperations.ts'
 import { historyPage } from './locators/quorum.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, ready, test } from './support/fixtures.ts'
@@ -13,7 +13,7 @@ const HISTORY = [
   '{"client": "a", "do": "get", "value": 2, "call": 5, "return": 6}',
 ].join('\n')
 
-const check = (text: string) => judgeText({ text, initial: '' }, () => {})
+const check = (text: string) => checkUserHistory({ text, initial: '' }, () => {})
 
 const expectVerdict = (page: Page, isLinearizable: boolean) =>
   expect(historyPage.verdict(page)).toHaveAttribute('data-linearizable', String(isLinearizable))
@@ -27,9 +27,9 @@ test('a dropped history opens its page, with the verdict and the violating opera
   }, HISTORY)
   const [history] = check(HISTORY).histories
   await expectVerdict(page, false)
-  await expect(page.getByText(reasonOf(history))).toBeVisible()
+  await expect(page.getByText(explainKeyViolation(history))).toBeVisible()
   await expect(page.locator('[data-violates]')).toHaveCount(1)
-  await expect(page.locator('[data-line]')).toHaveText(operationText(history.operations[2]))
+  await expect(page.locator('[data-line]')).toHaveText(describeUserOperation(history.operations[2]))
   await page.reload()
   await expectVerdict(page, false)
   await page.goBack()

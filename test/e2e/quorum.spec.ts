@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { formatErrorSentences } from '../../src/engine/scenario/fault.ts'
-import { missText } from '../../src/labs/quorum/picture/chances.ts'
-import { shownOf } from '../../src/labs/quorum/picture/shown.ts'
-import { missedBy, staleText } from '../../src/labs/quorum/picture/staleness.ts'
-import { formatHeadline } from '../../src/labs/quorum/sliders/text.ts'
+import { explainStaleReadChance } from '../../src/labs/quorum/picture/chances.ts'
+import { displayedOperationsAt } from '../../src/labs/quorum/picture/shown.ts'
+import { explainStaleRead, findMissedPut } from '../../src/labs/quorum/picture/staleness.ts'
+import { formatWorstCaseHeadline } from '../../src/labs/quorum/sliders/text.ts'
 import { validateQuorumRequest } from '../../src/protocols/quorum/asking.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
@@ -25,7 +25,7 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'fresh')
   await sliderScreen.slider(page, 'R').click({ position: { x: 10, y: 24 } })
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'stale')
-  await expect(common.narration(page)).toHaveText(sentenceToText(formatHeadline({ n: 3, w: 2, r: 1 })))
+  await expect(common.narration(page)).toHaveText(sentenceToText(formatWorstCaseHeadline({ n: 3, w: 2, r: 1 })))
   await expect(sliderScreen.chance(page)).toHaveText('33%')
   await expect(sliderScreen.rule(page, 'overlap')).toHaveAttribute('data-holds', 'false')
   await expect(sliderScreen.rule(page, 'majority')).toHaveAttribute('data-holds', 'true')
@@ -90,9 +90,9 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
     await open(page, `#/quorum/quorum-n3-alone-nil/${model.lastStep}`)
     await expectNarration(page, model, model.lastStep)
     const frame = model.recording.frame(model.lastStep)
-    const { get } = shownOf(frame)
+    const { get } = displayedOperationsAt(frame)
     await expect(page.locator('[data-trouble="stale"]')).toContainText(
-      staleText(get, missedBy(frame, get), frame.recording),
+      explainStaleRead(get, findMissedPut(frame, get), frame.recording),
     )
     await expect(quorum.staleReply(page)).toBeVisible()
     await expect(quorum.invariant(page, 'FreshReads')).toHaveAttribute('data-holds', 'false')
@@ -105,7 +105,7 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
     await expect(quorum.sizesCell(page, 2, 3)).toHaveAccessibleName(/10%/)
     await quorum.sizesCell(page, 2, 3).click()
     await expect(quorum.guarantee(page)).toContainText('2 + 3 ≤ 5')
-    await expect(page.getByText(missText(5, 2, 3))).toBeVisible()
+    await expect(page.getByText(explainStaleReadChance(5, 2, 3))).toBeVisible()
     await quorum.nSlider(page).fill('2')
     await expect(quorum.rSlider(page)).toHaveValue('2')
     await expect(quorum.guarantee(page)).toContainText('2 + 2 > 2')

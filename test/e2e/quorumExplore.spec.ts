@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { readChoice } from '../../src/labs/quorum/explore/choice.ts'
-import { namesText, pairOf, pairText } from '../../src/labs/quorum/explore/pair.ts'
+import { parseExploreSettings } from '../../src/labs/quorum/explore/choice.ts'
+import { describeQuorumPair, formatReplicaIndices, quorumPairFromBitmasks } from '../../src/labs/quorum/explore/pair.ts'
 import { explorePage, quorum, showStaleness } from './locators/quorum.ts'
 import { expect, open, present, ready, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
@@ -38,7 +38,7 @@ test('the Explore page opens from the menu, and its sliders change the chance of
     await explorePage.menuItem(page).click()
     await expect(explorePage.heading(page)).toBeVisible()
     await expect(explorePage.overlapHeading(page)).toContainText('W + R − N = 1')
-    await expect(explorePage.leastOverlapFigure(page)).toHaveAccessibleName(new RegExp(namesText([0, 1])))
+    await expect(explorePage.leastOverlapFigure(page)).toHaveAccessibleName(new RegExp(formatReplicaIndices([0, 1])))
     await expect(probability(page, 'counted')).toHaveText('0')
     await expect(page.locator('[data-cell]')).toHaveCount(9)
     await expect(staleCells(page)).toHaveCount(0)
@@ -71,16 +71,18 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
   await test.step('the matrix selects a pair of quorums, and explains it', async () => {
     await open(page, '#/quorum/explore/n=3&w=2&r=1')
     await explorePage.matrix(page).press('Home')
-    await expect(pairSentence(page)).toHaveText(pairText(pairOf(0b011, 0b001, 0)))
-    expect(await explorePage.matrix(page).getAttribute('aria-valuetext')).toContain(pairText(pairOf(0b011, 0b001, 0)))
+    await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b011, 0b001, 0)))
+    expect(await explorePage.matrix(page).getAttribute('aria-valuetext')).toContain(
+      describeQuorumPair(quorumPairFromBitmasks(0b011, 0b001, 0)),
+    )
     await page.keyboard.press('End')
-    await expect(pairSentence(page)).toHaveText(pairText(pairOf(0b011, 0b100, 0)))
+    await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b011, 0b100, 0)))
     await page.keyboard.press('ArrowDown')
-    await expect(pairSentence(page)).toHaveText(pairText(pairOf(0b101, 0b100, 0)))
-    await expect(explorePage.chosenPairFigure(page)).toHaveAccessibleName(new RegExp(namesText([0, 2])))
+    await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b101, 0b100, 0)))
+    await expect(explorePage.chosenPairFigure(page)).toHaveAccessibleName(new RegExp(formatReplicaIndices([0, 2])))
     await expect(page.locator('[data-cell][data-at="true"]')).toHaveAttribute('data-cell', '1 2')
     await page.locator('[data-cell="2 0"]').hover()
-    await expect(pairSentence(page)).toHaveText(pairText(pairOf(0b110, 0b001, 0)))
+    await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b110, 0b001, 0)))
   })
 
   await test.step('CS162 slide 3: with W + R = N + 1, a lost replica makes reads stale', async () => {
@@ -90,7 +92,7 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
     await expect(probability(page, 'counted')).toHaveText('0.3333')
     await expect(methodRow(page, 'formula')).toContainText('C(N − W + k, R) / C(N, R) = C(2, 2) / C(3, 2)0.3333')
     await expect(probability(page, 'mean')).toHaveText('0.2222')
-    await expect(pairSentence(page)).toHaveText(pairText(pairOf(0b011, 0b110, 1)))
+    await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b011, 0b110, 1)))
     await examples.nth(1).click()
     await expect(choice).toHaveAttribute('data-choice', /^n=5&w=4&r=3&.*lost=1/)
     await examples.nth(2).click()
@@ -138,7 +140,7 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
 
   await test.step('an invalid value in a link is reported, and the valid values are used', async () => {
     await open(page, '#/quorum/explore/n=5&w=9&r=1')
-    await expect(page.getByText(readChoice('n=5&w=9&r=1').faults[0])).toBeVisible()
+    await expect(page.getByText(parseExploreSettings('n=5&w=9&r=1').faults[0])).toBeVisible()
     await expect(quorum.rSlider(page)).toHaveValue('1')
   })
 })
@@ -153,7 +155,7 @@ test('with N = 7, the page fits a phone, and its table fits presenter mode', asy
   )
   expect(wider).toEqual([])
   await page.locator('[data-cell="0 0"]').click()
-  await expect(pairSentence(page)).toHaveText(pairText(pairOf(0b0111, 0b1111, 1)))
+  await expect(pairSentence(page)).toHaveText(describeQuorumPair(quorumPairFromBitmasks(0b0111, 0b1111, 1)))
 
   await open(page, '#/quorum/explore/n=7&w=2&r=2')
   await page.setViewportSize({ width: 1920, height: 1080 })

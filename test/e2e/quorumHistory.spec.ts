@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { operationsOf } from '../../src/labs/quorum/history/operations.ts'
-import { intervalText, whyText } from '../../src/labs/quorum/history/words.ts'
+import { historyOperationsOfKey } from '../../src/labs/quorum/history/operations.ts'
+import { describeHistoryInterval, explainHistoryViolation } from '../../src/labs/quorum/history/words.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum } from './locators/quorum.ts'
 import { expect, open, showInvariants, test } from './support/fixtures.ts'
@@ -21,7 +21,7 @@ test('a violated invariant opens the history at the step that is not linearizabl
 }, async ({ page }) => {
   const model = await modelOf('quorum-new-then-old')
   const violatedAt = model.stepOf('getOk()')
-  const operations = operationsOf(model.recording, 'x')
+  const operations = historyOperationsOfKey(model.recording, 'x')
   await open(page, '#/quorum/quorum-new-then-old/3')
   await expect(historyTab(page)).toHaveAttribute('aria-pressed', 'false')
   await showInvariants(page)
@@ -30,14 +30,16 @@ test('a violated invariant opens the history at the step that is not linearizabl
   await expect(historyTab(page)).toHaveAttribute('aria-pressed', 'true')
   await expect(verdict(page)).toHaveAttribute('data-linearizable', 'false')
   await expect(historyPane.stepLink(verdict(page), violatedAt)).toBeVisible()
-  await expect(verdict(page)).toContainText(whyText([WRITER, ALICE, BOB], operations))
+  await expect(verdict(page)).toContainText(explainHistoryViolation([WRITER, ALICE, BOB], operations))
   await expect(region(page).locator('[data-violates]')).toHaveCount(3)
   await expect(operation(page, BOB)).toHaveAccessibleName(historyPane.violatingName)
   await expect(quorum.guarantee(page)).toContainText('2 + 2 > 3')
 
   await page.keyboard.press('ArrowLeft')
   await expect(verdict(page)).toHaveAttribute('data-linearizable', 'true')
-  await expect(operation(page, BOB)).toHaveAccessibleName(intervalText(operations[BOB - 1], 'pending', model.recording))
+  await expect(operation(page, BOB)).toHaveAccessibleName(
+    describeHistoryInterval(operations[BOB - 1], 'pending', model.recording),
+  )
   await page.keyboard.press('Home')
   await expect(historyPane.emptyVerdict(verdict(page))).toBeVisible()
 })

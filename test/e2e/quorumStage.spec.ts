@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
-import { comparisonAt, storedByBoth } from '../../src/labs/quorum/merkle/comparison.ts'
-import { fullText, spentText } from '../../src/labs/quorum/merkle/words.ts'
-import { schemeNotes } from '../../src/labs/quorum/picture/schemeNotes.ts'
+import { createSharedKeyTest, merkleComparisonAt } from '../../src/labs/quorum/merkle/comparison.ts'
+import { formatAntiEntropyCost, formatFullExchangeCost } from '../../src/labs/quorum/merkle/words.ts'
+import { replicationSchemeNotes } from '../../src/labs/quorum/picture/schemeNotes.ts'
 import { common } from './locators/common.ts'
 import { quorum } from './locators/quorum.ts'
 import { expect, open, present, showState, test } from './support/fixtures.ts'
@@ -91,10 +91,14 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
 
   await test.step('Merkle trees show the outcome of each comparison, also as a table', async () => {
     const { model, step } = await openAt(page, 'quorum-merkle', (run) => firstSync(run) + 5)
-    const comparison = comparisonAt(model.recording.frame(step), undefined, storedByBoth(model.scenario.config))
+    const comparison = merkleComparisonAt(
+      model.recording.frame(step),
+      undefined,
+      createSharedKeyTest(model.scenario.config),
+    )
     const trees = page.locator('[data-comparison="N1 N2"]').filter({ visible: true })
-    await expect(trees).toContainText(spentText(comparison))
-    await expect(trees).toContainText(fullText(comparison))
+    await expect(trees).toContainText(formatAntiEntropyCost(comparison))
+    await expect(trees).toContainText(formatFullExchangeCost(comparison))
     const drawn = await trees
       .locator('g:first-child > [data-tree-node]')
       .evaluateAll((nodes) => nodes.map(({ dataset }) => [dataset.treeNode, dataset.outcome]))
@@ -168,7 +172,7 @@ test('network partitions and other replication schemes', async ({ page }) => {
   await test.step('with a leader there is no W slider, and the label moves to the new leader', async () => {
     const { model } = await openAt(page, 'quorum-leader-lost', () => 0)
     const noteOf = (name: string, step: number) =>
-      schemeNotes(model.recording.frame(step), 'leader', ['N1', 'N2', 'N3'], 'x').get(name).text
+      replicationSchemeNotes(model.recording.frame(step), 'leader', ['N1', 'N2', 'N3'], 'x').get(name).text
     await expect(node(page, 'N1').locator('title')).toContainText(noteOf('N1', 0))
     await expect(node(page, 'N1')).toHaveAttribute('data-note', /1/)
     await expect(quorum.wSlider(page)).toHaveCount(0)

@@ -1,6 +1,6 @@
-import { panelOf } from '../../src/labs/raft/figure8/picture.ts'
-import { FILES, storiesOf } from '../../src/labs/raft/figure8/runs.ts'
-import { consequenceOf, fateOf } from '../../src/labs/raft/figure8/words.ts'
+import { buildFigure8Panel } from '../../src/labs/raft/figure8/picture.ts'
+import { FIGURE8_SCENARIOS, recordFigure8Runs } from '../../src/labs/raft/figure8/runs.ts'
+import { describeFigure8Consequence, describeFigure8EntryStatus } from '../../src/labs/raft/figure8/words.ts'
 import { common } from './locators/common.ts'
 import { figure8 } from './locators/raft.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -10,8 +10,8 @@ import { modelOf } from './support/model.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('Raft, figure 8: without the own-term rule, part (d) loses a committed entry', async ({ page }) => {
-  const models = await Promise.all(FILES.map(modelOf))
-  const stories = storiesOf(models.map(({ scenario }) => scenario))
+  const models = await Promise.all(FIGURE8_SCENARIOS.map(modelOf))
+  const stories = recordFigure8Runs(models.map(({ scenario }) => scenario))
   await open(page, '#/raft/figure-8')
 
   await test.step('each outcome links to its run, in which the leader of (c) commits or does not', async () => {
@@ -30,14 +30,16 @@ test('Raft, figure 8: without the own-term rule, part (d) loses a committed entr
     await page.locator('[data-panel=c] button').click()
     await expect(page).toHaveURL(/part=c&line=in$/)
     await page.keyboard.press('ArrowRight')
-    await expect(common.narration(page)).toContainText(consequenceOf(stories.in, 'd'))
+    await expect(common.narration(page)).toContainText(describeFigure8Consequence(stories.in, 'd'))
     await figure8.withoutRule(page).click()
-    await expect(common.narration(page)).toContainText(consequenceOf(stories.out, 'd'))
+    await expect(common.narration(page)).toContainText(describeFigure8Consequence(stories.out, 'd'))
     const { label } = models[0].protocol.suite.properties.find(({ name }) => name === 'LeaderCompleteness')
     await expect(figure8.violatedProperty(page, label)).toBeVisible()
     await expect(page).toHaveURL(/part=d&line=out$/)
     await expectNoViolations(page, 'figure 8')
     await common.tableViewToggle(page).check()
-    await expect(page.getByRole('row', { name: /^d 1 3/ })).toContainText(fateOf(panelOf(stories.out, 'd')))
+    await expect(page.getByRole('row', { name: /^d 1 3/ })).toContainText(
+      describeFigure8EntryStatus(buildFigure8Panel(stories.out, 'd')),
+    )
   })
 })

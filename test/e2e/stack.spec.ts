@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
-import { costsOf } from '../../src/labs/stack/picture/costs.ts'
-import { outagesOf } from '../../src/labs/stack/picture/outages.ts'
-import { pictureOf } from '../../src/labs/stack/picture/picture.ts'
+import { layerCrashEffects } from '../../src/labs/stack/picture/costs.ts'
+import { machineOutagesOf } from '../../src/labs/stack/picture/outages.ts'
+import { buildStackViewModel } from '../../src/labs/stack/picture/picture.ts'
 import { common } from './locators/common.ts'
 import { stack } from './locators/stack.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -21,8 +21,8 @@ async function toEnd(page: Page) {
 
 /** Returns a row of the table of failure costs, as the model computes it. */
 function costAt({ recording, scenario }: RunModel, step: number, layer: string) {
-  const picture = pictureOf(recording.frame(step), scenario.config, outagesOf(recording)[0])
-  return costsOf(picture).find((cost) => cost.layer === layer)
+  const picture = buildStackViewModel(recording.frame(step), scenario.config, machineOutagesOf(recording)[0])
+  return layerCrashEffects(picture).find((cost) => cost.layer === layer)
 }
 
 test('the stack runs to get("rose") → 4 with the same hash as in Node.js, and a crash by keyboard creates a branch that survives a reload', async ({

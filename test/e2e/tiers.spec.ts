@@ -1,5 +1,5 @@
-import { percentText } from '../../src/labs/tiers/picture/words.ts'
-import { FAN_OUTS } from '../../src/labs/tiers/slowest/address.ts'
+import { formatPercentOneDecimal } from '../../src/labs/tiers/picture/words.ts'
+import { FAN_OUT_SLIDER_STOPS } from '../../src/labs/tiers/slowest/address.ts'
 import { common } from './locators/common.ts'
 import { tiers as ui } from './locators/tiers.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -28,7 +28,7 @@ test('the slider for k changes the headline and the figure, and the drawn reques
   const slowRequests = page.locator('[data-request=slow]')
   await expect(common.narration(page)).toContainText('63%')
   await expect(slowRequests).toHaveCount(12)
-  await ui.serversPerRequest(page).fill(String(FAN_OUTS.indexOf(10)))
+  await ui.serversPerRequest(page).fill(String(FAN_OUT_SLIDER_STOPS.indexOf(10)))
   await expect(common.narration(page)).toContainText('10%')
   await expect(slowRequests).toHaveCount(2)
   await ui.watchRequest(page).click()
@@ -46,7 +46,7 @@ test('K3, Extreme Computing: a cleared cache misses; without caches the database
   for (let i = 0; i < 3; i++) await common.stepForward(page).click()
   await expect(page.locator('[data-shard="1"]')).toHaveAttribute('data-found', 'miss')
   await ui.loadTab(page).click()
-  await expect(page.locator('[data-figure="hitRate"]')).toHaveText(percentText(1))
+  await expect(page.locator('[data-figure="hitRate"]')).toHaveText(formatPercentOneDecimal(1))
   await changeSettings(page, () => ui.cacheSize(page).fill('0'))
   await expect(page.locator('[data-figure="databaseReads"]')).toHaveText('10,000')
 })

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test'
-import { cursorOf } from '../../src/labs/chord/compare/comparison.ts'
-import { saidAt } from '../../src/labs/chord/compare/saidAt.ts'
-import { placeWords, summaryWords } from '../../src/labs/chord/compare/sentences.ts'
-import { ringMembers, ringsWords } from '../../src/labs/chord/picture/rings.ts'
+import { variantStepAt } from '../../src/labs/chord/compare/comparison.ts'
+import { summarizeVariantsAt } from '../../src/labs/chord/compare/saidAt.ts'
+import { describeScriptPosition, describeVariantSummaries } from '../../src/labs/chord/compare/sentences.ts'
+import { formatRingCount, formatRingMembers } from '../../src/labs/chord/picture/rings.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { comparisonOf } from '../unit/labs/chord/compare/support.ts'
 import { dht, variants } from './locators/chord.ts'
@@ -64,7 +64,9 @@ function framesWhilePressing(page: Page, key: string, count: number) {
 const modelOfPage = async (name = 'chord-broken-two-rings') => comparisonOf((await modelOf(name)).scenario)
 
 async function expectSummary(page: Page, position: number) {
-  await expect(page.getByTestId('summary')).toHaveText(summaryWords(saidAt(await modelOfPage(), position)))
+  await expect(page.getByTestId('summary')).toHaveText(
+    describeVariantSummaries(summarizeVariantsAt(await modelOfPage(), position)),
+  )
 }
 
 async function expectAdjustments(page: Page, scenario, count: number) {
@@ -119,7 +121,7 @@ test('three variants run one scenario: waiting, violations, the slider, and the 
     await expect(common.timeline(page).locator('p').first()).toHaveText(new RegExp(`^\\D*${position}\\D+45`))
     await expect(page.locator(`[data-lane="paper"] [data-broken="${position}"]`)).toBeAttached()
     await expect(page.locator('[data-lane="corrected"] [data-broken]')).toHaveCount(0)
-    await expect(page.getByText(placeWords(model, Number(position)))).toBeVisible()
+    await expect(page.getByText(describeScriptPosition(model, Number(position)))).toBeVisible()
     await page.keyboard.press('ArrowLeft')
     await expectSummary(page, Number(position) - 1)
   })
@@ -135,7 +137,7 @@ test('three variants run one scenario: waiting, violations, the slider, and the 
     await expectPosition(page, 45)
     const valueText = await slider.getAttribute('aria-valuetext')
     expect(valueText).toMatch(/^\D*45\D+45/)
-    expect(valueText).toContain(placeWords(model, 45))
+    expect(valueText).toContain(describeScriptPosition(model, 45))
     await expect(page).toHaveURL(/chord-broken-two-rings\/45\/x$/)
   })
 
@@ -158,9 +160,9 @@ test('three variants run one scenario: waiting, violations, the slider, and the 
   await test.step('the table view shows the rings and verdicts of the three variants', async () => {
     await openVariants(page, `${TWO_RINGS}/45`)
     await common.tableViewToggle(page).check()
-    const frames = model.columns.map(({ recording }, i) => recording.frame(cursorOf(model, i, 45)))
+    const frames = model.columns.map(({ recording }, i) => recording.frame(variantStepAt(model, i, 45)))
     await expect(page.locator('[data-row="rings"] td')).toHaveText(
-      frames.map((frame) => `${ringsWords(frame)}: ${ringMembers(frame)}`),
+      frames.map((frame) => `${formatRingCount(frame)}: ${formatRingMembers(frame)}`),
     )
     await expect(page.locator('[data-row="AtMostOneRing"] td')).toHaveText([
       /^\D+$/,

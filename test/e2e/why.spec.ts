@@ -1,6 +1,6 @@
 import { CauseAnalyzer } from '../../src/engine/causes/causes.ts'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { glossary } from '../../src/labs/quorum/glossary.ts'
+import { quorumGlossary } from '../../src/labs/quorum/glossary.ts'
 import { traceCauses, traceEffects } from '../../src/scene/why/story.ts'
 import { why, whyAnswers } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
@@ -81,7 +81,7 @@ test.describe('on a phone', () => {
   test('a tap defines "stale", and another tap explains why this get is stale', async ({ page }) => {
     await open(page, '#/quorum/quorum-stale-read/34')
     await why.staleVerdict(common.narration(page)).tap()
-    await expect(page.getByRole('note')).toContainText(glossary['stale|stale read'])
+    await expect(page.getByRole('note')).toContainText(quorumGlossary['stale|stale read'])
     await why.explainTerm(page).tap()
     const missed = explain(await modelOf('quorum-stale-read'), traceCauses, 34).find(({ kind }) => kind === 'missed')
     await expect(why.pane(page)).toContainText(sentenceToText(missed.sentence))

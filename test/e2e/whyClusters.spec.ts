@@ -1,11 +1,16 @@
 import type { Page } from '@playwright/test'
-import { START as GROWTH, STOPS } from '../../src/labs/tiers/deluge/address.ts'
-import { sentenceOf } from '../../src/labs/tiers/deluge/words.ts'
-import { START } from '../../src/labs/tiers/rent/address.ts'
-import { rentBeats } from '../../src/labs/tiers/rent/beats.ts'
-import { costsOf } from '../../src/labs/tiers/rent/costs.ts'
-import { breakEvenText, loadSentence, moneyText, shareText } from '../../src/labs/tiers/rent/words.ts'
-import { partOf } from '../../src/labs/tiers/stacks/parts.ts'
+import { DATA_GROWTH_SLIDER_STOPS, DEFAULT_DATA_GROWTH } from '../../src/labs/tiers/deluge/address.ts'
+import { dataGrowthHeadline } from '../../src/labs/tiers/deluge/words.ts'
+import { DEFAULT_OWN_OR_RENT } from '../../src/labs/tiers/rent/address.ts'
+import { ownOrRentKeySteps } from '../../src/labs/tiers/rent/beats.ts'
+import { computeCapacityCosts } from '../../src/labs/tiers/rent/costs.ts'
+import {
+  describeBreakEven,
+  describeLoadProfile,
+  formatCapacityPercent,
+  formatCentsAsDollars,
+} from '../../src/labs/tiers/rent/words.ts'
+import { findBigDataComponent } from '../../src/labs/tiers/stacks/parts.ts'
 import { formatByteSize, formatHumanDuration } from '../../src/ui/amounts.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
@@ -37,13 +42,15 @@ test('K1: a load is drawn by mouse and keyboard, the line of owned machines is d
   page,
 }) => {
   await open(page, '#/tiers/rent')
-  await expectNarration(page, loadSentence(START.load, costsOf(START)))
-  await expect(page.getByRole('heading', { name: breakEvenText(costsOf(START)) })).toBeVisible()
+  await expectNarration(page, describeLoadProfile(DEFAULT_OWN_OR_RENT.load, computeCapacityCosts(DEFAULT_OWN_OR_RENT)))
+  await expect(
+    page.getByRole('heading', { name: describeBreakEven(computeCapacityCosts(DEFAULT_OWN_OR_RENT)) }),
+  ).toBeVisible()
   await drag(page, await at(page, 0.01, 50), await at(page, 0.99, 50))
-  await expect(rent.owningCost(page)).toHaveText(moneyText(4800))
-  await expect(rent.rentingCost(page)).toHaveText(moneyText(12_000))
+  await expect(rent.owningCost(page)).toHaveText(formatCentsAsDollars(4800))
+  await expect(rent.rentingCost(page)).toHaveText(formatCentsAsDollars(12_000))
   await drag(page, await at(page, 1, 50), await at(page, 1, 25))
-  await expect(rent.rejectedShare(page)).toHaveText(shareText(0.5))
+  await expect(rent.rejectedShare(page)).toHaveText(formatCapacityPercent(0.5))
   for (const key of ['ArrowRight', 'PageUp', 'Shift+ArrowRight', 'ArrowUp']) await rent.loadPlot(page).press(key)
   await expect(page).toHaveURL(/load=50\.60\.61\.50.*owned=25/)
   await page.reload()
@@ -54,12 +61,12 @@ test('K1: a load is drawn by mouse and keyboard, the line of owned machines is d
 test('K1: the lecture steps through its key steps, and the load can be drawn in presenter mode', async ({ page }) => {
   await open(page, '#/lecture-2')
   await rent.lectureItem(page).click()
-  await expectNarration(page, rentBeats.beats[0].claim)
+  await expectNarration(page, ownOrRentKeySteps.beats[0].claim)
   await present(page)
   await page.keyboard.press('ArrowRight')
-  await expectNarration(page, rentBeats.beats[1].claim)
+  await expectNarration(page, ownOrRentKeySteps.beats[1].claim)
   await drag(page, await at(page, 0.01, 48), await at(page, 0.99, 48))
-  await expect(rent.rejectedShare(page)).toHaveText(shareText(0.5))
+  await expect(rent.rejectedShare(page)).toHaveText(formatCapacityPercent(0.5))
   await rent.layers(page).click()
   await expect(rent.infrastructureStack(page)).toBeVisible()
 })
@@ -80,18 +87,22 @@ test.describe('on a phone', () => {
       await screen.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x, y }] })
     }
     await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
-    await expect(rent.rentingCost(page)).toHaveText(moneyText(4_380_000))
+    await expect(rent.rentingCost(page)).toHaveText(formatCentsAsDollars(4_380_000))
   })
 })
 
 test('S1: a faster disk delays the year in which a scan exceeds a day, and more machines shorten the scan', async ({
   page,
 }) => {
-  const faster = { ...GROWTH, rate_mb_s: STOPS.rate_mb_s[STOPS.rate_mb_s.indexOf(GROWTH.rate_mb_s) + 1] }
+  const faster = {
+    ...DEFAULT_DATA_GROWTH,
+    rate_mb_s:
+      DATA_GROWTH_SLIDER_STOPS.rate_mb_s[DATA_GROWTH_SLIDER_STOPS.rate_mb_s.indexOf(DEFAULT_DATA_GROWTH.rate_mb_s) + 1],
+  }
   await open(page, '#/tiers/deluge')
-  await expectNarration(page, sentenceOf(GROWTH))
+  await expectNarration(page, dataGrowthHeadline(DEFAULT_DATA_GROWTH))
   await dataGrowth.diskRate(page).press('ArrowRight')
-  await expectNarration(page, sentenceOf(faster))
+  await expectNarration(page, dataGrowthHeadline(faster))
   await dataGrowth.machines(page).press('ArrowRight')
   await expect(dataGrowth.clusterScanTime(page, 200)).toHaveText(formatHumanDuration(4.2 * 60))
   await dataGrowth.size(page).click()
@@ -114,7 +125,7 @@ test('S2: a component highlights its dependencies, stops when one is removed, an
   await expect(page).toHaveURL(/without=mr/)
   await stacks.mapReduceLink(page).click()
   await expect(stacks.scenarioMenu(page)).toContainText(
-    JSON.parse(publicText(partOf('mr').labLink.path.split('/')[1])).title,
+    JSON.parse(publicText(findBigDataComponent('mr').labLink.path.split('/')[1])).title,
   )
   await page.goBack()
   await stacks.restore(page).click()

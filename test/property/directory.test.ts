@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  formatPlace,
-  isPossible,
-  KEYS,
-  MAX_SEED,
-  nodesAfter,
-  POWERS,
-  readPlace,
-  SIZE,
+  canApplyMembershipChange,
+  DIRECTORY_KEY_LIMITS,
+  DIRECTORY_RING_SIZE,
+  formatDirectoryState,
+  MAX_DIRECTORY_SEED,
+  NODE_COUNT_EXPONENTS,
+  nodesAfterChanges,
+  parseDirectoryState,
 } from '../../src/labs/chord/directory/place.ts'
 import {
   keysMovedByConsistentHashing,
@@ -58,13 +58,16 @@ test('modulo hashing moves exactly the keys whose remainder changes', () => {
 })
 
 const changes = fc
-  .array(fc.record({ do: fc.constantFrom('add' as const, 'remove' as const), id: fc.nat({ max: SIZE - 1 }) }), {
-    maxLength: 60,
-  })
+  .array(
+    fc.record({ do: fc.constantFrom('add' as const, 'remove' as const), id: fc.nat({ max: DIRECTORY_RING_SIZE - 1 }) }),
+    {
+      maxLength: 60,
+    },
+  )
   .map((wanted) => {
     const possible: typeof wanted = []
     for (const one of wanted) {
-      if (isPossible(nodesAfter(possible, possible.length), one)) possible.push(one)
+      if (canApplyMembershipChange(nodesAfterChanges(possible, possible.length), one)) possible.push(one)
     }
     return possible
   })
@@ -74,20 +77,20 @@ const places = fc.oneof(
     fc.record({
       part: fc.constant('keys' as const),
       keys: fc.record({
-        keys: fc.integer(KEYS),
-        seed: fc.nat({ max: MAX_SEED }),
-        key: fc.nat({ max: SIZE - 1 }),
+        keys: fc.integer(DIRECTORY_KEY_LIMITS),
+        seed: fc.nat({ max: MAX_DIRECTORY_SEED }),
+        key: fc.nat({ max: DIRECTORY_RING_SIZE - 1 }),
         changes: fc.constant(made),
         cursor: fc.nat({ max: made.length }),
       }),
-      queries: fc.constant(readPlace('').place.queries),
+      queries: fc.constant(parseDirectoryState('').place.queries),
     }),
   ),
   fc.record({
     part: fc.constant('queries' as const),
-    keys: fc.constant(readPlace('').place.keys),
+    keys: fc.constant(parseDirectoryState('').place.keys),
     queries: fc.record({
-      power: fc.integer(POWERS),
+      power: fc.integer(NODE_COUNT_EXPONENTS),
       design: fc.constantFrom('directory' as const, 'successors' as const, 'fingers' as const),
       trouble: fc.constantFrom('none' as const, 'crashed' as const, 'wrecked' as const),
     }),
@@ -97,7 +100,7 @@ const places = fc.oneof(
 test('the page’s state survives a round trip through the URL', () => {
   fc.assert(
     fc.property(places, (place) => {
-      expect(readPlace(formatPlace(place))).toEqual({ place, faults: [] })
+      expect(parseDirectoryState(formatDirectoryState(place))).toEqual({ place, faults: [] })
     }),
   )
 })
@@ -115,12 +118,12 @@ test('any URL parses to a valid state that survives a round trip', () => {
   )
   fc.assert(
     fc.property(hostile, (rest) => {
-      const { place } = readPlace(rest)
+      const { place } = parseDirectoryState(rest)
       const { keys } = place
       keys.changes.forEach((change, i) => {
-        expect(isPossible(nodesAfter(keys.changes, i), change)).toBe(true)
+        expect(canApplyMembershipChange(nodesAfterChanges(keys.changes, i), change)).toBe(true)
       })
-      expect(readPlace(formatPlace(place))).toEqual({ place, faults: [] })
+      expect(parseDirectoryState(formatDirectoryState(place))).toEqual({ place, faults: [] })
     }),
   )
 })

@@ -1,6 +1,6 @@
 import { expect, vi } from 'vitest'
 import { factsOfFrame, valueAtResultPath } from '../../src/engine/run/claim.ts'
-import type { Lessons } from '../../src/labs/lesson.ts'
+import type { LabLessons } from '../../src/labs/lesson.ts'
 import { useSession } from '../../src/store/session.ts'
 import { publicScenario } from './scenarios.ts'
 
@@ -8,7 +8,7 @@ const opened = () => useSession.getState().opened
 const recordingEnds = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
 
 /** Presses the button of a scenario's summary. Returns a function that reads a fact of the run that follows. */
-export async function factsAfterSuggestion({ byScenario }: Lessons, name: string) {
+export async function factsAfterSuggestion({ byScenario }: LabLessons, name: string) {
   // Moving to a step cancels the animation frame, and Node.js has no such function.
   vi.stubGlobal('cancelAnimationFrame', () => {})
   await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: 100_000 })

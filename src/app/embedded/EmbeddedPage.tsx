@@ -1,4 +1,4 @@
-import { labs } from '../../labs/registry.ts'
+import { LABS } from '../../labs/registry.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Brand } from '../Brand.tsx'
@@ -11,10 +11,10 @@ import { RunPage } from './RunPage.tsx'
 
 /** Shows a run inside an iframe on another site. */
 export function EmbeddedPage() {
-  useLink(labs)
+  useLink(LABS)
   const page = useView((view) => view.page)
   const opened = useSession((session) => session.opened)
-  const views = useLabViews(labs.find(({ id }) => id === opened?.scenario.lab))
+  const views = useLabViews(LABS.find(({ id }) => id === opened?.scenario.lab))
   const layer = useLayer()
   return (
     <Through lens={layer?.lens}>

@@ -1,5 +1,5 @@
 import { MessageCircleQuestion, Monitor, Settings2 } from 'lucide-react'
-import type { LabViews, ListedLab } from '../../labs/lab.ts'
+import type { LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useSession } from '../../store/session.ts'
 import { type PageRoute, useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -14,7 +14,7 @@ import { NavigationMenus } from './NavigationMenus.tsx'
 
 interface Props {
   /** Undefined on the home page. */
-  readonly lab: ListedLab | undefined
+  readonly lab: LabWithContents | undefined
   /** Undefined while a run is shown. */
   readonly page: PageRoute | undefined
   readonly views: LabViews | undefined

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import { TOPICS, topicOf } from '../../labs/topics.ts'
+import { findTopic, TOPICS } from '../../labs/topics.ts'
 import { useLecture } from '../../store/lecture.ts'
 import { builtInNameOf } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
@@ -17,7 +17,7 @@ export function NavigationMenus({ lab = '', page }: { lab: string | undefined; p
   const followedLecture = useLecture(({ lecture }) => lecture)
   const scenarioName = useSession(({ opened }) => opened && builtInNameOf(opened))
   const currentLecture = page?.kind === 'lecture' ? page.id : page?.kind === 'home' ? undefined : followedLecture
-  const currentTopic = topicOf(lab, page?.kind === 'lab' ? page.id : scenarioName)
+  const currentTopic = findTopic(lab, page?.kind === 'lab' ? page.id : scenarioName)
   const lectureLinks = (className?: string) =>
     [LECTURE_1, LECTURE_2].map(({ id, title, about }) => (
       <MenuLink

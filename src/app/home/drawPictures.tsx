@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { Recorder } from '../../engine/record/recorder.ts'
-import type { Thumbnail } from '../../labs/lab.ts'
-import { labs } from '../../labs/registry.ts'
+import type { LabThumbnail } from '../../labs/lab.ts'
+import { LABS } from '../../labs/registry.ts'
 import { TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
@@ -29,7 +29,7 @@ const COVERS: Readonly<Record<string, Cover>> = {
 }
 
 const thumbnails = Object.values(
-  import.meta.glob<Thumbnail>('../../labs/*/*Thumbnail.tsx', { eager: true, import: 'thumbnail' }),
+  import.meta.glob<LabThumbnail>('../../labs/*/*Thumbnail.tsx', { eager: true, import: 'thumbnail' }),
 )
 
 const texts = import.meta.glob<string>('/public/scenarios/*.json', { query: '?raw', import: 'default' })
@@ -51,7 +51,7 @@ export async function drawStops(): Promise<Record<string, StopPicture>> {
 
 /** Returns the entries that the scenario picker shows with a thumbnail. */
 async function firstLessons(): Promise<Pictured[]> {
-  const listed = await Promise.all(labs.map(async (lab) => ({ ...lab, ...(await lab.loadContents()) })))
+  const listed = await Promise.all(LABS.map(async (lab) => ({ ...lab, ...(await lab.loadContents()) })))
   return TOPICS.flatMap((topic) => {
     const lab = listed.find(({ id }) => id === topic.lab)
     const entries = (lab && pickerSections(lab, topic)[0]?.entries) ?? []
@@ -66,7 +66,7 @@ async function pictured({ place }: Pictured): Promise<Stop['place']> {
 }
 
 async function entryOf({ lab, name }: Stop['place']) {
-  const contents = await labs.find(({ id }) => id === lab)?.loadContents()
+  const contents = await LABS.find(({ id }) => id === lab)?.loadContents()
   return contents?.pages.find(({ id }) => id === name)
 }
 
@@ -92,7 +92,7 @@ async function record(name: string) {
   return { scenario: read.scenario, recording: recorder.recording }
 }
 
-async function drawStop({ Drawing }: Thumbnail, name: string): Promise<StopPicture> {
+async function drawStop({ Drawing }: LabThumbnail, name: string): Promise<StopPicture> {
   const { scenario, recording } = await record(name)
   const { config, beats = [] } = scenario
   const placed = locateKeySteps(recording, beats, true)

@@ -1,4 +1,4 @@
-import type { Destination } from '../../labs/lesson.ts'
+import type { LessonLink } from '../../labs/lesson.ts'
 
 /** The run that the Start button and the → key open. */
 export const START_SCENARIO = 'chord-join-50'
@@ -7,7 +7,7 @@ export const START_SCENARIO = 'chord-join-50'
 export interface CardText {
   readonly description: string
   /** A second lesson of the topic that is worth a direct link. */
-  readonly secondLesson: Destination
+  readonly secondLesson: LessonLink
 }
 
 /** The cards by topic ID, in display order. Chord is first, because the Start button above it opens Chord. */

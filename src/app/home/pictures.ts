@@ -1,4 +1,4 @@
-import type { PageBeat } from '../../labs/lab.ts'
+import type { LabPageKeyStep } from '../../labs/lab.ts'
 
 /** The data that the build computes for the home page. */
 export interface HomePictures {
@@ -16,7 +16,7 @@ export interface StopPicture {
   readonly svg: string
   readonly beats: number
   /** The key steps of a page. Absent for a run, whose scenario contains its key steps. */
-  readonly pageKeySteps?: readonly PageBeat[]
+  readonly pageKeySteps?: readonly LabPageKeyStep[]
 }
 
 /** The size at which thumbnails are rendered, large enough for a lab's shapes. The page scales them down. */

@@ -1,6 +1,6 @@
 import { ArrowLeft } from 'lucide-react'
 import { useEffect } from 'react'
-import { labs } from '../../labs/registry.ts'
+import { LABS } from '../../labs/registry.ts'
 import { setActiveLayer } from '../../store/inside.ts'
 import type { LayerLens } from '../../store/lens.ts'
 import { useView } from '../../store/view.ts'
@@ -15,7 +15,7 @@ export function LayerBar({ lens, whole }: { lens: LayerLens; whole: string }) {
   // Preload the other layers, or the whole run would flash during a switch. A load error is reported when the user
   // opens that layer.
   useEffect(() => {
-    for (const lab of labs) if (lens.all().some((one) => one.lab === lab.id)) loadLabViews(lab).catch(() => {})
+    for (const lab of LABS) if (lens.all().some((one) => one.lab === lab.id)) loadLabViews(lab).catch(() => {})
   }, [lens])
   return (
     <nav className={`${styles.bar} ${presenting ? styles.presenting : ''}`} aria-label="Layers" data-layer-bar>

@@ -1,5 +1,5 @@
 import type { LabViews } from '../../labs/lab.ts'
-import { labs } from '../../labs/registry.ts'
+import { LABS } from '../../labs/registry.ts'
 import type { LayerLens } from '../../store/lens.ts'
 import { useView } from '../../store/view.ts'
 import { useLabViews } from '../labParts.ts'
@@ -13,6 +13,6 @@ export interface ShownLayer {
 /** Returns the layer that the user has opened, once its lab is loaded. */
 export function useLayer(): ShownLayer | undefined {
   const lens = useView((view) => view.lens)
-  const views = useLabViews(labs.find(({ id }) => id === lens?.lab))
+  const views = useLabViews(LABS.find(({ id }) => id === lens?.lab))
   return lens && views && { lens, views }
 }

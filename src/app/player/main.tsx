@@ -2,7 +2,7 @@ import { createRoot } from 'react-dom/client'
 import { formatErrorLines } from '../../engine/scenario/fault.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import { withScenarioFiles } from '../../engine/scenario/scenario.ts'
-import { labs } from '../../labs/registry.ts'
+import { LABS } from '../../labs/registry.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { usePlayer } from '../../store/player.ts'
@@ -32,7 +32,7 @@ async function start(): Promise<void> {
   if (!checked.ok) throw new Error(formatErrorLines(checked.faults).join('\n'))
   const scenario = withScenarioFiles(checked.scenario, run.files)
   await prepareScenario(scenario, { now: () => performance.now() })
-  const views = await labs.find(({ id }) => id === lab)?.load()
+  const views = await LABS.find(({ id }) => id === lab)?.load()
   root.render(<RunPage views={views} home={NAME} />)
   usePlayer.getState().setSteppingMode(run.pace)
   await openScenario(scenario, { builtIn: undefined }, { cursor: run.step })

@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import { use, useMemo } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
-import type { Destination, Lesson, Suggestion } from '../../labs/lesson.ts'
+import type { Lesson, LessonLink, LessonSuggestion } from '../../labs/lesson.ts'
 import { summarizeRun } from '../../scene/runSummary.ts'
 import { adjacentLectureStop, stepThroughLecture, useLecture } from '../../store/lecture.ts'
 import type { OpenRun } from '../../store/opened.ts'
@@ -40,14 +40,14 @@ export function SummaryCard() {
   )
 }
 
-const follow = (suggestion: Suggestion) => ('path' in suggestion ? openPath(suggestion.path) : suggestion.run())
+const follow = (suggestion: LessonSuggestion) => ('path' in suggestion ? openPath(suggestion.path) : suggestion.run())
 
 function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: OpenRun; views: LabViews }) {
   return useMemo(() => summarizeRun(recording, protocol, scenario, views), [recording, protocol, scenario, views])
 }
 
 /** During a lecture, the button goes to the next lecture stop instead of the next topic. */
-function NextButton({ next }: { next: Destination }) {
+function NextButton({ next }: { next: LessonLink }) {
   const isInLecture = useLecture(() => adjacentLectureStop(1) !== undefined)
   return (
     <Button

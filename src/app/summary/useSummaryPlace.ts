@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { Pane } from '../../labs/lab.ts'
+import type { SidebarPane } from '../../labs/lab.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { useRunSummary } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
@@ -7,7 +7,7 @@ import { isAtEndOfRun, useSummarySlot } from '../../ui/SummarySlot.tsx'
 import { useWalk } from '../export/useWalk.ts'
 import { SummaryCard } from './SummaryCard.tsx'
 
-export const SUMMARY: Pane = { id: 'Summary', label: 'Summary', Content: SummaryCard, kind: 'state' }
+export const SUMMARY: SidebarPane = { id: 'Summary', label: 'Summary', Content: SummaryCard, kind: 'state' }
 
 /**
  * Returns where to render the summary: the stage's slot or the sidebar. Returns undefined before the end of the run.

@@ -1,5 +1,5 @@
 import { use } from 'react'
-import type { Pane } from '../../labs/lab.ts'
+import type { SidebarPane } from '../../labs/lab.ts'
 import { useSession } from '../../store/session.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { LabContext } from '../labContext.ts'
@@ -7,7 +7,7 @@ import { FEATURES } from './features.ts'
 import { planFeature } from './planFeature.ts'
 import styles from './TryIt.module.css'
 
-export const TRY_IT: Pane = { id: 'TryIt', label: 'Try it', Content: TryIt, kind: 'state' }
+export const TRY_IT: SidebarPane = { id: 'TryIt', label: 'Try it', Content: TryIt, kind: 'state' }
 
 /** Lists the experiments that the user can try on a run. Each entry goes to a suitable step and starts its feature. */
 function TryIt() {

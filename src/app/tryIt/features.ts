@@ -1,5 +1,5 @@
 import { CircleX, Columns2, Flag, ListX, type LucideIcon, MailX, Search, Split } from 'lucide-react'
-import { topicOf } from '../../labs/topics.ts'
+import { findTopic } from '../../labs/topics.ts'
 import {
   findFromCursor,
   suggestLineToDisable,
@@ -131,8 +131,8 @@ function planDeliveryOrders({ opened: { recording, cursor }, views }: FeatureCon
 function planChallenge({ opened, scenarios }: FeatureContext): Plan {
   const { lab } = opened.scenario
   const challenges = scenarios.filter(({ name }) => name.startsWith(`${lab}-challenge-`))
-  const topic = topicOf(lab, builtInNameOf(opened))
-  const challenge = challenges.find(({ name }) => topicOf(lab, name) === topic) ?? challenges[0]
+  const topic = findTopic(lab, builtInNameOf(opened))
+  const challenge = challenges.find(({ name }) => findTopic(lab, name) === topic) ?? challenges[0]
   return challenge && { start: () => openPath(`/${lab}/${challenge.name}`) }
 }
 

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
-import type { PageProps } from '../../labs/lab.ts'
+import type { LabPageProps } from '../../labs/lab.ts'
 import { type BothSides, mapBothSides } from '../../scene/versus/pairing.ts'
 import { UNDO_MERGE_WINDOW_ms } from '../../store/deeds.ts'
 import { formatLink, MAX_LINK_LENGTH } from '../../store/link.ts'
@@ -23,7 +23,7 @@ import styles from './VersusPage.module.css'
  * Shows two runs side by side. It uses the runs in the URL, or else the page's default runs, or else the open run and
  * the run that it was derived from.
  */
-export function VersusPage({ lab, urlState, saveUrlState, runs }: PageProps) {
+export function VersusPage({ lab, urlState, saveUrlState, runs }: LabPageProps) {
   const [usual] = useState(() => runs ?? ofSession(lab))
   const read = useCallback((text: string) => parseCompareUrlState(text, usual ?? [`/${lab}`, `/${lab}`]), [usual, lab])
   const format = useCallback((state: CompareUrlState) => formatCompareUrlState(state, runs), [runs])

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { Lab, LabViews, ListedLab } from '../../labs/lab.ts'
-import { labs } from '../../labs/registry.ts'
+import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
+import { LABS } from '../../labs/registry.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import type { ComparedRun } from '../../scene/versus/pairing.ts'
 import { resolveLink } from '../../store/linkedPlace.ts'
@@ -12,7 +12,7 @@ import { loadTarget, type Wrong } from '../linkTarget.ts'
 
 /** One of the two compared runs, recorded and with its lab's views. */
 export interface Side extends ComparedRun {
-  readonly lab: ListedLab
+  readonly lab: LabWithContents
   readonly views: LabViews
   /** The run at the step that its link specifies. */
   readonly opened: OpenRun
@@ -48,12 +48,12 @@ export function useSide(path: string): SideLoad {
 }
 
 async function record(path: string, signal: AbortSignal, tell: (news: SideLoad) => void): Promise<SideLoad> {
-  const target = await loadTarget(path, labs)
+  const target = await loadTarget(path, LABS)
   if ('title' in target) return { error: target }
   const { link, source } = target
   const protocol = getLoadedProtocol(target.scenario.lab)
   assertScenarioFitsPage(protocol, target.scenario)
-  const named = labs.find(({ id }) => id === protocol.lab) as Lab
+  const named = LABS.find(({ id }) => id === protocol.lab) as Lab
   const [lab, views, place] = await Promise.all([
     listLab(named),
     loadLabViews(named),

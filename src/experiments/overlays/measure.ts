@@ -14,7 +14,7 @@ import { type DhtLookupRequest, generateLookupRequests, workloadNodeIds } from '
 
 /** The results for one DHT. */
 export interface DhtMeasurement {
-  /** The metrics by suffix. The summary adds the DHT's name as a prefix, so `Hops` becomes `canHops`. */
+  /** The metrics by suffix. The summary adds the DHT's name as a prefix, so `OverlayHopArrows` becomes `canHops`. */
   readonly figures: Readonly<Record<string, number>>
   readonly points: ExperimentSeries['points']
 }

@@ -41,7 +41,7 @@ export class DhtTestbed {
   readonly #kernel: AnyDhtKernel
   readonly #groundTruth: ReturnType<DhtAdapter['groundTruth']>
 
-  /** Fails the same nodes as the `failPart` action would, so they are the same in every DHT. */
+  /** Fails the same nodes as the `crashRandomNodes` action would, so they are the same in every DHT. */
   constructor(adapter: DhtAdapter, tables: DhtNodeStates, percent = 0) {
     this.adapter = adapter
     this.tables = tables

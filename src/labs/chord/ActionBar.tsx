@@ -9,21 +9,21 @@ import { StackLayerContext } from '../../ui/inLayer.ts'
 import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
 import { useStableValue } from '../../ui/useKept.ts'
 import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
-import { DhtForms, latestLookup } from '../dht/DhtForms.tsx'
-import { maintainAll } from '../dht/maintenance.ts'
-import { identifierField, performNamed, typed } from '../dht/names.ts'
+import { DhtActionForms, findLatestLookup } from '../dht/DhtForms.tsx'
+import { runMaintenanceOnAllNodes } from '../dht/maintenance.ts'
+import { createIdentifierField, parseIdentifierOrName, performWithHashedNames } from '../dht/names.ts'
 import styles from './ActionBar.module.css'
-import { layersOf } from './layers.ts'
-import { defaultContact, joinedNodes } from './picture/contacts.ts'
-import { isSameList } from './picture/ground.ts'
+import { getChordLayerOptions } from './layers.ts'
+import { defaultContactNode, listJoinedChordNodes } from './picture/contacts.ts'
+import { isShallowEqualList } from './picture/ground.ts'
 
-const BY = [
+const ROUTING_OPTIONS = [
   { value: 'finger', text: 'Finger tables' },
   { value: 'successor', text: 'Successors only' },
 ] as const
 
 /** The actions that the user can perform on the ring at any step, such as a lookup or a join. */
-export function ActionBar({
+export function ChordActionBar({
   config,
   frame,
   selected,
@@ -32,45 +32,50 @@ export function ActionBar({
   frame: Frame<unknown>
   selected: DhtId | undefined
 }) {
-  const live = useStableValue(joinedNodes(frame), isSameList)
+  const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
   const control = useExclusiveOpen()
-  if (use(StackLayerContext)) return <PhoneViewMenu layers={layersOf(config.routing)} />
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={getChordLayerOptions(config.routing)} />
   return (
     <div className={styles.bar}>
       {live.length === 0 ? (
         <ActionForm
           {...control('create')}
           label="Add a node"
-          fields={[{ name: 'node', label: 'Identifier', ...identifierField(config.bits), initial: '0' }]}
-          onSubmit={({ node }) => performNamed({ do: 'create', node: typed(node) }, config.bits, node)}
+          fields={[{ name: 'node', label: 'Identifier', ...createIdentifierField(config.bits), initial: '0' }]}
+          onSubmit={({ node }) =>
+            performWithHashedNames({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node)
+          }
         />
       ) : (
-        <DhtForms
+        <DhtActionForms
           bits={config.bits}
           world={frame}
           live={live}
-          selected={defaultContact(frame, live, selected)}
-          keys={KEYS}
+          selected={defaultContactNode(frame, live, selected)}
+          keys={DEFAULT_KEYS}
           routingChoice={{
             field: {
               name: 'routing',
               label: 'Routing',
               kind: 'choice',
-              options: BY,
-              initial: (latestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing,
+              options: ROUTING_OPTIONS,
+              initial: (findLatestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing,
             },
             defaultValue: config.routing,
           }}
         >
-          <Button title="Run one round of stabilization and other maintenance on every live node" onClick={maintainAll}>
+          <Button
+            title="Run one round of stabilization and other maintenance on every live node"
+            onClick={runMaintenanceOnAllNodes}
+          >
             Stabilize all nodes
           </Button>
-        </DhtForms>
+        </DhtActionForms>
       )}
-      <PhoneViewMenu layers={layersOf(config.routing)} />
+      <PhoneViewMenu layers={getChordLayerOptions(config.routing)} />
     </div>
   )
 }
 
 /** The keys used in the lecture slides. */
-const KEYS = { sought: 37, stored: 14 } as const
+const DEFAULT_KEYS = { sought: 37, stored: 14 } as const

@@ -2,17 +2,23 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { NumberStepper } from '../../ui/Stepper.tsx'
-import { MAX_BITS, minRingBits, resizeRing } from './ownRing.ts'
+import { MAX_CUSTOM_RING_BITS, minRingBits, resizeRing } from './ownRing.ts'
 
 /** Sets m, the number of bits in an identifier. */
-export function BitsStepper({ scenario, onChanged }: { scenario: Scenario; onChanged?: (bits: number) => void }) {
+export function IdentifierBitsStepper({
+  scenario,
+  onChanged,
+}: {
+  scenario: Scenario
+  onChanged?: (bits: number) => void
+}) {
   return (
     <NumberStepper
       label="m"
       title="Number of bits in an identifier. Identifiers range from 0 to 2^m − 1."
       value={(scenario.config as ChordConfig).bits}
       min={minRingBits(scenario)}
-      max={MAX_BITS}
+      max={MAX_CUSTOM_RING_BITS}
       onChange={(bits) => {
         editScenario('m', (old) => resizeRing(old, bits))
         onChanged?.(bits)

@@ -2,9 +2,9 @@ import { use } from 'react'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { useSession } from '../../store/session.ts'
 import { CompareSideContext } from '../../store/versus/side.ts'
-import { RunFields } from '../dht/RunFields.tsx'
-import { BitsStepper } from './BitsStepper.tsx'
-import { ProtocolFields } from './ProtocolFields.tsx'
+import { DelayAndSeedFields } from '../dht/RunFields.tsx'
+import { IdentifierBitsStepper } from './BitsStepper.tsx'
+import { ChordProtocolFields } from './ProtocolFields.tsx'
 
 /** The settings of a Chord scenario. Each change runs the scenario again. */
 export function ChordParameters() {
@@ -14,9 +14,9 @@ export function ChordParameters() {
   if (scenario === undefined) return null
   return (
     <>
-      {isCompared && <BitsStepper scenario={scenario} />}
-      <ProtocolFields config={scenario.config as ChordConfig} />
-      <RunFields latency={scenario.network.latency_ms} />
+      {isCompared && <IdentifierBitsStepper scenario={scenario} />}
+      <ChordProtocolFields config={scenario.config as ChordConfig} />
+      <DelayAndSeedFields latency={scenario.network.latency_ms} />
     </>
   )
 }

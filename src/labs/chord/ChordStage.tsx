@@ -13,37 +13,42 @@ import { isAtEndOfRun, SummarySlot } from '../../ui/SummarySlot.tsx'
 import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useElementSize } from '../../ui/useSize.ts'
 import { ZoomButtons } from '../../ui/ZoomButtons.tsx'
-import { ActionBar } from './ActionBar.tsx'
+import { ChordActionBar } from './ActionBar.tsx'
 import styles from './ChordStage.module.css'
-import { nodeAt } from './drawing/marks.ts'
-import { hasFullPanel, hasTwoColumns, MEDIUM, WIDE } from './drawing/stageLayout.ts'
-import { hasFreeOutside, stageMarks } from './drawing/stageMarks.ts'
+import { hitTestRingNode } from './drawing/marks.ts'
+import {
+  hasFullWidthNodeCards,
+  hasTwoCardColumns,
+  MEDIUM_RING_STAGE_px,
+  WIDE_RING_STAGE_px,
+} from './drawing/stageLayout.ts'
+import { buildChordStageShapes, isRingOutsideFree } from './drawing/stageMarks.ts'
 import { ChangedPointersNote } from './figure/ChangedPointersNote.tsx'
 import { FingerIntervals } from './figure/FingerIntervals.tsx'
 import { FingerTablePanel } from './figure/FingerTablePanel.tsx'
-import { LookupPanel } from './figure/LookupPanel.tsx'
+import { LookupComparisonPanel } from './figure/LookupPanel.tsx'
 import { MachineArcs } from './figure/MachineArcs.tsx'
 import { RingCanvas } from './figure/RingCanvas.tsx'
 import { RingFigure } from './figure/RingFigure.tsx'
 import { RingOverlay } from './figure/RingOverlay.tsx'
-import { StageCards } from './figure/StageCards.tsx'
-import { Survivors } from './figure/Survivors.tsx'
+import { ChordStageCards } from './figure/StageCards.tsx'
+import { LookupSuccessNotice } from './figure/Survivors.tsx'
 import { useFingerTable } from './figure/useFingerTable.ts'
-import { useInSight, useRingScene } from './figure/useRingScene.ts'
-import { moveItems, nodeHold } from './hands/nodeHold.tsx'
-import { layersOf } from './layers.ts'
-import { nodeActions } from './nodeActions.ts'
-import { useShownPaths } from './pathLayers.ts'
-import { shownComparison, wrongAnswerAt } from './picture/lookups.ts'
-import { isBroken } from './picture/rings.ts'
-import { runChangesAt } from './picture/runChanges.ts'
-import { wrongText } from './picture/wrongAnswer.ts'
-import { RingTable } from './RingTable.tsx'
-import { useInspectedNode } from './useInspectedNode.ts'
-import { useStagePlan } from './useStagePlan.ts'
+import { useKeepRingNodeVisible, useRingViewport } from './figure/useRingScene.ts'
+import { createRingNodeDrag, getMoveNodeMenuItems } from './hands/nodeHold.tsx'
+import { getChordLayerOptions } from './layers.ts'
+import { getChordNodeMenuItems } from './nodeActions.ts'
+import { useShownLookupPaths } from './pathLayers.ts'
+import { findCurrentWrongLookup, findVisibleLookupComparison } from './picture/lookups.ts'
+import { isRingBroken } from './picture/rings.ts'
+import { findRunPointerChanges } from './picture/runChanges.ts'
+import { describeWrongLookup } from './picture/wrongAnswer.ts'
+import { ChordTableView } from './RingTable.tsx'
+import { useInspectedChordNode } from './useInspectedNode.ts'
+import { useChordStageLayout } from './useStagePlan.ts'
 
 /** Larger rings are not checked for splits after every step. */
-const MAX_SURVEYED = 64
+const MAX_NODES_FOR_SPLIT_CHECK = 64
 /** In pixels before zoom. */
 const PLOT_WIDTH = 246
 const CRASH_ACTIONS: readonly string[] = ['crash', 'fail', 'failPart']
@@ -62,31 +67,31 @@ function Stage({ opened }: { opened: OpenRun }) {
   const identifiers = 2 ** config.bits
   const presenting = useView((view) => view.presenting)
   const clicked = useView((view) => view.selected) as DhtId | undefined
-  const inspected = useInspectedNode()
+  const inspected = useInspectedChordNode()
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
-  const offered = layersOf(config.routing)
-  const layers = useLayerVisibility(offered)
-  const [shownPaths] = useShownPaths()
-  const comparison = useMemo(() => shownComparison(frame, config), [frame, config])
-  const wrong = useMemo(() => wrongAnswerAt(frame), [frame])
-  const broken = useMemo(() => frame.addresses.length <= MAX_SURVEYED && isBroken(frame), [frame])
+  const layerOptions = getChordLayerOptions(config.routing)
+  const layers = useLayerVisibility(layerOptions)
+  const [shownPaths] = useShownLookupPaths()
+  const comparison = useMemo(() => findVisibleLookupComparison(frame, config), [frame, config])
+  const wrongAnswer = useMemo(() => findCurrentWrongLookup(frame), [frame])
+  const broken = useMemo(() => frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame), [frame])
 
   const candidate = useFingerTable(frame, clicked, config.bits)
   const isSearching = candidate?.table.search !== undefined
-  const fingersMatter = config.routing === 'finger' ? layers.fingers : isSearching
+  const showsFingers = config.routing === 'finger' ? layers.fingers : isSearching
   // The compared lookups share the side panel with the finger table. The table wins when a node is clicked or searches
   // its fingers.
-  const hasTable = fingersMatter && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
+  const hasTable = showsFingers && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
   const fingers = hasTable ? candidate : undefined
   const hasSidePanel = fingers !== undefined || (comparison !== undefined && !layers.table)
-  const plan = useStagePlan(size, config, hasSidePanel, frame.addresses.length)
-  const layout = plan?.ring
-  const side = plan?.side
+  const stageLayoutResult = useChordStageLayout(size, config, hasSidePanel, frame.addresses.length)
+  const layout = stageLayoutResult?.ring
+  const side = stageLayoutResult?.side
 
   const isAtEnd = isAtEndOfRun(opened)
   const runChanges = useMemo(
-    () => (isAtEnd && !hasSidePanel ? runChangesAt(frame) : undefined),
+    () => (isAtEnd && !hasSidePanel ? findRunPointerChanges(frame) : undefined),
     [isAtEnd, hasSidePanel, frame],
   )
   const showsWholeRun = runChanges !== undefined
@@ -98,7 +103,7 @@ function Stage({ opened }: { opened: OpenRun }) {
   }, [stepFocus, runChanges])
 
   const selected = fingers?.table.owner ?? inspected
-  const ring = useRingScene(box, {
+  const ring = useRingViewport(box, {
     frame,
     focus,
     selected,
@@ -109,10 +114,10 @@ function Stage({ opened }: { opened: OpenRun }) {
   })
   const { scene, hovered } = ring
   const hasFingerTable = fingers !== undefined
-  const marks = useMemo(
+  const shapes = useMemo(
     () =>
       scene &&
-      stageMarks(scene, {
+      buildChordStageShapes(scene, {
         frame,
         scenario,
         focus,
@@ -141,38 +146,38 @@ function Stage({ opened }: { opened: OpenRun }) {
     ],
   )
   const actions = useMemo(
-    () => <ActionBar config={config} frame={frame} selected={inspected} />,
+    () => <ChordActionBar config={config} frame={frame} selected={inspected} />,
     [config, frame, inspected],
   )
-  useInSight(stepFocus.nodes[0] as DhtId | undefined, layout)
+  useKeepRingNodeVisible(stepFocus.nodes[0] as DhtId | undefined, layout)
 
   const ids = scene?.snapshot.ids ?? []
-  const drawn = layers.table ? undefined : marks
-  const newcomer = marks?.newcomer?.id
+  const visibleShapes = layers.table ? undefined : shapes
+  const newcomer = shapes?.newcomer?.id
   const zoom = layout?.zoom ?? 1
   const width = size?.width ?? 0
-  const columns = size && !side && hasTwoColumns(size, zoom, presenting) ? 'two' : undefined
-  const hasOuterIntervals = hasFingerTable && marks !== undefined && hasFreeOutside(marks)
+  const columns = size && !side && hasTwoCardColumns(size, zoom, presenting) ? 'two' : undefined
+  const hasOuterIntervals = hasFingerTable && shapes !== undefined && isRingOutsideFree(shapes)
   // On a phone, the statistics of the whole ring appear in the State pane instead.
   const hasSurvivors =
     !layers.table &&
-    width >= MEDIUM &&
-    (side !== undefined || !presenting || width >= WIDE) &&
+    width >= MEDIUM_RING_STAGE_px &&
+    (side !== undefined || !presenting || width >= WIDE_RING_STAGE_px) &&
     frame.addresses.some((id) => frame.status(id) === 'crashed')
-  const notice = wrong ? (
-    <p className={styles.wrong} role="status" data-wrong-answer={wrong.key}>
-      {wrongText(wrong)}
+  const notice = wrongAnswer ? (
+    <p className={styles.wrong} role="status" data-wrong-answer={wrongAnswer.key}>
+      {describeWrongLookup(wrongAnswer)}
     </p>
   ) : (
-    hasSurvivors && <Survivors frame={frame} scenario={opened.scenario} broken={broken} />
+    hasSurvivors && <LookupSuccessNotice frame={frame} scenario={opened.scenario} broken={broken} />
   )
   const panelNotice = side !== undefined && !side.panel.isBelowRing && notice
   const lookups = comparison && (
-    <LookupPanel
+    <LookupComparisonPanel
       comparison={comparison}
       frame={frame}
       scenario={opened.scenario}
-      plot={width < MEDIUM ? undefined : PLOT_WIDTH}
+      plot={width < MEDIUM_RING_STAGE_px ? undefined : PLOT_WIDTH}
     />
   )
   const rightOfRing = side ? width - side.bounds.right : 0
@@ -184,56 +189,59 @@ function Stage({ opened }: { opened: OpenRun }) {
       label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       selected={frame.status(selected as DhtId) === undefined ? undefined : selected}
-      menuOf={(id) => [...nodeActions(id as DhtId, world, opened.scenario), ...moveItems(drawn, id as DhtId)]}
-      getDragBehavior={(thing) =>
+      menuOf={(id) => [
+        ...getChordNodeMenuItems(id as DhtId, world, opened.scenario),
+        ...getMoveNodeMenuItems(visibleShapes, id as DhtId),
+      ]}
+      getDragBehavior={(target) =>
         // If dragging pans the camera, only the selected node can be dragged.
-        drawn && 'node' in thing && (!ring.movable || thing.node === clicked)
-          ? nodeHold(drawn, thing.node as DhtId)
+        visibleShapes && 'node' in target && (!ring.movable || target.node === clicked)
+          ? createRingNodeDrag(visibleShapes, target.node as DhtId)
           : undefined
       }
       background={size && scene?.usesCanvas && <RingCanvas scene={scene} size={size} layers={layers} />}
-      nodeUnder={ring.movable && marks ? (at) => nodeAt(marks, at) : undefined}
+      nodeUnder={ring.movable && shapes ? (at) => hitTestRingNode(shapes, at) : undefined}
       onHover={ring.hover}
       staticLayer={
-        marks && (
+        shapes && (
           <g data-key-object={hasFingerTable ? undefined : true}>
             <RingFigure
-              marks={marks}
+              marks={shapes}
               chosen={fingers?.table.owner ?? clicked}
               hasInnerDial={hasOuterIntervals}
               beneath={
                 // A ring that is drawn on a canvas has too many machines to tell apart.
-                marks.scene.usesCanvas || (
-                  <MachineArcs world={world} marks={marks} ids={ids} scenario={opened.scenario} />
+                shapes.scene.usesCanvas || (
+                  <MachineArcs world={world} marks={shapes} ids={ids} scenario={opened.scenario} />
                 )
               }
               above={
                 <>
                   {fingers && side && (
-                    <FingerIntervals view={fingers} marks={marks} bounds={side.bounds} isOutside={hasOuterIntervals} />
+                    <FingerIntervals view={fingers} marks={shapes} bounds={side.bounds} isOutside={hasOuterIntervals} />
                   )}
                   <RingOverlay
                     frame={frame}
                     focus={stepFocus}
-                    marks={marks}
+                    marks={shapes}
                     config={config}
                     keys={layers.keys}
                     hasFingerStart={!hasOuterIntervals}
                   />
-                  {runChanges && <ChangedPointersNote marks={marks} {...runChanges} />}
+                  {runChanges && <ChangedPointersNote marks={shapes} {...runChanges} />}
                 </>
               }
             />
           </g>
         )
       }
-      messages={marks?.messages ?? []}
+      messages={shapes?.messages ?? []}
       zoom={zoom}
-      tableView={layers.table && <RingTable frame={frame} focus={stepFocus} ids={ids} size={identifiers} />}
-      layers={offered}
+      tableView={layers.table && <ChordTableView frame={frame} focus={stepFocus} ids={ids} size={identifiers} />}
+      layers={layerOptions}
       actions={actions}
     >
-      {!presenting && !side && !(isAtEnd && plan?.summary) && (
+      {!presenting && !side && !(isAtEnd && stageLayoutResult?.summary) && (
         <p className={styles.scale}>Identifiers 0 to {(identifiers - 1).toLocaleString('en')}, clockwise</p>
       )}
       {layout && ids.length === 0 && (
@@ -272,12 +280,12 @@ function Stage({ opened }: { opened: OpenRun }) {
       ) : (
         <div className={`${styles.cards} ${scene?.box ? styles.onRing : ''}`} data-columns={columns} data-cards>
           {lookups ?? (
-            <StageCards
+            <ChordStageCards
               frame={frame}
               focus={focus}
               size={identifiers}
               hasTwoColumns={columns !== undefined}
-              isFull={hasFullPanel(width, presenting)}
+              isFull={hasFullWidthNodeCards(width, presenting)}
               showsKeys={showsWholeRun}
             />
           )}
@@ -288,8 +296,8 @@ function Stage({ opened }: { opened: OpenRun }) {
           {notice}
         </div>
       )}
-      {plan?.summary !== undefined && !layers.table && (
-        <div className={styles.summary} style={{ width: plan.summary }}>
+      {stageLayoutResult?.summary !== undefined && !layers.table && (
+        <div className={styles.summary} style={{ width: stageLayoutResult.summary }}>
           <SummarySlot className={styles.slot} />
         </div>
       )}

@@ -11,16 +11,16 @@ const VARIANTS = {
 const ROUTINGS = { successor: 'Successors only', finger: 'Finger tables' } as const
 const MODES = { recursive: 'Recursive', iterative: 'Iterative' } as const
 
-const edit = (what: string, change: (config: ChordConfig) => Partial<ChordConfig>) =>
-  editScenario(what, (old) => {
+const editConfig = (settingName: string, change: (config: ChordConfig) => Partial<ChordConfig>) =>
+  editScenario(settingName, (old) => {
     const config = old.config as ChordConfig
     return { ...old, config: { ...config, ...change(config) } }
   })
 
 /** Controls for the protocol variant, routing and replication. Each change immediately runs the scenario again. */
-export function ProtocolFields({ config }: { config: ChordConfig }) {
+export function ChordProtocolFields({ config }: { config: ChordConfig }) {
   const { successors, replicas, variant, nodes, virtualNodes, bits } = config
-  const fewest = variant === 'corrected' ? 2 : 1
+  const minSuccessors = variant === 'corrected' ? 2 : 1
   return (
     <>
       <LabeledSelect
@@ -29,7 +29,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
         value={variant}
         // The corrected protocol requires a successor list of at least two nodes.
         onChange={(chosen) =>
-          edit('the protocol', (old) => ({
+          editConfig('the protocol', (old) => ({
             variant: chosen,
             successors: chosen === 'corrected' ? Math.max(2, old.successors) : old.successors,
           }))
@@ -39,23 +39,23 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
         label="Routing"
         options={ROUTINGS}
         value={config.routing}
-        onChange={(routing) => edit('the routing', () => ({ routing }))}
+        onChange={(routing) => editConfig('the routing', () => ({ routing }))}
       />
       <LabeledSelect
         label="Lookup style"
         options={MODES}
         value={config.mode}
-        onChange={(mode) => edit('the lookup style', () => ({ mode }))}
+        onChange={(mode) => editConfig('the lookup style', () => ({ mode }))}
       />
       <NumberStepper
         label="Successor list"
         title="Number of successors that each node keeps"
         value={successors}
-        min={fewest}
+        min={minSuccessors}
         max={MAX_SUCCESSOR_LIST_LENGTH}
         // Replicas are stored on the nodes in the owner's successor list, so the list length limits their number.
         onChange={(length) =>
-          edit('the successor list', (old) => ({
+          editConfig('the successor list', (old) => ({
             successors: length,
             replicas: Math.min(old.replicas, length + 1),
           }))
@@ -67,7 +67,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
         value={replicas}
         min={1}
         max={Math.min(MAX_SUCCESSOR_LIST_LENGTH, successors + 1)}
-        onChange={(count) => edit('replicas', () => ({ replicas: count }))}
+        onChange={(count) => editConfig('replicas', () => ({ replicas: count }))}
       />
       {'count' in nodes && (
         <NumberStepper
@@ -75,8 +75,8 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
           title="Number of virtual nodes (identifiers) per machine"
           value={virtualNodes}
           min={1}
-          max={mostVirtualNodes(nodes.count, 2 ** bits)}
-          onChange={(count) => edit('virtual nodes', () => ({ virtualNodes: count }))}
+          max={maxVirtualNodes(nodes.count, 2 ** bits)}
+          onChange={(count) => editConfig('virtual nodes', () => ({ virtualNodes: count }))}
         />
       )}
     </>
@@ -84,6 +84,6 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
 }
 
 /** Limits the virtual nodes to a quarter of the identifier space. The figure cannot show more of them clearly. */
-function mostVirtualNodes(machines: number, size: number): number {
+function maxVirtualNodes(machines: number, size: number): number {
   return Math.max(1, Math.min(100, Math.floor(size / (4 * Math.max(1, machines)))))
 }

@@ -4,13 +4,13 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { builtInNameOf, type OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
-import { BitsStepper } from './BitsStepper.tsx'
-import { parseNodeList, stableRing } from './ownRing.ts'
-import { ascending } from './picture/ground.ts'
+import { IdentifierBitsStepper } from './BitsStepper.tsx'
+import { createStableRingScenario, parseNodeList } from './ownRing.ts'
+import { sortRingIds } from './picture/ground.ts'
 import styles from './RingSettings.module.css'
 
 /** For a larger ring, the field shows the number of nodes instead of listing them. */
-const MAX_LISTED = 64
+const MAX_LISTED_NODES = 64
 
 /** Text in the Nodes field that has not been applied yet. */
 interface Draft {
@@ -34,15 +34,15 @@ function Fields({ opened: { scenario, frame } }: { opened: OpenRun }) {
   const id = useId()
   const [draft, setDraft] = useState<Draft>()
   const live = (frame.addresses as readonly DhtId[]).filter((node) => frame.status(node) === 'up')
-  const isListed = live.length <= MAX_LISTED
-  const current = isListed ? ascending(live).join(', ') : ''
+  const isListed = live.length <= MAX_LISTED_NODES
+  const current = isListed ? sortRingIds(live).join(', ') : ''
   const apply = (bits = (scenario.config as ChordConfig).bits) => {
     if (draft === undefined) return
     if (draft.text === current) return setDraft(undefined)
     const parsed = parseNodeList(draft.text, bits)
     if ('error' in parsed) return setDraft({ text: draft.text, error: parsed.error, isSubmitted: true })
     setDraft(undefined)
-    editScenario('the nodes', (old) => stableRing(old, parsed.nodes), 0)
+    editScenario('the nodes', (old) => createStableRingScenario(old, parsed.nodes), 0)
   }
   return (
     <form
@@ -71,7 +71,7 @@ function Fields({ opened: { scenario, frame } }: { opened: OpenRun }) {
           if (key === 'Escape') setDraft(undefined)
         }}
       />
-      <BitsStepper scenario={scenario} onChanged={(bits) => draft?.isSubmitted && apply(bits)} />
+      <IdentifierBitsStepper scenario={scenario} onChanged={(bits) => draft?.isSubmitted && apply(bits)} />
       <p id={`${id}-error`} className={styles.error} role="alert">
         {draft?.error}
       </p>

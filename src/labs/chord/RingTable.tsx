@@ -7,18 +7,18 @@ import { type FrameFocus, findFocusedChange } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
 import { ValueDiff } from '../../ui/Diff.tsx'
 import { DataTable, TableView } from '../../ui/TwinTable.tsx'
-import { shownRows } from '../dht/shownRows.ts'
-import { fingerRows, startText } from './picture/fingers.ts'
-import { standingsOf } from './picture/ground.ts'
-import { successorLists } from './picture/successorLists.ts'
+import { selectRingTableRows } from '../dht/shownRows.ts'
+import { buildFingerRows, formatFingerStart } from './picture/fingers.ts'
+import { getRingNodeStatuses } from './picture/ground.ts'
+import { getSuccessorListChange } from './picture/successorLists.ts'
 import styles from './RingTable.module.css'
-import { useInspectedNode } from './useInspectedNode.ts'
-import { ownedWords, pointerText } from './words.ts'
+import { useInspectedChordNode } from './useInspectedNode.ts'
+import { formatOwnedKeyRange, formatPointer } from './words.ts'
 
 /**
  * The table view of the ring. It shows the same data as the figure, for screen readers and for reading exact values.
  */
-export function RingTable({
+export function ChordTableView({
   frame,
   focus,
   ids,
@@ -30,16 +30,16 @@ export function RingTable({
   size: number
 }) {
   const config = useSession((session) => session.opened?.scenario.config) as ChordConfig | undefined
-  const selected = useInspectedNode()
-  const shown = shownRows(ids, focus.nodes as readonly DhtId[], selected)
+  const selected = useInspectedChordNode()
+  const shown = selectRingTableRows(ids, focus.nodes as readonly DhtId[], selected)
   const world = frame as World<ChordState>
-  const standings = standingsOf(frame, shown)
+  const statuses = getRingNodeStatuses(frame, shown)
   const hasLists = (config?.successors ?? 1) > 1
   return (
     <TableView className={styles.beside}>
       <DataTable
         data-ring-table
-        caption={captionOf(shown.length, ids.length)}
+        caption={formatCaption(shown.length, ids.length)}
         titles={[
           'Node',
           'Status',
@@ -55,40 +55,50 @@ export function RingTable({
           return (
             <tr key={id} data-row={id}>
               <th scope="row">{id}</th>
-              <td>{standings.get(id)}</td>
-              <td data-field="successor">{pointer(state, focus, id, 'successor')}</td>
-              {hasLists && <td data-field="list">{rest(id, state, focus)}</td>}
-              <td data-field="predecessor">{pointer(state, focus, id, 'predecessor')}</td>
-              <td data-field="owns">{ownedWords(id, state, size)}</td>
+              <td>{statuses.get(id)}</td>
+              <td data-field="successor">{renderPointer(state, focus, id, 'successor')}</td>
+              {hasLists && <td data-field="list">{renderFurtherSuccessors(id, state, focus)}</td>}
+              <td data-field="predecessor">{renderPointer(state, focus, id, 'predecessor')}</td>
+              <td data-field="owns">{formatOwnedKeyRange(id, state, size)}</td>
               <td data-field="keys">{Object.keys(state.keys).join(', ')}</td>
             </tr>
           )
         })}
       </DataTable>
       {selected !== undefined && config?.routing === 'finger' && (
-        <Fingers id={selected} world={world} focus={focus} bits={config.bits} />
+        <FingerTableRows id={selected} world={world} focus={focus} bits={config.bits} />
       )}
     </TableView>
   )
 }
 
-function captionOf(shown: number, all: number): string {
+function formatCaption(shown: number, all: number): string {
   return shown === all
     ? 'Nodes in the ring'
     : `${shown} of ${all.toLocaleString('en')} nodes: the nodes in this step, the selected node, and their neighbors`
 }
 
 /** The finger table of a node, finger 0 first. */
-function Fingers({ id, world, focus, bits }: { id: DhtId; world: World<ChordState>; focus: FrameFocus; bits: number }) {
+function FingerTableRows({
+  id,
+  world,
+  focus,
+  bits,
+}: {
+  id: DhtId
+  world: World<ChordState>
+  focus: FrameFocus
+  bits: number
+}) {
   const state = world.state(id)
   if (state === undefined) return null
   return (
     <DataTable caption={`Finger table of node ${id}`} titles={['Finger', 'Start', 'Interval', 'Node']}>
-      {fingerRows(id, state, focus, bits).map((row) => (
+      {buildFingerRows(id, state, focus, bits).map((row) => (
         <tr key={row.i} data-twin-finger={row.i}>
           <th scope="row">{row.i}</th>
           <td>
-            {startText(id, row.i, bits)} = {row.start}
+            {formatFingerStart(id, row.i, bits)} = {row.start}
           </td>
           <td>
             [{row.start}, {row.end})
@@ -107,14 +117,14 @@ function Fingers({ id, world, focus, bits }: { id: DhtId; world: World<ChordStat
 }
 
 /** Renders the successor list without its first entry. */
-function rest(id: DhtId, state: ChordState, focus: FrameFocus) {
-  const { before, after } = successorLists(id, state, focus)
+function renderFurtherSuccessors(id: DhtId, state: ChordState, focus: FrameFocus) {
+  const { before, after } = getSuccessorListChange(id, state, focus)
   const [old, now] = [before.slice(1).join(', '), after.slice(1).join(', ')]
   return old === now ? now : <ValueDiff before={old || 'nil'} after={now || 'nil'} />
 }
 
-function pointer(state: ChordState, focus: FrameFocus, id: DhtId, field: 'successor' | 'predecessor') {
+function renderPointer(state: ChordState, focus: FrameFocus, id: DhtId, field: 'successor' | 'predecessor') {
   const change = findFocusedChange(focus, id, field)
   if (change === undefined) return state[field] ?? 'nil'
-  return <ValueDiff before={pointerText(change.before)} after={pointerText(change.after)} />
+  return <ValueDiff before={formatPointer(change.before)} after={formatPointer(change.after)} />
 }

@@ -3,15 +3,15 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { frameFocus } from '../../scene/focus.ts'
 import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
-import type { Thumbnail } from '../lab.ts'
-import { ringMarks } from './drawing/marks.ts'
+import type { LabThumbnail } from '../lab.ts'
+import { layOutChordRing } from './drawing/marks.ts'
 import { RingFigure } from './figure/RingFigure.tsx'
 
 /** A thumbnail shows only the keys and key ranges. */
 const LAYERS = { keys: true, ownership: true, pointers: false, route: false, table: false } as const
 const ZOOM = 0.55
 /** For a larger ring, the thumbnail shows an evenly spaced sample of the nodes. */
-const MOST = 64
+const MAX_NODES = 64
 
 /** A small drawing of the ring without text. */
 function RingThumbnail({
@@ -26,33 +26,33 @@ function RingThumbnail({
   height: number
 }) {
   const { bits } = config as ChordConfig
-  const marks = useMemo(() => {
+  const shapes = useMemo(() => {
     const layout = {
       centre: { x: width / 2 + 6, y: height / 2 + 4 },
       radius: Math.min(width, height) / 2 - 26,
       size: 2 ** bits,
       zoom: ZOOM,
     }
-    const every = Math.ceil(frame.addresses.length / MOST)
-    if (every === 1) return ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS)
-    const all = ringMarks(frame, frameFocus(frame), layout, undefined, {
+    const stride = Math.ceil(frame.addresses.length / MAX_NODES)
+    if (stride === 1) return layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS)
+    const all = layOutChordRing(frame, frameFocus(frame), layout, undefined, {
       ...LAYERS,
       keys: false,
       ownership: false,
     })
-    return { ...all, nodes: all.nodes.filter(({ active }, i) => active || i % every === 0), names: [] }
+    return { ...all, nodes: all.nodes.filter(({ active }, i) => active || i % stride === 0), names: [] }
   }, [frame, bits, width, height])
   return (
     <>
       <WithoutLabels>
-        <RingFigure marks={marks} />
+        <RingFigure marks={shapes} />
       </WithoutLabels>
-      <ThumbnailMessages messages={marks.messages} />
+      <ThumbnailMessages messages={shapes.messages} />
     </>
   )
 }
 
-export const thumbnail: Thumbnail = {
+export const thumbnail: LabThumbnail = {
   lab: 'chord',
   Drawing: RingThumbnail,
 }

@@ -1,4 +1,4 @@
-import type { LabContents, PageEntry } from '../lab.ts'
+import type { LabContents, LabPageEntry } from '../lab.ts'
 
 /** The group headings of the Chord scenarios, in the order of the lecture. */
 const FINGERS = 'Finger tables'
@@ -10,7 +10,7 @@ const BROKEN = 'Known bugs in the original Chord (Zave)'
 const CHALLENGES = 'Challenges'
 
 /** @param experiments creates the entry for the shared experiments page, with a hint for the scenario picker. */
-export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
+export const chordContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
     {
       name: 'chord-join-50',
@@ -111,13 +111,13 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Which node has the key?',
       hint: 'From a central directory to consistent hashing',
       load: async () => (await import('./directory/DirectoryPage.tsx')).DirectoryPage,
-      loadKeySteps: async () => (await import('./directory/beats.ts')).directoryBeats,
+      loadKeySteps: async () => (await import('./directory/beats.ts')).directoryKeySteps,
     },
     {
       id: 'variants',
       title: 'Three versions of Chord compared',
       hint: 'Run one scenario with the protocol from the slides, the paper and Zave',
-      load: async () => (await import('./compare/VariantsPage.tsx')).VariantsPage,
+      load: async () => (await import('./compare/VariantsPage.tsx')).ChordVariantsPage,
     },
     experiments('Measure path length, load balance, failures and churn'),
   ],

@@ -3,4 +3,4 @@ import { commonTerms } from '../../scene/glossary/common.ts'
 import { dhtTerms } from '../../scene/glossary/dht.ts'
 import type { Glossary } from '../../scene/terms.ts'
 
-export const glossary: Glossary = { ...commonTerms, ...dhtTerms, ...chordTerms }
+export const chordGlossary: Glossary = { ...commonTerms, ...dhtTerms, ...chordTerms }

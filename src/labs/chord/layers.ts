@@ -1,7 +1,7 @@
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 
 /** The optional parts of the ring figure that are switched on. */
-export interface Layers {
+export interface ChordLayers {
   readonly keys: boolean
   readonly ownership: boolean
   /** Show the successor pointers of all nodes, not only of the nodes in the current event. */
@@ -12,18 +12,22 @@ export interface Layers {
   readonly fingers?: boolean
 }
 
-const KEYS = { name: 'keys', label: 'Keys', on: true } as const
-const REST = [
+const KEYS_LAYER = { name: 'keys', label: 'Keys', on: true } as const
+const COMMON_LAYERS = [
   { name: 'ownership', label: 'Key ranges', on: true },
   { name: 'route', label: 'Lookup path', on: true },
   { name: 'pointers', label: 'All successors', on: false },
   { name: 'table', label: 'Table view', on: false },
 ] as const
 
-const BY_SUCCESSORS = [KEYS, ...REST] as const
-const BY_FINGERS = [KEYS, { name: 'fingers', label: 'Finger table', on: true }, ...REST] as const
+const SUCCESSOR_ROUTING_LAYERS = [KEYS_LAYER, ...COMMON_LAYERS] as const
+const FINGER_ROUTING_LAYERS = [
+  KEYS_LAYER,
+  { name: 'fingers', label: 'Finger table', on: true },
+  ...COMMON_LAYERS,
+] as const
 
 /** Returns the layer switches in menu order. The finger table is offered only if lookups use fingers. */
-export function layersOf(routing: ChordConfig['routing'] | undefined) {
-  return routing === 'finger' ? BY_FINGERS : BY_SUCCESSORS
+export function getChordLayerOptions(routing: ChordConfig['routing'] | undefined) {
+  return routing === 'finger' ? FINGER_ROUTING_LAYERS : SUCCESSOR_ROUTING_LAYERS
 }

@@ -3,12 +3,12 @@ import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { performAction } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
-import type { Destination, Lessons } from '../lesson.ts'
+import type { LabLessons, LessonLink } from '../lesson.ts'
 import { showOutcomeWithConfig } from '../showOutcome.ts'
 
-const scenario = (title: string, name: string): Destination => ({ title, path: `/chord/chord-${name}` })
+const scenario = (title: string, name: string): LessonLink => ({ title, path: `/chord/chord-${name}` })
 const FINGER_TABLES = scenario('Finger tables', 'fingers-80')
-const MESOS: Destination = { title: 'Mesos', path: '/mesos' }
+const MESOS: LessonLink = { title: 'Mesos', path: '/mesos' }
 
 const play =
   (...actions: ScenarioAction[]) =>
@@ -22,7 +22,7 @@ const BREAK_THE_RING = {
   path: '/chord/chord-challenge-no-ring',
 }
 
-export const chordLessons: Lessons = {
+export const chordLessons: LabLessons = {
   byScenario: {
     'chord-key-mapping': {
       subject: 'Consistent hashing',

@@ -1,18 +1,18 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
 /** The length of ", " and of " …", in characters. */
-const BETWEEN = 2
+const SEPARATOR_LENGTH = 2
 
 /**
  * Formats as many identifiers as fit in `maxLength` characters, but at least one: "15, 20, 32 …". Returns "nil" for an
  * empty list.
  */
-export function listText(list: readonly DhtId[], most: number): string {
+export function formatIdList(list: readonly DhtId[], maxLength: number): string {
   if (list.length === 0) return 'nil'
-  const shown = countThatFits(
-    list.map((id) => String(id).length + BETWEEN),
-    most + BETWEEN,
-    BETWEEN,
+  const shown = countFittingEntries(
+    list.map((id) => String(id).length + SEPARATOR_LENGTH),
+    maxLength + SEPARATOR_LENGTH,
+    SEPARATOR_LENGTH,
   )
   return `${list.slice(0, shown).join(', ')}${shown < list.length ? ' …' : ''}`
 }
@@ -21,10 +21,10 @@ export function listText(list: readonly DhtId[], most: number): string {
  * Returns how many entries fit in the available width, but at least one. If some are left out, reserves `overflowWidth`
  * for the overflow marker.
  */
-export function countThatFits(widths: readonly number[], room: number, more: number): number {
+export function countFittingEntries(widths: readonly number[], availableWidth: number, overflowWidth: number): number {
   const sum = (count: number) => widths.slice(0, count).reduce((total, width) => total + width, 0)
-  if (sum(widths.length) <= room) return widths.length
+  if (sum(widths.length) <= availableWidth) return widths.length
   let count = 1
-  while (count + 1 < widths.length && sum(count + 1) + more <= room) count++
+  while (count + 1 < widths.length && sum(count + 1) + overflowWidth <= availableWidth) count++
   return count
 }

@@ -13,40 +13,43 @@ import { useView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
 /** The maintenance operations besides stabilize. Each is offered only if the protocol variant has it. */
-const UPKEEP: Readonly<Partial<Record<ChordMaintenanceProcedure, { readonly label: string; readonly hint: string }>>> =
-  {
-    fixFingers: { label: 'Fix fingers', hint: 'Refresh every entry of the finger table' },
-    checkPredecessor: {
-      label: 'Check predecessor',
-      hint: 'Ping the predecessor. If it does not reply, set the predecessor pointer to nil.',
-    },
-    reconcile: {
-      label: 'Reconcile',
-      hint: 'Rebuild this node’s successor list from the list that its successor keeps',
-    },
-    update: { label: 'Update', hint: 'Remove dead nodes from the front of the successor list' },
-  }
+const MAINTENANCE_ITEMS: Readonly<
+  Partial<Record<ChordMaintenanceProcedure, { readonly label: string; readonly hint: string }>>
+> = {
+  fixFingers: { label: 'Fix fingers', hint: 'Refresh every entry of the finger table' },
+  checkPredecessor: {
+    label: 'Check predecessor',
+    hint: 'Ping the predecessor. If it does not reply, set the predecessor pointer to nil.',
+  },
+  reconcile: {
+    label: 'Reconcile',
+    hint: 'Rebuild this node’s successor list from the list that its successor keeps',
+  },
+  update: { label: 'Update', hint: 'Remove dead nodes from the front of the successor list' },
+}
 
 /** Returns the items of a node's menu at the current step. */
-export function nodeActions(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
-  const buttons = nodeButtons(node, world)
+export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
+  const buttons = getChordNodeButtons(node, world)
   if (world.status(node) !== 'up') return buttons
-  const alone = world.state(node)?.successor === null
-  const upkeep = [...new Set(maintenanceRoundOf(chordSettingsOf(scenario)).flat())].flatMap((verb): MenuItem[] => {
-    const words = UPKEEP[verb]
-    if (words === undefined) return []
-    return [{ ...words, disabled: alone, run: () => performAction({ do: verb, node }) }]
-  })
+  const hasNoSuccessor = world.state(node)?.successor === null
+  const maintenanceItems = [...new Set(maintenanceRoundOf(chordSettingsOf(scenario)).flat())].flatMap(
+    (verb): MenuItem[] => {
+      const item = MAINTENANCE_ITEMS[verb]
+      if (item === undefined) return []
+      return [{ ...item, disabled: hasNoSuccessor, run: () => performAction({ do: verb, node }) }]
+    },
+  )
   const [stabilize, ...rest] = buttons
-  const lookups = otherWays(node, world, scenario)
-  return stabilize === undefined ? upkeep : [...lookups, stabilize, ...upkeep, ...rest]
+  const lookups = repeatLookupItems(node, world, scenario)
+  return stabilize === undefined ? maintenanceItems : [...lookups, stabilize, ...maintenanceItems, ...rest]
 }
 
 /**
  * Returns an item that repeats the node's latest lookup with the other routing method, so that the user can compare the
  * two.
  */
-function otherWays(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
+function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
   const latest = world.operations.findLast((one) => one.node === node)?.description as ChordOperation | undefined
   if (latest?.do !== 'lookup') return []
   const { key, routing = chordSettingsOf(scenario).routing } = latest
@@ -65,7 +68,7 @@ function otherWays(node: DhtId, world: World<ChordState>, scenario: Scenario): M
 }
 
 /** Returns the most common node actions, which the inspector shows as buttons. */
-export function nodeButtons(node: DhtId, world: World<ChordState>): MenuItem[] {
+export function getChordNodeButtons(node: DhtId, world: World<ChordState>): MenuItem[] {
   if (world.status(node) === 'stopped') return []
   if (world.status(node) !== 'up') {
     return [
@@ -76,12 +79,14 @@ export function nodeButtons(node: DhtId, world: World<ChordState>): MenuItem[] {
       },
     ]
   }
-  const alone = world.state(node)?.successor === null
+  const hasNoSuccessor = world.state(node)?.successor === null
   return [
     {
       label: 'Stabilize',
-      hint: alone ? 'This node has no successor yet' : 'Check for a closer successor, then notify the successor',
-      disabled: alone,
+      hint: hasNoSuccessor
+        ? 'This node has no successor yet'
+        : 'Check for a closer successor, then notify the successor',
+      disabled: hasNoSuccessor,
       run: () => performAction({ do: 'stabilize', node }),
     },
     {

@@ -3,24 +3,24 @@ import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { listNamedIdentifiers, withIdentifierBits } from '../../protocols/dht/names.ts'
 import { isPrefixedNumber } from '../../protocols/dht/naming.ts'
-import { fewestBits } from '../dht/fewestBits.ts'
+import { minIdentifierBits } from '../dht/fewestBits.ts'
 
-export const MAX_BITS = 32
+export const MAX_CUSTOM_RING_BITS = 32
 /** A title with a longer node list does not fit in the scenario picker. */
-const MAX_TITLE_LIST = 30
+const MAX_TITLE_LIST_LENGTH = 30
 
 /** Parses identifiers separated by commas, semicolons or spaces. Returns the nodes in ascending order. */
 export function parseNodeList(text: string, bits: number): { readonly nodes: DhtId[] } | { readonly error: string } {
-  const words = text.split(/[\s,;]+/).filter(Boolean)
-  if (words.length === 0) return { error: 'Enter at least one node, for example 1, 4, 7.' }
+  const tokens = text.split(/[\s,;]+/).filter(Boolean)
+  if (tokens.length === 0) return { error: 'Enter at least one node, for example 1, 4, 7.' }
   const range = `With m = ${bits}, identifiers range from 0 to ${2 ** bits - 1}.`
   const nodes = new Set<DhtId>()
-  for (const word of words) {
-    const quoted = word.length > 20 ? `${word.slice(0, 20)}…` : word
-    if (!/^\d+$/.test(word) && !isPrefixedNumber(word)) return { error: `“${quoted}” is not an identifier. ${range}` }
-    const id = Number(word)
+  for (const token of tokens) {
+    const quoted = token.length > 20 ? `${token.slice(0, 20)}…` : token
+    if (!/^\d+$/.test(token) && !isPrefixedNumber(token)) return { error: `“${quoted}” is not an identifier. ${range}` }
+    const id = Number(token)
     if (id >= 2 ** bits) {
-      const advice = id < 2 ** MAX_BITS ? ` Increase m to ${id.toString(2).length}.` : ''
+      const advice = id < 2 ** MAX_CUSTOM_RING_BITS ? ` Increase m to ${id.toString(2).length}.` : ''
       return { error: `Node ${quoted} is too large. ${range}${advice}` }
     }
     if (nodes.has(id)) return { error: `Node ${id} is listed twice. Each node needs its own identifier.` }
@@ -33,7 +33,7 @@ export function parseNodeList(text: string, bits: number): { readonly nodes: Dht
  * Creates a scenario with a ring of these nodes, correct pointers and no actions. It keeps the original keys and
  * protocol settings.
  */
-export function stableRing(scenario: Scenario, nodes: readonly DhtId[]): Scenario {
+export function createStableRingScenario(scenario: Scenario, nodes: readonly DhtId[]): Scenario {
   const { schema, lab, seed, network, without, instead } = scenario
   const { state: _state, names, ...config } = scenario.config as ChordConfig
   const nodeNames = listNamedIdentifiers(scenario)
@@ -45,7 +45,7 @@ export function stableRing(scenario: Scenario, nodes: readonly DhtId[]): Scenari
   return {
     schema,
     lab,
-    title: nodes.length > 1 && list.length <= MAX_TITLE_LIST ? `Ring of nodes ${list}` : `Ring of ${count}`,
+    title: nodes.length > 1 && list.length <= MAX_TITLE_LIST_LENGTH ? `Ring of nodes ${list}` : `Ring of ${count}`,
     summary: `This ring of ${count} is stable, so all pointers are correct. Click a node to see ${hint}, or look up a key.`,
     seed,
     network,
@@ -67,7 +67,7 @@ export function stableRing(scenario: Scenario, nodes: readonly DhtId[]): Scenari
  * `resizeRing` drops them.
  */
 export const minRingBits = (scenario: Scenario): number =>
-  fewestBits({ ...scenario, config: { ...(scenario.config as ChordConfig), keys: {} } })
+  minIdentifierBits({ ...scenario, config: { ...(scenario.config as ChordConfig), keys: {} } })
 
 /** Changes m, and drops the stored keys that no longer fit. */
 export function resizeRing(scenario: Scenario, bits: number): Scenario {

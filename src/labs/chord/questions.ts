@@ -8,13 +8,13 @@ const POINTERS = ['successor', 'predecessor'] as const
 /**
  * Predict asks about these procedures even when no pointer changes, so that the question does not reveal the answer.
  */
-const MAY_CHANGE = /^(?:join|stabilize|notify|rectify)\./
+const POINTER_UPDATE_LINES = /^(?:join|stabilize|notify|rectify)\./
 
 const askPointer: QuestionGenerator = (step, trace) => {
-  if (step.kind !== 'message' || !step.notes.some(({ line = '' }) => MAY_CHANGE.test(line))) return undefined
+  if (step.kind !== 'message' || !step.notes.some(({ line = '' }) => POINTER_UPDATE_LINES.test(line))) return undefined
   const stateOf = (id: number, cursor: number) => trace.recording.stateAt(id, cursor) as ChordState | undefined
-  const own = step.before as ChordState | undefined
-  const ids = [...new Set([step.node, step.from, own?.predecessor])].filter((id) => typeof id === 'number')
+  const stateBefore = step.before as ChordState | undefined
+  const ids = [...new Set([step.node, step.from, stateBefore?.predecessor])].filter((id) => typeof id === 'number')
   const pointers = ids
     .sort((a, b) => a - b)
     .flatMap((id) =>
@@ -43,10 +43,10 @@ const askPointer: QuestionGenerator = (step, trace) => {
 
 /** The user needs the finger table to predict the next hop, so the question lists the fingers. */
 const askHop: QuestionGenerator = (step, trace) => {
-  const own = step.before as ChordState | undefined
-  if (step.kind !== 'message' || own === undefined) return undefined
+  const stateBefore = step.before as ChordState | undefined
+  if (step.kind !== 'message' || stateBefore === undefined) return undefined
   if ((trace.config as ChordConfig).routing === 'successor') return undefined
-  const fingers = [...new Set(own.fingers)].filter((id) => id !== null)
+  const fingers = [...new Set(stateBefore.fingers)].filter((id) => id !== null)
   if (fingers.length < 2 || !step.notes.some(({ line }) => /^(?:find|lookup)\./.test(line ?? ''))) return undefined
   const draft = generateReceiverQuestion(step, trace)
   return draft && { ...draft, given: `The fingers of node ${step.node} point to nodes ${fingers.join(', ')}.` }

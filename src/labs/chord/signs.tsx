@@ -1,7 +1,7 @@
-import type { Sign } from '../lab.ts'
+import type { LegendEntry } from '../lab.ts'
 
 /** The legend entries for the Chord figure. */
-export const chordSigns: readonly Sign[] = [
+export const chordLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>

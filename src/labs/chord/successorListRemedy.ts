@@ -10,7 +10,7 @@ import { useSession } from '../../store/session.ts'
 import { whenRecorded } from '../../store/steppingMode.ts'
 import type { LabRemedy } from '../lab.ts'
 import { showOutcomeWithConfig } from '../showOutcome.ts'
-import { joinedNodes } from './picture/contacts.ts'
+import { listJoinedChordNodes } from './picture/contacts.ts'
 
 /** A larger ring takes too long to run again and repair. */
 const MAX_NODES = 64
@@ -23,7 +23,7 @@ export function successorListRemedy({ frame, scenario }: OpenRun): LabRemedy | u
   const { successors } = scenario.config as ChordConfig
   if (successors > 1 || scenario.goal !== undefined || frame.addresses.length > MAX_NODES) return undefined
   const isCutOff = (id: DhtId) => pointsToCrashed(frame, id, 'successor')
-  if (frame.networkPartition !== undefined || !joinedNodes(frame).some(isCutOff)) return undefined
+  if (frame.networkPartition !== undefined || !listJoinedChordNodes(frame).some(isCutOff)) return undefined
   const length = frame.addresses.filter((id) => frame.status(id) === 'crashed').length + 1
   return { label: 'Repair with successor lists', run: () => repair(length) }
 }
@@ -46,7 +46,7 @@ function stabilizeAtEnd({ recording, length, scenario }: OpenRun): void {
  * because each node builds its successor list from the list of the next node.
  */
 function repairActions(frame: Frame<unknown>, { variant }: ChordConfig): ScenarioAction[] {
-  const nodes = joinedNodes(frame).toReversed()
+  const nodes = listJoinedChordNodes(frame).toReversed()
   const first = nodes.findIndex((node) => pointsToCrashed(frame, node, 'successor'))
   const inOrder = [...nodes.slice(first), ...nodes.slice(0, first)]
   const atAffected = (pointer: Pointer, verb: string): ScenarioAction[] =>

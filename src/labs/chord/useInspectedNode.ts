@@ -5,28 +5,28 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
-import { comparisonAt } from './picture/lookups.ts'
+import { findLookupComparison } from './picture/lookups.ts'
 
 /**
  * Returns the node that the inspector shows. The user's selection has priority. Otherwise it is the node that has just
  * chosen a next hop, if that node searched its fingers, retried after a timeout, or is part of a compared lookup.
  */
-export function useInspectedNode(): DhtId | undefined {
+export function useInspectedChordNode(): DhtId | undefined {
   const selected = useSelectedNode() as DhtId | undefined
   const chosen = useView((view) => view.selected)
   const opened = useSession((session) => session.opened)
   const frame = opened?.frame
   const config = opened?.scenario.config as ChordConfig | undefined
-  const chooser = useMemo(() => frame && config && chooserAt(frame, config), [frame, config])
-  return chosen === selected && chosen !== undefined ? selected : (chooser ?? selected)
+  const routingNode = useMemo(() => frame && config && findRoutingNode(frame, config), [frame, config])
+  return chosen === selected && chosen !== undefined ? selected : (routingNode ?? selected)
 }
 
-function chooserAt(frame: Frame<unknown>, config: ChordConfig): DhtId | undefined {
+function findRoutingNode(frame: Frame<unknown>, config: ChordConfig): DhtId | undefined {
   const { last } = frame
   if (last === undefined || last.node === null) return undefined
   if (last.notes.some(({ line }) => line === 'timeout.retry')) return last.node as DhtId
-  const chose = (line: string | undefined) => line === 'lookup.forward' || line === 'lookup.last'
-  if (last.sent.length === 0 || !last.notes.some(({ line }) => chose(line))) return undefined
+  const isForwardLine = (line: string | undefined) => line === 'lookup.forward' || line === 'lookup.last'
+  if (last.sent.length === 0 || !last.notes.some(({ line }) => isForwardLine(line))) return undefined
   const searched = last.notes.some(({ line }) => line === 'closest.if')
-  return searched || comparisonAt(frame, config) !== undefined ? (last.node as DhtId) : undefined
+  return searched || findLookupComparison(frame, config) !== undefined ? (last.node as DhtId) : undefined
 }

@@ -8,13 +8,18 @@ import { useView } from '../../store/view.ts'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
 import { StackLayerContext } from '../../ui/inLayer.ts'
 import type { ElementSize } from '../../ui/useSize.ts'
-import { type SidePanel, sidePanelLayout } from './drawing/sidePanelLayout.ts'
-import { MEDIUM, stageLayout, summaryWidth, withLetters } from './drawing/stageLayout.ts'
+import { layOutRingWithSidePanel, type RingSidePanel } from './drawing/sidePanelLayout.ts'
+import {
+  layOutRingWithCards,
+  MEDIUM_RING_STAGE_px,
+  ringSummaryWidth,
+  withSpaceForLetters,
+} from './drawing/stageLayout.ts'
 
 /** The division of the stage. Beside the ring there is either a side panel, or node cards and space for the summary. */
-export interface StagePlan {
+export interface ChordStageLayout {
   readonly ring: RingLayout
-  readonly side?: { readonly panel: SidePanel; readonly bounds: PixelBounds }
+  readonly side?: { readonly panel: RingSidePanel; readonly bounds: PixelBounds }
   /** The width of the summary card, if it fits beside the ring. */
   readonly summary?: number | undefined
 }
@@ -22,12 +27,12 @@ export interface StagePlan {
 /** The ring is drawn slightly smaller on a phone. */
 const PHONE_ZOOM = 0.88
 
-export function useStagePlan(
+export function useChordStageLayout(
   size: ElementSize | undefined,
   { bits, virtualNodes }: ChordConfig,
   hasSidePanel: boolean,
   nodeCount: number,
-): StagePlan | undefined {
+): ChordStageLayout | undefined {
   const presenting = useView((view) => view.presenting)
   const pageZoom = useFigureZoom()
   // A dense ring needs the width for its zoom buttons.
@@ -38,13 +43,13 @@ export function useStagePlan(
     !presenting
   return useMemo(() => {
     if (size === undefined) return undefined
-    const zoom = size.width < MEDIUM ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom
-    const lettered = (ring: RingLayout) => (virtualNodes > 1 ? withLetters(ring) : ring)
+    const zoom = size.width < MEDIUM_RING_STAGE_px ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom
+    const lettered = (ring: RingLayout) => (virtualNodes > 1 ? withSpaceForLetters(ring) : ring)
     if (hasSidePanel) {
-      const { ring, ...side } = sidePanelLayout(size, 2 ** bits, zoom, presenting)
+      const { ring, ...side } = layOutRingWithSidePanel(size, 2 ** bits, zoom, presenting)
       return { ring: lettered(ring), side }
     }
-    const summary = hasSummary ? summaryWidth(size, 2 ** bits) : undefined
-    return { ring: lettered(stageLayout(size, 2 ** bits, zoom, presenting, summary)), summary }
+    const summary = hasSummary ? ringSummaryWidth(size, 2 ** bits) : undefined
+    return { ring: lettered(layOutRingWithCards(size, 2 ** bits, zoom, presenting, summary)), summary }
   }, [size, bits, virtualNodes, hasSidePanel, hasSummary, pageZoom, presenting])
 }

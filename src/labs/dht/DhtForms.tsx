@@ -7,14 +7,20 @@ import type { ActionFormField } from '../../ui/ActionForm.tsx'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
 import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
-import { failPart } from './halfFailure.ts'
-import { identifierField, nameOfNode, performNamed, typed, useNames } from './names.ts'
+import { crashRandomNodes } from './halfFailure.ts'
+import {
+  createIdentifierField,
+  findHashedNodeName,
+  parseIdentifierOrName,
+  performWithHashedNames,
+  useHashedNames,
+} from './names.ts'
 
 /** With more nodes, the form shows a text field instead of a list. */
-const MOST_OPTIONS = 256
+const MAX_NODE_OPTIONS = 256
 
 /** The action forms that every DHT lab offers while it has a live node: look up, join, read, write and crash. */
-export function DhtForms({
+export function DhtActionForms({
   bits,
   world,
   live,
@@ -42,19 +48,19 @@ export function DhtForms({
   const first = selected !== undefined && live.includes(selected) ? selected : live[0]
   // Start from the previous lookup, because users usually repeat it with one change: the key, start node, routing or
   // ring.
-  const latest = latestLookup(world)
+  const latest = findLatestLookup(world)
   const start = latest !== undefined && live.includes(latest.from) ? latest.from : first
-  const identifier = identifierField(bits)
-  const names = useNames()
+  const identifier = createIdentifierField(bits)
+  const names = useHashedNames()
   // A very long list would not help. The user can read the node identifiers from the figure.
   const options = useMemo(
     () =>
       live
-        .slice(0, MOST_OPTIONS + 1)
-        .map((id) => ({ value: String(id), text: `${id} ${nameOfNode(names, id) ?? ''}`.trim() })),
+        .slice(0, MAX_NODE_OPTIONS + 1)
+        .map((id) => ({ value: String(id), text: `${id} ${findHashedNodeName(names, id) ?? ''}`.trim() })),
     [live, names],
   )
-  const ask = options.length > MOST_OPTIONS ? identifier : ({ kind: 'choice', options } as const)
+  const nodeField = options.length > MAX_NODE_OPTIONS ? identifier : ({ kind: 'choice', options } as const)
   const control = useExclusiveOpen()
   return (
     <>
@@ -63,15 +69,15 @@ export function DhtForms({
         label="Look up a key"
         fields={[
           { name: 'key', label: 'Key', ...identifier, initial: String(latest?.key ?? keys.sought) },
-          { name: 'from', label: 'Start at node', ...ask, initial: String(start) },
+          { name: 'from', label: 'Start at node', ...nodeField, initial: String(start) },
           ...(routingChoice ? [routingChoice.field] : []),
         ]}
         onSubmit={({ key, from, routing }) =>
-          performNamed(
+          performWithHashedNames(
             {
               do: 'lookup',
-              key: typed(key),
-              from: typed(from),
+              key: parseIdentifierOrName(key),
+              from: parseIdentifierOrName(from),
               ...(routing === routingChoice?.defaultValue ? {} : { routing }),
             },
             bits,
@@ -86,11 +92,17 @@ export function DhtForms({
             name: 'node',
             label: 'New node',
             ...identifier,
-            initial: String(freeIdentifier(world, live, last)),
+            initial: String(suggestFreeIdentifier(world, live, last)),
           },
-          { name: 'via', label: 'Join through node', ...ask, initial: String(first) },
+          { name: 'via', label: 'Join through node', ...nodeField, initial: String(first) },
         ]}
-        onSubmit={({ node, via }) => performNamed({ do: 'join', node: typed(node), via: typed(via) }, bits, node)}
+        onSubmit={({ node, via }) =>
+          performWithHashedNames(
+            { do: 'join', node: parseIdentifierOrName(node), via: parseIdentifierOrName(via) },
+            bits,
+            node,
+          )
+        }
       />
       <MoreActionsMenu>
         <ActionForm
@@ -98,9 +110,14 @@ export function DhtForms({
           label="Read a key"
           fields={[
             { name: 'key', label: 'Key', ...identifier, initial: String(keys.stored) },
-            { name: 'from', label: 'Start at node', ...ask, initial: String(first) },
+            { name: 'from', label: 'Start at node', ...nodeField, initial: String(first) },
           ]}
-          onSubmit={({ key, from }) => performNamed({ do: 'get', key: typed(key), from: typed(from) }, bits)}
+          onSubmit={({ key, from }) =>
+            performWithHashedNames(
+              { do: 'get', key: parseIdentifierOrName(key), from: parseIdentifierOrName(from) },
+              bits,
+            )
+          }
         />
         <ActionForm
           {...control('put')}
@@ -114,10 +131,13 @@ export function DhtForms({
               initial: `V${keys.stored}`,
               follows: ({ key }) => `V${key}`,
             },
-            { name: 'from', label: 'Start at node', ...ask, initial: String(first) },
+            { name: 'from', label: 'Start at node', ...nodeField, initial: String(first) },
           ]}
           onSubmit={({ key, value, from }) =>
-            performNamed({ do: 'put', key: typed(key), value: value as string, from: typed(from) }, bits)
+            performWithHashedNames(
+              { do: 'put', key: parseIdentifierOrName(key), value: value as string, from: parseIdentifierOrName(from) },
+              bits,
+            )
           }
         />
         <ActionForm
@@ -128,7 +148,7 @@ export function DhtForms({
             { name: 'percent', label: 'Percent of nodes', kind: 'integer', min: 1, max: 99, initial: '50' },
             { name: 'seed', label: 'Random seed', kind: 'integer', min: 0, max: 999_999, initial: '1' },
           ]}
-          onSubmit={({ percent, seed }) => failPart(Number(percent), Number(seed))}
+          onSubmit={({ percent, seed }) => crashRandomNodes(Number(percent), Number(seed))}
         />
         {children}
       </MoreActionsMenu>
@@ -136,12 +156,12 @@ export function DhtForms({
   )
 }
 
-export function latestLookup({ operations }: World<unknown>): DhtOperation | undefined {
+export function findLatestLookup({ operations }: World<unknown>): DhtOperation | undefined {
   return operations.map(({ description }) => description as DhtOperation).findLast((one) => one.do === 'lookup')
 }
 
 /** Returns an identifier for a new node: the middle of the widest gap between live nodes. */
-function freeIdentifier(world: World<unknown>, live: readonly DhtId[], last: number): DhtId {
+function suggestFreeIdentifier(world: World<unknown>, live: readonly DhtId[], last: number): DhtId {
   const size = last + 1
   let best: { gap: number; id: DhtId } = { gap: 0, id: 0 }
   live.forEach((id, i) => {

@@ -2,14 +2,14 @@ import pane from '../../ui/Inspector.module.css'
 import { InspectorField } from '../../ui/Inspector.tsx'
 import { NodeChip } from '../../ui/NodeId.tsx'
 import styles from './NameList.module.css'
-import { useNames } from './names.ts'
+import { useHashedNames } from './names.ts'
 
 /** Further names are listed only in the output of the command-line tool. */
-const MOST = 200
+const MAX_LISTED_NAMES = 200
 
 /** Lists the identifier that each name hashes to, because the figure and narration use only identifiers. */
-export function NameList() {
-  const names = useNames()
+export function HashedNameList() {
+  const names = useHashedNames()
   if (names.length === 0) return null
   return (
     <InspectorField
@@ -19,7 +19,7 @@ export function NameList() {
     >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must be reached by keyboard */}
       <ul tabIndex={0} className={styles.names} aria-label="Names">
-        {names.slice(0, MOST).map(({ kind, name, identifier }) => (
+        {names.slice(0, MAX_LISTED_NAMES).map(({ kind, name, identifier }) => (
           <li key={`${kind} ${name}`} data-named={`${kind} ${identifier}`}>
             <bdi>{name}</bdi>
             <span aria-hidden="true"> → </span>
@@ -27,7 +27,7 @@ export function NameList() {
             {kind === 'node' ? <NodeChip address={identifier} /> : <span className={pane.key}>{identifier}</span>}
           </li>
         ))}
-        {names.length > MOST && <li>and {names.length - MOST} more</li>}
+        {names.length > MAX_LISTED_NAMES && <li>and {names.length - MAX_LISTED_NAMES} more</li>}
       </ul>
     </InspectorField>
   )

@@ -4,7 +4,7 @@ import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { NumberStepper } from '../../ui/Stepper.tsx'
 
 /** Controls for the settings that do not belong to the protocol: message delay and random seed. */
-export function RunFields({ latency }: { latency: LatencyDistribution }) {
+export function DelayAndSeedFields({ latency }: { latency: LatencyDistribution }) {
   return (
     <>
       {typeof latency === 'number' && (

@@ -4,11 +4,11 @@ import { findFocusedChange } from '../../scene/focus.ts'
 import pane from '../../ui/Inspector.module.css'
 
 /** Up to this many keys are always shown in full. A longer list is limited by its total number of digits. */
-const FEW = 3
-const KEY_DIGITS = 10
+const MIN_SHOWN_KEYS = 3
+const MAX_TOTAL_DIGITS = 10
 
 /** Lists a node's stored keys, and highlights the keys that the current event adds or removes. */
-export function StoredKeys<K extends object>({
+export function StoredKeyList<K extends object>({
   id,
   keys,
   focus,
@@ -25,16 +25,18 @@ export function StoredKeys<K extends object>({
   const all = [...new Set([...Object.keys(before), ...Object.keys(after)])]
   if (all.length === 0) return <span className={pane.none}>none</span>
   const shown =
-    all.length <= FEW ? all : all.slice(0, Math.floor(KEY_DIGITS / Math.max(2, ...all.map((key) => key.length))))
+    all.length <= MIN_SHOWN_KEYS
+      ? all
+      : all.slice(0, Math.floor(MAX_TOTAL_DIGITS / Math.max(2, ...all.map((key) => key.length))))
   return (
     <span className={pane.keys} title={formatTooltip(after)}>
       {shown.map((key) => {
-        const gone = !(key in after)
-        const come = !(key in before)
+        const isRemoved = !(key in after)
+        const isAdded = !(key in before)
         return (
-          <span key={key} className={`${pane.key} ${gone || come ? pane.changed : ''}`}>
-            {gone ? <s>{key}</s> : key}
-            {come && <span className="visually-hidden"> new</span>}
+          <span key={key} className={`${pane.key} ${isRemoved || isAdded ? pane.changed : ''}`}>
+            {isRemoved ? <s>{key}</s> : key}
+            {isAdded && <span className="visually-hidden"> new</span>}
           </span>
         )
       })}

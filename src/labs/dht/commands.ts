@@ -1,23 +1,23 @@
 import { useSession } from '../../store/session.ts'
 import type { LabCommand } from '../lab.ts'
-import { failPart } from './halfFailure.ts'
-import { maintainAll } from './maintenance.ts'
+import { crashRandomNodes } from './halfFailure.ts'
+import { runMaintenanceOnAllNodes } from './maintenance.ts'
 
 /** The same default seed as in the "Crash many nodes" form. */
-const SEED = 1
+const DEFAULT_FAILURE_SEED = 1
 
 /** Returns the palette commands of a DHT lab. `maintenanceTitle` is the lab's name for one round of maintenance. */
-export const dhtCommands = (lab: string, maintain: string): readonly LabCommand[] => [
+export const createDhtCommands = (lab: string, maintenanceTitle: string): readonly LabCommand[] => [
   {
     id: `${lab}-fail-half`,
     title: 'Crash half of the nodes',
-    run: () => void failPart(50, SEED),
+    run: () => void crashRandomNodes(50, DEFAULT_FAILURE_SEED),
     enabled: hasLiveNode,
   },
   {
     id: `${lab}-maintain`,
-    title: maintain,
-    run: () => void maintainAll(),
+    title: maintenanceTitle,
+    run: () => void runMaintenanceOnAllNodes(),
     enabled: hasLiveNode,
   },
 ]

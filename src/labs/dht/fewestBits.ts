@@ -6,17 +6,17 @@ import { restoreScenarioNames } from '../../protocols/dht/names.ts'
  * Returns the smallest number of bits that fits every identifier of a scenario. Names are hashed, so they fit any
  * number of bits.
  */
-export function fewestBits(scenario: Scenario): number {
+export function minIdentifierBits(scenario: Scenario): number {
   const { config, actions } = restoreScenarioNames(scenario)
   const { nodes, keys } = config as {
     nodes: readonly DhtId[] | { count: number }
     keys: Record<string, unknown>
   }
-  const named = actions.flatMap(({ node, via, from, key }) => [node, via, from, key])
-  const drawn = 'count' in nodes ? [nodes.count - 1] : nodes
+  const actionIds = actions.flatMap(({ node, via, from, key }) => [node, via, from, key])
+  const nodeIds = 'count' in nodes ? [nodes.count - 1] : nodes
   const stored = typeof keys.count === 'number' ? [keys.count - 1] : Object.keys(keys).map(Number)
-  const greatest = [...named, ...drawn, ...stored].reduce<number>(
-    (most, id) => (typeof id === 'number' && id > most ? id : most),
+  const greatest = [...actionIds, ...nodeIds, ...stored].reduce<number>(
+    (max, id) => (typeof id === 'number' && id > max ? id : max),
     0,
   )
   return Math.max(3, Math.ceil(Math.log2(greatest + 1)))

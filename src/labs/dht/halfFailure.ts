@@ -3,7 +3,7 @@ import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 
 /** Crashes a percentage of the live nodes after the current step. Returns whether the action was applied. */
-export function failPart(percent: number, seed: number): boolean {
+export function crashRandomNodes(percent: number, seed: number): boolean {
   const frame = useSession.getState().opened?.frame
   if (frame === undefined) return false
   // Each node crashes in its own step. Go to the last of these steps, when all of the nodes are down.

@@ -3,7 +3,7 @@ import { hashNameToId, isNumeral } from '../../protocols/dht/naming.ts'
 import type { FieldClarification } from '../../ui/ActionForm.tsx'
 
 /** Returns the confirmation that a form shows before it hashes a name that looks like an identifier. */
-export function identifierQuestion(text: string, notation: IdentifierNotation): FieldClarification | undefined {
+export function createIdentifierQuestion(text: string, notation: IdentifierNotation): FieldClarification | undefined {
   const lookalike = isNumeral(text) ? undefined : findIdentifierLookalike(text, notation)
   if (lookalike === undefined) return undefined
   const { isList, intended } = lookalike

@@ -4,12 +4,12 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { nodeOfStep } from '../../scene/laneFolding.ts'
 
 /** Returns the nodes that take part in a run, sorted by identifier. */
-export function lanes(recording: Recording<unknown>, length: number): readonly Address[] {
-  const taking = new Set<DhtId>()
+export function dhtTimelineLanes(recording: Recording<unknown>, length: number): readonly Address[] {
+  const participants = new Set<DhtId>()
   for (const step of recording.steps.slice(0, length)) {
     const node = nodeOfStep(recording, step)
-    if (node !== null) taking.add(node as DhtId)
-    if (step.from !== null) taking.add(step.from as DhtId)
+    if (node !== null) participants.add(node as DhtId)
+    if (step.from !== null) participants.add(step.from as DhtId)
   }
-  return [...taking].sort((a, b) => a - b)
+  return [...participants].sort((a, b) => a - b)
 }

@@ -3,6 +3,6 @@ import { performAction } from '../../store/perform.ts'
 /**
  * Runs one round of maintenance on every live node in turn. This repairs the routing tables after joins and crashes.
  */
-export function maintainAll(): boolean {
+export function runMaintenanceOnAllNodes(): boolean {
   return performAction({ do: 'maintain', rounds: 1 })
 }

@@ -7,35 +7,36 @@ import { currentBranchScenario } from '../../store/explore/bending.ts'
 import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import type { FieldClarification } from '../../ui/ActionForm.tsx'
-import { identifierQuestion } from './identifierQuestion.ts'
+import { createIdentifierQuestion } from './identifierQuestion.ts'
 
 /** Returns the names of the nodes and keys in the current branch. */
-export function useNames(): readonly NamedIdentifier[] {
+export function useHashedNames(): readonly NamedIdentifier[] {
   const scenario: Scenario | undefined = useSession(({ opened }) => opened && currentBranchScenario(opened))
   return useMemo(() => (scenario === undefined ? [] : listNamedIdentifiers(scenario)), [scenario])
 }
 
-export const nameOfNode = (names: readonly NamedIdentifier[], id: DhtId): string | undefined =>
+export const findHashedNodeName = (names: readonly NamedIdentifier[], id: DhtId): string | undefined =>
   names.find(({ kind, identifier }) => kind === 'node' && identifier === id)?.name
 
 /** Creates a form field that accepts an identifier or a name. */
-export const identifierField = (bits: number) =>
+export const createIdentifierField = (bits: number) =>
   ({
     kind: 'text',
     hint: `0 to ${2 ** bits - 1}, or a name`,
-    ask: (text: string) => askUnlessKnown(text.trim(), bits),
+    ask: (text: string) => confirmUnlessKnown(text.trim(), bits),
   }) as const
 
 /** A name that the scenario already uses was confirmed before, or caused a warning when its file was opened. */
-function askUnlessKnown(text: string, bits: number): FieldClarification | undefined {
+function confirmUnlessKnown(text: string, bits: number): FieldClarification | undefined {
   const { opened } = useSession.getState()
   const scenario = opened && currentBranchScenario(opened)
   if (scenario !== undefined && listNamedIdentifiers(scenario).some(({ name }) => name === text)) return undefined
-  return identifierQuestion(text, { ...(scenario?.config as object | undefined), bits })
+  return createIdentifierQuestion(text, { ...(scenario?.config as object | undefined), bits })
 }
 
 /** Parses the text of an identifier field as a number, or else returns it as a name. */
-export const typed = (text = ''): DhtId | string => (isNumeral(text.trim()) ? Number(text) : text.trim())
+export const parseIdentifierOrName = (text = ''): DhtId | string =>
+  isNumeral(text.trim()) ? Number(text) : text.trim()
 
 /** Error messages name nodes in decimal, so a node that was typed as "0x2c" needs this explanation. */
 export function describeTypedNumber(text = ''): string[] {
@@ -48,5 +49,5 @@ export function describeTypedNumber(text = ''): string[] {
  *
  * @param typedNode the action's node as the user typed it.
  */
-export const performNamed = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
+export const performWithHashedNames = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
   performAction(hashNamesInPart(action, bits), 1, describeTypedNumber(typedNode))

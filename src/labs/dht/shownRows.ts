@@ -2,7 +2,7 @@ import { bisectLeft } from 'd3-array'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
 /** A larger table takes too long to render at every step. */
-const MOST_ROWS = 200
+const MAX_ROWS = 200
 
 /**
  * Returns the nodes for the table view of a ring, in ascending order. A small ring lists all nodes. A large ring lists
@@ -10,17 +10,17 @@ const MOST_ROWS = 200
  *
  * @param ids all nodes, in ascending order.
  */
-export function shownRows(
+export function selectRingTableRows(
   ids: readonly DhtId[],
   inFocus: readonly DhtId[],
   selected: DhtId | undefined,
 ): readonly DhtId[] {
-  if (ids.length <= MOST_ROWS) return ids
+  if (ids.length <= MAX_ROWS) return ids
   const { length } = ids
-  const places = (selected === undefined ? inFocus : [...inFocus, selected]).flatMap((id) => {
+  const indexes = (selected === undefined ? inFocus : [...inFocus, selected]).flatMap((id) => {
     const at = bisectLeft(ids, id)
     const after = ids[at] === id ? at + 1 : at
-    return [at - 1, ...(ids[at] === id ? [at] : []), after].map((place) => (place + length) % length)
+    return [at - 1, ...(ids[at] === id ? [at] : []), after].map((index) => (index + length) % length)
   })
-  return [...new Set(places)].sort((a, b) => a - b).map((place) => ids[place] as DhtId)
+  return [...new Set(indexes)].sort((a, b) => a - b).map((index) => ids[index] as DhtId)
 }

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react'
 import type { Experiment } from '../../experiments/experiment.ts'
 import { experimentNames, loadExperiment } from '../../experiments/registry.ts'
-import type { PageProps } from '../lab.ts'
+import type { LabPageProps } from '../lab.ts'
 import styles from './ExperimentsPage.module.css'
-import { Workbench } from './Workbench.tsx'
+import { ExperimentWorkbench } from './Workbench.tsx'
 
 /** The page on which the user picks one of a lab's experiments, runs it in a web worker, and sees its charts. */
-export function ExperimentsPage({ lab, urlState, saveUrlState }: PageProps) {
+export function ExperimentsPage({ lab, urlState, saveUrlState }: LabPageProps) {
   const loaded = useExperiments(lab)
   if (loaded === undefined) return null
   if (loaded === 'failed' || loaded.length === 0) {
@@ -18,11 +18,11 @@ export function ExperimentsPage({ lab, urlState, saveUrlState }: PageProps) {
       </p>
     )
   }
-  return <Workbench key={lab} experiments={loaded} urlState={urlState} saveUrlState={saveUrlState} />
+  return <ExperimentWorkbench key={lab} experiments={loaded} urlState={urlState} saveUrlState={saveUrlState} />
 }
 
 /** The MapReduce lab also includes the HDFS experiments. */
-function namesOf(lab: string): readonly string[] {
+function experimentNamesOfLab(lab: string): readonly string[] {
   const parts = lab === 'mapreduce' ? [lab, 'hdfs'] : [lab]
   return experimentNames.filter((name) => parts.some((part) => name.startsWith(`${part}/`)))
 }
@@ -32,13 +32,13 @@ function useExperiments(lab: string): readonly Experiment[] | 'failed' | undefin
   const [loaded, setLoaded] = useState<{ lab: string; experiments: readonly Experiment[] | 'failed' }>()
   useEffect(() => {
     let wanted = true
-    const take = (experiments: readonly Experiment[] | 'failed') => {
+    const setIfCurrent = (experiments: readonly Experiment[] | 'failed') => {
       if (wanted) setLoaded({ lab, experiments })
     }
-    const names = namesOf(lab)
+    const names = experimentNamesOfLab(lab)
     Promise.all(names.map(loadExperiment)).then(
-      (found) => take(found.filter((one) => one !== undefined)),
-      () => take('failed'),
+      (found) => setIfCurrent(found.filter((one) => one !== undefined)),
+      () => setIfCurrent('failed'),
     )
     return () => {
       wanted = false

@@ -12,42 +12,42 @@ import { downloadFile } from '../../ui/download.ts'
 import { useMediaQuery } from '../../ui/timeline/useMedia.ts'
 import { useElementSize } from '../../ui/useSize.ts'
 import { useStepKeys } from '../../ui/useStepKeys.ts'
-import { Figures } from './Figures.tsx'
+import { ExperimentMetricsTable } from './Figures.tsx'
 import styles from './Outcome.module.css'
-import { picturesOf } from './pictures.ts'
-import type { Entry } from './runs.ts'
+import { buildExperimentCharts } from './pictures.ts'
+import type { ExperimentRunEntry } from './runs.ts'
 
 const CHART_HEIGHT_px = 380
 /** A taller chart for a large screen, such as a projector that must be readable from the back row. */
 const TALL_CHART_HEIGHT_px = 560
-const TALL = '(min-width: 1680px) and (min-height: 1000px)'
+const LARGE_SCREEN_QUERY = '(min-width: 1680px) and (min-height: 1000px)'
 /** The height of the caption under a chart that names the sources of its dashed curves. */
 const SOURCES_px = 32
 
 /** Shows the result of a run or sweep: its charts, its metrics, a CSV download and the command that reproduces it. */
-export function Outcome({
+export function ExperimentResultView({
   experiment,
   shown,
   compared,
   children,
 }: {
   experiment: Experiment
-  shown: Entry
-  compared: readonly Entry[]
+  shown: ExperimentRunEntry
+  compared: readonly ExperimentRunEntry[]
   /** The content below the charts, which is the list of runs. */
   children: ReactNode
 }) {
-  const tall = useMediaQuery(TALL)
+  const tall = useMediaQuery(LARGE_SCREEN_QUERY)
   const presenting = useView((view) => view.presenting)
-  const pictures = useMemo(() => picturesOf(experiment, shown, compared), [experiment, shown, compared])
+  const pictures = useMemo(() => buildExperimentCharts(experiment, shown, compared), [experiment, shown, compared])
   // Presenter mode shows one chart at a time.
-  const [turn, setTurn] = useState(0)
-  const at = Math.min(turn, pictures.length - 1)
-  const projected = presenting ? pictures.slice(at, at + 1) : pictures
+  const [page, setPage] = useState(0)
+  const at = Math.min(page, pictures.length - 1)
+  const visibleCharts = presenting ? pictures.slice(at, at + 1) : pictures
   const charts = useRef<HTMLDivElement>(null)
-  const room = useElementSize(charts)?.height ?? CHART_HEIGHT_px
+  const availableHeight = useElementSize(charts)?.height ?? CHART_HEIGHT_px
   const height = presenting
-    ? room - (projected.some((picture) => formatChartSources(picture).length > 0) ? SOURCES_px : 0)
+    ? availableHeight - (visibleCharts.some((picture) => formatChartSources(picture).length > 0) ? SOURCES_px : 0)
     : tall && pictures.length === 1
       ? TALL_CHART_HEIGHT_px
       : CHART_HEIGHT_px
@@ -56,11 +56,11 @@ export function Outcome({
   return (
     <section className={styles.outcome} aria-label="Result" data-entry={shown.number}>
       {presenting && pictures.length > 1 && (
-        <Turn title={projected[0]?.title ?? ''} at={at} count={pictures.length} onTurn={setTurn} />
+        <ChartPager title={visibleCharts[0]?.title ?? ''} at={at} count={pictures.length} onTurn={setPage} />
       )}
       {pictures.length > 0 && (
         <div ref={charts} className={styles.charts}>
-          {projected.map((picture, i) => (
+          {visibleCharts.map((picture, i) => (
             <ChartPanel
               key={picture.title}
               chart={picture}
@@ -73,13 +73,13 @@ export function Outcome({
       <div className={styles.more} data-aside>
         {children}
         {shown.sweep === undefined && result?.note && <p className={styles.note}>{result.note}</p>}
-        {shown.sweep === undefined && result && <Figures experiment={experiment} result={result} />}
+        {shown.sweep === undefined && result && <ExperimentMetricsTable experiment={experiment} result={result} />}
         <div className={styles.files}>
           <Button onClick={() => downloadFile(`${file}.csv`, 'text/csv', csvOf(experiment, shown))}>
             <Download size={16} aria-hidden="true" />
             Download CSV
           </Button>
-          <Command text={formatExperimentCommand(experiment, shown.values, shown.sweep)} />
+          <CommandLine text={formatExperimentCommand(experiment, shown.values, shown.sweep)} />
         </div>
       </div>
     </section>
@@ -87,7 +87,7 @@ export function Outcome({
 }
 
 /** Switches between several charts. The arrow keys move through the charts, as they move through steps elsewhere. */
-function Turn({
+function ChartPager({
   title,
   at,
   count,
@@ -119,14 +119,14 @@ function Turn({
   )
 }
 
-function csvOf({ sweeps = [] }: Experiment, { sweep, results }: Entry): string {
+function csvOf({ sweeps = [] }: Experiment, { sweep, results }: ExperimentRunEntry): string {
   const definition = sweep === undefined ? undefined : sweeps[sweep]
   if (definition !== undefined) return formatSweepCsv(definition, results)
   return results[0] === undefined ? '' : formatExperimentCsv(results[0])
 }
 
 /** Shows the command line that reproduces the result, with a copy button. */
-function Command({ text }: { text: string }) {
+function CommandLine({ text }: { text: string }) {
   return (
     <div className={styles.command}>
       <code>{text}</code>

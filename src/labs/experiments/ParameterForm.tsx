@@ -10,15 +10,21 @@ import { validateSweepPoints } from '../../experiments/sweeps.ts'
 import { defaultParameterValues, validateParameters } from '../../experiments/values.ts'
 import { Button } from '../../ui/Button.tsx'
 import { NumberStepper } from '../../ui/Stepper.tsx'
-import { isStandard } from './address.ts'
+import { hasDefaultParameters } from './address.ts'
 import styles from './ParameterForm.module.css'
-import { boundsText, faultLine, faultText, named, parameterTitle } from './words.ts'
+import {
+  formatParameterBounds,
+  formatParameterError,
+  formatParameterErrorLine,
+  formatParameterName,
+  formatParameterSetting,
+} from './words.ts'
 
 /**
  * A form for an experiment's parameters, with buttons that start a run or a sweep. `drafts` holds the values as they
  * were typed.
  */
-export function ParameterForm({
+export function ExperimentParameterForm({
   experiment,
   drafts,
   busy,
@@ -34,8 +40,8 @@ export function ParameterForm({
   onRun(sweep?: number): void
 }) {
   const checked = validateParameters(experiment, drafts)
-  const faults = 'faults' in checked ? checked.faults : []
-  const stopped = busy || faults.length > 0
+  const errors = 'faults' in checked ? checked.faults : []
+  const isBlocked = busy || errors.length > 0
   // The parameter that a lecturer is most likely to change: the swept parameter, or else the first.
   const main = experiment.sweeps?.[0]?.parameter ?? experiment.parameters[0]?.name
   return (
@@ -45,7 +51,7 @@ export function ParameterForm({
       noValidate
       onSubmit={(event) => {
         event.preventDefault()
-        if (!stopped) onRun()
+        if (!isBlocked) onRun()
       }}
     >
       {experiment.parameters.map((parameter) => (
@@ -55,18 +61,18 @@ export function ParameterForm({
           draft={drafts[parameter.name] ?? parameter.default}
           isMain={parameter.name === main}
           isIdle={isIdle(parameter, drafts)}
-          fault={faults.find(({ path }) => path === parameter.name)}
+          fault={errors.find(({ path }) => path === parameter.name)}
           onChange={(value) => onChange({ ...drafts, [parameter.name]: value })}
         />
       ))}
       <div className={styles.actions}>
-        <Button type="submit" weight="solid" disabled={stopped}>
+        <Button type="submit" weight="solid" disabled={isBlocked}>
           Run
         </Button>
         <Button
           data-aside
           weight="quiet"
-          disabled={isStandard(experiment, drafts)}
+          disabled={hasDefaultParameters(experiment, drafts)}
           onClick={() => onChange(defaultParameterValues(experiment))}
         >
           Reset to defaults
@@ -78,7 +84,7 @@ export function ParameterForm({
           <div key={sweep.title} className={styles.sweep} data-aside>
             <Button
               aria-label={`Run sweep: ${sweep.title}`}
-              disabled={stopped || fault !== undefined}
+              disabled={isBlocked || fault !== undefined}
               onClick={() => onRun(i)}
             >
               Run sweep
@@ -87,8 +93,8 @@ export function ParameterForm({
               {sweep.title}
               <small>
                 {fault === undefined
-                  ? sweepWords(sweep.parameter, sweep.values.length, sweep.fixed)
-                  : `This sweep cannot run with the current values. ${faultLine(fault)}`}
+                  ? describeSweep(sweep.parameter, sweep.values.length, sweep.fixed)
+                  : `This sweep cannot run with the current values. ${formatParameterErrorLine(fault)}`}
               </small>
             </p>
           </div>
@@ -98,10 +104,10 @@ export function ParameterForm({
   )
 }
 
-function sweepWords(parameter: string, count: number, fixed: ParameterValues = {}): string {
-  const words = Object.keys(fixed).map((name) => named(name, fixed))
+function describeSweep(parameter: string, count: number, fixed: ParameterValues = {}): string {
+  const words = Object.keys(fixed).map((name) => formatParameterSetting(name, fixed))
   const others = words.length === 0 ? '' : `, with ${words.join(', ')}`
-  return `Tries ${count} values of “${parameterTitle(parameter)}”${others}`
+  return `Tries ${count} values of “${formatParameterName(parameter)}”${others}`
 }
 
 /** Whether the parameter has no effect with the current values of the other parameters. */
@@ -128,7 +134,7 @@ function Field({
   onChange(value: ParameterValue): void
 }) {
   const id = useId()
-  const title = parameterTitle(parameter.name)
+  const title = formatParameterName(parameter.name)
   const shared = {
     id,
     disabled: isIdle,
@@ -178,7 +184,9 @@ function Field({
         </>
       )}
       <p id={`${id}-help`} className={fault === undefined ? styles.help : styles.fault} data-aside>
-        {fault === undefined ? [parameter.meaning, boundsText(parameter)].filter(Boolean).join(' ') : faultText(fault)}
+        {fault === undefined
+          ? [parameter.meaning, formatParameterBounds(parameter)].filter(Boolean).join(' ')
+          : formatParameterError(fault)}
       </p>
     </div>
   )

@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react'
 import { Button } from '../../ui/Button.tsx'
 import styles from './Progress.module.css'
-import { useRuns } from './runs.ts'
-import { announcement, workWords } from './words.ts'
+import { useExperimentRuns } from './runs.ts'
+import { formatExperimentProgress, formatProgressAnnouncement } from './words.ts'
 
 /**
  * Shows the progress of the current experiment. It is always rendered, so that the layout does not shift when a run
  * starts or ends.
  */
-export function Progress() {
-  const work = useRuns((runs) => runs.work)
-  const cancel = useRuns((runs) => runs.cancel)
+export function ExperimentProgressBar() {
+  const work = useExperimentRuns((runs) => runs.work)
+  const cancel = useExperimentRuns((runs) => runs.cancel)
   const running = work?.state === 'running'
   const now_ms = useClock(running)
   return (
@@ -20,7 +20,7 @@ export function Progress() {
           'No experiment has run yet.'
         ) : (
           <>
-            <b>{workWords(work, now_ms)}</b> {work.title}
+            <b>{formatExperimentProgress(work, now_ms)}</b> {work.title}
           </>
         )}
       </p>
@@ -34,7 +34,7 @@ export function Progress() {
         value={work === undefined || work.state === 'failed' ? 0 : work.share}
       />
       <p className="visually-hidden" role="status">
-        {work === undefined ? '' : announcement(work)}
+        {work === undefined ? '' : formatProgressAnnouncement(work)}
       </p>
     </div>
   )

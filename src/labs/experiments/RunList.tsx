@@ -1,24 +1,24 @@
 import type { Experiment } from '../../experiments/experiment.ts'
 import { Button } from '../../ui/Button.tsx'
-import { MOST_COMPARED, titleOf } from './pictures.ts'
+import { formatExperimentRunTitle, MAX_COMPARED_RUNS } from './pictures.ts'
 import styles from './RunList.module.css'
-import { type Entry, keyOf, useRuns } from './runs.ts'
-import { entryWords } from './words.ts'
+import { type ExperimentRunEntry, experimentRunKey, useExperimentRuns } from './runs.ts'
+import { describeRunParameters } from './words.ts'
 
 /** Lists the runs since the page was loaded. The user picks which run is shown and which runs are compared with it. */
-export function RunList({
+export function ExperimentRunList({
   experiment,
   entries,
   shown,
   compared,
 }: {
   experiment: Experiment
-  entries: readonly Entry[]
-  shown: Entry
+  entries: readonly ExperimentRunEntry[]
+  shown: ExperimentRunEntry
   /** The runs that are drawn behind the shown run. */
-  compared: readonly Entry[]
+  compared: readonly ExperimentRunEntry[]
 }) {
-  const { show, compare, clear } = useRuns.getState()
+  const { show, compare, clear } = useExperimentRuns.getState()
   return (
     <section className={styles.runs} aria-label="Results">
       <ul>
@@ -26,17 +26,19 @@ export function RunList({
           const isShown = entry === shown
           const isCompared = compared.includes(entry)
           return (
-            <li key={keyOf(entry)}>
+            <li key={experimentRunKey(entry)}>
               <button type="button" className={styles.entry} aria-pressed={isShown} onClick={() => show(entry)}>
-                <b>{titleOf(entry)}</b> {sweepTitle(experiment, entry)}
-                {entryWords(experiment, entry, entries)}
+                <b>{formatExperimentRunTitle(entry)}</b> {sweepTitle(experiment, entry)}
+                {describeRunParameters(experiment, entry, entries)}
               </button>
               <label className={styles.compare}>
                 <input
                   type="checkbox"
                   checked={isCompared}
-                  disabled={isShown || entry.sweep !== shown.sweep || (!isCompared && compared.length >= MOST_COMPARED)}
-                  aria-label={`Compare with ${titleOf(entry)}`}
+                  disabled={
+                    isShown || entry.sweep !== shown.sweep || (!isCompared && compared.length >= MAX_COMPARED_RUNS)
+                  }
+                  aria-label={`Compare with ${formatExperimentRunTitle(entry)}`}
                   onChange={(event) => compare(entry, event.target.checked)}
                 />
                 Compare
@@ -52,7 +54,7 @@ export function RunList({
   )
 }
 
-function sweepTitle({ sweeps = [] }: Experiment, { sweep }: Entry): string {
+function sweepTitle({ sweeps = [] }: Experiment, { sweep }: ExperimentRunEntry): string {
   const title = sweep === undefined ? undefined : sweeps[sweep]?.title
   return title === undefined || sweeps.length < 2 ? '' : `${title}: `
 }

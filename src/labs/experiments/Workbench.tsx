@@ -3,21 +3,21 @@ import type { Experiment, ParameterValue } from '../../experiments/experiment.ts
 import { defaultParameterValues, validateCliParameters } from '../../experiments/values.ts'
 import { useNotices } from '../../store/notices.ts'
 import { useMediaQuery } from '../../ui/timeline/useMedia.ts'
-import type { PageProps } from '../lab.ts'
-import { addressOf, askedBy, isStandard, slugOf } from './address.ts'
+import type { LabPageProps } from '../lab.ts'
+import { experimentSlug, formatExperimentUrl, hasDefaultParameters, parseExperimentUrl } from './address.ts'
 import styles from './ExperimentsPage.module.css'
-import { Outcome } from './Outcome.tsx'
-import { ParameterForm } from './ParameterForm.tsx'
-import { Progress } from './Progress.tsx'
-import { MOST_COMPARED } from './pictures.ts'
-import { RunList } from './RunList.tsx'
-import { keyOf, shownEntry, useRuns } from './runs.ts'
+import { ExperimentResultView } from './Outcome.tsx'
+import { ExperimentParameterForm } from './ParameterForm.tsx'
+import { ExperimentProgressBar } from './Progress.tsx'
+import { MAX_COMPARED_RUNS } from './pictures.ts'
+import { ExperimentRunList } from './RunList.tsx'
+import { experimentRunKey, findShownRunEntry, useExperimentRuns } from './runs.ts'
 
 /** The delay between an edit and the URL update. Browsers refuse to update the URL on every keystroke. */
-const WRITE_AFTER_ms = 300
+const URL_DEBOUNCE_ms = 300
 
 /** The breakpoint from SetupPage.module.css, below which the result appears under the form. */
-const NARROW = '(max-width: 899px)'
+const NARROW_QUERY = '(max-width: 899px)'
 
 /** The selected experiment, its values as they were typed, and the URL state that they came from. */
 interface Setup {
@@ -27,26 +27,26 @@ interface Setup {
 }
 
 /** Shows the list of experiments and the parameter form beside the results of the selected experiment. */
-export function Workbench({
+export function ExperimentWorkbench({
   experiments,
   urlState,
   saveUrlState,
 }: {
   experiments: readonly Experiment[]
-} & Pick<PageProps, 'urlState' | 'saveUrlState'>) {
+} & Pick<LabPageProps, 'urlState' | 'saveUrlState'>) {
   const [setup, change] = useSetup(experiments, urlState, saveUrlState)
   const { experiment, drafts } = setup
-  const busy = useRuns(({ work }) => work?.state === 'running' && !work.isAutomatic)
-  const start = useRuns((runs) => runs.start)
+  const busy = useExperimentRuns(({ work }) => work?.state === 'running' && !work.isAutomatic)
+  const start = useExperimentRuns((runs) => runs.start)
   // Cancel the running job when the user leaves the page. The results are kept for when the user returns.
-  useEffect(() => useRuns.getState().cancel, [])
-  const isUnchanged = isStandard(experiment, drafts)
+  useEffect(() => useExperimentRuns.getState().cancel, [])
+  const isUnchanged = hasDefaultParameters(experiment, drafts)
   // Run automatically with the default values, which takes seconds, so that the page is not empty. Other values, such
   // as those from a link, wait for the Run button.
   useEffect(() => {
-    if (isUnchanged) useRuns.getState().autoStart(experiment)
+    if (isUnchanged) useExperimentRuns.getState().autoStart(experiment)
   }, [experiment, isUnchanged])
-  const narrow = useMediaQuery(NARROW)
+  const narrow = useMediaQuery(NARROW_QUERY)
   const result = useRef<HTMLDivElement>(null)
   const run = (sweep?: number) => {
     const checked = validateCliParameters(experiment, drafts)
@@ -74,7 +74,7 @@ export function Workbench({
             ))}
           </ul>
         </nav>
-        <ParameterForm
+        <ExperimentParameterForm
           key={experiment.name}
           experiment={experiment}
           drafts={drafts}
@@ -83,12 +83,12 @@ export function Workbench({
           onRun={run}
         />
       </div>
-      <div ref={result} className={styles.result} data-experiment={slugOf(experiment)}>
+      <div ref={result} className={styles.result} data-experiment={experimentSlug(experiment)}>
         <header>
           <h1 data-aside>{experiment.title}</h1>
           <p>{experiment.summary}</p>
         </header>
-        <Progress />
+        <ExperimentProgressBar />
         <Results experiment={experiment} />
       </div>
     </div>
@@ -97,16 +97,16 @@ export function Workbench({
 
 /** Shows the results of an experiment, or a hint on how to run it. */
 function Results({ experiment }: { experiment: Experiment }) {
-  const all = useRuns((runs) => runs.entries)
-  const chosen = useRuns((runs) => runs.shown)
-  const keys = useRuns((runs) => runs.compared)
-  const shown = shownEntry({ entries: all, shown: chosen }, experiment.name)
+  const all = useExperimentRuns((runs) => runs.entries)
+  const chosen = useExperimentRuns((runs) => runs.shown)
+  const keys = useExperimentRuns((runs) => runs.compared)
+  const shown = findShownRunEntry({ entries: all, shown: chosen }, experiment.name)
   const entries = useMemo(() => all.filter((one) => one.experiment === experiment.name), [all, experiment])
   const compared = useMemo(
     () =>
       entries
-        .filter((one) => one !== shown && one.sweep === shown?.sweep && keys.includes(keyOf(one)))
-        .slice(-MOST_COMPARED),
+        .filter((one) => one !== shown && one.sweep === shown?.sweep && keys.includes(experimentRunKey(one)))
+        .slice(-MAX_COMPARED_RUNS),
     [entries, shown, keys],
   )
   if (shown === undefined) {
@@ -117,9 +117,9 @@ function Results({ experiment }: { experiment: Experiment }) {
     )
   }
   return (
-    <Outcome key={experiment.name} experiment={experiment} shown={shown} compared={compared}>
-      <RunList experiment={experiment} entries={entries} shown={shown} compared={compared} />
-    </Outcome>
+    <ExperimentResultView key={experiment.name} experiment={experiment} shown={shown} compared={compared}>
+      <ExperimentRunList experiment={experiment} entries={entries} shown={shown} compared={compared} />
+    </ExperimentResultView>
   )
 }
 
@@ -130,7 +130,7 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
   if (current !== setup) setSetup(current)
 
   useEffect(() => {
-    const { error } = askedBy(rest, experiments)
+    const { error } = parseExperimentUrl(rest, experiments)
     if (error !== undefined) useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, ...error })
   }, [rest, experiments])
 
@@ -138,13 +138,13 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
   useEffect(() => {
     const checked = validateCliParameters(experiment, drafts)
     if (!('values' in checked)) return
-    const next = addressOf(experiment, checked.values)
+    const next = formatExperimentUrl(experiment, checked.values)
     // The first experiment with default values needs no URL state. Anything else is written out in full.
     if (next === rest || (rest === '' && isUntouched(current, experiments))) return
     const timer = setTimeout(() => {
       setSetup((old) => ({ ...old, rest: next }))
       keep(next)
-    }, WRITE_AFTER_ms)
+    }, URL_DEBOUNCE_ms)
     return () => clearTimeout(timer)
   }, [experiment, drafts, rest, keep, current, experiments])
 
@@ -157,10 +157,10 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
 }
 
 function setupOf(rest: string, experiments: readonly Experiment[]): Setup {
-  const { experiment, values } = askedBy(rest, experiments)
+  const { experiment, values } = parseExperimentUrl(rest, experiments)
   return { rest, experiment, drafts: values }
 }
 
 function isUntouched({ experiment, drafts }: Setup, experiments: readonly Experiment[]): boolean {
-  return experiment === experiments[0] && isStandard(experiment, drafts)
+  return experiment === experiments[0] && hasDefaultParameters(experiment, drafts)
 }

@@ -5,10 +5,10 @@ import type {
   ParameterValues,
 } from '../../experiments/experiment.ts'
 import { defaultParameterValues, validateParameters } from '../../experiments/values.ts'
-import { faultLine } from './words.ts'
+import { formatParameterErrorLine } from './words.ts'
 
 /** The experiment and the valid parameter values in a URL, with an error for the invalid parts. */
-export interface Asked {
+export interface ExperimentUrlState {
   readonly experiment: Experiment
   readonly values: ParameterValues
   /** Undefined if the URL is valid. */
@@ -16,7 +16,7 @@ export interface Asked {
 }
 
 /** Returns the name of an experiment within its lab, such as `path-length` for `chord/path-length`. */
-export function slugOf({ name }: Experiment): string {
+export function experimentSlug({ name }: Experiment): string {
   return name.slice(name.indexOf('/') + 1)
 }
 
@@ -24,9 +24,9 @@ export function slugOf({ name }: Experiment): string {
  * Returns URL state such as `path-length/nodes=1024&seed=1`. It includes every value, so that a link keeps its meaning
  * if a default changes.
  */
-export function addressOf(experiment: Experiment, values: ParameterValues): string {
+export function formatExperimentUrl(experiment: Experiment, values: ParameterValues): string {
   const query = new URLSearchParams(Object.entries(values).map(([name, value]) => [name, String(value)]))
-  return `${slugOf(experiment)}/${query}`
+  return `${experimentSlug(experiment)}/${query}`
 }
 
 /**
@@ -34,30 +34,30 @@ export function addressOf(experiment: Experiment, values: ParameterValues): stri
  *
  * @param experiments the lab's experiments. There must be at least one.
  */
-export function askedBy(rest: string, experiments: readonly Experiment[]): Asked {
-  const [slug, query] = split(rest)
-  const found = experiments.find((one) => slugOf(one) === slug)
+export function parseExperimentUrl(urlState: string, experiments: readonly Experiment[]): ExperimentUrlState {
+  const [slug, query] = split(urlState)
+  const found = experiments.find((one) => experimentSlug(one) === slug)
   const experiment = found ?? (experiments[0] as Experiment)
   if (found === undefined) {
-    const lines = [`The available experiments are ${experiments.map(slugOf).join(', ')}.`]
+    const lines = [`The available experiments are ${experiments.map(experimentSlug).join(', ')}.`]
     const wrong = slug === '' ? undefined : { title: `There is no experiment named ${slug.slice(0, 60)}`, lines }
     return { experiment, values: defaultParameterValues(experiment), error: wrong }
   }
   const given: Record<string, ParameterValue> = Object.fromEntries(new URLSearchParams(query))
-  const faults = faultsOf(experiment, given)
-  const bad = new Set(faults.map(({ path }) => path))
+  const errors = validationErrors(experiment, given)
+  const bad = new Set(errors.map(({ path }) => path))
   const good = Object.fromEntries(Object.entries(given).filter(([name]) => !bad.has(name)))
   const checked = validateParameters(experiment, good)
   const values = 'values' in checked ? checked.values : defaultParameterValues(experiment)
-  if (faults.length === 0) return { experiment, values }
+  if (errors.length === 0) return { experiment, values }
   return {
     experiment,
     values,
-    error: { title: 'This link has invalid parameter values', lines: faults.map(faultLine) },
+    error: { title: 'This link has invalid parameter values', lines: errors.map(formatParameterErrorLine) },
   }
 }
 
-function faultsOf(
+function validationErrors(
   experiment: Experiment,
   given: Readonly<Record<string, ParameterValue>>,
 ): readonly ParameterValidationError[] {
@@ -68,11 +68,14 @@ function faultsOf(
 /**
  * Whether all values equal the experiment's defaults. Values are compared as text, because typed values are strings.
  */
-export function isStandard({ parameters }: Experiment, drafts: Readonly<Record<string, ParameterValue>>): boolean {
+export function hasDefaultParameters(
+  { parameters }: Experiment,
+  drafts: Readonly<Record<string, ParameterValue>>,
+): boolean {
   return parameters.every((one) => String(drafts[one.name]) === String(one.default))
 }
 
-function split(rest: string): readonly [string, string] {
-  const slash = rest.indexOf('/')
-  return slash < 0 ? [rest, ''] : [rest.slice(0, slash), rest.slice(slash + 1)]
+function split(urlState: string): readonly [string, string] {
+  const slash = urlState.indexOf('/')
+  return slash < 0 ? [urlState, ''] : [urlState.slice(0, slash), urlState.slice(slash + 1)]
 }

@@ -6,7 +6,7 @@ import {
 } from '../../experiments/experiment.ts'
 
 /** A published or theoretical value of a metric, for the parameter values of a run. */
-export interface Published {
+export interface PublishedComparison {
   readonly value: number
   readonly name: string
   readonly source: string
@@ -20,15 +20,27 @@ export interface Published {
  * Returns the published values for a summary metric. They come from the experiment's own list, and from the sweeps'
  * reference curves at the run's parameter value.
  */
-export function publishedFor(experiment: Experiment, values: ParameterValues, figure: string): readonly Published[] {
+export function findPublishedValues(
+  experiment: Experiment,
+  values: ParameterValues,
+  figure: string,
+): readonly PublishedComparison[] {
   const given = (experiment.published ?? [])
     .filter((one) => one.figure === figure)
     .filter(({ when }) => Object.entries(when).every(([name, value]) => values[name] === value))
-    .map(({ value, source, note }): Published => ({ value, name: source, source, differingParameters: [], note }))
+    .map(
+      ({ value, source, note }): PublishedComparison => ({
+        value,
+        name: source,
+        source,
+        differingParameters: [],
+        note,
+      }),
+    )
   const swept = (experiment.sweeps ?? []).flatMap((sweep) => {
     const own = sweep.figures.find((one) => one.figure === figure)
     if (own === undefined) return []
-    const differs = differing(experiment, sweep, values)
+    const differs = findDifferingParameters(experiment, sweep, values)
     return sweep.reference
       .filter((_, index) => sweep.figures.length === 1 || index === own.referenceIndex)
       .flatMap((reference) => {
@@ -39,11 +51,16 @@ export function publishedFor(experiment: Experiment, values: ParameterValues, fi
           : [{ value: point[1], name: seriesLabel(reference), source, differingParameters: differs }]
       })
   })
-  const isGiven = (one: Published) => given.some(({ value, source }) => value === one.value && source === one.source)
+  const isGiven = (one: PublishedComparison) =>
+    given.some(({ value, source }) => value === one.value && source === one.source)
   return [...given, ...swept.filter((one) => !isGiven(one))]
 }
 
-function differing({ parameters }: Experiment, { parameter, fixed = {} }: ParameterSweep, values: ParameterValues) {
+function findDifferingParameters(
+  { parameters }: Experiment,
+  { parameter, fixed = {} }: ParameterSweep,
+  values: ParameterValues,
+) {
   return parameters
     .filter(({ name }) => name !== parameter && name !== 'seed')
     .filter((one) => values[one.name] !== (fixed[one.name] ?? one.default))
@@ -54,7 +71,7 @@ function differing({ parameters }: Experiment, { parameter, fixed = {} }: Parame
  * Formats the difference from a published value as a signed percentage. Returns undefined if the published value is
  * zero.
  */
-export function deviation(value: number, published: number): string | undefined {
+export function formatRelativeDeviation(value: number, published: number): string | undefined {
   if (published === 0 || !Number.isFinite(value)) return undefined
   const percent = (100 * (value - published)) / Math.abs(published)
   return `${percent < 0 ? '−' : '+'}${Math.abs(percent).toFixed(1)}%`

@@ -8,47 +8,65 @@ import {
 } from '../../experiments/experiment.ts'
 import { sweepCurves } from '../../experiments/sweeps.ts'
 import { type ChartCurve, type ChartModel, CURVE_TONES } from '../../ui/chart/picture.ts'
-import type { Entry } from './runs.ts'
+import type { ExperimentRunEntry } from './runs.ts'
 
 /** At most this many earlier runs are drawn behind the current run. */
-export const MOST_COMPARED = 4
+export const MAX_COMPARED_RUNS = 4
 
 /** Builds the charts for a run or sweep, with the compared runs drawn behind it. */
-export function picturesOf(experiment: Experiment, shown: Entry, compared: readonly Entry[]): readonly ChartModel[] {
+export function buildExperimentCharts(
+  experiment: Experiment,
+  shown: ExperimentRunEntry,
+  compared: readonly ExperimentRunEntry[],
+): readonly ChartModel[] {
   if (shown.sweep !== undefined) {
     const sweep = experiment.sweeps?.[shown.sweep]
-    return sweep === undefined ? [] : [pictureOfSweep(sweep, shown, compared)]
+    return sweep === undefined ? [] : [chartOfSweep(sweep, shown, compared)]
   }
-  return experiment.charts.map((chart) => pictureOfRun(chart, shown, compared))
+  return experiment.charts.map((chart) => chartOfRun(chart, shown, compared))
 }
 
-function pictureOfRun(chart: ExperimentChartSpec, shown: Entry, compared: readonly Entry[]): ChartModel {
+function chartOfRun(
+  chart: ExperimentChartSpec,
+  shown: ExperimentRunEntry,
+  compared: readonly ExperimentRunEntry[],
+): ChartModel {
   const of = <S extends ExperimentSeries>(all: readonly S[] = []) =>
     all.filter(({ name }) => chart.shows.includes(name))
   const series = of(shown.results[0]?.series)
   const references = of(shown.results[0]?.reference)
   const earlier = compared.map((entry) => ({ entry, series: of(entry.results[0]?.series) }))
   const shape = chart.kind === 'bars' ? 'bars' : 'line'
-  return assemble(chart, series, references, earlier, shape)
+  return assembleChart(chart, series, references, earlier, shape)
 }
 
-function pictureOfSweep(sweep: ParameterSweep, shown: Entry, compared: readonly Entry[]): ChartModel {
+function chartOfSweep(
+  sweep: ParameterSweep,
+  shown: ExperimentRunEntry,
+  compared: readonly ExperimentRunEntry[],
+): ChartModel {
   const xs = sweep.values.map(Number)
   // Fix the range of the axis, so that it does not change while points are added.
   const x = { ...sweep.x, from: sweep.x.from ?? Math.min(...xs), to: sweep.x.to ?? Math.max(...xs) }
-  const measured = ({ results }: Entry) =>
+  const measured = ({ results }: ExperimentRunEntry) =>
     sweepCurves(sweep, results).map((curve) => ({
       ...curve,
       points: curve.points.filter(([, y]) => !(sweep.cutOff && y >= sweep.cutOff.at)),
     }))
   const earlier = compared.map((entry) => ({ entry, series: measured(entry) }))
-  return assemble({ ...sweep, x }, measured(shown), [...sweep.reference, ...cutOffLine(sweep, shown)], earlier, 'line')
+  return assembleChart(
+    { ...sweep, x },
+    measured(shown),
+    [...sweep.reference, ...cutOffLine(sweep, shown)],
+    earlier,
+    'line',
+  )
 }
 
 /**
  * Returns a horizontal line at the measurement limit, if any metric reached it. Its caption lists the omitted points.
  */
-function cutOffLine(sweep: ParameterSweep, { results }: Entry): ReferenceSeries[] {
+function cutOffLine(sweep: ParameterSweep, { results }: ExperimentRunEntry): ReferenceSeries[] {
   if (sweep.cutOff === undefined) return []
   const { at, means } = sweep.cutOff
   const beyond = sweepCurves(sweep, results).flatMap((curve) => {
@@ -65,11 +83,11 @@ function cutOffLine(sweep: ParameterSweep, { results }: Entry): ReferenceSeries[
   ]
 }
 
-function assemble(
+function assembleChart(
   { title, x, y }: Pick<ChartModel, 'title' | 'x' | 'y'>,
   series: readonly ExperimentSeries[],
   references: readonly ReferenceSeries[],
-  earlier: readonly { readonly entry: Entry; readonly series: readonly ExperimentSeries[] }[],
+  earlier: readonly { readonly entry: ExperimentRunEntry; readonly series: readonly ExperimentSeries[] }[],
   shape: ChartCurve['shape'],
 ): ChartModel {
   const toneOf = (i: number) => CURVE_TONES[i % CURVE_TONES.length] as ChartCurve['tone']
@@ -80,7 +98,7 @@ function assemble(
   const published = references.map(labeled).map(
     ({ name, points, source }, i): ChartCurve => ({
       // A measured curve and its published curve often have the same name.
-      name: distinct(names.has(name) ? `${name}, ${shortSource(source)}` : name, names),
+      name: uniqueName(names.has(name) ? `${name}, ${shortSource(source)}` : name, names),
       points,
       source,
       shape: 'line',
@@ -91,7 +109,10 @@ function assemble(
   const before = earlier.flatMap(({ entry, series: old }) =>
     old.map(labeled).map(
       ({ name, points }, i): ChartCurve => ({
-        name: distinct(old.length === 1 ? titleOf(entry) : `${name}, ${titleOf(entry)}`, names),
+        name: uniqueName(
+          old.length === 1 ? formatExperimentRunTitle(entry) : `${name}, ${formatExperimentRunTitle(entry)}`,
+          names,
+        ),
         points,
         shape: 'line',
         tone: toneOf(i),
@@ -109,7 +130,7 @@ function labeled<S extends ExperimentSeries>(series: S): S {
 }
 
 /** Returns a title such as `Run 3` or `Sweep 3`. */
-export function titleOf({ number, sweep }: Entry): string {
+export function formatExperimentRunTitle({ number, sweep }: ExperimentRunEntry): string {
   return `${sweep === undefined ? 'Run' : 'Sweep'} ${number}`
 }
 
@@ -119,7 +140,7 @@ function shortSource(source: string): string {
 }
 
 /** Returns a name that no other curve has, and adds it to `taken`. */
-function distinct(name: string, taken: Set<string>): string {
+function uniqueName(name: string, taken: Set<string>): string {
   let result = name
   for (let i = 2; taken.has(result); i++) result = `${name} (${i})`
   taken.add(result)

@@ -6,7 +6,7 @@ import { sweepPoints } from '../../experiments/sweeps.ts'
 import { defaultParameterValues } from '../../experiments/values.ts'
 
 /** One run or sweep that was started on the page, with its results. */
-export interface Entry {
+export interface ExperimentRunEntry {
   /** The sequence number within the experiment, starting at 1. */
   readonly number: number
   readonly experiment: string
@@ -18,8 +18,8 @@ export interface Entry {
 }
 
 /** The status of the running job, or the outcome of the last job. */
-export interface Work {
-  readonly entry: Entry
+export interface ExperimentJobStatus {
+  readonly entry: ExperimentRunEntry
   readonly title: string
   readonly state: 'running' | 'done' | 'cancelled' | 'failed'
   /** Whether the page started the job by itself. Any job that the user starts replaces it. */
@@ -33,10 +33,10 @@ export interface Work {
   readonly why?: string
 }
 
-interface Runs {
+interface ExperimentRunsState {
   /** The runs in the order in which they were started. Runs without any result are omitted. */
-  readonly entries: readonly Entry[]
-  readonly work: Work | undefined
+  readonly entries: readonly ExperimentRunEntry[]
+  readonly work: ExperimentJobStatus | undefined
   /** The number of the entry to show, by experiment name. The default is the latest entry. */
   readonly shown: Readonly<Record<string, number>>
   /** The keys of the entries that are drawn behind the shown entry, such as `chord/path-length 2`. */
@@ -47,37 +47,37 @@ interface Runs {
   autoStart: (experiment: Experiment) => void
   /** Cancels the running job immediately. A sweep keeps the points that it has finished. */
   cancel: () => void
-  show: (entry: Entry) => void
-  compare: (entry: Entry, on: boolean) => void
+  show: (entry: ExperimentRunEntry) => void
+  compare: (entry: ExperimentRunEntry, on: boolean) => void
   /** Deletes the results of an experiment. */
   clear: (experiment: string) => void
 }
 
 /** The number of results that are kept per experiment. Older results are dropped. */
-const MOST_ENTRIES = 12
+const MAX_ENTRIES = 12
 
 /** Terminates the running job. Its later reports are ignored. */
-let end: () => void = () => {}
+let cancelWorker: () => void = () => {}
 
-export const keyOf = ({ experiment, number }: Entry) => `${experiment} ${number}`
+export const experimentRunKey = ({ experiment, number }: ExperimentRunEntry) => `${experiment} ${number}`
 
 /**
  * The store for experiment results and the running job. The results survive leaving the experiments page, but the job
  * is canceled.
  */
-export const useRuns = create<Runs>()((set, get) => {
+export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
   /** Starts a job in a web worker, unless a job that the user started is still running. */
-  const launch = (experiment: Experiment, values: ParameterValues, sweep: number | undefined, unasked: boolean) => {
+  const launch = (experiment: Experiment, values: ParameterValues, sweep: number | undefined, isAutomatic: boolean) => {
     const old = get().work
     if (old?.state === 'running') {
       if (!old.isAutomatic) return
-      end()
+      cancelWorker()
     }
     const definition = sweep === undefined ? undefined : experiment.sweeps?.[sweep]
     const points = definition === undefined ? [values] : sweepPoints(definition, values)
     const { name } = experiment
-    const before = shownEntry(get(), name)
-    let entry: Entry = {
+    const before = findShownRunEntry(get(), name)
+    let entry: ExperimentRunEntry = {
       number:
         1 +
         Math.max(
@@ -94,7 +94,7 @@ export const useRuns = create<Runs>()((set, get) => {
     const work = {
       entry,
       title: definition?.title ?? experiment.title,
-      isAutomatic: unasked,
+      isAutomatic,
       startedAt_ms: performance.now(),
     }
     set({ work: { ...work, state: 'running', share: 0 } })
@@ -113,7 +113,10 @@ export const useRuns = create<Runs>()((set, get) => {
           entry = { ...entry, results: [...entry.results, report.result] }
           set({
             work: { ...current, entry },
-            entries: kept([...entries.filter((one) => keyOf(one) !== keyOf(entry)), entry]),
+            entries: dropOldestEntries([
+              ...entries.filter((one) => experimentRunKey(one) !== experimentRunKey(entry)),
+              entry,
+            ]),
             shown: isFirst ? { ...shown, [name]: entry.number } : shown,
             // Keep the previously shown run for comparison if it is of the same kind and has different values.
             compared:
@@ -121,7 +124,7 @@ export const useRuns = create<Runs>()((set, get) => {
               before !== undefined &&
               before.sweep === sweep &&
               canonicalText(before.values) !== canonicalText(values)
-                ? [...compared, keyOf(before)]
+                ? [...compared, experimentRunKey(before)]
                 : compared,
           })
           return
@@ -132,7 +135,7 @@ export const useRuns = create<Runs>()((set, get) => {
           return set({ work: { ...current, state: 'failed', why: report.why, endedAt_ms } })
       }
     })
-    end = () => {
+    cancelWorker = () => {
       isOver = true
       terminate()
     }
@@ -145,20 +148,23 @@ export const useRuns = create<Runs>()((set, get) => {
     compared: [],
     start: (experiment, values, sweep) => launch(experiment, values, sweep, false),
     autoStart: (experiment) => {
-      if (shownEntry(get(), experiment.name) === undefined) {
+      if (findShownRunEntry(get(), experiment.name) === undefined) {
         launch(experiment, defaultParameterValues(experiment), undefined, true)
       }
     },
     cancel: () => {
       const { work } = get()
       if (work?.state !== 'running') return
-      end()
+      cancelWorker()
       set({ work: { ...work, state: 'cancelled', endedAt_ms: performance.now() } })
     },
     show: ({ experiment, number }) => set(({ shown }) => ({ shown: { ...shown, [experiment]: number } })),
     compare: (entry, on) =>
       set(({ compared }) => ({
-        compared: [...compared.filter((key) => key !== keyOf(entry)), ...(on ? [keyOf(entry)] : [])],
+        compared: [
+          ...compared.filter((key) => key !== experimentRunKey(entry)),
+          ...(on ? [experimentRunKey(entry)] : []),
+        ],
       })),
     clear: (experiment) => {
       if (get().work?.entry.experiment === experiment) get().cancel()
@@ -173,15 +179,18 @@ export const useRuns = create<Runs>()((set, get) => {
 })
 
 /** Returns the entry to show for an experiment: the selected entry, or else the latest. */
-export function shownEntry({ entries, shown }: Pick<Runs, 'entries' | 'shown'>, experiment: string): Entry | undefined {
+export function findShownRunEntry(
+  { entries, shown }: Pick<ExperimentRunsState, 'entries' | 'shown'>,
+  experiment: string,
+): ExperimentRunEntry | undefined {
   const own = entries.filter((one) => one.experiment === experiment)
   return own.find(({ number }) => number === shown[experiment]) ?? own.at(-1)
 }
 
 /** Keeps at most `MAX_ENTRIES` entries of the newest entry's experiment. */
-function kept(entries: readonly Entry[]): readonly Entry[] {
+function dropOldestEntries(entries: readonly ExperimentRunEntry[]): readonly ExperimentRunEntry[] {
   const newest = entries.at(-1)
   const own = entries.filter((one) => one.experiment === newest?.experiment)
-  const dropped = new Set(own.slice(0, Math.max(0, own.length - MOST_ENTRIES)))
+  const dropped = new Set(own.slice(0, Math.max(0, own.length - MAX_ENTRIES)))
   return entries.filter((one) => !dropped.has(one))
 }

@@ -7,7 +7,7 @@ import type {
 } from '../../experiments/experiment.ts'
 import { isLeftFreeBySweep } from '../../experiments/sweeps.ts'
 import { describeAllowedValues } from '../../experiments/values.ts'
-import type { Entry, Work } from './runs.ts'
+import type { ExperimentJobStatus, ExperimentRunEntry } from './runs.ts'
 
 const GROUPED = new Intl.NumberFormat('en', { maximumSignificantDigits: 12 })
 
@@ -15,7 +15,7 @@ const GROUPED = new Intl.NumberFormat('en', { maximumSignificantDigits: 12 })
  * Turns an identifier into a label: `virtualNodes` → `virtual nodes`, `rateW` → `rate W`, `stabilizeMin_s` → `stabilize
  * min, s`, `clone_mb_s` → `clone, mb/s`.
  */
-export function parameterTitle(name: string): string {
+export function formatParameterName(name: string): string {
   const [words = '', ...units] = name.split('_')
   const title = words
     .replace(/([a-z0-9])([A-Z])(?=[a-z])/g, (_, before: string, letter: string) => `${before} ${letter.toLowerCase()}`)
@@ -24,19 +24,19 @@ export function parameterTitle(name: string): string {
   return units.length === 0 ? title : `${title}, ${units.join('/')}`
 }
 
-export function valueText(value: ParameterValue | undefined): string {
+export function formatParameterValue(value: ParameterValue | undefined): string {
   if (typeof value === 'number') return GROUPED.format(value)
   return value === true ? 'on' : value === false ? 'off' : (value ?? '')
 }
 
 /** Returns the bounds of a numeric parameter, such as `1 to 100,000`. */
-export function boundsText(parameter: ExperimentParameter): string {
+export function formatParameterBounds(parameter: ExperimentParameter): string {
   if (parameter.kind !== 'number') return ''
-  return `${valueText(parameter.min)} to ${valueText(parameter.max)}`
+  return `${formatParameterValue(parameter.min)} to ${formatParameterValue(parameter.max)}`
 }
 
 /** Formats an error for display next to its field, such as `Must be a whole number from 1 to 64.` */
-export function faultText({ text, requirement }: ParameterValidationError): string {
+export function formatParameterError({ text, requirement }: ParameterValidationError): string {
   switch (requirement?.kind) {
     case undefined:
       return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
@@ -45,7 +45,7 @@ export function faultText({ text, requirement }: ParameterValidationError): stri
     case 'maximum':
       return `Must be at most ${requirement.limit}.`
     case 'maximumParameter':
-      return `Must be at most ${requirement.max}, the value of “${parameterTitle(requirement.parameter)}”.`
+      return `Must be at most ${requirement.max}, the value of “${formatParameterName(requirement.parameter)}”.`
     case 'other':
       return `Must be ${requirement.expected}.`
   }
@@ -53,34 +53,38 @@ export function faultText({ text, requirement }: ParameterValidationError): stri
 
 function formatDomain(parameter: ExperimentParameter): string {
   if (parameter.kind !== 'number') return describeAllowedValues(parameter)
-  return `${parameter.integer ? 'a whole number' : 'a number'} from ${boundsText(parameter)}`
+  return `${parameter.integer ? 'a whole number' : 'a number'} from ${formatParameterBounds(parameter)}`
 }
 
 /** Formats an error with the name of its field, such as `Nodes: must be a whole number from 1 to 64.` */
-export function faultLine(fault: ParameterValidationError): string {
-  const title = parameterTitle(fault.path)
-  const text = faultText(fault)
+export function formatParameterErrorLine(error: ParameterValidationError): string {
+  const title = formatParameterName(error.path)
+  const text = formatParameterError(error)
   return `${title.charAt(0).toUpperCase()}${title.slice(1)}: ${text.charAt(0).toLowerCase()}${text.slice(1)}`
 }
 
 /** Lists the values in which a run differs from the other runs or from the defaults, such as `nodes 1,024, seed 2`. */
-export function entryWords(experiment: Experiment, entry: Entry, others: readonly Entry[]): string {
+export function describeRunParameters(
+  experiment: Experiment,
+  entry: ExperimentRunEntry,
+  others: readonly ExperimentRunEntry[],
+): string {
   const differ = (name: string) => others.some(({ values }) => values[name] !== entry.values[name])
   const sweep = entry.sweep === undefined ? undefined : experiment.sweeps?.[entry.sweep]
   const words = experiment.parameters
     .filter((one) => sweep === undefined || isLeftFreeBySweep(sweep, one.name))
     .filter((one) => differ(one.name) || entry.values[one.name] !== one.default)
-    .map(({ name }) => named(name, entry.values))
+    .map(({ name }) => formatParameterSetting(name, entry.values))
   return words.length === 0 ? 'default values' : words.join(', ')
 }
 
 /** Returns a parameter's label with its value, such as `lookups 2,000`. */
-export function named(name: string, values: ParameterValues): string {
-  return `${parameterTitle(name)} ${valueText(values[name])}`
+export function formatParameterSetting(name: string, values: ParameterValues): string {
+  return `${formatParameterName(name)} ${formatParameterValue(values[name])}`
 }
 
 /** Returns a text such as `0.4 s`, `12 s` or `2 min 5 s`. */
-export function durationText(time_ms: number): string {
+export function formatExperimentDuration(time_ms: number): string {
   const seconds = time_ms / 1000
   if (seconds < 10) return `${seconds.toFixed(1)} s`
   if (seconds < 100) return `${Math.round(seconds)} s`
@@ -88,8 +92,11 @@ export function durationText(time_ms: number): string {
 }
 
 /** Formats the status of a job. `now_ms` is a timestamp from `performance.now()`. */
-export function workWords({ state, share, startedAt_ms, endedAt_ms, why }: Work, now_ms: number): string {
-  const time = durationText(Math.max(0, (endedAt_ms ?? now_ms) - startedAt_ms))
+export function formatExperimentProgress(
+  { state, share, startedAt_ms, endedAt_ms, why }: ExperimentJobStatus,
+  now_ms: number,
+): string {
+  const time = formatExperimentDuration(Math.max(0, (endedAt_ms ?? now_ms) - startedAt_ms))
   const percent = `${Math.floor(100 * share)}%`
   switch (state) {
     case 'running':
@@ -104,7 +111,7 @@ export function workWords({ state, share, startedAt_ms, endedAt_ms, why }: Work,
 }
 
 /** Returns the text for screen readers. It changes only at every quarter of the progress and at the end. */
-export function announcement({ title, state, share, why }: Work): string {
+export function formatProgressAnnouncement({ title, state, share, why }: ExperimentJobStatus): string {
   if (state === 'failed') return `${title} failed: ${why ?? 'unknown error'}.`
   if (state !== 'running') return `${title}: ${state === 'done' ? 'done' : 'canceled'}.`
   const quarter = Math.floor(4 * share) * 25

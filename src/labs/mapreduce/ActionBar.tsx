@@ -16,17 +16,17 @@ import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
 import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
 import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import styles from './ActionBar.module.css'
-import { FunctionsMenu } from './functions/FunctionsMenu.tsx'
-import { useStageLayers } from './layers.ts'
-import { SLOWER } from './nodeActions.ts'
-import { workersIn } from './picture/picture.ts'
-import { addressOfJob, addressOfWritten, countsWords } from './result/brought.ts'
-import { TextMenu } from './TextMenu.tsx'
-import { WordMenu } from './WordMenu.tsx'
+import { JobFunctionsMenu } from './functions/FunctionsMenu.tsx'
+import { useMapReduceLayers } from './layers.ts'
+import { DEFAULT_SLOWDOWN_FACTOR } from './nodeActions.ts'
+import { listWorkerNames } from './picture/picture.ts'
+import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from './result/brought.ts'
+import { InputTextMenu } from './TextMenu.tsx'
+import { FollowWordMenu } from './WordMenu.tsx'
 
 /** The buttons under the job figure. They inject faults at the current step, run the job, or edit the scenario. */
-export function ActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
-  const live = workersIn(world).filter((name) => world.status(name) === 'up')
+export function JobActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
+  const live = listWorkerNames(world).filter((name) => world.status(name) === 'up')
   const first = live.find((name) => name === selected) ?? live[0]
   const namenode = world.state(NAMENODE)
   const files = namenode?.role === 'namenode' ? Object.keys(namenode.files) : []
@@ -34,17 +34,17 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
   const hasJob = client?.role === 'client' && client.input.length > 0
   const scenario = useSession((session) => session.opened?.scenario)
   const hasResult = hasJob && client.phase === 'done'
-  const { layers } = useStageLayers()
+  const { layers } = useMapReduceLayers()
   const control = useExclusiveOpen()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
   if (use(StackLayerContext))
     return (
       <div className={styles.bar}>
-        <WordMenu />
+        <FollowWordMenu />
         <PhoneViewMenu layers={layers} />
       </div>
     )
-  const faults = first !== undefined && (
+  const faultControls = first !== undefined && (
     <>
       <ActionForm
         {...control('crash')}
@@ -63,7 +63,7 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
             kind: 'integer',
             min: 1,
             max: 100,
-            initial: String(SLOWER),
+            initial: String(DEFAULT_SLOWDOWN_FACTOR),
           },
         ]}
         onSubmit={({ node, factor }) => performAction({ do: 'slow', node: node as string, factor: Number(factor) })}
@@ -75,11 +75,11 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
   return (
     <div className={styles.bar}>
       {isChallenge
-        ? faults
+        ? faultControls
         : hasJob && (
             <>
-              <TextMenu />
-              <WordMenu />
+              <InputTextMenu />
+              <FollowWordMenu />
             </>
           )}
       {canSubmit && (
@@ -91,7 +91,7 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
       {hasResult && scenario && (
         <Button
           onClick={() => {
-            location.hash = `/mapreduce/result/${addressOfResult(scenario, world)}`
+            location.hash = `/mapreduce/result/${resultPathOf(scenario, world)}`
           }}
         >
           <ChartBarDecreasing size={15} aria-hidden="true" />
@@ -99,7 +99,7 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
         </Button>
       )}
       <MoreActionsMenu>
-        {isChallenge ? <WordMenu /> : faults}
+        {isChallenge ? <FollowWordMenu /> : faultControls}
         {files.length > 0 && (
           <ActionForm
             {...control('read')}
@@ -134,7 +134,7 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
             }
           />
         )}
-        {hasJob && <FunctionsMenu />}
+        {hasJob && <JobFunctionsMenu />}
       </MoreActionsMenu>
       <PhoneViewMenu layers={layers} />
     </div>
@@ -145,10 +145,10 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
  * Returns the URL segment for the result page. A word count links to its input text, so that the page can show where
  * each word occurs. Any other job links to its output pairs.
  */
-function addressOfResult(scenario: Scenario, world: World<MapReduceState>): string {
-  if (countsWords(scenario.config as MapReduceConfig)) return addressOfJob(scenario)
+function resultPathOf(scenario: Scenario, world: World<MapReduceState>): string {
+  if (isWordCountJob(scenario.config as MapReduceConfig)) return urlSegmentForJob(scenario)
   const pairs = readJobOutput(world).flatMap(({ reducer, pairs }) =>
     pairs.map(([key, value]) => [reducer, key, value] as const),
   )
-  return addressOfWritten(scenario.title, pairs)
+  return urlSegmentForOutput(scenario.title, pairs)
 }

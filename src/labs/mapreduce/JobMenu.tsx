@@ -25,11 +25,11 @@ const PARTITIONERS: readonly { value: Partitioner; words: string; hint: string }
 ]
 
 /** A popup with the job's settings. Every change reruns the job immediately. */
-export function JobMenu() {
+export function JobSettingsMenu() {
   const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
   if (config === undefined) return null
-  const edit = (what: string, change: Partial<MapReduceConfig>) =>
-    editScenario(what, (old) => ({ ...old, config: { ...(old.config as MapReduceConfig), ...change } }))
+  const edit = (settingName: string, change: Partial<MapReduceConfig>) =>
+    editScenario(settingName, (old) => ({ ...old, config: { ...(old.config as MapReduceConfig), ...change } }))
   return (
     <Popup trigger={<Button>Job settings…</Button>} side="bottom" aria-label="Job settings">
       <div className={styles.form}>

@@ -10,26 +10,26 @@ import { useFigureZoom } from '../../ui/figureZoom.ts'
 import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { useElementSize } from '../../ui/useSize.ts'
-import { ActionBar } from './ActionBar.tsx'
-import type { Content } from './drawing/columnWidths.ts'
-import { drawJob } from './drawing/drawing.ts'
-import { layOut, NARROW, type Part } from './drawing/layout.ts'
-import { partOf } from './drawing/part.ts'
+import { JobActionBar } from './ActionBar.tsx'
+import type { JobContentKind } from './drawing/columnWidths.ts'
+import { layOutJobFrame } from './drawing/drawing.ts'
+import { type JobSection, layOutJob, NARROW_JOB_STAGE_PX } from './drawing/layout.ts'
+import { findCurrentJobSection } from './drawing/part.ts'
 import { JobFigure } from './figure/JobFigure.tsx'
 import styles from './JobStage.module.css'
 import { JobTable } from './JobTable.tsx'
-import { useStageLayers } from './layers.ts'
-import { nodeActions } from './nodeActions.ts'
-import { jobOf, pictureOf, shapeOf, workersIn } from './picture/picture.ts'
+import { useMapReduceLayers } from './layers.ts'
+import { mapReduceNodeActions } from './nodeActions.ts'
+import { buildJobViewModel, countJobTasks, findMasterJob, listWorkerNames } from './picture/picture.ts'
 import { useFollowedWord } from './useTrail.ts'
 
-const PARTS = [
+const SECTION_BUTTONS = [
   { part: 'map', words: 'Map' },
   { part: 'shuffle', words: 'Shuffle' },
   { part: 'output', words: 'Output' },
 ] as const
 
-function contentOf({ job, input }: MapReduceConfig): Content {
+function contentKindOf({ job, input }: MapReduceConfig): JobContentKind {
   if (job !== 'wordcount') return 'custom'
   return input !== undefined && 'pairs' in input ? 'pairs' : 'words'
 }
@@ -37,7 +37,7 @@ function contentOf({ job, input }: MapReduceConfig): Content {
 /** Shows a job as columns, from the input splits to the output files. */
 export function JobStage() {
   const opened = useSession((session) => session.opened)
-  const { layers } = useStageLayers()
+  const { layers } = useMapReduceLayers()
   const { table: asTable, nodes: hasNodes } = useLayerVisibility(layers)
   const presenting = useView((view) => view.presenting)
   const selected = useSelectedNode()
@@ -48,49 +48,49 @@ export function JobStage() {
   const frame = opened?.frame
   const config = opened?.scenario.config as MapReduceConfig | undefined
   // On a narrow stage, the section that the user picks stays selected until the step changes.
-  const [chosen, setChosen] = useState<{ cursor: number; part: Part }>()
+  const [chosen, setChosen] = useState<{ cursor: number; part: JobSection }>()
 
   const focus = useMemo(() => frame && frameFocus(frame), [frame])
-  const followed = useMemo(() => (frame ? partOf(frame) : 'map'), [frame])
+  const followed = useMemo(() => (frame ? findCurrentJobSection(frame) : 'map'), [frame])
   const part = chosen !== undefined && chosen.cursor === frame?.cursor ? chosen.part : followed
-  const shape = useMemo(() => frame && config && shapeOf(frame as World<MapReduceState>, config), [frame, config])
+  const shape = useMemo(() => frame && config && countJobTasks(frame as World<MapReduceState>, config), [frame, config])
   const { maps = 0, reducers = 0 } = shape ?? {}
   const { recording, length = 0 } = opened ?? {}
   // Each reducer's box has its final height from the start, so that nothing moves during the run.
   const keys = useMemo(() => {
-    const job = recording && jobOf(recording.frame(length) as World<MapReduceState>)
+    const job = recording && findMasterJob(recording.frame(length) as World<MapReduceState>)
     return job?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0)
   }, [recording, length])
-  const content = config && contentOf(config)
+  const content = config && contentKindOf(config)
   const hasBackups = config?.speculative
   const layout = useMemo(
-    () => size && layOut(size, zoom, { maps, reducers, keys, content, hasBackups }, part, { presenting, hasNodes }),
+    () => size && layOutJob(size, zoom, { maps, reducers, keys, content, hasBackups }, part, { presenting, hasNodes }),
     [size, zoom, maps, reducers, keys, content, hasBackups, part, presenting, hasNodes],
   )
-  const picture = useMemo(
+  const viewModel = useMemo(
     () =>
       frame &&
       focus &&
       config &&
       layout &&
-      pictureOf(frame, focus, config, layout.scale !== 'tiles' || layout.usesTextRows),
+      buildJobViewModel(frame, focus, config, layout.scale !== 'tiles' || layout.usesTextRows),
     [frame, focus, config, layout],
   )
   const word = useFollowedWord()
-  const drawing = useMemo(
+  const frameLayout = useMemo(
     () =>
       frame &&
       focus &&
       config &&
-      picture &&
+      viewModel &&
       layout &&
-      drawJob(frame, focus, picture, layout, selectedByUser, config.combiner, word),
-    [frame, focus, config, picture, layout, selectedByUser, word],
+      layOutJobFrame(frame, focus, viewModel, layout, selectedByUser, config.combiner, word),
+    [frame, focus, config, viewModel, layout, selectedByUser, word],
   )
   if (frame === undefined || focus === undefined || config === undefined) return null
 
   const world = frame as World<MapReduceState>
-  const ids = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER, ...workersIn(world)].filter(
+  const ids = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER, ...listWorkerNames(world)].filter(
     (id) => world.status(id) !== undefined,
   )
   return (
@@ -102,17 +102,17 @@ export function JobStage() {
       ids={ids}
       selected={selected}
       menuTitle={String}
-      menuOf={(id) => nodeActions(String(id), world)}
-      staticLayer={drawing && <JobFigure drawing={drawing} />}
-      messages={drawing?.messages ?? []}
+      menuOf={(id) => mapReduceNodeActions(String(id), world)}
+      staticLayer={frameLayout && <JobFigure drawing={frameLayout} />}
+      messages={frameLayout?.messages ?? []}
       zoom={zoom}
-      tableView={asTable && picture && <JobTable picture={picture} />}
+      tableView={asTable && viewModel && <JobTable picture={viewModel} />}
       layers={layers}
-      actions={<ActionBar world={world} selected={selected} />}
+      actions={<JobActionBar world={world} selected={selected} />}
     >
-      {size !== undefined && size.width < NARROW && !asTable && (
+      {size !== undefined && size.width < NARROW_JOB_STAGE_PX && !asTable && (
         <div className={styles.parts} role="group" aria-label="Phase to show">
-          {PARTS.map(({ part: name, words }) => (
+          {SECTION_BUTTONS.map(({ part: name, words }) => (
             <button
               key={name}
               type="button"

@@ -2,46 +2,46 @@ import { Fragment, type ReactNode } from 'react'
 import type { KeyValuePair } from '../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../protocols/mapreduce/words.ts'
 import { DataTable, TableView } from '../../ui/TwinTable.tsx'
-import type { MapPicture } from './picture/maps.ts'
-import type { JobPicture } from './picture/picture.ts'
-import { type ReducePicture, valuesOfRow } from './picture/reduces.ts'
-import { formatHosts, type SplitPicture } from './picture/splits.ts'
-import { WordButton } from './WordButton.tsx'
+import type { MapTaskViewModel } from './picture/maps.ts'
+import type { JobViewModel } from './picture/picture.ts'
+import { type ReduceTaskViewModel, valuesInReduceOrder } from './picture/reduces.ts'
+import { formatSplitHosts, type InputSplitViewModel } from './picture/splits.ts'
+import { FollowWordButton } from './WordButton.tsx'
 
 /** Nobody reads a longer table. The caption gives the total number of rows. */
-const MOST_ROWS = 200
+const MAX_ROWS = 200
 
 /** The table view of a job. It has the same content as the figure, for screen readers and for reading exact values. */
-export function JobTable({ picture }: { picture: JobPicture }) {
+export function JobTable({ picture }: { picture: JobViewModel }) {
   const { splits, maps, reduces, outputs } = picture
   return (
     <TableView>
       <DataTable
-        caption={<>Map tasks{rest(maps.length)}</>}
+        caption={<>Map tasks{formatTruncationNote(maps.length)}</>}
         titles={['Map task', 'Split stored on', 'Status', 'Worker', 'Pairs emitted', 'Partitions']}
       >
-        {maps.slice(0, MOST_ROWS).map((map) => (
+        {maps.slice(0, MAX_ROWS).map((map) => (
           <tr key={map.index} data-row={`m${map.index}`}>
             <th scope="row">{map.index}</th>
-            <td>{splits[map.index] && formatHosts(splits[map.index] as SplitPicture)}</td>
+            <td>{splits[map.index] && formatSplitHosts(splits[map.index] as InputSplitViewModel)}</td>
             <td>{map.activity ?? map.status}</td>
-            <td>{workerOf(map)}</td>
+            <td>{formatWorkers(map)}</td>
             <td>{map.lineOf === undefined ? map.pairs : `0 (map task ${map.lineOf} reads this split’s text)`}</td>
-            <td>{partitionsOf(map)}</td>
+            <td>{renderPartitions(map)}</td>
           </tr>
         ))}
       </DataTable>
       <DataTable
-        caption={<>Reducers{rest(reduces.length)}</>}
+        caption={<>Reducers{formatTruncationNote(reduces.length)}</>}
         titles={['Reducer', 'Keys', 'Status', 'Worker', 'Values received', 'Output']}
       >
-        {reduces.slice(0, MOST_ROWS).map((reduce) => (
+        {reduces.slice(0, MAX_ROWS).map((reduce) => (
           <tr key={reduce.index} data-row={`r${reduce.index}`}>
             <th scope="row">{reduce.index}</th>
             <td>{reduce.keys}</td>
             <td>{reduce.status}</td>
-            <td>{workerOf({ ...reduce, backup: reduce.backup?.worker })}</td>
-            <td>{valuesOf(reduce)}</td>
+            <td>{formatWorkers({ ...reduce, backup: reduce.backup?.worker })}</td>
+            <td>{renderReducerInput(reduce)}</td>
             <td>
               <Pairs pairs={outputs[reduce.index]?.pairs ?? []} />
             </td>
@@ -52,12 +52,12 @@ export function JobTable({ picture }: { picture: JobPicture }) {
   )
 }
 
-function rest(count: number): string {
-  return count > MOST_ROWS ? ` (first ${MOST_ROWS} of ${count.toLocaleString('en')})` : ''
+function formatTruncationNote(count: number): string {
+  return count > MAX_ROWS ? ` (first ${MAX_ROWS} of ${count.toLocaleString('en')})` : ''
 }
 
 /** Formats a task's workers, such as "w5, after a failed attempt on w3, backup on w6". */
-function workerOf({ worker, lost, backup }: Pick<MapPicture, 'worker' | 'lost' | 'backup'>): string {
+function formatWorkers({ worker, lost, backup }: Pick<MapTaskViewModel, 'worker' | 'lost' | 'backup'>): string {
   const parts = [
     worker,
     lost.length > 0 && `after a failed attempt on ${lost.join(', ')}`,
@@ -66,7 +66,7 @@ function workerOf({ worker, lost, backup }: Pick<MapPicture, 'worker' | 'lost' |
   return parts.filter(Boolean).join(', ')
 }
 
-function partitionsOf({ partitions = [] }: MapPicture): ReactNode {
+function renderPartitions({ partitions = [] }: MapTaskViewModel): ReactNode {
   return partitions.map(({ pairs, records }, reducer) => (
     <Fragment key={reducer}>
       {reducer > 0 && '; '}reducer {reducer}: {records === 0 ? 'empty' : <Pairs pairs={pairs} />}
@@ -80,18 +80,20 @@ function Pairs({ pairs }: { pairs: readonly KeyValuePair[] }) {
   return pairs.map(([word, value], i) => (
     <Fragment key={i}>
       {i > 0 && ', '}
-      <WordButton word={word}>{formatKeyValuePair(word, value)}</WordButton>
+      <FollowWordButton word={word}>{formatKeyValuePair(word, value)}</FollowWordButton>
     </Fragment>
   ))
 }
 
-function valuesOf({ rows }: ReducePicture): ReactNode {
+function renderReducerInput({ rows }: ReduceTaskViewModel): ReactNode {
   return rows
     .filter(({ values, fresh }) => values.length + fresh.length > 0)
     .map((row, i) => (
       <Fragment key={i}>
         {i > 0 && '; '}
-        <WordButton word={row.word}>{`"${row.word}" → [${valuesOfRow(row).join(', ')}]`}</WordButton>
+        <FollowWordButton
+          word={row.word}
+        >{`"${row.word}" → [${valuesInReduceOrder(row).join(', ')}]`}</FollowWordButton>
       </Fragment>
     ))
 }

@@ -3,16 +3,16 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { frameFocus } from '../../scene/focus.ts'
 import { curveToSvgPath, pointOnCurve } from '../../scene/geometry.ts'
-import type { Thumbnail } from '../lab.ts'
-import type { Box } from './drawing/layout.ts'
-import { type SmallPiece, smallJob } from './drawing/thumbnail.ts'
+import type { LabThumbnail } from '../lab.ts'
+import type { FigureRect } from './drawing/layout.ts'
+import { layOutJobThumbnail, type ThumbnailShuffleLine } from './drawing/thumbnail.ts'
 import boxes from './figure/boxes.module.css'
-import { CutCorner, identityFill } from './figure/shapes.tsx'
-import { SmallHdfs } from './hdfs/SmallHdfs.tsx'
+import { DocumentShape, reducerFill } from './figure/shapes.tsx'
+import { HdfsPreview } from './hdfs/SmallHdfs.tsx'
 import styles from './JobThumbnail.module.css'
-import { pictureOf } from './picture/picture.ts'
+import { buildJobViewModel } from './picture/picture.ts'
 
-interface Drawn {
+interface ThumbnailProps {
   readonly frame: Frame<unknown>
   readonly config: MapReduceConfig
   readonly width: number
@@ -20,38 +20,38 @@ interface Drawn {
 }
 
 /** A small version of the stage without text. It shows the job's columns, or HDFS if the scenario has no job. */
-function JobThumbnail({ config, ...rest }: Omit<Drawn, 'config'> & { readonly config: unknown }) {
+function JobThumbnail({ config, ...rest }: Omit<ThumbnailProps, 'config'> & { readonly config: unknown }) {
   const known = config as MapReduceConfig
-  const Drawing = known.input === undefined ? SmallHdfs : SmallJob
+  const Drawing = known.input === undefined ? HdfsPreview : JobPreview
   return <Drawing config={known} {...rest} />
 }
 
-function SmallJob({ frame, config, width, height }: Drawn) {
+function JobPreview({ frame, config, width, height }: ThumbnailProps) {
   const { picture, job } = useMemo(() => {
-    const picture = pictureOf(frame, frameFocus(frame), config, true)
-    return { picture, job: smallJob(picture, frame, width, height) }
+    const viewModel = buildJobViewModel(frame, frameFocus(frame), config, true)
+    return { picture: viewModel, job: layOutJobThumbnail(viewModel, frame, width, height) }
   }, [frame, config, width, height])
   return (
     <g>
       {job.pieces.map((piece) => (
-        <Piece key={`${piece.map} ${piece.reducer}`} piece={piece} />
+        <ShuffleLine key={`${piece.map} ${piece.reducer}`} piece={piece} />
       ))}
       {picture.maps.map(({ index, status, again, partitions }) => {
         const [split, map, partition] = [job.splits[index], job.maps[index], job.partitions[index]]
         if (split === undefined || map === undefined || partition === undefined) return null
         return (
           <g key={index}>
-            <CutCorner box={split} zoom={0.6} />
-            <Lines box={split} widths={[0.5, 0.62]} />
-            <Rounded box={map} look={again ? 'again' : status === 'waiting' ? 'pale' : ''} />
-            <Rounded box={partition} look="quiet" />
+            <DocumentShape box={split} zoom={0.6} />
+            <PlaceholderLines box={split} widths={[0.5, 0.62]} />
+            <RoundedBox box={map} look={again ? 'again' : status === 'waiting' ? 'pale' : ''} />
+            <RoundedBox box={partition} look="quiet" />
             {partitions?.map(({ records }, reducer) => {
               const part = (partition.height - 6) / partitions.length
               return (
                 records > 0 && (
                   <rect
                     key={reducer}
-                    fill={identityFill(reducer)}
+                    fill={reducerFill(reducer)}
                     x={partition.x + 5}
                     y={partition.y + 3 + reducer * part + part * 0.15}
                     width={partition.width * Math.min(0.7, 0.3 + 0.1 * records)}
@@ -71,15 +71,15 @@ function SmallJob({ frame, config, width, height }: Drawn) {
         const pale = status === 'waiting' || status === 'planned'
         return (
           <g key={index}>
-            <Rounded box={box} look={index === job.active ? 'active' : pale ? 'pale' : ''} />
-            <rect fill={identityFill(index)} x={box.x + 7} y={box.y + 7} width={11} height={11} rx={2} />
-            <Lines
+            <RoundedBox box={box} look={index === job.active ? 'active' : pale ? 'pale' : ''} />
+            <rect fill={reducerFill(index)} x={box.x + 7} y={box.y + 7} width={11} height={11} rx={2} />
+            <PlaceholderLines
               box={{ ...box, x: box.x + 4, y: box.y + 12 }}
               widths={rows.slice(0, 2).map((row) => (row.values.length > 0 ? 0.62 : 0.25))}
               quiet
             />
-            <CutCorner box={output} zoom={0.6} className={stored ? '' : boxes.pale} />
-            {stored && <Lines box={output} widths={[0.6, 0.45, 0.55]} />}
+            <DocumentShape box={output} zoom={0.6} className={stored ? '' : boxes.pale} />
+            {stored && <PlaceholderLines box={output} widths={[0.6, 0.45, 0.55]} />}
           </g>
         )
       })}
@@ -89,12 +89,20 @@ function SmallJob({ frame, config, width, height }: Drawn) {
 
 const LOOKS = { again: styles.again, quiet: styles.quiet, pale: styles.pale, active: styles.active, '': '' }
 
-function Rounded({ box, look }: { box: Box; look: keyof typeof LOOKS }) {
+function RoundedBox({ box, look }: { box: FigureRect; look: keyof typeof LOOKS }) {
   return <rect className={`${styles.box} ${LOOKS[look]}`} {...box} rx={look === 'quiet' ? 4 : 8} />
 }
 
 /** Horizontal strokes that represent lines of text. */
-function Lines({ box, widths, quiet = false }: { box: Box; widths: readonly number[]; quiet?: boolean }) {
+function PlaceholderLines({
+  box,
+  widths,
+  quiet = false,
+}: {
+  box: FigureRect
+  widths: readonly number[]
+  quiet?: boolean
+}) {
   return widths.map((width, i) => (
     <path
       key={i}
@@ -104,7 +112,7 @@ function Lines({ box, widths, quiet = false }: { box: Box; widths: readonly numb
   ))
 }
 
-function Piece({ piece: { curve, status, reducer, isNext } }: { piece: SmallPiece }) {
+function ShuffleLine({ piece: { curve, status, reducer, isNext } }: { piece: ThumbnailShuffleLine }) {
   const at = pointOnCurve(curve, 0.55)
   return (
     <>
@@ -118,7 +126,7 @@ function Piece({ piece: { curve, status, reducer, isNext } }: { piece: SmallPiec
   )
 }
 
-export const thumbnail: Thumbnail = {
+export const thumbnail: LabThumbnail = {
   lab: 'mapreduce',
   Drawing: JobThumbnail,
 }

@@ -6,8 +6,8 @@ import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { NumberStepper } from '../../ui/Stepper.tsx'
 import { HdfsParameters } from './hdfs/HdfsParameters.tsx'
-import { JobMenu } from './JobMenu.tsx'
-import { splitBytesFor, splitBytesOf, splitsOf } from './sizes.ts'
+import { JobSettingsMenu } from './JobMenu.tsx'
+import { configuredSplitBytes, countSplitsOfFiles, findSplitSize } from './sizes.ts'
 import { WorkersStepper } from './WorkersStepper.tsx'
 
 /** The controls for a job's parameters. Every change reruns the job immediately. */
@@ -16,11 +16,11 @@ export function MapReduceParameters() {
   if (scenario === undefined) return null
   const config = scenario.config as MapReduceConfig
   if (config.input === undefined) return <HdfsParameters scenario={scenario} />
-  const edit = (what: string, change: (config: MapReduceConfig) => MapReduceConfig) =>
-    editScenario(what, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
+  const edit = (settingName: string, change: (config: MapReduceConfig) => MapReduceConfig) =>
+    editScenario(settingName, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
   return (
     <>
-      <Mappers scenario={scenario} />
+      <MappersStepper scenario={scenario} />
       <NumberStepper
         label="Reducers"
         title="The number of reducers. Each writes one output file."
@@ -30,21 +30,21 @@ export function MapReduceParameters() {
         onChange={(reducers) => edit('reducers', (old) => ({ ...old, reducers }))}
       />
       <WorkersStepper />
-      <JobMenu />
+      <JobSettingsMenu />
     </>
   )
 }
 
 /** Sets the number of mappers. There is one mapper per split, so this control changes the split size. */
-function Mappers({ scenario }: { scenario: Scenario }) {
+function MappersStepper({ scenario }: { scenario: Scenario }) {
   const config = scenario.config as MapReduceConfig
   const files = jobInputFiles(config, scenario.files).map(({ data }) => data)
-  const bytes = splitBytesOf(config)
-  const mappers = splitsOf(files, bytes)
+  const bytes = configuredSplitBytes(config)
+  const mappers = countSplitsOfFiles(files, bytes)
   // Each list of pairs goes to exactly one mapper, regardless of its size.
   const fixed = config.input !== undefined && 'pairs' in config.input
-  const more = fixed ? undefined : splitBytesFor(files, mappers + 1, 'more')
-  const fewer = fixed ? undefined : splitBytesFor(files, mappers - 1, 'fewer')
+  const more = fixed ? undefined : findSplitSize(files, mappers + 1, 'more')
+  const fewer = fixed ? undefined : findSplitSize(files, mappers - 1, 'fewer')
   return (
     <NumberStepper
       label="Mappers"
@@ -62,7 +62,9 @@ function Mappers({ scenario }: { scenario: Scenario }) {
         // Several sizes give the same number of splits. Prefer the built-in scenario's size, so that stepping back
         // restores that scenario.
         const original = getCachedBuiltIn(scenario.basedOn)?.config as MapReduceConfig | undefined
-        const isBack = original && splitsOf(files, splitBytesOf(original)) === splitsOf(files, split_bytes)
+        const isBack =
+          original &&
+          countSplitsOfFiles(files, configuredSplitBytes(original)) === countSplitsOfFiles(files, split_bytes)
         editScenario('mappers', (old) => ({
           ...old,
           config: {

@@ -12,10 +12,10 @@ import { useSession } from '../../store/session.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Popup } from '../../ui/Popup.tsx'
 import styles from './Menus.module.css'
-import { BUILT_IN_TEXTS, type BuiltInText, scenarioOfText } from './ownText.ts'
-import { addressOfFile, countsWords } from './result/brought.ts'
+import { BUILT_IN_TEXTS, type BuiltInText, createScenarioFromText } from './ownText.ts'
+import { isWordCountJob, urlSegmentForFile } from './result/brought.ts'
 
-const WORDS = {
+const WORD_MODES = {
   asTheyStand: { title: 'Keep', hint: '“It”, “it” and “it,” count as three different words.' },
   plain: {
     title: 'Ignore',
@@ -24,7 +24,7 @@ const WORDS = {
 } as const satisfies Record<NonNullable<MapReduceConfig['words']>, unknown>
 
 /** A popup that runs the job on another text. The user can type it, open a file, or pick a built-in text. */
-export function TextMenu() {
+export function InputTextMenu() {
   const [open, setOpen] = useState(false)
   const scenario = useSession((session) => session.opened?.scenario)
   const config = scenario?.config as MapReduceConfig | undefined
@@ -33,12 +33,12 @@ export function TextMenu() {
   // Kept here, because the popup unmounts its form when it closes.
   const [edited, setEdited] = useState<string>()
   const typed = edited ?? (open && scenario ? editableText(scenario) : '')
-  const openLargeFile = hasOwnFunctions ? refuseLargeFile : countAll
+  const openLargeFile = hasOwnFunctions ? refuseLargeFile : openWordCountPage
   const run = (title: string, text: string) => {
     setOpen(false)
     if (encodeUtf8(text).length > MAPREDUCE_LIMITS.bytes) return openLargeFile(new File([text], title))
     // Restart at step 0, because the steps for the new text are unrelated to the steps of the previous run.
-    editScenario('text', (old) => scenarioOfText(title, text, old), 0)
+    editScenario('text', (old) => createScenarioFromText(title, text, old), 0)
   }
   const paste = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
@@ -54,13 +54,13 @@ export function TextMenu() {
     }
     readTextFile(file, MAPREDUCE_LIMITS.bytes).then(
       (text) => run(file.name, text),
-      (error: unknown) => refuse(file.name, error),
+      (error: unknown) => showReadError(file.name, error),
     )
   }
   const openBuiltIn = (chosen: BuiltInText) => {
     fetchTextFile(chosen.path).then(
       (text) => run(chosen.title, text),
-      (error: unknown) => refuse(chosen.title, error),
+      (error: unknown) => showReadError(chosen.title, error),
     )
   }
   return (
@@ -82,28 +82,28 @@ export function TextMenu() {
             If you enter text, your map function receives (file, line) instead of (key, value).
           </p>
         )}
-        {config && countsWords(config) && (
+        {config && isWordCountJob(config) && (
           <>
             <label>
               <span>Case and punctuation</span>
               <select
                 value={words}
                 onChange={(event) => {
-                  const chosen = event.target.value as keyof typeof WORDS
+                  const chosen = event.target.value as keyof typeof WORD_MODES
                   editScenario('words', (old) => ({
                     ...old,
                     config: { ...(old.config as MapReduceConfig), words: chosen },
                   }))
                 }}
               >
-                {Object.entries(WORDS).map(([value, { title }]) => (
+                {Object.entries(WORD_MODES).map(([value, { title }]) => (
                   <option key={value} value={value}>
                     {title}
                   </option>
                 ))}
               </select>
             </label>
-            <p className={styles.hint}>{WORDS[words].hint}</p>
+            <p className={styles.hint}>{WORD_MODES[words].hint}</p>
           </>
         )}
         <Button type="submit" weight="solid">
@@ -137,8 +137,8 @@ function editableText(scenario: Scenario): string {
 }
 
 /** Opens a file that is too large to simulate step by step on the page that counts all its words. */
-function countAll(file: File): void {
-  location.hash = `/mapreduce/result/${addressOfFile(file)}`
+function openWordCountPage(file: File): void {
+  location.hash = `/mapreduce/result/${urlSegmentForFile(file)}`
 }
 
 /** The page for large texts can only count words, so it would ignore the user's functions. */
@@ -153,7 +153,7 @@ function refuseLargeFile({ name }: File): void {
   })
 }
 
-function refuse(name: string, error: unknown): void {
+function showReadError(name: string, error: unknown): void {
   useNotices.getState().show({
     kind: 'error',
     clearsOnNavigation: true,

@@ -3,7 +3,7 @@ import { useView } from '../../store/view.ts'
 import styles from './WordButton.module.css'
 
 /** An inline button that starts or stops following a word. */
-export function WordButton({ word, children }: { word: string; children: ReactNode }) {
+export function FollowWordButton({ word, children }: { word: string; children: ReactNode }) {
   const isFollowed = useView((view) => view.followedWord === word)
   const follow = useView((view) => view.followWord)
   return (

@@ -2,10 +2,10 @@ import { useState } from 'react'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Popup } from '../../ui/Popup.tsx'
-import { WordSearch } from './panes/WordPane.tsx'
+import { FollowWordPicker } from './panes/WordPane.tsx'
 
 /** A popup in which the user picks a word to follow through the job. */
-export function WordMenu() {
+export function FollowWordMenu() {
   const [open, setOpen] = useState(false)
   const followed = useView((view) => view.followedWord)
   const [before, setBefore] = useState(followed)
@@ -20,7 +20,7 @@ export function WordMenu() {
       aria-label="Choose a word to follow"
       trigger={<Button>Follow a word</Button>}
     >
-      <WordSearch />
+      <FollowWordPicker />
     </Popup>
   )
 }

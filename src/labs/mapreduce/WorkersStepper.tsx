@@ -2,7 +2,7 @@ import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../p
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { NumberStepper } from '../../ui/Stepper.tsx'
-import { fewestWorkers, withWorkers } from './sizes.ts'
+import { minWorkerCount, withWorkerCount } from './sizes.ts'
 
 /** Sets the number of workers. */
 export function WorkersStepper() {
@@ -13,12 +13,12 @@ export function WorkersStepper() {
       label="Workers"
       title="The number of worker machines. Each runs tasks and stores HDFS blocks."
       value={workerConfigsOf(scenario.config as MapReduceConfig).length}
-      min={fewestWorkers(scenario)}
+      min={minWorkerCount(scenario)}
       max={MAPREDUCE_LIMITS.workers}
       onChange={(count) =>
         editScenario('workers', (old) => ({
           ...old,
-          config: withWorkers(old.config as MapReduceConfig, count),
+          config: withWorkerCount(old.config as MapReduceConfig, count),
         }))
       }
     />

@@ -1,4 +1,4 @@
-import type { LabContents, PageEntry } from '../lab.ts'
+import type { LabContents, LabPageEntry } from '../lab.ts'
 
 /** The picker group for scenarios that have a goal. They are listed from easy to hard. */
 const CHALLENGES = 'Challenges'
@@ -7,7 +7,7 @@ const CHALLENGES = 'Challenges'
  * @param experiments creates the entry for the experiments page, which all labs share, from a short hint for the
  * picker.
  */
-export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
+export const mapReduceContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
     { name: 'mapreduce-word-count', title: 'Word count' },
     {
@@ -96,15 +96,16 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       id: 'scan',
       title: 'Sequential vs. random access',
       hint: 'Why reading a whole file can be faster than seeking',
-      load: async () => (await import('./scan/ScanPage.tsx')).ScanPage,
-      loadKeySteps: async () => (await import('./scan/beats.ts')).scanBeats,
+      load: async () => (await import('./scan/ScanPage.tsx')).SequentialAccessPage,
+      loadKeySteps: async () => (await import('./scan/beats.ts')).sequentialAccessKeySteps,
     },
     {
       id: 'result',
       title: 'Word counts for a whole text',
       hint: 'Every word, its count and where it occurs',
-      load: async () => (await import('./result/ResultPage.tsx')).ResultPage,
-      urlStateForFile: async (file, isHere) => (await import('./result/ownFile.ts')).addressOfOwn(file, isHere),
+      load: async () => (await import('./result/ResultPage.tsx')).WordCountsPage,
+      urlStateForFile: async (file, isHere) =>
+        (await import('./result/ownFile.ts')).urlSegmentForDroppedFile(file, isHere),
     },
     experiments('Stragglers, worker crashes, scaling out'),
   ],

@@ -3,4 +3,4 @@ import { hdfsTerms } from '../../scene/glossary/hdfs.ts'
 import { mapReduceTerms } from '../../scene/glossary/mapReduce.ts'
 import type { Glossary } from '../../scene/terms.ts'
 
-export const glossary: Glossary = { ...commonTerms, ...mapReduceTerms, ...hdfsTerms }
+export const mapReduceGlossary: Glossary = { ...commonTerms, ...mapReduceTerms, ...hdfsTerms }

@@ -18,7 +18,7 @@ const TABLE: StageLayer = { name: 'table', label: 'Table view', on: false }
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
 
 /** The entries of the View menu. They depend on the figure that is shown: a job's columns, or the machines. */
-export function useStageLayers(): {
+export function useMapReduceLayers(): {
   readonly layers: readonly StageLayer[]
   readonly showsMachines: boolean
 } {

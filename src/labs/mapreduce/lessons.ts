@@ -1,21 +1,21 @@
-import type { Lessons } from '../lesson.ts'
-import { hdfsFallback, hdfsLessons } from './hdfs/lessons.ts'
-import { changeConfig, scenarioLink, tryScenario } from './lessonLinks.ts'
+import type { LabLessons } from '../lesson.ts'
+import { hdfsFallbackLesson, hdfsLessons } from './hdfs/lessons.ts'
+import { mapReduceScenarioLink, rerunWithConfigButton, suggestMapReduceScenario } from './lessonLinks.ts'
 
 const LECTURE = 'Lecture 2'
 const PAPER = 'MapReduce paper'
 
-const WITHOUT_COMBINER = changeConfig('Turn off the combiner', 'combiner', { combiner: false })
-const HDFS = scenarioLink('hdfs-write', 'HDFS: the write pipeline')
-const BARRIER = scenarioLink('text-file', 'Early fetching and the barrier')
-const CRASH = scenarioLink('worker-crash', 'Re-execution after a worker crash')
+const WITHOUT_COMBINER = rerunWithConfigButton('Turn off the combiner', 'combiner', { combiner: false })
+const HDFS = mapReduceScenarioLink('hdfs-write', 'HDFS: the write pipeline')
+const BARRIER = mapReduceScenarioLink('text-file', 'Early fetching and the barrier')
+const CRASH = mapReduceScenarioLink('worker-crash', 'Re-execution after a worker crash')
 
 const workerCrash = {
   subject: 'Fault tolerance',
   source: LECTURE,
   summary:
     'Map output exists only on its worker’s disk, so a crash loses it. The master runs the map task again on another worker, and the result does not change.',
-  suggestion: tryScenario(
+  suggestion: suggestMapReduceScenario(
     'What does the master do about a worker that is slow but has not crashed?',
     'Run with a straggler',
     'slow-worker',
@@ -24,7 +24,7 @@ const workerCrash = {
 }
 
 /** The subject, summary and suggested next steps for each MapReduce and HDFS scenario. */
-export const lessons: Lessons = {
+export const mapReduceLessons: LabLessons = {
   byScenario: {
     'mapreduce-word-count': {
       subject: 'Word count',
@@ -35,7 +35,7 @@ export const lessons: Lessons = {
         question: 'Without the combiner, which list of values does the reducer get for "rose"?',
         ...WITHOUT_COMBINER,
       },
-      next: scenarioLink('pairs', 'Shuffle and sort'),
+      next: mapReduceScenarioLink('pairs', 'Shuffle and sort'),
     },
     'mapreduce-pairs': {
       subject: 'Shuffle and sort',
@@ -44,16 +44,16 @@ export const lessons: Lessons = {
         'The partitioner sends equal keys to the same reducer. Each reducer sorts by key, so reduce gets one key with all its values. The values can be in any order.',
       suggestion: {
         question: 'With only two reducers, which keys share a reducer?',
-        ...changeConfig('Use two reducers', 'reducers', { reducers: 2 }),
+        ...rerunWithConfigButton('Use two reducers', 'reducers', { reducers: 2 }),
       },
-      next: scenarioLink('pairs-combined', 'Shuffle with a combiner'),
+      next: mapReduceScenarioLink('pairs-combined', 'Shuffle with a combiner'),
     },
     'mapreduce-pairs-combined': {
       subject: 'Combiners',
       source: LECTURE,
       summary:
         'A combiner merges the values of a key within one map task. The shuffle moved 7 pairs instead of 8, and the sums stayed the same.',
-      suggestion: tryScenario('Does a combiner also work for an average?', 'Compute averages', 'average'),
+      suggestion: suggestMapReduceScenario('Does a combiner also work for an average?', 'Compute averages', 'average'),
       next: CRASH,
     },
     'mapreduce-worker-crash': workerCrash,
@@ -65,7 +65,7 @@ export const lessons: Lessons = {
         'One slow task delays the whole job. The master runs a backup of that task on another worker and uses the output of whichever finishes first.',
       suggestion: {
         question: 'How long do the reducers wait without the backup task?',
-        ...changeConfig('Turn off backup tasks', 'backups', { speculative: false }),
+        ...rerunWithConfigButton('Turn off backup tasks', 'backups', { speculative: false }),
       },
       next: BARRIER,
     },
@@ -76,9 +76,9 @@ export const lessons: Lessons = {
         'Reducers can fetch map output while other map tasks still run. But reduce must wait for the last map task, which may emit another value for any key.',
       suggestion: {
         question: 'How does the timeline change if the reducers start only after the last map task?',
-        ...changeConfig('Start the reducers late', 'slowstart', { slowstart: 1 }),
+        ...rerunWithConfigButton('Start the reducers late', 'slowstart', { slowstart: 1 }),
       },
-      next: scenarioLink('overview', 'Execution overview'),
+      next: mapReduceScenarioLink('overview', 'Execution overview'),
     },
     'mapreduce-overview': {
       subject: 'Execution overview',
@@ -87,7 +87,7 @@ export const lessons: Lessons = {
         'The master only schedules tasks. Map tasks read and write their local disks, reducers fetch that data over the network, and the output goes to HDFS.',
       suggestion: {
         question: 'How many output files does the job write with three reducers?',
-        ...changeConfig('Use three reducers', 'reducers', { reducers: 3 }),
+        ...rerunWithConfigButton('Use three reducers', 'reducers', { reducers: 3 }),
       },
       next: HDFS,
     },
@@ -97,7 +97,7 @@ export const lessons: Lessons = {
       summary:
         'Two map tasks emitted 8 pairs, and their combiners left 6. A single reducer got all keys, so the result is one sorted file with 5 counts.',
       suggestion: { question: 'Without the combiner, which lists get longer?', ...WITHOUT_COMBINER },
-      next: scenarioLink('block-boundary', 'A word across a block boundary'),
+      next: mapReduceScenarioLink('block-boundary', 'A word across a block boundary'),
     },
     'mapreduce-block-boundary': {
       subject: 'Input splits',
@@ -106,9 +106,9 @@ export const lessons: Lessons = {
         'HDFS may end a block in the middle of a word. Each map task reads the whole lines that start in its split, so every word is counted exactly once.',
       suggestion: {
         question: 'With blocks of 16 bytes, how many map tasks get no line at all?',
-        ...changeConfig('Use 16-byte blocks', 'block size', { block_bytes: 16 }),
+        ...rerunWithConfigButton('Use 16-byte blocks', 'block size', { block_bytes: 16 }),
       },
-      next: scenarioLink('inverted-index', 'Inverted index'),
+      next: mapReduceScenarioLink('inverted-index', 'Inverted index'),
     },
     'mapreduce-inverted-index': {
       subject: 'Inverted index',
@@ -116,7 +116,7 @@ export const lessons: Lessons = {
       summary:
         'Map emits (word, file name), and the shuffle groups the file names by word. The runtime is the same as for word count; only the functions differ.',
       suggestion: { question: 'Without the combiner, does the index change?', ...WITHOUT_COMBINER },
-      next: scenarioLink('grep', 'Grep'),
+      next: mapReduceScenarioLink('grep', 'Grep'),
     },
     'mapreduce-grep': {
       subject: 'Distributed grep',
@@ -125,9 +125,9 @@ export const lessons: Lessons = {
         'Map acts as a filter: it emits only the matching lines. Only 4 of the 8 lines reach the shuffle, and reduce has little left to do.',
       suggestion: {
         question: 'With two reducers, do all matches still end up in one file?',
-        ...changeConfig('Use two reducers', 'reducers', { reducers: 2 }),
+        ...rerunWithConfigButton('Use two reducers', 'reducers', { reducers: 2 }),
       },
-      next: scenarioLink('average', 'A combiner that changes the result'),
+      next: mapReduceScenarioLink('average', 'A combiner that changes the result'),
     },
     'mapreduce-average': {
       subject: 'Combiners',
@@ -139,9 +139,13 @@ export const lessons: Lessons = {
     },
     ...hdfsLessons,
   },
-  fallbackFor: hdfsFallback,
+  fallbackFor: hdfsFallbackLesson,
   fallback: {
-    suggestion: tryScenario('What happens when a worker crashes during a job?', 'See a worker crash', 'worker-crash'),
+    suggestion: suggestMapReduceScenario(
+      'What happens when a worker crashes during a job?',
+      'See a worker crash',
+      'worker-crash',
+    ),
     next: HDFS,
   },
 }

@@ -4,13 +4,13 @@ import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
 /** The "Slow down" action makes a worker this many times slower. */
-export const SLOWER = 4
+export const DEFAULT_SLOWDOWN_FACTOR = 4
 
 /**
  * Returns the actions that are available for a node now, for its menu and for the inspector. A worker can be slowed
  * down only if the scenario has a job.
  */
-export function nodeActions(node: string, world: World<MapReduceState>, { hasJob = true } = {}): MenuItem[] {
+export function mapReduceNodeActions(node: string, world: World<MapReduceState>, { hasJob = true } = {}): MenuItem[] {
   const state = world.state(node)
   if (state === undefined) return []
   if (world.status(node) !== 'up') {
@@ -35,8 +35,8 @@ export function nodeActions(node: string, world: World<MapReduceState>, { hasJob
         }
       : {
           label: 'Slow down',
-          hint: `From now on, this worker takes ${SLOWER} times as long for new work`,
-          run: () => performAction({ do: 'slow', node, factor: SLOWER }),
+          hint: `From now on, this worker takes ${DEFAULT_SLOWDOWN_FACTOR} times as long for new work`,
+          run: () => performAction({ do: 'slow', node, factor: DEFAULT_SLOWDOWN_FACTOR }),
         }
   return [slow, crash]
 }

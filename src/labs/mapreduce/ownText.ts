@@ -3,7 +3,7 @@ import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/input.ts'
 import { decodeUtf8, encodeUtf8 } from '../../protocols/mapreduce/text.ts'
-import { splitBytesFor, splitBytesOf, splitsOf } from './sizes.ts'
+import { configuredSplitBytes, countSplitsOfFiles, findSplitSize } from './sizes.ts'
 
 /** A sample text that ships with the app. */
 export interface BuiltInText {
@@ -18,13 +18,13 @@ export const BUILT_IN_TEXTS: readonly BuiltInText[] = [
 ]
 
 /** The default number of mappers for a user's text. The figure can draw this many splits together with their text. */
-const MAPPERS = 4
+const DEFAULT_MAPPERS = 4
 
 /** The amount of text that fits into the splits in the figure. */
-const SHOWN_BYTES = MAPPERS * 300
+const MAX_SHOWN_BYTES = DEFAULT_MAPPERS * 300
 
 /** The cluster configuration to use when there is no open job to copy it from. */
-const CONFIG = {
+const DEFAULT_CONFIG = {
   job: 'wordcount',
   reducers: 3,
   combiner: true,
@@ -39,7 +39,7 @@ const CONFIG = {
 } as const
 
 /** The input size that the speeds in `DEFAULT_CONFIG` are tuned for. */
-const CONFIG_BYTES = 81
+const DEFAULT_INPUT_BYTES = 81
 
 /**
  * Creates a scenario that runs a job on a text.
@@ -47,21 +47,21 @@ const CONFIG_BYTES = 81
  * @param open the open MapReduce scenario. If it has a job, its functions, cluster, script and disabled lines are kept.
  * Otherwise the job is word count.
  */
-export function scenarioOfText(name: string, text: string, open: Scenario | undefined): Scenario {
+export function createScenarioFromText(name: string, text: string, open: Scenario | undefined): Scenario {
   const data = encodeUtf8(text)
-  const bytes = sizeOf(text)
+  const bytes = checkedByteLength(text)
   const current = (open?.config as MapReduceConfig | undefined)?.input && open
   const base = current?.config as MapReduceConfig | undefined
   const files = base === undefined ? [] : jobInputFiles(base, current?.files).map(({ data }) => data)
-  const splits = base === undefined ? MAPPERS : splitsOf(files, splitBytesOf(base))
-  const part = splitBytesFor([data], Math.min(splits, MAPPERS * 2), 'fewer')
-  const before = files.reduce((sum, { length }) => sum + length, 0) || CONFIG_BYTES
+  const splits = base === undefined ? DEFAULT_MAPPERS : countSplitsOfFiles(files, configuredSplitBytes(base))
+  const part = findSplitSize([data], Math.min(splits, DEFAULT_MAPPERS * 2), 'fewer')
+  const before = files.reduce((sum, { length }) => sum + length, 0) || DEFAULT_INPUT_BYTES
   const config = {
-    ...(base ?? CONFIG),
+    ...(base ?? DEFAULT_CONFIG),
     input: { text },
     split_bytes: part,
     block_bytes: part,
-    costs: scaled((base ?? CONFIG).costs, Math.max(1, bytes / before)),
+    costs: scaleCosts((base ?? DEFAULT_CONFIG).costs, Math.max(1, bytes / before)),
   } as MapReduceConfig
   return {
     schema: SCENARIO_SCHEMA_VERSION,
@@ -83,33 +83,33 @@ export function scenarioOfText(name: string, text: string, open: Scenario | unde
 }
 
 /** A dropped text replaces the example functions of a built-in scenario with word count. The user's functions stay. */
-export function scenarioOfDroppedText(
+export function createScenarioFromDroppedText(
   name: string,
   text: string,
   open: Scenario | undefined,
   isBuiltIn: boolean,
 ): Scenario {
   const counting = open && { ...open, config: { ...(open.config as MapReduceConfig), job: 'wordcount' } }
-  return scenarioOfText(name, text, isBuiltIn ? counting : open)
+  return createScenarioFromText(name, text, isBuiltIn ? counting : open)
 }
 
 /**
  * Returns as many whole lines from the start of a text as the figure can show. If the first line is too long, returns
  * its first words.
  */
-export function firstPart(text: string): string {
+export function truncateToFitFigure(text: string): string {
   const data = encodeUtf8(text)
-  if (data.length <= SHOWN_BYTES) return text
-  const lineEnd = Math.max(data.lastIndexOf('\n', SHOWN_BYTES), data.lastIndexOf('\r', SHOWN_BYTES))
-  const end = [lineEnd, data.lastIndexOf(' ', SHOWN_BYTES)].find((at) => at > 0)
-  return decodeUtf8(data.slice(0, end ?? SHOWN_BYTES))
+  if (data.length <= MAX_SHOWN_BYTES) return text
+  const lineEnd = Math.max(data.lastIndexOf('\n', MAX_SHOWN_BYTES), data.lastIndexOf('\r', MAX_SHOWN_BYTES))
+  const end = [lineEnd, data.lastIndexOf(' ', MAX_SHOWN_BYTES)].find((at) => at > 0)
+  return decodeUtf8(data.slice(0, end ?? MAX_SHOWN_BYTES))
 }
 
 /**
  * Returns the size of a text in bytes. Throws a RangeError with a message for the user if the text is too large to
  * simulate.
  */
-function sizeOf(text: string): number {
+function checkedByteLength(text: string): number {
   const bytes = encodeUtf8(text).length
   if (bytes <= MAPREDUCE_LIMITS.bytes) return bytes
   throw new RangeError(
@@ -121,7 +121,7 @@ function sizeOf(text: string): number {
  * Multiplies the speeds of the disks, the network and the workers by `factor`, so that a larger text takes as long as
  * the previous text.
  */
-function scaled(costs: MapReduceConfig['costs'], factor: number): MapReduceConfig['costs'] {
+function scaleCosts(costs: MapReduceConfig['costs'], factor: number): MapReduceConfig['costs'] {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = costs
   const faster = (rate: number) => Math.min(1e6, rate * factor)
   return {

@@ -13,31 +13,35 @@ import type { ByteString, MapAttempt, MapReduceState } from '../../protocols/map
 import { decodeUtf8 } from '../../protocols/mapreduce/text.ts'
 import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
 import type { QuestionGenerator } from '../../scene/predict/question.ts'
-import { valuesIn } from './picture/trail.ts'
+import { findValuesForKey } from './picture/trail.ts'
 
 /** Candidate words are taken from this many bytes at the start of each partition. */
-const LOOKED_AT = 400
+const SAMPLED_BYTES = 400
 /** The frequency of a word is estimated from at most this many other map tasks. */
-const OTHER_MAPS = 7
+const MAX_SAMPLED_MAPS = 7
 
 function doneMaps(state: unknown): MapAttempt[] {
   const worker = state as MapReduceState | undefined
   return worker?.role === 'worker' ? Object.values(worker.maps).filter(({ phase }) => phase === 'done') : []
 }
 
-const doneIn = (world: World<unknown>) => world.addresses.flatMap((id) => doneMaps(world.state(id)))
+const allDoneMaps = (world: World<unknown>) => world.addresses.flatMap((id) => doneMaps(world.state(id)))
 
 /** Returns the keys in the map outputs, sorted by how much of the text they take up, largest first. */
-function keysOf(maps: readonly MapAttempt[]): ByteString[] {
+function keysByWeight(maps: readonly MapAttempt[]): ByteString[] {
   const weights = new Map<ByteString, number>()
   for (const { data } of maps.flatMap(({ output }) => output))
-    for (const [key, value] of parsePairs(data.slice(0, data.lastIndexOf('\n', LOOKED_AT) + 1)))
+    for (const [key, value] of parsePairs(data.slice(0, data.lastIndexOf('\n', SAMPLED_BYTES) + 1)))
       weights.set(key, (weights.get(key) ?? 0) + key.length * (Number(value) || 1))
   return [...weights].sort(([, a], [, b]) => b - a).map(([key]) => key)
 }
 
 /** Returns two texts: the partitioner's rule, and the result of that rule for the key. */
-function ruleOf(key: ByteString, reducer: number, { partitioner, reducers }: JobPipeline): [string, string] {
+function explainPartitioner(
+  key: ByteString,
+  reducer: number,
+  { partitioner, reducers }: JobPipeline,
+): [string, string] {
   const word = decodeUtf8(key)
   if (partitioner === 'firstLetter')
     return [
@@ -58,15 +62,15 @@ const askReducer: QuestionGenerator = (step, { recording, config }) => {
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
   if (map === undefined) return undefined
   // Skip words that another map task has already partitioned, because the figure would give the answer away.
-  const shown = doneIn(recording.frame(step.index - 1)).flatMap(({ output }) => output)
-  const own = new Set(keysOf([map]))
-  const others = doneIn(recording.frame(recording.length)).filter(({ task }) => task !== map.task)
-  const key = keysOf([map, ...others.slice(0, OTHER_MAPS)]).find(
-    (one) => own.has(one) && shown.every(({ data }) => valuesIn(data, one).length === 0),
+  const shown = allDoneMaps(recording.frame(step.index - 1)).flatMap(({ output }) => output)
+  const own = new Set(keysByWeight([map]))
+  const others = allDoneMaps(recording.frame(recording.length)).filter(({ task }) => task !== map.task)
+  const key = keysByWeight([map, ...others.slice(0, MAX_SAMPLED_MAPS)]).find(
+    (one) => own.has(one) && shown.every(({ data }) => findValuesForKey(data, one).length === 0),
   )
   if (key === undefined) return undefined
-  const has = map.output.map(({ data }) => valuesIn(data, key).length > 0)
-  const [given, why] = ruleOf(key, has.indexOf(true), mapReduceSettingsOf(config as MapReduceConfig).shape)
+  const has = map.output.map(({ data }) => findValuesForKey(data, key).length > 0)
+  const [given, why] = explainPartitioner(key, has.indexOf(true), mapReduceSettingsOf(config as MapReduceConfig).shape)
   return {
     kind: 'reducer',
     prompt: say`Worker ${nodeSegment(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${decodeUtf8(key)}”?`,

@@ -1,7 +1,7 @@
-import type { Sign } from '../lab.ts'
+import type { LegendEntry } from '../lab.ts'
 
 /** The legend entries for reducer patterns, repeated tasks, the shuffle and block replicas. */
-export const mapReduceSigns: readonly Sign[] = [
+export const mapReduceLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>

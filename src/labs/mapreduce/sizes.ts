@@ -6,7 +6,7 @@ import { countInputSplits, inputSplitRanges } from '../../protocols/mapreduce/sp
 import type { ByteString } from '../../protocols/mapreduce/state.ts'
 
 /** Returns the total number of splits that the files are divided into. */
-export function splitsOf(files: readonly ByteString[], splitBytes: number): number {
+export function countSplitsOfFiles(files: readonly ByteString[], splitBytes: number): number {
   return files.reduce((count, { length }) => count + countInputSplits(length, splitBytes), 0)
 }
 
@@ -15,18 +15,18 @@ export function splitsOf(files: readonly ByteString[], splitBytes: number): numb
  * each file is divided into equal parts. In that case the next larger or smaller count is used, as `otherwise` says.
  * Returns undefined if there is no such count.
  */
-export function splitBytesFor(
+export function findSplitSize(
   files: readonly ByteString[],
   maps: number,
   otherwise: 'more' | 'fewer',
 ): number | undefined {
   const bytes = files.reduce((sum, { length }) => sum + length, 0)
   const lines = files.reduce((sum, data) => sum + splitLines(data).length, 0)
-  const most = Math.min(MAPREDUCE_LIMITS.splits, lines)
-  const [first, step] = otherwise === 'more' ? [maps, 1] : [Math.min(maps, most), -1]
-  for (let count = first; count >= files.length && count <= most; count += step) {
-    const size = [Math.ceil(bytes / count) || 1, leastBytes(files, count)].find(
-      (size) => splitsOf(files, size) === count && files.every((data) => givesLines(data, size)),
+  const maxSplits = Math.min(MAPREDUCE_LIMITS.splits, lines)
+  const [first, step] = otherwise === 'more' ? [maps, 1] : [Math.min(maps, maxSplits), -1]
+  for (let count = first; count >= files.length && count <= maxSplits; count += step) {
+    const size = [Math.ceil(bytes / count) || 1, smallestSplitSize(files, count)].find(
+      (size) => countSplitsOfFiles(files, size) === count && files.every((data) => hasLineInEverySplit(data, size)),
     )
     if (size !== undefined) return size
   }
@@ -34,24 +34,24 @@ export function splitBytesFor(
 }
 
 /** Returns the smallest split size that gives at most `count` splits. */
-function leastBytes(files: readonly ByteString[], count: number): number {
+function smallestSplitSize(files: readonly ByteString[], count: number): number {
   let [low, high] = [0, Math.max(1, ...files.map(({ length }) => length))]
   while (high - low > 1) {
     const middle = (low + high) >> 1
-    if (splitsOf(files, middle) > count) low = middle
+    if (countSplitsOfFiles(files, middle) > count) low = middle
     else high = middle
   }
   return high
 }
 
 /** Whether every map task of the file gets at least one line. Always true for a file with a single split. */
-function givesLines(data: ByteString, splitBytes: number): boolean {
+function hasLineInEverySplit(data: ByteString, splitBytes: number): boolean {
   const splits = inputSplitRanges(data.length, splitBytes)
   return splits.length === 1 || splits.every((split) => rangeReadBySplit(split, data).length > 0)
 }
 
 /** Returns the split size of a scenario, which defaults to the block size. */
-export function splitBytesOf(config: Pick<MapReduceConfig, 'split_bytes' | 'block_bytes'>): number {
+export function configuredSplitBytes(config: Pick<MapReduceConfig, 'split_bytes' | 'block_bytes'>): number {
   return config.split_bytes ?? config.block_bytes
 }
 
@@ -59,7 +59,7 @@ export function splitBytesOf(config: Pick<MapReduceConfig, 'split_bytes' | 'bloc
  * Returns the configuration with `count` workers. Removes workers from the end, or adds workers that are modeled on the
  * last worker.
  */
-export function withWorkers(config: MapReduceConfig, count: number): MapReduceConfig {
+export function withWorkerCount(config: MapReduceConfig, count: number): MapReduceConfig {
   if (typeof config.workers === 'number') return { ...config, workers: count }
   const workers = workerConfigsOf(config).slice(0, count)
   const names = new Set(workers.map(({ name }) => name))
@@ -72,7 +72,7 @@ export function withWorkers(config: MapReduceConfig, count: number): MapReduceCo
 }
 
 /** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
-export function fewestWorkers({ config, actions }: Pick<Scenario, 'config' | 'actions'>): number {
+export function minWorkerCount({ config, actions }: Pick<Scenario, 'config' | 'actions'>): number {
   const names = workerConfigsOf(config as MapReduceConfig).map(({ name }) => name)
-  return actions.reduce((most, { node }) => Math.max(most, names.indexOf(String(node)) + 1), 1)
+  return actions.reduce((maxSplits, { node }) => Math.max(maxSplits, names.indexOf(String(node)) + 1), 1)
 }

@@ -4,31 +4,31 @@ import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import type { FollowedWord } from './drawing/capsules.ts'
-import { sentenceOf } from './picture/touchWords.ts'
-import { type Touch, trailOf } from './picture/trail.ts'
+import { describeWordEvent } from './picture/touchWords.ts'
+import { findWordEvents, type WordEvent } from './picture/trail.ts'
 
 /**
  * Replaces the narration of the current step with a sentence about the followed word, if the step affects that word.
  */
-export function useTouchWords(trail: readonly Touch[]): void {
+export function useWordEventNarration(events: readonly WordEvent[]): void {
   const cursor = useSession((session) => session.opened?.cursor)
   const combiner = useSession(
     (session) => (session.opened?.scenario.config as MapReduceConfig | undefined)?.combiner === true,
   )
   const word = useView((view) => view.followedWord)
-  const tell = useView((view) => view.overrideNarration)
-  const touch = trail.find(({ step }) => step === cursor)
+  const setNarration = useView((view) => view.overrideNarration)
+  const event = events.find(({ step }) => step === cursor)
   useEffect(() => {
-    if (touch === undefined || word === undefined) return
-    tell(sentenceOf(touch, word, trail, combiner))
-    return () => tell(undefined)
-  }, [touch, word, trail, combiner, tell])
+    if (event === undefined || word === undefined) return
+    setNarration(describeWordEvent(event, word, events, combiner))
+    return () => setNarration(undefined)
+  }, [event, word, events, combiner, setNarration])
 }
 
-const NONE: readonly Touch[] = []
+const NO_EVENTS: readonly WordEvent[] = []
 
 /** Returns the steps that affect the followed word. In Predict mode, future steps are left out. */
-export function useTrail(): readonly Touch[] {
+export function useWordEvents(): readonly WordEvent[] {
   const opened = useSession((session) => session.opened)
   const word = useView((view) => view.followedWord)
   const predicting = useView((view) => view.predicting)
@@ -36,8 +36,8 @@ export function useTrail(): readonly Touch[] {
   const config = tree?.branch(branch).scenario.config as MapReduceConfig | undefined
   const end = predicting ? cursor : length
   return useMemo(() => {
-    if (recording === undefined || word === undefined || config === undefined) return NONE
-    return trailOf(recording, length, word, mapReduceSettingsOf(config).shape).filter(({ step }) => step <= end)
+    if (recording === undefined || word === undefined || config === undefined) return NO_EVENTS
+    return findWordEvents(recording, length, word, mapReduceSettingsOf(config).shape).filter(({ step }) => step <= end)
   }, [recording, length, word, config, end])
 }
 
@@ -45,6 +45,6 @@ export function useTrail(): readonly Touch[] {
 export function useFollowedWord(): FollowedWord | undefined {
   const word = useView((view) => view.followedWord)
   const cursor = useSession((session) => session.opened?.cursor)
-  const isTold = useTrail().some(({ step }) => step === cursor)
+  const isTold = useWordEvents().some(({ step }) => step === cursor)
   return useMemo(() => (word === undefined ? undefined : { word, isNarrated: isTold }), [word, isTold])
 }

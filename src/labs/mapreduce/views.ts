@@ -3,21 +3,21 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import type { LabViews } from '../lab.ts'
-import { glossary } from './glossary.ts'
-import { BlockPane } from './hdfs/BlockPane.tsx'
-import { HdfsChecks } from './hdfs/HdfsChecks.tsx'
-import { lessons } from './lessons.ts'
+import { mapReduceGlossary } from './glossary.ts'
+import { HdfsBlockPane } from './hdfs/BlockPane.tsx'
+import { HdfsInvariants } from './hdfs/HdfsChecks.tsx'
+import { mapReduceLessons } from './lessons.ts'
 import { MapReduceParameters } from './MapReduceParameters.tsx'
 import { MapReduceStage } from './MapReduceStage.tsx'
-import { scenarioOfDroppedText } from './ownText.ts'
-import { JobChecks } from './panes/JobChecks.tsx'
-import { JobCode } from './panes/JobCode.tsx'
-import { JobPane } from './panes/JobPane.tsx'
-import { WordPane } from './panes/WordPane.tsx'
-import { mapReduceSigns } from './signs.tsx'
-import { bars, formatLane, lanes } from './timeline/bars.ts'
-import { touches } from './timeline/touches.ts'
-import { whyWords } from './whyWords.ts'
+import { createScenarioFromDroppedText } from './ownText.ts'
+import { JobInvariants } from './panes/JobChecks.tsx'
+import { JobCodePane } from './panes/JobCode.tsx'
+import { JobStatePane } from './panes/JobPane.tsx'
+import { FollowWordPane } from './panes/WordPane.tsx'
+import { mapReduceLegend } from './signs.tsx'
+import { formatMapReduceLane, mapReduceLanes, mapReduceTaskBars } from './timeline/bars.ts'
+import { wordTimelineMarkers } from './timeline/touches.ts'
+import { followedWordExplainer } from './whyWords.ts'
 
 /** A scenario without a job simulates only HDFS. */
 const hasJob = ({ config }: Scenario) => (config as MapReduceConfig).input !== undefined
@@ -28,20 +28,20 @@ export const mapReduceViews: LabViews = {
   Parameters: MapReduceParameters,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Code', label: 'Code', Content: JobCode, kind: 'code' },
-    { id: 'Word', label: 'Word', Content: WordPane, kind: 'state', appliesTo: hasJob },
-    { id: 'Master', label: 'Job', Content: JobPane, kind: 'state', appliesTo: hasJob },
+    { id: 'Code', label: 'Code', Content: JobCodePane, kind: 'code' },
+    { id: 'Word', label: 'Word', Content: FollowWordPane, kind: 'state', appliesTo: hasJob },
+    { id: 'Master', label: 'Job', Content: JobStatePane, kind: 'state', appliesTo: hasJob },
     {
       id: 'Block',
       label: 'Block',
-      Content: BlockPane,
+      Content: HdfsBlockPane,
       kind: 'state',
       appliesTo: (scenario) => !hasJob(scenario),
     },
     {
       id: 'Checks',
       label: 'Invariants',
-      Content: JobChecks,
+      Content: JobInvariants,
       kind: 'state',
       showsInPresenterMode: true,
       appliesTo: hasJob,
@@ -49,21 +49,21 @@ export const mapReduceViews: LabViews = {
     {
       id: 'Checks',
       label: 'Invariants',
-      Content: HdfsChecks,
+      Content: HdfsInvariants,
       kind: 'state',
       showsInPresenterMode: true,
       appliesTo: (scenario) => !hasJob(scenario),
     },
   ],
-  lessons,
-  glossary,
-  wordTracing: whyWords,
-  legend: mapReduceSigns,
-  lanes,
+  lessons: mapReduceLessons,
+  glossary: mapReduceGlossary,
+  wordTracing: followedWordExplainer,
+  legend: mapReduceLegend,
+  lanes: mapReduceLanes,
   laneState: (frame: Frame<unknown>, address: Address) =>
     frame.status(address) === undefined ? 'absent' : frame.status(address) === 'up' ? 'member' : 'down',
-  bars,
-  formatLane,
-  touches,
-  createTextScenario: scenarioOfDroppedText,
+  bars: mapReduceTaskBars,
+  formatLane: formatMapReduceLane,
+  touches: wordTimelineMarkers,
+  createTextScenario: createScenarioFromDroppedText,
 }

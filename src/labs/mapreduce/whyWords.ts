@@ -12,12 +12,12 @@ import { encodeUtf8 } from '../../protocols/mapreduce/text.ts'
 import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
 import type { CausalLink } from '../../scene/why/story.ts'
 import type { LabExplanations } from '../../ui/why/explaining.ts'
-import { keysOf } from './picture/keys.ts'
-import { sentenceOf } from './picture/touchWords.ts'
-import { type TouchKind, trailOf } from './picture/trail.ts'
+import { outputPairsByCount } from './picture/keys.ts'
+import { describeWordEvent } from './picture/touchWords.ts'
+import { findWordEvents, type WordEventKind } from './picture/trail.ts'
 
-const MOST_OFFERED = 60
-const NEXT: Partial<Record<TouchKind, TouchKind>> = {
+const MAX_SUGGESTED_WORDS = 60
+const NEXT_EVENT_KIND: Partial<Record<WordEventKind, WordEventKind>> = {
   map: 'combine',
   combine: 'shuffle',
   shuffle: 'reduce',
@@ -28,39 +28,40 @@ const NEXT: Partial<Record<TouchKind, TouchKind>> = {
  * Explains why a word ends up at its reducer. It lists the partitioner's rule first, then the word's steps in reverse
  * order.
  */
-export const whyWords: NonNullable<LabExplanations['wordTracing']> = {
+export const followedWordExplainer: NonNullable<LabExplanations['wordTracing']> = {
   listWords({ recording, length, scenario, frame }) {
     const config = scenario.config as MapReduceConfig
     if (config.input === undefined) return []
     const world = (frame.revealsFuture ? recording.frame(length) : frame) as World<MapReduceState>
-    return keysOf(world, config)
-      .slice(0, MOST_OFFERED)
+    return outputPairsByCount(world, config)
+      .slice(0, MAX_SUGGESTED_WORDS)
       .map(([word]) => word)
   },
   traceWord({ recording, length, scenario }, word, until) {
     const { shape } = mapReduceSettingsOf(scenario.config as MapReduceConfig)
-    const trail = trailOf(recording, length, word, shape).filter(({ step }) => step <= until)
-    const way = trail
+    const events = findWordEvents(recording, length, word, shape).filter(({ step }) => step <= until)
+    const chain = events
       .map(
-        (touch): CausalLink => ({
-          step: touch.step,
-          parentStep: trail.find(
-            ({ step, kind, map = touch.map }) => step >= touch.step && kind === NEXT[touch.kind] && map === touch.map,
+        (event): CausalLink => ({
+          step: event.step,
+          parentStep: events.find(
+            ({ step, kind, map = event.map }) =>
+              step >= event.step && kind === NEXT_EVENT_KIND[event.kind] && map === event.map,
           )?.step,
           kind: 'chain',
-          relation: touch.kind === 'combine' && !shape.combiner ? 'partition' : touch.kind,
-          sentence: sentenceOf(touch, word, trail, shape.combiner),
+          relation: event.kind === 'combine' && !shape.combiner ? 'partition' : event.kind,
+          sentence: describeWordEvent(event, word, events, shape.combiner),
         }),
       )
       .reverse()
-    const first = trail.find(({ kind }) => kind === 'combine')
-    if (first?.reducer === undefined) return way
-    const rule = `The key “${word}” goes to reducer ${first.reducer}, because ${reasonOf(word, first.reducer, shape)}. Every map task uses the same partitioner.`
-    return [{ step: first.step, kind: 'state', relation: 'partitioner', sentence: [rule] }, ...way]
+    const first = events.find(({ kind }) => kind === 'combine')
+    if (first?.reducer === undefined) return chain
+    const rule = `The key “${word}” goes to reducer ${first.reducer}, because ${explainReducerChoice(word, first.reducer, shape)}. Every map task uses the same partitioner.`
+    return [{ step: first.step, kind: 'state', relation: 'partitioner', sentence: [rule] }, ...chain]
   },
 }
 
-function reasonOf(word: string, reducer: number, { partitioner, reducers }: JobPipeline): string {
+function explainReducerChoice(word: string, reducer: number, { partitioner, reducers }: JobPipeline): string {
   const key = encodeUtf8(word)
   if (reducers === 1) return 'there is only one reducer'
   if (partitioner === 'firstLetter') {

@@ -7,15 +7,15 @@ import {
   type MapReduceWorkerState,
   type TaskAttemptId,
 } from '../../protocols/mapreduce/state.ts'
-import { parseAttempt } from './picture/attempts.ts'
+import { tryParseAttemptId } from './picture/attempts.ts'
 
 /** A short description of a worker's current activity, and whether the worker has failed. */
-export interface WorkerWords {
+export interface WorkerActivity {
   readonly text: string
   readonly status: 'fine' | 'failed'
 }
 
-const DOING = {
+const PHASE_LABELS = {
   reading: 'reading',
   mapping: 'mapping',
   copying: 'fetching',
@@ -24,7 +24,7 @@ const DOING = {
 } as const
 
 /** Returns a text such as "reducer 1 fetching", "map task 0 done", "idle", "crashed" or "marked dead". */
-export function workerWords(world: World<MapReduceState>, worker: string): WorkerWords {
+export function describeWorkerActivity(world: World<MapReduceState>, worker: string): WorkerActivity {
   const master = world.state(MAPREDUCE_MASTER) as MapReduceMasterState | undefined
   if (world.status(worker) !== 'up') {
     const known = master?.workers[worker]?.alive === false
@@ -34,17 +34,19 @@ export function workerWords(world: World<MapReduceState>, worker: string): Worke
   const slow = state.slow > 1 ? ', slow' : ''
   const attempts = [...Object.values(state.maps), ...Object.values(state.reduces)]
   const running = attempts.flatMap(({ id, phase }) =>
-    phase in DOING ? [`${nameOf(master, id)} ${DOING[phase as keyof typeof DOING]}`] : [],
+    phase in PHASE_LABELS
+      ? [`${formatAttemptName(master, id)} ${PHASE_LABELS[phase as keyof typeof PHASE_LABELS]}`]
+      : [],
   )
   if (running.length > 0) return { text: `${running.join(', ')}${slow}`, status: 'fine' }
-  const done = attempts.filter(({ phase }) => phase === 'done').map(({ id }) => nameOf(master, id))
+  const done = attempts.filter(({ phase }) => phase === 'done').map(({ id }) => formatAttemptName(master, id))
   const last = done.at(-1)
   return { text: last === undefined ? `idle${slow}` : `${last} done${slow}`, status: 'fine' }
 }
 
 /** Returns a name such as "map task 2", or "reducer 2 backup" for a backup attempt. */
-function nameOf(master: MapReduceMasterState | undefined, id: TaskAttemptId): string {
-  const name = parseAttempt(id)
+function formatAttemptName(master: MapReduceMasterState | undefined, id: TaskAttemptId): string {
+  const name = tryParseAttemptId(id)
   if (name === undefined) return id
   const job = master?.job
   const tasks = name.kind === 'map' ? job?.maps : job?.reduces
@@ -53,19 +55,19 @@ function nameOf(master: MapReduceMasterState | undefined, id: TaskAttemptId): st
 }
 
 /** Formats a count with its unit: "1 block", "3 blocks". */
-export function counted(count: number, what: string): string {
-  return `${count.toLocaleString('en')} ${what}${count === 1 ? '' : 's'}`
+export function formatCountWithUnit(count: number, unit: string): string {
+  return `${count.toLocaleString('en')} ${unit}${count === 1 ? '' : 's'}`
 }
 
 /** Returns a one-line summary of a node's state. */
-export function nodeWords(world: World<MapReduceState>, address: string): string {
+export function describeMapReduceNode(world: World<MapReduceState>, address: string): string {
   const state = world.state(address)
   switch (state?.role) {
     case 'worker': {
       const blocks = Object.keys(state.blocks).length
       const outputs = Object.values(state.maps).filter(({ phase }) => phase === 'done').length
       const slow = state.slow > 1 ? `, ${state.slow}× slower` : ''
-      return `${counted(blocks, 'block')}, ${counted(outputs, 'map output')}${slow}`
+      return `${formatCountWithUnit(blocks, 'block')}, ${formatCountWithUnit(outputs, 'map output')}${slow}`
     }
     case 'master': {
       const { job } = state
@@ -77,16 +79,16 @@ export function nodeWords(world: World<MapReduceState>, address: string): string
     case 'namenode': {
       const files = Object.values(state.files)
       const blocks = files.reduce((sum, list) => sum + list.length, 0)
-      return `metadata for ${counted(files.length, 'file')} and ${counted(blocks, 'block')}`
+      return `metadata for ${formatCountWithUnit(files.length, 'file')} and ${formatCountWithUnit(blocks, 'block')}`
     }
     case 'client':
-      return state.input.length === 0 ? 'reads and writes HDFS files' : CLIENT_WORDS[state.phase]
+      return state.input.length === 0 ? 'reads and writes HDFS files' : CLIENT_PHASE_LABELS[state.phase]
     default:
       return ''
   }
 }
 
-export const CLIENT_WORDS = {
+export const CLIENT_PHASE_LABELS = {
   idle: 'ready to submit the job',
   writing: 'writing the input to HDFS',
   submitting: 'submitting the job',
@@ -96,6 +98,6 @@ export const CLIENT_WORDS = {
 } as const
 
 /** Formats a time as seconds with one decimal: "0.3 s". */
-export function seconds(time_us: number): string {
+export function formatSecondsOneDecimal(time_us: number): string {
   return `${(time_us / 1e6).toFixed(1)} s`
 }

@@ -14,16 +14,16 @@ import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
 import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
 import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import styles from './ActionBar.module.css'
-import { beginAnswer } from './answer/draft.ts'
-import { LAYERS } from './layers.ts'
-import { openAnswers, refusalOf } from './picture/answers.ts'
-import { castOf } from './picture/cast.ts'
-import { freeFrameworkName, freeName } from './picture/names.ts'
+import { startOfferAnswer } from './answer/draft.ts'
+import { MESOS_LAYERS } from './layers.ts'
+import { createDeclineAction, findOpenManualOffers } from './picture/answers.ts'
+import { getMesosParticipants } from './picture/cast.ts'
+import { findFreeFrameworkName, findFreeNumberedName } from './picture/names.ts'
 
 const amount = { kind: 'integer', min: 1, max: 1000 } as const
 const seconds = { kind: 'integer', min: 1, max: MESOS_LIMITS.seconds } as const
 /** The form fields for a task's resources and duration. */
-const TASK: readonly ActionFormField[] = [
+const TASK_FIELDS: readonly ActionFormField[] = [
   { name: 'cpus', label: 'CPUs per task', ...amount, initial: '2' },
   { name: 'mem_gb', label: 'Memory per task (GB)', ...amount, initial: '4' },
   { name: 'duration_s', label: 'Task duration (s)', ...seconds, initial: '5' },
@@ -35,20 +35,20 @@ const POLICIES: readonly ActionFieldOption[] = [
   { value: 'manual', text: 'Manual: you answer the offers' },
 ]
 /** With more agents, the task form does not list them, and the user finds an agent by name instead. */
-const MOST_LISTED = 8
+const MAX_LISTED_AGENTS = 8
 
 type Values = Readonly<Record<string, string>>
 
 /** An Answer and a Decline button for each manual framework that has an open offer. */
-export function AnswerButtons({ world }: { world: World<MesosState> }) {
-  return openAnswers(world).map((answer) => (
+export function OfferAnswerButtons({ world }: { world: World<MesosState> }) {
+  return findOpenManualOffers(world).map((answer) => (
     <Fragment key={answer.framework}>
-      <Button weight="solid" onClick={() => beginAnswer(answer)}>
+      <Button weight="solid" onClick={() => startOfferAnswer(answer)}>
         Answer for {answer.framework}
       </Button>
       <Button
         title={`Decline everything offered to ${answer.framework}, so that other frameworks can use it`}
-        onClick={() => performAction(refusalOf(answer))}
+        onClick={() => performAction(createDeclineAction(answer))}
       >
         Decline all
       </Button>
@@ -60,24 +60,24 @@ export function AnswerButtons({ world }: { world: World<MesosState> }) {
  * The actions that the user can perform on the cluster at any step. `children`, the buttons that answer an offer, come
  * first.
  */
-export function ActionBar({ children }: { children?: ReactNode }) {
+export function MesosActionBar({ children }: { children?: ReactNode }) {
   const opened = useSession((session) => session.opened)
-  const control = useExclusiveOpen()
+  const formProps = useExclusiveOpen()
   if (opened === undefined) return null
   const world = opened.frame as World<MesosState>
-  const { agents, frameworks } = castOf(world)
+  const { agents, frameworks } = getMesosParticipants(world)
   const live = frameworks.filter((name) => world.status(name) === 'up')
   const names = agents.map(({ name }) => name)
-  if (use(StackLayerContext)) return <PhoneViewMenu layers={LAYERS} />
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={MESOS_LAYERS} />
   // While an offer is open, its two buttons replace the agent actions among the primary actions.
-  const isAnswering = children !== undefined && openAnswers(world).length > 0
+  const isAnswering = children !== undefined && findOpenManualOffers(world).length > 0
   const agentActions = (
     <>
       <ActionForm
-        {...control('agent')}
+        {...formProps('agent')}
         label="Add an agent"
         fields={[
-          { name: 'name', label: 'Name', kind: 'text', initial: freeName(world, 'S') },
+          { name: 'name', label: 'Name', kind: 'text', initial: findFreeNumberedName(world, 'S') },
           { name: 'cpus', label: 'CPUs', ...amount, initial: '8' },
           { name: 'mem_gb', label: 'Memory (GB)', ...amount, initial: '16' },
         ]}
@@ -88,12 +88,12 @@ export function ActionBar({ children }: { children?: ReactNode }) {
           })
         }
       />
-      {names.length > MOST_LISTED && (
+      {names.length > MAX_LISTED_AGENTS && (
         <ActionForm
-          {...control('find')}
+          {...formProps('find')}
           label="Find an agent"
           fields={[{ name: 'name', label: 'Name', kind: 'text', initial: names[0] as string }]}
-          onSubmit={({ name = '' }) => find(name.trim(), names)}
+          onSubmit={({ name = '' }) => selectAgentByName(name.trim(), names)}
         />
       )}
     </>
@@ -103,7 +103,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
       {children}
       {live.length > 0 && (
         <ActionForm
-          {...control('submit')}
+          {...formProps('submit')}
           label="Submit tasks"
           fields={[
             {
@@ -114,14 +114,14 @@ export function ActionBar({ children }: { children?: ReactNode }) {
               initial: live[0] as string,
             },
             { name: 'count', label: 'Number of tasks', kind: 'integer', min: 1, max: 100, initial: '1' },
-            ...TASK,
+            ...TASK_FIELDS,
             ...preferredField(names),
           ]}
           onSubmit={({ framework, prefers, ...values }) =>
             performAction({
               do: 'submit',
               framework: framework as string,
-              task: { ...taskOf(values), ...preferred(prefers) },
+              task: { ...parseTask(values), ...parsePreferredAgents(prefers) },
             })
           }
         />
@@ -130,10 +130,10 @@ export function ActionBar({ children }: { children?: ReactNode }) {
       <MoreActionsMenu>
         {isAnswering && agentActions}
         <ActionForm
-          {...control('framework')}
+          {...formProps('framework')}
           label="Add a framework"
           fields={[
-            { name: 'name', label: 'Name', kind: 'text', initial: freeFrameworkName(world) },
+            { name: 'name', label: 'Name', kind: 'text', initial: findFreeFrameworkName(world) },
             {
               name: 'policy',
               label: 'Scheduling policy',
@@ -142,7 +142,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
               initial: 'greedy',
             },
             { name: 'count', label: 'Number of tasks', kind: 'integer', min: 0, max: 100, initial: '1' },
-            ...TASK,
+            ...TASK_FIELDS,
           ]}
           onSubmit={({ name, policy, ...values }) =>
             performAction({
@@ -150,7 +150,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
               framework: {
                 name: String(name).trim(),
                 policy,
-                tasks: Number(values.count) === 0 ? [] : [taskOf(values)],
+                tasks: Number(values.count) === 0 ? [] : [parseTask(values)],
               },
             })
           }
@@ -159,17 +159,17 @@ export function ActionBar({ children }: { children?: ReactNode }) {
           <Button onClick={() => performAction({ do: 'allocate' })}>Allocate now</Button>
         )}
       </MoreActionsMenu>
-      <PhoneViewMenu layers={LAYERS} />
+      <PhoneViewMenu layers={MESOS_LAYERS} />
     </div>
   )
 }
 
 /** Selects the agent with the given name, ignoring case. Returns whether that agent exists. */
-function find(wanted: string, agents: readonly string[]): boolean {
-  const found = agents.find((agent) => agent.toLowerCase() === wanted.toLowerCase())
+function selectAgentByName(query: string, agents: readonly string[]): boolean {
+  const found = agents.find((agent) => agent.toLowerCase() === query.toLowerCase())
   if (found !== undefined) useView.getState().select(found)
   else {
-    const lines = [`There is no agent named “${wanted}”. The agents are ${agents[0]} to ${agents.at(-1)}.`]
+    const lines = [`There is no agent named “${query}”. The agents are ${agents[0]} to ${agents.at(-1)}.`]
     useNotices
       .getState()
       .show({ kind: 'error', clearsOnNavigation: true, clearsOnStep: true, title: 'Agent not found', lines })
@@ -177,16 +177,16 @@ function find(wanted: string, agents: readonly string[]): boolean {
   return found !== undefined
 }
 
-function taskOf({ count, cpus, mem_gb, duration_s }: Values) {
+function parseTask({ count, cpus, mem_gb, duration_s }: Values) {
   return { count: Number(count), cpus: Number(cpus), mem_gb: Number(mem_gb), duration_s: Number(duration_s) }
 }
 
 function preferredField(agents: readonly string[]): ActionFormField[] {
-  return agents.length === 0 || agents.length > MOST_LISTED
+  return agents.length === 0 || agents.length > MAX_LISTED_AGENTS
     ? []
     : [{ name: 'prefers', label: 'Agents that store the input', kind: 'set', options: agents, initial: '' }]
 }
 
-function preferred(agents: string | undefined): { prefers?: string[] } {
+function parsePreferredAgents(agents: string | undefined): { prefers?: string[] } {
   return agents === undefined || agents === '' ? {} : { prefers: agents.split(',') }
 }

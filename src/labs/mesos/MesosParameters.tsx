@@ -5,9 +5,9 @@ import { toAgentSpecs } from '../../protocols/mesos/specs.ts'
 import { useSession } from '../../store/session.ts'
 import { LabeledSelect } from '../../ui/Choice.tsx'
 import { NumberStepper } from '../../ui/Stepper.tsx'
-import { editConfig } from './editConfig.ts'
+import { editMesosConfig } from './editConfig.ts'
 import { QuotaParameters } from './QuotaParameters.tsx'
-import { withAgents, withFrameworks } from './sizes.ts'
+import { withAgentCount, withFrameworkCount } from './sizes.ts'
 
 const ALLOCATOR_TITLES = Object.fromEntries(
   Object.entries(ALLOCATION_MODULES).map(([name, { title }]) => [name, title]),
@@ -26,7 +26,7 @@ export function MesosParameters() {
         value={toAgentSpecs(config.agents).length}
         min={1}
         max={MESOS_LIMITS.agents}
-        onChange={(count) => editConfig('agents', (old) => withAgents(old, count))}
+        onChange={(count) => editMesosConfig('agents', (old) => withAgentCount(old, count))}
       />
       <NumberStepper
         label="Frameworks"
@@ -34,7 +34,7 @@ export function MesosParameters() {
         value={config.frameworks.length}
         min={1}
         max={MESOS_LIMITS.frameworks}
-        onChange={(count) => editConfig('frameworks', (old) => withFrameworks(old, count))}
+        onChange={(count) => editMesosConfig('frameworks', (old) => withFrameworkCount(old, count))}
       />
       {config.scheduler === 'mesos' && <MasterParameters config={config} />}
     </>
@@ -49,12 +49,12 @@ function MasterParameters({ config }: { config: MesosConfig }) {
         label="Allocation module"
         options={ALLOCATOR_TITLES}
         value={config.allocator}
-        onChange={(allocator) => editConfig('the allocation module', (old) => ({ ...old, allocator }))}
+        onChange={(allocator) => editMesosConfig('the allocation module', (old) => ({ ...old, allocator }))}
       />
-      <Interval
+      <AllocationIntervalStepper
         config={config}
         onChange={(seconds) =>
-          editConfig('the allocation interval', (old) => ({ ...old, allocation_interval_s: seconds }))
+          editMesosConfig('the allocation interval', (old) => ({ ...old, allocation_interval_s: seconds }))
         }
       />
       <QuotaParameters />
@@ -63,7 +63,7 @@ function MasterParameters({ config }: { config: MesosConfig }) {
 }
 
 /** Edits whole seconds only. It is hidden if the scenario has a fractional interval. */
-function Interval({ config, onChange }: { config: MesosConfig; onChange(seconds: number): void }) {
+function AllocationIntervalStepper({ config, onChange }: { config: MesosConfig; onChange(seconds: number): void }) {
   const { allocation_interval_s: seconds } = config
   if (fromSeconds(seconds) % fromSeconds(1) !== 0) return null
   return (

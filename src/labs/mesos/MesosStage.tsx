@@ -14,36 +14,36 @@ import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { useElementSize } from '../../ui/useSize.ts'
 import bar from './ActionBar.module.css'
-import { ActionBar, AnswerButtons } from './ActionBar.tsx'
-import { AgentCount, AgentFrames, AgentGround, nodeUnder } from './agents/onStage.tsx'
-import { AnswerSheet } from './answer/AnswerSheet.tsx'
-import { answeredBy, beginAnswer, useDraft } from './answer/draft.ts'
-import { layOut } from './drawing/layout.ts'
-import { mesosMarks } from './drawing/marks.ts'
+import { MesosActionBar, OfferAnswerButtons } from './ActionBar.tsx'
+import { AgentMapBackground, AgentMapOutlines, AgentMapSummary, findMesosNodeAt } from './agents/onStage.tsx'
+import { OfferAnswerSheet } from './answer/AnswerSheet.tsx'
+import { findOfferForDraft, startOfferAnswer, useOfferAnswerDraft } from './answer/draft.ts'
+import { layOutMesosStage } from './drawing/layout.ts'
+import { buildMesosShapes } from './drawing/marks.ts'
 import { MesosFigure } from './figure/MesosFigure.tsx'
-import { TicketLayer } from './figure/TicketLayer.tsx'
-import { LAYERS } from './layers.ts'
-import { MesosTable } from './MesosTable.tsx'
-import { nodeActions } from './nodeActions.ts'
-import { openAnswers } from './picture/answers.ts'
-import { castOf } from './picture/cast.ts'
+import { OfferCardLayer } from './figure/TicketLayer.tsx'
+import { MESOS_LAYERS } from './layers.ts'
+import { MesosTableView } from './MesosTable.tsx'
+import { getMesosNodeMenu } from './nodeActions.ts'
+import { findOpenManualOffers } from './picture/answers.ts'
+import { getMesosParticipants } from './picture/cast.ts'
 
 /** The height reserved for the actions below the figure, in pixels. */
-const ACTIONS = 68
+const ACTION_BAR_HEIGHT = 68
 /** The height reserved on a phone, where only the answer buttons are below the figure. */
-const ANSWERS = 60
-const NARROW = 560
+const ANSWER_BAR_HEIGHT = 60
+const NARROW_WIDTH = 560
 
 /** Shows the cluster, or the answer sheet while the user answers an offer. */
 export function MesosStage() {
   const frame = useSession((session) => session.opened?.frame)
-  const draft = useDraft((answering) => answering.draft)
-  const answer = useMemo(() => frame && answeredBy(draft, frame as World<MesosState>), [draft, frame])
-  const isWaitingForUser = frame !== undefined && openAnswers(frame as World<MesosState>).length > 0
+  const draft = useOfferAnswerDraft((answering) => answering.draft)
+  const answer = useMemo(() => frame && findOfferForDraft(draft, frame as World<MesosState>), [draft, frame])
+  const isWaitingForUser = frame !== undefined && findOpenManualOffers(frame as World<MesosState>).length > 0
   return (
     <>
       {answer && draft ? (
-        <AnswerSheet world={frame as World<MesosState>} answer={answer} draft={draft} />
+        <OfferAnswerSheet world={frame as World<MesosState>} answer={answer} draft={draft} />
       ) : (
         <ClusterStage />
       )}
@@ -70,25 +70,27 @@ function ClusterStage() {
   const zoom = useFigureZoom()
   const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
   const frame = opened?.frame
-  const layers = useLayerVisibility(LAYERS)
+  const layers = useLayerVisibility(MESOS_LAYERS)
   const focus = useMemo(() => frame && frameFocus(frame), [frame])
   const layout = useMemo(() => {
     if (frame === undefined || size === undefined) return undefined
-    const narrow = size.width < NARROW
-    const cast = castOf(frame as World<MesosState>)
+    const narrow = size.width < NARROW_WIDTH
+    const participants = getMesosParticipants(frame as World<MesosState>)
     // If any framework is manual, reserve space for the answer buttons at every step.
-    const answers = cast.frameworks.some((name) => (frame.state(name) as FrameworkState).policy === 'manual')
-    const below = narrow ? (answers ? ANSWERS : 8) : presenting ? 12 : ACTIONS
-    return layOut(cast, size, narrow ? Math.min(0.9, zoom) : zoom, below)
+    const hasManualFrameworks = participants.frameworks.some(
+      (name) => (frame.state(name) as FrameworkState).policy === 'manual',
+    )
+    const bottomSpace = narrow ? (hasManualFrameworks ? ANSWER_BAR_HEIGHT : 8) : presenting ? 12 : ACTION_BAR_HEIGHT
+    return layOutMesosStage(participants, size, narrow ? Math.min(0.9, zoom) : zoom, bottomSpace)
   }, [frame, size, zoom, presenting])
-  const marks = useMemo(
-    () => frame && focus && layout && mesosMarks(frame, focus, layout, chosen, layers),
+  const shapes = useMemo(
+    () => frame && focus && layout && buildMesosShapes(frame, focus, layout, chosen, layers),
     [frame, focus, layout, chosen, layers],
   )
   if (frame === undefined || focus === undefined) return null
 
   const world = frame as World<MesosState>
-  const { frameworks, agents } = castOf(world)
+  const { frameworks, agents } = getMesosParticipants(world)
   const leader = mesosLeaderOf(world)
   const ids = [...frameworks, leader, ...agents.map(({ name }) => name)]
   const squares = layout?.map
@@ -100,44 +102,44 @@ function ClusterStage() {
       ids={ids}
       selected={selected}
       menuTitle={(id) => String(id)}
-      menuOf={(id) => nodeActions(String(id), world)}
-      background={squares && size && <AgentGround world={world} squares={squares} size={size} />}
-      nodeUnder={squares && ((at) => nodeUnder(layout, squares, leader, at))}
+      menuOf={(id) => getMesosNodeMenu(String(id), world)}
+      background={squares && size && <AgentMapBackground world={world} squares={squares} size={size} />}
+      nodeUnder={squares && ((at) => findMesosNodeAt(layout, squares, leader, at))}
       staticLayer={
-        marks &&
+        shapes &&
         layout && (
           <g data-key-object="">
-            <MesosFigure shapes={marks} layout={layout} />
+            <MesosFigure shapes={shapes} layout={layout} />
             {squares && (
-              <AgentCount world={world} squares={squares} zoom={layout.zoom} undrawn={marks.undrawnMessages} />
+              <AgentMapSummary world={world} squares={squares} zoom={layout.zoom} undrawn={shapes.undrawnMessages} />
             )}
-            {squares && <AgentFrames world={world} squares={squares} active={focus.nodes} selected={chosen} />}
-            <TicketLayer
-              tickets={marks.tickets}
+            {squares && <AgentMapOutlines world={world} squares={squares} active={focus.nodes} selected={chosen} />}
+            <OfferCardLayer
+              tickets={shapes.tickets}
               zoom={layout.zoom}
               onOpen={(message, at) => setMenu({ message, at })}
               onAnswer={(framework) => {
-                const open = openAnswers(world).find((one) => one.framework === framework)
-                if (open) beginAnswer(open)
+                const open = findOpenManualOffers(world).find((one) => one.framework === framework)
+                if (open) startOfferAnswer(open)
               }}
             />
           </g>
         )
       }
-      messages={marks?.messages ?? []}
+      messages={shapes?.messages ?? []}
       zoom={layout?.zoom ?? zoom}
-      tableView={layers.table && <MesosTable world={world} />}
+      tableView={layers.table && <MesosTableView world={world} />}
       emptyText={agents.length === 0 ? 'The cluster has no agents. Add an agent to begin.' : undefined}
-      layers={LAYERS}
+      layers={MESOS_LAYERS}
       actions={
-        <ActionBar>
-          <AnswerButtons world={world} />
-        </ActionBar>
+        <MesosActionBar>
+          <OfferAnswerButtons world={world} />
+        </MesosActionBar>
       }
     >
       {layout?.narrow && (
         <div className={`${bar.bar} ${bar.answers}`}>
-          <AnswerButtons world={world} />
+          <OfferAnswerButtons world={world} />
         </div>
       )}
       {menu && <MessageMenu {...menu} onClose={() => setMenu(undefined)} />}

@@ -3,12 +3,12 @@ import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES } from '../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { DataTable, TableView } from '../../ui/TwinTable.tsx'
-import { castOf } from './picture/cast.ts'
+import { getMesosParticipants } from './picture/cast.ts'
 
 /** The cluster as tables, for screen readers and for reading exact values. */
-export function MesosTable({ world }: { world: World<MesosState> }) {
+export function MesosTableView({ world }: { world: World<MesosState> }) {
   const master = leadingMasterState(world)
-  const { agents, frameworks } = castOf(world)
+  const { agents, frameworks } = getMesosParticipants(world)
   const hasJobs = frameworks.some((name) => {
     const state = world.state(name)
     return state?.role === 'framework' && Object.values(state.tasks).some(({ job }) => job !== null)
@@ -21,11 +21,11 @@ export function MesosTable({ world }: { world: World<MesosState> }) {
       >
         {agents.map(({ name, total }) => {
           const entry = master.agents[name]
-          const stands = world.status(name) === 'up' ? (entry?.state ?? 'not registered') : 'down'
+          const status = world.status(name) === 'up' ? (entry?.state ?? 'not registered') : 'down'
           return (
             <tr key={name} data-row={name} data-status={world.status(name)}>
               <th scope="row">{name}</th>
-              <td>{stands}</td>
+              <td>{status}</td>
               <td>{formatResources(total)}</td>
               <td data-field="allocated">{formatResources(entry?.allocated ?? NO_RESOURCES)}</td>
               <td data-field="offered">{formatResources(entry?.offered ?? NO_RESOURCES)}</td>

@@ -4,14 +4,14 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { frameFocus } from '../../scene/focus.ts'
 import { WithoutLabels } from '../../ui/ThumbnailParts.tsx'
-import type { Thumbnail } from '../lab.ts'
-import { mesosMarks } from './drawing/marks.ts'
-import { thumbnailLayout } from './drawing/thumbnailLayout.ts'
-import { ticketOutline } from './drawing/ticketOutline.ts'
+import type { LabThumbnail } from '../lab.ts'
+import { buildMesosShapes } from './drawing/marks.ts'
+import { layOutMesosThumbnail } from './drawing/thumbnailLayout.ts'
+import { getOfferCardOutline } from './drawing/ticketOutline.ts'
 import { AgentBars } from './figure/AgentBars.tsx'
-import { fillOf } from './identity.ts'
+import { getFrameworkFill } from './identity.ts'
 import styles from './MesosThumbnail.module.css'
-import { castOf } from './picture/cast.ts'
+import { getMesosParticipants } from './picture/cast.ts'
 
 const ZOOM = 0.75
 /** The placeholder lines that represent the text of an offer. */
@@ -20,8 +20,8 @@ const LINES = [0, 1, 2] as const
 /** A small drawing of the agents, the master and an offer, without text. */
 function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width: number; height: number }) {
   const { marks, layout } = useMemo(() => {
-    const layout = thumbnailLayout(castOf(frame as World<MesosState>), width, height, ZOOM)
-    return { layout, marks: mesosMarks(frame, frameFocus(frame), layout, undefined, { files: false }) }
+    const layout = layOutMesosThumbnail(getMesosParticipants(frame as World<MesosState>), width, height, ZOOM)
+    return { layout, marks: buildMesosShapes(frame, frameFocus(frame), layout, undefined, { files: false }) }
   }, [frame, width, height])
   const { master, ticket } = layout
   const middle = ticket.x + ticket.width / 2
@@ -41,9 +41,9 @@ function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width
         const y = master.y + 13 + i * 17
         return (
           <g key={identity.name}>
-            <rect x={master.x + 11} y={y - 1} width={9} height={9} rx={2} fill={fillOf(identity)} />
+            <rect x={master.x + 11} y={y - 1} width={9} height={9} rx={2} fill={getFrameworkFill(identity)} />
             <rect className={styles.track} {...track} y={y} rx={2} />
-            <rect {...track} y={y} width={track.width * share} rx={2} fill={fillOf(identity)} />
+            <rect {...track} y={y} width={track.width * share} rx={2} fill={getFrameworkFill(identity)} />
           </g>
         )
       })}
@@ -51,7 +51,7 @@ function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width
         <>
           <path className={styles.tail} d={`M${middle} ${master.y}V${ticket.y + ticket.height}`} />
           <path className={styles.ahead} d={`M${middle} ${ticket.y - 3}V3`} />
-          <path className={styles.ticket} d={ticketOutline(ticket, fold, 6, 4)} />
+          <path className={styles.ticket} d={getOfferCardOutline(ticket, fold, 6, 4)} />
           <path className={styles.fold} d={`M${ticket.x + 9} ${ticket.y + fold}H${ticket.x + ticket.width - 9}`} />
           {LINES.map((i) => (
             <rect
@@ -70,7 +70,7 @@ function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width
   )
 }
 
-export const thumbnail: Thumbnail = {
+export const thumbnail: LabThumbnail = {
   lab: 'mesos',
   Drawing: MesosThumbnail,
 }

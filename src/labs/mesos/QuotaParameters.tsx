@@ -10,7 +10,7 @@ import {
 import { toAgentSpecs } from '../../protocols/mesos/specs.ts'
 import { useSession } from '../../store/session.ts'
 import { LabeledSelect } from '../../ui/Choice.tsx'
-import { changeQuota, quotasOf } from './frameworkSettings.ts'
+import { editRoleQuota, listRoleQuotas } from './frameworkSettings.ts'
 
 const EIGHTHS = [1, 2, 3, 4, 5, 6, 7, 8]
 
@@ -21,11 +21,11 @@ const optionValue = (kept: Resources | undefined): string =>
 export function QuotaParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   const [chosen, choose] = useState<string>()
-  const quotas = scenario === undefined ? [] : quotasOf(scenario)
+  const quotas = scenario === undefined ? [] : listRoleQuotas(scenario)
   const quota = quotas.find(({ role }) => role === chosen) ?? quotas.find(({ kept }) => kept !== undefined) ?? quotas[0]
   if (scenario === undefined || quota === undefined) return null
   const total = sumResources(toAgentSpecs((scenario.config as MesosConfig).agents))
-  const eighths = EIGHTHS.map((count) => partOf(total, count / 8))
+  const eighths = EIGHTHS.map((count) => scaleResources(total, count / 8))
   const choices = new Map([undefined, quota.kept, ...eighths].map((kept) => [optionValue(kept), kept]))
   return (
     <>
@@ -41,13 +41,13 @@ export function QuotaParameters() {
           [...choices].map(([value, kept]) => [value, kept === undefined ? 'none' : formatResources(kept)]),
         )}
         value={optionValue(quota.kept)}
-        onChange={(value) => changeQuota(quota.role, choices.get(value))}
+        onChange={(value) => editRoleQuota(quota.role, choices.get(value))}
       />
     </>
   )
 }
 
-const partOf = ({ cpus, mem_gb }: Resources, part: number): Resources => ({
+const scaleResources = ({ cpus, mem_gb }: Resources, part: number): Resources => ({
   cpus: Math.round(cpus * part * 1000) / 1000,
   mem_gb: Math.round(mem_gb * part * 1000) / 1000,
 })

@@ -1,11 +1,11 @@
-import type { LabContents, PageEntry } from '../lab.ts'
+import type { LabContents, LabPageEntry } from '../lab.ts'
 
 /** The group of scenarios that have a goal, ordered from easy to hard. */
 const CHALLENGES = 'Challenges'
 const SIMPLER = 'Without competition for resources'
 
 /** @param experiments Creates the entry for the experiments page, which all labs share, with a hint for the picker. */
-export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
+export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
     {
       name: 'mesos-two-frameworks',
@@ -74,22 +74,22 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       id: 'four',
       title: 'Four scheduler architectures',
       hint: 'Static partitioning, global scheduler, Mesos offers, shared state',
-      load: async () => (await import('./four/FourPage.tsx')).FourPage,
-      loadKeySteps: async () => (await import('./four/beats.ts')).fourBeats,
+      load: async () => (await import('./four/FourPage.tsx')).SchedulersPage,
+      loadKeySteps: async () => (await import('./four/beats.ts')).schedulersKeySteps,
     },
     {
       id: 'grain',
       title: 'Task granularity',
       hint: 'Coarse-grained vs. fine-grained sharing',
-      load: async () => (await import('./four/GrainPage.tsx')).GrainPage,
-      loadKeySteps: async () => (await import('./four/beats.ts')).grainBeats,
+      load: async () => (await import('./four/GrainPage.tsx')).TaskGranularityPage,
+      loadKeySteps: async () => (await import('./four/beats.ts')).granularityKeySteps,
     },
     {
       id: 'sharing',
       title: 'Sharing 100 nodes',
       hint: 'Hadoop gets too few machines; try three ways to fix this',
-      load: async () => (await import('./sharing/SharingPage.tsx')).SharingPage,
-      loadKeySteps: async () => (await import('./sharing/beats.ts')).sharingBeats,
+      load: async () => (await import('./sharing/SharingPage.tsx')).ClusterSharingPage,
+      loadKeySteps: async () => (await import('./sharing/beats.ts')).sharingKeySteps,
     },
     experiments('Utilization, data locality and task granularity'),
   ],

@@ -2,6 +2,10 @@ import type { MesosConfig } from '../../protocols/mesos/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 
 /** Changes the cluster's configuration and runs the scenario again. See `editScenario` for the parameters. */
-export function editConfig(what: string, change: (config: MesosConfig) => MesosConfig, cursor?: number): void {
-  editScenario(what, (old) => ({ ...old, config: change(old.config as MesosConfig) }), cursor)
+export function editMesosConfig(
+  description: string,
+  change: (config: MesosConfig) => MesosConfig,
+  cursor?: number,
+): void {
+  editScenario(description, (old) => ({ ...old, config: change(old.config as MesosConfig) }), cursor)
 }

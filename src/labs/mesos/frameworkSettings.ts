@@ -9,7 +9,7 @@ export type FrameworkSettings = MesosConfig['frameworks'][number]
 /**
  * Returns a framework's settings from the scenario's configuration, or from the action that adds the framework later.
  */
-export function settingsOf(scenario: Scenario, name: string): FrameworkSettings | undefined {
+export function findFrameworkSettings(scenario: Scenario, name: string): FrameworkSettings | undefined {
   return allSettings(scenario).find((one) => one.name === name)
 }
 
@@ -25,8 +25,8 @@ function allSettings({ config, actions }: Scenario): FrameworkSettings[] {
 }
 
 /** Changes a framework's settings and runs the scenario again. */
-export function changeFramework(name: string, what: string, settings: Partial<FrameworkSettings>): void {
-  editScenario(what, (old) => withFramework(old, name, settings))
+export function editFrameworkSettings(name: string, description: string, settings: Partial<FrameworkSettings>): void {
+  editScenario(description, (old) => withFramework(old, name, settings))
 }
 
 function withFramework(old: Scenario, name: string, settings: Partial<FrameworkSettings>): Scenario {
@@ -42,16 +42,16 @@ function withFramework(old: Scenario, name: string, settings: Partial<FrameworkS
 }
 
 /** The role of a framework that has no explicit role. It cannot have a quota, because all frameworks share it. */
-const EVERYBODY = '*'
+const DEFAULT_ROLE = '*'
 
 /**
  * Returns the roles that can have a quota, each with its guaranteed resources (`kept`). A framework without a role
  * counts as its own role.
  */
-export function quotasOf(scenario: Scenario): { role: string; kept: Resources | undefined }[] {
+export function listRoleQuotas(scenario: Scenario): { role: string; kept: Resources | undefined }[] {
   const { quota = [] } = scenario.config as MesosConfig
   const roles = allSettings(scenario).map(({ name, role }) =>
-    role === EVERYBODY ? name : (role.split('/')[0] as string),
+    role === DEFAULT_ROLE ? name : (role.split('/')[0] as string),
   )
   return [...new Set([...roles, ...quota.map(({ role }) => role)])].map((role) => {
     const { cpus = 0, mem_gb = 0 } = quota.find((one) => one.role === role) ?? {}
@@ -60,10 +60,10 @@ export function quotasOf(scenario: Scenario): { role: string; kept: Resources | 
 }
 
 /** Sets or removes a role's quota and runs the scenario again. A framework without a role is given its own role. */
-export function changeQuota(role: string, kept: Resources | undefined): void {
+export function editRoleQuota(role: string, kept: Resources | undefined): void {
   editScenario('the quota', (old) => {
-    const isAlone = settingsOf(old, role)?.role === EVERYBODY
-    const scenario = isAlone ? withFramework(old, role, { role }) : old
+    const hasDefaultRole = findFrameworkSettings(old, role)?.role === DEFAULT_ROLE
+    const scenario = hasDefaultRole ? withFramework(old, role, { role }) : old
     const { quota = [], ...config } = scenario.config as MesosConfig
     const { cpus: _cpus, mem_gb: _mem_gb, ...others } = quota.find((one) => one.role === role) ?? { role }
     const own = { ...others, ...kept }

@@ -2,4 +2,4 @@ import { commonTerms } from '../../scene/glossary/common.ts'
 import { mesosTerms } from '../../scene/glossary/mesos.ts'
 import type { Glossary } from '../../scene/terms.ts'
 
-export const glossary: Glossary = { ...commonTerms, ...mesosTerms }
+export const mesosGlossary: Glossary = { ...commonTerms, ...mesosTerms }

@@ -1,7 +1,7 @@
 /** The optional layers of the figure, in the order of the View menu. */
-export const LAYERS = [
+export const MESOS_LAYERS = [
   { name: 'files', label: 'Input files', on: true },
   { name: 'table', label: 'Table view', on: false },
 ] as const
 
-export type LayerName = (typeof LAYERS)[number]['name']
+export type MesosLayerName = (typeof MESOS_LAYERS)[number]['name']

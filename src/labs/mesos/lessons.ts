@@ -1,21 +1,21 @@
-import type { Destination, Lessons, Suggestion } from '../lesson.ts'
-import { withAgents } from './sizes.ts'
-import { answerOpenOffer, performAtKeyStep, rerunWith } from './suggestions.ts'
+import type { LabLessons, LessonLink, LessonSuggestion } from '../lesson.ts'
+import { withAgentCount } from './sizes.ts'
+import { answerOpenOffer, performAtMesosKeyStep, rerunWithMesosConfig } from './suggestions.ts'
 
-const scenario = (title: string, name: string): Destination => ({ title, path: `/mesos/${name}` })
+const scenario = (title: string, name: string): LessonLink => ({ title, path: `/mesos/${name}` })
 
 const DRF = scenario('Dominant resource fairness', 'mesos-drf-contended')
 const LOCALITY = scenario('Data locality', 'mesos-blue-file')
-const MAPREDUCE: Destination = { title: 'MapReduce', path: '/mapreduce' }
+const MAPREDUCE: LessonLink = { title: 'MapReduce', path: '/mapreduce' }
 const DRF_PAPER = 'Ghodsi et al., NSDI 2011'
 
-const ANSWER_YOURSELF: Suggestion = {
+const ANSWER_YOURSELF: LessonSuggestion = {
   question: 'Can you place Hadoop’s tasks near their input and still leave enough resources for MPI?',
   label: 'Answer an offer yourself',
   path: '/mesos/mesos-place-tasks',
 }
 
-export const lessons: Lessons = {
+export const mesosLessons: LabLessons = {
   byScenario: {
     'mesos-two-frameworks': {
       subject: 'Resource offers',
@@ -58,7 +58,7 @@ export const lessons: Lessons = {
         question: 'Where does Hadoop’s first task run if Hadoop does not wait?',
         label: 'Accept any offer',
         run: () =>
-          rerunWith('the scheduling policy', (config) => ({
+          rerunWithMesosConfig('the scheduling policy', (config) => ({
             ...config,
             frameworks: config.frameworks.map((framework) => ({ ...framework, policy: 'greedy' })),
           })),
@@ -73,7 +73,7 @@ export const lessons: Lessons = {
       suggestion: {
         question: 'Agent S3 runs tasks of both frameworks. What happens to these tasks if S3 crashes?',
         label: 'Crash agent S3',
-        run: () => performAtKeyStep('runTask master>S3 #3', { do: 'crash', node: 'S3' }),
+        run: () => performAtMesosKeyStep('runTask master>S3 #3', { do: 'crash', node: 'S3' }),
       },
       next: scenario('Sharing one agent', 'mesos-remainder'),
     },
@@ -97,7 +97,7 @@ export const lessons: Lessons = {
       suggestion: {
         question: 'Can all 600 tasks still run at the same time on half as many agents?',
         label: 'Use 100 agents',
-        run: () => rerunWith('agents', (config) => withAgents(config, 100)),
+        run: () => rerunWithMesosConfig('agents', (config) => withAgentCount(config, 100)),
       },
       next: scenario('Master failover', 'mesos-three-masters'),
     },
@@ -109,7 +109,7 @@ export const lessons: Lessons = {
       suggestion: {
         question: 'Do the tasks still finish if the new leader crashes too?',
         label: 'Crash master 2',
-        run: () => performAtKeyStep('becomeLeader(master 2)', { do: 'failMaster' }),
+        run: () => performAtMesosKeyStep('becomeLeader(master 2)', { do: 'failMaster' }),
       },
       next: scenario('DRF with GPUs', 'mesos-gpus'),
     },
@@ -122,7 +122,7 @@ export const lessons: Lessons = {
         question: 'Two GPUs stayed free. Does DRF let Torch go above 50% if no other framework wants them?',
         label: 'Submit two GPU tasks',
         run: () =>
-          performAtKeyStep('runTask master>S1 #6', {
+          performAtMesosKeyStep('runTask master>S1 #6', {
             do: 'submit',
             framework: 'Torch',
             task: { cpus: 4, mem_gb: 12, gpus: 1, duration_s: 12, count: 2 },

@@ -2,13 +2,13 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { FrameworkState, MesosState } from '../../protocols/mesos/state.ts'
 import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
-import { changeFramework } from './frameworkSettings.ts'
+import { editFrameworkSettings } from './frameworkSettings.ts'
 
 /** Returns the menu items that are currently available for a node. */
-export function nodeActions(node: string, world: World<MesosState>): MenuItem[] {
+export function getMesosNodeMenu(node: string, world: World<MesosState>): MenuItem[] {
   const state = world.status(node) === 'up' ? world.state(node) : undefined
-  const buttons = nodeButtons(node, world)
-  if (state?.role === 'framework') return [...answersOf(node, state), ...buttons]
+  const buttons = getMesosNodeButtons(node, world)
+  if (state?.role === 'framework') return [...getOfferItems(node, state), ...buttons]
   return state?.role === 'master' ? [ALLOCATE, ...buttons] : buttons
 }
 
@@ -19,7 +19,7 @@ const ALLOCATE: MenuItem = {
 }
 
 /** Returns the inspector's buttons for a node: its menu items without those that also appear below the figure. */
-export function nodeButtons(node: string, world: World<MesosState>): MenuItem[] {
+export function getMesosNodeButtons(node: string, world: World<MesosState>): MenuItem[] {
   const state = world.state(node)
   if (state === undefined || world.status(node) === 'stopped') return []
   if (world.status(node) !== 'up') {
@@ -39,7 +39,7 @@ export function nodeButtons(node: string, world: World<MesosState>): MenuItem[] 
         },
       ]
     case 'framework':
-      return [policyItem(node, state), crash, removal(node)]
+      return [policyItem(node, state), crash, removeFrameworkItem(node)]
   }
 }
 
@@ -56,7 +56,7 @@ function crashHint({ role }: MesosState): string {
     : 'Tasks keep running, but no offers are made without a leading master'
 }
 
-function answersOf(framework: string, { offers }: FrameworkState): MenuItem[] {
+function getOfferItems(framework: string, { offers }: FrameworkState): MenuItem[] {
   if (offers.length === 0) return []
   return [
     {
@@ -76,16 +76,16 @@ function policyItem(framework: string, { policy }: FrameworkState): MenuItem {
     ? {
         label: 'Automatic mode',
         hint: 'Let the framework’s scheduler answer offers; this restarts the run',
-        run: () => changeFramework(framework, 'the scheduling policy', { policy: 'greedy' }),
+        run: () => editFrameworkSettings(framework, 'the scheduling policy', { policy: 'greedy' }),
       }
     : {
         label: 'Manual mode',
         hint: 'Answer this framework’s offers yourself; this restarts the run',
-        run: () => changeFramework(framework, 'the scheduling policy', { policy: 'manual' }),
+        run: () => editFrameworkSettings(framework, 'the scheduling policy', { policy: 'manual' }),
       }
 }
 
-function removal(framework: string): MenuItem {
+function removeFrameworkItem(framework: string): MenuItem {
   return {
     label: 'Remove',
     hint: 'Remove this framework from the cluster and kill its tasks',

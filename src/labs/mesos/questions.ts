@@ -6,7 +6,7 @@ import type { MesosState } from '../../protocols/mesos/state.ts'
 import { masterAsSubject } from '../../protocols/mesos/subjects.ts'
 import { createNodeChoice, messagesSentByStep, type QuestionGenerator } from '../../scene/predict/question.ts'
 
-const askOffered: QuestionGenerator = (step, trace) => {
+const askWhichFramework: QuestionGenerator = (step, trace) => {
   const master = step.before as MesosState | undefined
   const offer = messagesSentByStep(step, trace).find(({ message }) => (message as MesosMessage).kind === 'offer')
   if (master?.role !== 'master' || offer === undefined) return undefined
@@ -25,27 +25,28 @@ const askOffered: QuestionGenerator = (step, trace) => {
   }
 }
 
-const askAgent: QuestionGenerator = (step, trace) => {
+const askWhichAgent: QuestionGenerator = (step, trace) => {
   const offer = step.input as MesosMessage
   if (step.kind !== 'message' || offer.kind !== 'offer' || offer.tasks !== undefined) return undefined
   const [launch] = messagesSentByStep(step, trace)
     .map(({ message }) => message as MesosMessage)
     .flatMap((message) => (message.kind === 'accept' ? message.launches : []))
-  const room = offer.parts.find(({ agent }) => agent === launch?.agent)
-  if (launch === undefined || room === undefined) return undefined
+  const chosenPart = offer.parts.find(({ agent }) => agent === launch?.agent)
+  if (launch === undefined || chosenPart === undefined) return undefined
   const framework = step.before as MesosState
   const prefers = (framework.role === 'framework' && framework.tasks[launch.task]?.prefers) || []
-  const wish = prefers.length > 0 ? `The task prefers ${formatShortList(prefers)}` : 'The task has no preferred agent'
+  const preferenceText =
+    prefers.length > 0 ? `The task prefers ${formatShortList(prefers)}` : 'The task has no preferred agent'
   return {
     kind: 'agent',
-    given: `${wish}. The framework picks the first agent with enough resources.`,
+    given: `${preferenceText}. The framework picks the first agent with enough resources.`,
     prompt: say`Framework ${nodeSegment(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${formatResources(launch)}?`,
     choices: offer.parts.map((part) => ({
-      ...createNodeChoice(part.agent, part === room),
+      ...createNodeChoice(part.agent, part === chosenPart),
       detail: formatResources(part),
     })),
-    reason: `The framework chooses the agent, not the master. ${room.agent} is the first ${prefers.includes(room.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${formatResources(launch)} available.`,
+    reason: `The framework chooses the agent, not the master. ${chosenPart.agent} is the first ${prefers.includes(chosenPart.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${formatResources(launch)} available.`,
   }
 }
 
-export const askers: readonly QuestionGenerator[] = [askOffered, askAgent]
+export const askers: readonly QuestionGenerator[] = [askWhichFramework, askWhichAgent]

@@ -1,7 +1,7 @@
-import type { Sign } from '../lab.ts'
+import type { LegendEntry } from '../lab.ts'
 
 /** The legend entries for resources, executors, offers and frameworks. */
-export const mesosSigns: readonly Sign[] = [
+export const mesosLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>

@@ -10,9 +10,9 @@ import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { whenRecorded } from '../../store/steppingMode.ts'
 import { LAST_STEP } from '../showOutcome.ts'
-import { beginAnswer } from './answer/draft.ts'
-import { editConfig } from './editConfig.ts'
-import { openAnswers } from './picture/answers.ts'
+import { startOfferAnswer } from './answer/draft.ts'
+import { editMesosConfig } from './editConfig.ts'
+import { findOpenManualOffers } from './picture/answers.ts'
 
 function keySteps() {
   const { opened } = useSession.getState()
@@ -23,8 +23,8 @@ function keySteps() {
  * Changes the configuration and moves to the step where the first tasks are placed, because every agent is empty at the
  * end of the run.
  */
-export function rerunWith(what: string, change: (config: MesosConfig) => MesosConfig): void {
-  editConfig(what, change, LAST_STEP)
+export function rerunWithMesosConfig(description: string, change: (config: MesosConfig) => MesosConfig): void {
+  editMesosConfig(description, change, LAST_STEP)
   void whenRecorded(({ recording }) => usePlayer.getState().seek(firstTasksPlacedStep(recording)))
 }
 
@@ -35,7 +35,7 @@ function firstTasksPlacedStep({ steps }: Recording<unknown>): number {
 }
 
 /** Returns to the key step whose position is `at`, and performs the action there. */
-export function performAtKeyStep(at: string, action: ScenarioAction): void {
+export function performAtMesosKeyStep(at: string, action: ScenarioAction): void {
   const found = keySteps().find(({ beat }) => beat.at === at)
   if (found === undefined) return
   usePlayer.getState().seek(found.step)
@@ -45,6 +45,6 @@ export function performAtKeyStep(at: string, action: ScenarioAction): void {
 /** Opens the answer sheet for the first offer that waits for the user. */
 export function answerOpenOffer(): void {
   const frame = useSession.getState().opened?.frame
-  const [answer] = frame === undefined ? [] : openAnswers(frame as World<MesosState>)
-  if (answer !== undefined) beginAnswer(answer)
+  const [answer] = frame === undefined ? [] : findOpenManualOffers(frame as World<MesosState>)
+  if (answer !== undefined) startOfferAnswer(answer)
 }

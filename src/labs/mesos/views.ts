@@ -8,41 +8,41 @@ import { nodeOfStep } from '../../scene/laneFolding.ts'
 import { InvariantsPane } from '../../ui/Checks.tsx'
 import type { LabViews } from '../lab.ts'
 import { hasManualFramework } from './frameworkSettings.ts'
-import { glossary } from './glossary.ts'
-import { lessons } from './lessons.ts'
+import { mesosGlossary } from './glossary.ts'
+import { mesosLessons } from './lessons.ts'
 import { MesosParameters } from './MesosParameters.tsx'
 import { MesosStage } from './MesosStage.tsx'
-import { CodeOrLedger } from './panes/CodeOrLedger.tsx'
-import { GoalPane } from './panes/GoalPane.tsx'
+import { MesosCodePane } from './panes/CodeOrLedger.tsx'
+import { PlacementGoalPane } from './panes/GoalPane.tsx'
 import { MesosInspector } from './panes/MesosInspector.tsx'
-import { SharesPane } from './panes/SharesPane.tsx'
-import { mesosSigns } from './signs.tsx'
+import { FrameworkSharesPane } from './panes/SharesPane.tsx'
+import { mesosLegend } from './signs.tsx'
 
 /** The components and settings of the Mesos lab's page. */
 export const mesosViews: LabViews = {
   Stage: MesosStage,
   Parameters: MesosParameters,
-  lessons,
+  lessons: mesosLessons,
   hasOpenEndedOperations: true,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Code', label: 'Code', Content: CodeOrLedger, kind: 'code' },
+    { id: 'Code', label: 'Code', Content: MesosCodePane, kind: 'code' },
     {
       id: 'Answer',
       label: 'Goal',
-      Content: GoalPane,
+      Content: PlacementGoalPane,
       kind: 'state',
       tabbed: true,
       // A challenge has its own goal.
       appliesTo: (scenario) => scenario.goal === undefined && hasManualFramework(scenario),
     },
-    { id: 'Shares', label: 'Shares', Content: SharesPane, kind: 'state', tabbed: true },
+    { id: 'Shares', label: 'Shares', Content: FrameworkSharesPane, kind: 'state', tabbed: true },
     { id: 'State', label: 'State', Content: MesosInspector, kind: 'state', tabbed: true },
     { id: 'Checks', label: 'Invariants', Content: InvariantsPane, kind: 'state', showsInPresenterMode: true },
   ],
-  glossary,
-  legend: mesosSigns,
-  lanes,
+  glossary: mesosGlossary,
+  legend: mesosLegend,
+  lanes: getLanes,
   laneState(frame: Frame<unknown>, address: Address) {
     const status = frame.status(address)
     if (status === undefined || status === 'stopped') return 'absent'
@@ -60,10 +60,10 @@ function addressesOf(frame: Frame<unknown>, role: MesosState['role']): Address[]
 }
 
 /** Returns the timeline's lanes: the frameworks, the masters, and then the agents that are involved in any step. */
-function lanes(recording: Recording<unknown>, length: number): readonly Address[] {
+function getLanes(recording: Recording<unknown>, length: number): readonly Address[] {
   const frame = recording.frame(length)
-  const taking = new Set(recording.steps.slice(0, length).map((step) => nodeOfStep(recording, step)))
-  const agents = addressesOf(frame, 'agent').filter((address) => taking.has(address))
+  const involved = new Set(recording.steps.slice(0, length).map((step) => nodeOfStep(recording, step)))
+  const agents = addressesOf(frame, 'agent').filter((address) => involved.has(address))
   const masters = addressesOf(frame, 'master')
   return [...addressesOf(frame, 'framework'), ...masters, ...agents]
 }

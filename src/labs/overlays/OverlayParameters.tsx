@@ -5,11 +5,11 @@ import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { LabeledSelect } from '../../ui/Choice.tsx'
 import { NumberStepper } from '../../ui/Stepper.tsx'
-import { fewestBits } from '../dht/fewestBits.ts'
-import { RunFields } from '../dht/RunFields.tsx'
-import { hasDigits, nodeCount, withNodes, withValues } from './edits.ts'
+import { minIdentifierBits } from '../dht/fewestBits.ts'
+import { DelayAndSeedFields } from '../dht/RunFields.tsx'
+import { countOverlayNodes, usesPrefixRouting, withOverlayConfig, withOverlayNodeCount } from './edits.ts'
 
-const NUMBERS = {
+const NUMERIC_PARAMETERS = {
   dimensions: { label: 'd', title: 'Number of dimensions of the coordinate space', min: 1, max: 4 },
   digitBits: { label: 'b', title: 'Bits per digit of an ID', min: 1, max: 4 },
   leaves: {
@@ -25,7 +25,7 @@ const NUMBERS = {
 } as const
 
 /** The parameters that are specific to each overlay. The first in each list appears at the top of the Settings menu. */
-const OWN: Readonly<Record<OverlayName, readonly (keyof typeof NUMBERS)[]>> = {
+const PARAMETERS_BY_OVERLAY: Readonly<Record<OverlayName, readonly (keyof typeof NUMERIC_PARAMETERS)[]>> = {
   can: ['dimensions'],
   pastry: ['digitBits', 'leaves'],
   tapestry: ['digitBits', 'backups'],
@@ -36,22 +36,23 @@ const TITLES = Object.fromEntries(OVERLAY_NAMES.map((name) => [name, OVERLAYS_BY
   OverlayName,
   string
 >
-const COUNTS = [4, 8, 16, 32, 64, 256, 1024]
+const NODE_COUNTS = [4, 8, 16, 32, 64, 256, 1024]
 
-const edit = (what: string, values: Partial<OverlayConfig>) => editScenario(what, (old) => withValues(old, values))
+const editConfig = (description: string, values: Partial<OverlayConfig>) =>
+  editScenario(description, (old) => withOverlayConfig(old, values))
 
 /** The controls for the overlay's parameters. Each change reruns the scenario immediately. */
 export function OverlayParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario?.lab !== 'overlays') return null
   const config = scenario.config as OverlayConfig
-  const count = nodeCount(config)
-  const [first, ...others] = OWN[config.overlay].map((name) => (
+  const count = countOverlayNodes(config)
+  const [first, ...others] = PARAMETERS_BY_OVERLAY[config.overlay].map((name) => (
     <NumberStepper
       key={name}
-      {...NUMBERS[name]}
+      {...NUMERIC_PARAMETERS[name]}
       value={config[name]}
-      onChange={(value) => edit(NUMBERS[name].label, { [name]: value })}
+      onChange={(value) => editConfig(NUMERIC_PARAMETERS[name].label, { [name]: value })}
     />
   ))
   return (
@@ -61,25 +62,25 @@ export function OverlayParameters() {
         label="DHT"
         options={TITLES}
         value={config.overlay}
-        onChange={(overlay) => edit('the DHT', { overlay })}
+        onChange={(overlay) => editConfig('the DHT', { overlay })}
       />
       <LabeledSelect
         label="Nodes"
-        options={Object.fromEntries([...COUNTS, count].map((one) => [one, one.toLocaleString('en')]))}
+        options={Object.fromEntries([...NODE_COUNTS, count].map((one) => [one, one.toLocaleString('en')]))}
         value={String(count)}
-        onChange={(chosen) => editScenario('nodes', (old) => withNodes(old, Number(chosen)))}
+        onChange={(chosen) => editScenario('nodes', (old) => withOverlayNodeCount(old, Number(chosen)))}
       />
       {others}
       <NumberStepper
         label="ID bits"
         title="Number of bits in an ID"
         value={config.bits}
-        min={fewestBits(scenario)}
+        min={minIdentifierBits(scenario)}
         max={32}
-        step={hasDigits(config.overlay) ? config.digitBits : 1}
-        onChange={(bits) => edit('bits', { bits })}
+        step={usesPrefixRouting(config.overlay) ? config.digitBits : 1}
+        onChange={(bits) => editConfig('bits', { bits })}
       />
-      <RunFields latency={scenario.network.latency_ms} />
+      <DelayAndSeedFields latency={scenario.network.latency_ms} />
     </>
   )
 }

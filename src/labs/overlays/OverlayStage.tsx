@@ -8,26 +8,26 @@ import { useFigureZoom } from '../../ui/figureZoom.ts'
 import { useLayerVisibility } from '../../ui/useLayers.ts'
 import type { ElementSize } from '../../ui/useSize.ts'
 import { useElementSize } from '../../ui/useSize.ts'
-import { pointedAt } from './drawing/plan.ts'
-import { capsuleMarks, coveredBy, hopMarks } from './drawing/traffic.ts'
-import { FIGURES } from './figure/figures.tsx'
-import { Hops } from './figure/Hops.tsx'
-import { Peers } from './figure/Peers.tsx'
-import { LAYERS } from './layers.ts'
+import { findOverlayNodeAt } from './drawing/plan.ts'
+import { getBoxesCoveredByMessages, layOutOverlayHops, layOutOverlayMessages } from './drawing/traffic.ts'
+import { OVERLAY_FIGURE_COMPOSERS } from './figure/figures.tsx'
+import { OverlayHopArrows } from './figure/Hops.tsx'
+import { OverlayNodes } from './figure/Peers.tsx'
+import { OVERLAY_LAYERS } from './layers.ts'
 import { OverlayActions } from './OverlayActions.tsx'
 import { OverlayTables } from './OverlayTables.tsx'
-import { peerActions } from './peerActions.ts'
-import type { Picture } from './picture/picture.ts'
-import { usePicture } from './usePicture.ts'
+import { getOverlayNodeActions } from './peerActions.ts'
+import type { OverlayViewModel } from './picture/picture.ts'
+import { useOverlayViewModel } from './usePicture.ts'
 
 /** The figure of the current overlay, with its action bar and layer switches. */
 export function OverlayStage() {
-  const picture = usePicture()
+  const picture = useOverlayViewModel()
   return picture && <Stage picture={picture} />
 }
 
 /** Returns the part of the stage that remains after the action bar and the page margins, in pixels before zoom. */
-function roomOf({ width, height }: ElementSize, zoom: number, presenting: boolean): PixelRect {
+function getAvailableBox({ width, height }: ElementSize, zoom: number, presenting: boolean): PixelRect {
   const isPhone = width < 560
   const left = isPhone ? 12 : width < 860 && !presenting ? 20 : 32
   const right = presenting && width >= 860 ? 64 : left
@@ -40,7 +40,7 @@ function roomOf({ width, height }: ElementSize, zoom: number, presenting: boolea
   }
 }
 
-function Stage({ picture }: { picture: Picture }) {
+function Stage({ picture }: { picture: OverlayViewModel }) {
   const {
     frame,
     rules: { overlay },
@@ -62,12 +62,16 @@ function Stage({ picture }: { picture: Picture }) {
         ),
       )
     : 1
-  const layers = useLayerVisibility(LAYERS[overlay])
+  const layers = useLayerVisibility(OVERLAY_LAYERS[overlay])
   const drawn = useMemo(() => {
     if (size === undefined || layers.table) return undefined
-    const figure = FIGURES[picture.rules.overlay](picture, roomOf(size, zoom, presenting), layers)
-    const hops = layers.route ? hopMarks(picture, figure.plan) : []
-    return { ...figure, hops, messages: capsuleMarks(picture, figure.plan, hops, zoom) }
+    const figure = OVERLAY_FIGURE_COMPOSERS[picture.rules.overlay](
+      picture,
+      getAvailableBox(size, zoom, presenting),
+      layers,
+    )
+    const hops = layers.route ? layOutOverlayHops(picture, figure.plan) : []
+    return { ...figure, hops, messages: layOutOverlayMessages(picture, figure.plan, hops, zoom) }
   }, [picture, size, zoom, presenting, layers])
   return (
     <StageFigure
@@ -76,11 +80,11 @@ function Stage({ picture }: { picture: Picture }) {
       label={`${OVERLAYS_BY_NAME[overlay].title} network with ${ids.length.toLocaleString('en')} ${ids.length === 1 ? 'node' : 'nodes'}`}
       ids={ids}
       selected={focusedNode}
-      menuOf={(id) => peerActions(id as DhtId, frame)}
+      menuOf={(id) => getOverlayNodeActions(id as DhtId, frame)}
       nodeUnder={
         drawn &&
         (({ x, y }) => {
-          const id = pointedAt(drawn.plan, { x: x / zoom, y: y / zoom })
+          const id = findOverlayNodeAt(drawn.plan, { x: x / zoom, y: y / zoom })
           return ids.find((one) => one === id)
         })
       }
@@ -88,16 +92,16 @@ function Stage({ picture }: { picture: Picture }) {
         drawn && (
           <g transform={`scale(${zoom})`} data-key-object>
             {drawn.background}
-            <Hops hops={drawn.hops} />
-            <Peers picture={picture} plan={drawn.plan} badges={layers.keys && overlay !== 'can'} />
-            {drawn.foreground?.(coveredBy(drawn.hops, drawn.messages, zoom))}
+            <OverlayHopArrows hops={drawn.hops} />
+            <OverlayNodes picture={picture} plan={drawn.plan} badges={layers.keys && overlay !== 'can'} />
+            {drawn.foreground?.(getBoxesCoveredByMessages(drawn.hops, drawn.messages, zoom))}
           </g>
         )
       }
       messages={drawn?.messages ?? []}
       zoom={zoom}
       tableView={layers.table && <OverlayTables picture={picture} />}
-      layers={LAYERS[overlay]}
+      layers={OVERLAY_LAYERS[overlay]}
       actions={<OverlayActions picture={picture} />}
     />
   )

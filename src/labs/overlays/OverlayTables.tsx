@@ -5,22 +5,26 @@ import { formatOverlayTask } from '../../protocols/overlays/messages.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import { getPeerKeys } from '../../protocols/overlays/peer.ts'
 import { PlainDataTable, TableView } from '../../ui/TwinTable.tsx'
-import { shownRows } from '../dht/shownRows.ts'
-import { entriesOf, whereabouts } from './picture/entries.ts'
-import type { Picture } from './picture/picture.ts'
-import { progressOf } from './picture/progress.ts'
-import { standingOf } from './picture/standing.ts'
+import { selectRingTableRows } from '../dht/shownRows.ts'
+import { describeOverlayPosition, listOverlayRoutingEntries } from './picture/entries.ts'
+import type { OverlayViewModel } from './picture/picture.ts'
+import { buildOverlayProgressTable } from './picture/progress.ts'
+import { getOverlayNodeStatus } from './picture/standing.ts'
 
 /**
  * A row with more contacts than this shows only their count. The selected node's contacts are always listed in full.
  */
-const MOST_LISTED = 16
+const MAX_LISTED_CONTACTS = 16
 
 /** The table view of the figure, for screen readers and for reading exact values. */
-export function OverlayTables({ picture: { frame, rules, ids, request, focusedNode, focus } }: { picture: Picture }) {
-  const shown = shownRows(ids, focus.nodes as DhtId[], focusedNode)
+export function OverlayTables({
+  picture: { frame, rules, ids, request, focusedNode, focus },
+}: {
+  picture: OverlayViewModel
+}) {
+  const shown = selectRingTableRows(ids, focus.nodes as DhtId[], focusedNode)
   const own = frame.state(focusedNode) as OverlayPeer
-  const progress = request && progressOf(request, rules)
+  const progress = request && buildOverlayProgressTable(request, rules)
   return (
     <TableView>
       {request && progress && (
@@ -32,7 +36,7 @@ export function OverlayTables({ picture: { frame, rules, ids, request, focusedNo
       <PlainDataTable
         caption={`Routing state of node ${focusedNode}`}
         titles={['Entry', 'Nodes']}
-        rows={entriesOf(own).map(({ label, nodes }) => [label, nodes.join(', ')])}
+        rows={listOverlayRoutingEntries(own).map(({ label, nodes }) => [label, nodes.join(', ')])}
       />
       <PlainDataTable
         caption={
@@ -40,15 +44,15 @@ export function OverlayTables({ picture: { frame, rules, ids, request, focusedNo
             ? 'All nodes'
             : `${shown.length} of the ${ids.length.toLocaleString('en')} nodes: the nodes involved in this step, and the nodes with the next higher IDs`
         }
-        titles={['Node', 'Status', whereabouts(focusedNode, own).label, 'Known nodes', 'Stored keys']}
+        titles={['Node', 'Status', describeOverlayPosition(focusedNode, own).label, 'Known nodes', 'Stored keys']}
         rows={shown.map((id) => {
           const state = frame.state(id) as OverlayPeer
           const known = sortIdsAscending(OVERLAYS_BY_NAME[rules.overlay].contacts(state))
           return [
             id,
-            standingOf(frame, id),
-            whereabouts(id, state).text,
-            known.length > MOST_LISTED ? `${known.length} nodes` : known.join(', '),
+            getOverlayNodeStatus(frame, id),
+            describeOverlayPosition(id, state).text,
+            known.length > MAX_LISTED_CONTACTS ? `${known.length} nodes` : known.join(', '),
             getPeerKeys(state).join(', '),
           ]
         })}

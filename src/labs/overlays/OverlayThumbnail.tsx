@@ -3,34 +3,34 @@ import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import type { PixelRect } from '../../scene/geometry.ts'
 import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
 import type { ElementSize } from '../../ui/useSize.ts'
-import type { Thumbnail } from '../lab.ts'
-import { canPlan } from './drawing/canPlan.ts'
-import { kademliaPlan } from './drawing/kademliaPlan.ts'
-import { prefixPlan } from './drawing/prefixPlan.ts'
-import { centreOf } from './drawing/torus.ts'
-import { capsuleMarks, hopMarks } from './drawing/traffic.ts'
+import type { LabThumbnail } from '../lab.ts'
+import { layOutCan } from './drawing/canPlan.ts'
+import { layOutKademlia } from './drawing/kademliaPlan.ts'
+import { layOutPrefixRing } from './drawing/prefixPlan.ts'
+import { centerOfBox } from './drawing/torus.ts'
+import { layOutOverlayHops, layOutOverlayMessages } from './drawing/traffic.ts'
 import { CanKeys } from './figure/CanKeys.tsx'
 import { CanZones } from './figure/CanZones.tsx'
-import type { Composition } from './figure/figures.tsx'
-import { Hops } from './figure/Hops.tsx'
-import { KademliaBands, KademliaTree } from './figure/KademliaTree.tsx'
-import { Peers } from './figure/Peers.tsx'
+import type { OverlayFigureParts } from './figure/figures.tsx'
+import { OverlayHopArrows } from './figure/Hops.tsx'
+import { KademliaBucketBands, KademliaTree } from './figure/KademliaTree.tsx'
+import { OverlayNodes } from './figure/Peers.tsx'
 import { PrefixRing } from './figure/PrefixRing.tsx'
-import type { Picture } from './picture/picture.ts'
-import { pictureOf } from './picture/picture.ts'
+import type { OverlayViewModel } from './picture/picture.ts'
+import { buildOverlayViewModel } from './picture/picture.ts'
 
 const ZOOM = 0.55
 
 /** Returns the figure without its explanatory panels. */
-function bare(picture: Picture, room: PixelRect): Composition {
+function composeBareFigure(picture: OverlayViewModel, bounds: PixelRect): OverlayFigureParts {
   const { rules, request } = picture
   if (rules.overlay === 'can') {
-    const side = Math.min(room.width, room.height)
-    const { x, y } = centreOf(room)
-    const plan = canPlan(
+    const side = Math.min(bounds.width, bounds.height)
+    const { x, y } = centerOfBox(bounds)
+    const plan = layOutCan(
       picture,
       { x: x - side / 2, y: y - side / 2, width: side, height: side },
-      { ...room, width: 0 },
+      { ...bounds, width: 0 },
     )
     return {
       plan,
@@ -43,25 +43,30 @@ function bare(picture: Picture, room: PixelRect): Composition {
     }
   }
   if (rules.overlay === 'kademlia') {
-    const plan = kademliaPlan(picture, room, [room.x + 16, room.x + room.width * 0.55, room.x + room.width], 8)
+    const plan = layOutKademlia(
+      picture,
+      bounds,
+      [bounds.x + 16, bounds.x + bounds.width * 0.55, bounds.x + bounds.width],
+      8,
+    )
     return {
       plan,
       background: (
         <>
-          <KademliaBands bands={plan.bands} bits={rules.bits} labelWidth={0} />
+          <KademliaBucketBands bands={plan.bands} bits={rules.bits} labelWidth={0} />
           <KademliaTree tree={{ ...plan.tree, level: 0 }} request={request} />
         </>
       ),
     }
   }
-  const plan = prefixPlan(picture, room, 12)
+  const plan = layOutPrefixRing(picture, bounds, 12)
   return { plan, background: <PrefixRing picture={picture} plan={plan} leaves /> }
 }
 
 /** Draws a frame at a small size and without text. */
 function OverlayThumbnail({ frame, width, height }: ElementSize & { frame: Frame<unknown> }) {
-  const picture = pictureOf(frame as Frame<OverlayPeer>)
-  const { plan, background } = bare(picture, {
+  const picture = buildOverlayViewModel(frame as Frame<OverlayPeer>)
+  const { plan, background } = composeBareFigure(picture, {
     x: 16,
     y: 16,
     width: width / ZOOM - 32,
@@ -72,16 +77,18 @@ function OverlayThumbnail({ frame, width, height }: ElementSize & { frame: Frame
       <WithoutLabels>
         <g transform={`scale(${ZOOM})`}>
           {background}
-          <Hops hops={hopMarks(picture, plan).map((hop) => ({ ...hop, at: undefined }))} />
-          <Peers picture={picture} plan={plan} badges={picture.rules.overlay !== 'can'} />
+          <OverlayHopArrows hops={layOutOverlayHops(picture, plan).map((hop) => ({ ...hop, at: undefined }))} />
+          <OverlayNodes picture={picture} plan={plan} badges={picture.rules.overlay !== 'can'} />
         </g>
       </WithoutLabels>
-      <ThumbnailMessages messages={capsuleMarks(picture, plan, [], ZOOM).filter(({ tone }) => tone === 'told')} />
+      <ThumbnailMessages
+        messages={layOutOverlayMessages(picture, plan, [], ZOOM).filter(({ tone }) => tone === 'told')}
+      />
     </>
   )
 }
 
-export const thumbnail: Thumbnail = {
+export const thumbnail: LabThumbnail = {
   lab: 'overlays',
   Drawing: OverlayThumbnail,
 }

@@ -1,6 +1,6 @@
-import type { LabContents, PageEntry } from '../lab.ts'
+import type { LabContents, LabPageEntry } from '../lab.ts'
 
-export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
+export const overlayContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
     {
       name: 'overlays-can-lookup',
@@ -87,8 +87,8 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       id: 'compare',
       title: 'Five DHTs side by side',
       hint: 'The same lookup in Chord, CAN, Pastry, Tapestry and Kademlia',
-      load: async () => (await import('./compare/ComparePage.tsx')).ComparePage,
-      loadKeySteps: async () => (await import('./compare/beats.ts')).compareBeats,
+      load: async () => (await import('./compare/ComparePage.tsx')).DhtComparePage,
+      loadKeySteps: async () => (await import('./compare/beats.ts')).dhtCompareKeySteps,
     },
     experiments('Measure path length, table size, failures and join cost'),
   ],

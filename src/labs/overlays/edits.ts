@@ -5,17 +5,18 @@ import { hashMachineIdentifiers } from '../../protocols/dht/naming.ts'
 import type { OverlayConfig, OverlayName } from '../../protocols/overlays/config.ts'
 import { getOverlayJoinOrder } from '../../protocols/overlays/population.ts'
 
-export const hasDigits = (overlay: OverlayName): boolean => overlay === 'pastry' || overlay === 'tapestry'
+export const usesPrefixRouting = (overlay: OverlayName): boolean => overlay === 'pastry' || overlay === 'tapestry'
 
-export const nodeCount = ({ nodes }: OverlayConfig): number => (Array.isArray(nodes) ? nodes.length : nodes.count)
+export const countOverlayNodes = ({ nodes }: OverlayConfig): number =>
+  Array.isArray(nodes) ? nodes.length : nodes.count
 
 /**
  * Returns the scenario with the given config values. An ID must consist of whole digits, so `bits` is rounded up to a
  * multiple of the digit size (or down, to stay within 32 bits).
  */
-export function withValues(scenario: Scenario, values: Partial<OverlayConfig>): Scenario {
+export function withOverlayConfig(scenario: Scenario, values: Partial<OverlayConfig>): Scenario {
   const config = { ...(scenario.config as OverlayConfig), ...values }
-  const unit = hasDigits(config.overlay) ? config.digitBits : 1
+  const unit = usesPrefixRouting(config.overlay) ? config.digitBits : 1
   const bits = unit * Math.min(Math.ceil(config.bits / unit), Math.floor(32 / unit))
   return withIdentifierBits({ ...scenario, config: { ...config, bits: (scenario.config as OverlayConfig).bits } }, bits)
 }
@@ -25,9 +26,9 @@ export function withValues(scenario: Scenario, values: Partial<OverlayConfig>): 
  * nodes are removed, or nodes with hashed IDs are added. If the ID space would be more than half full, bits are
  * appended to every ID, which keeps its relative position.
  */
-export function withNodes(scenario: Scenario, count: number): Scenario {
+export function withOverlayNodeCount(scenario: Scenario, count: number): Scenario {
   const old = scenario.config as OverlayConfig
-  const { bits } = withValues(scenario, {
+  const { bits } = withOverlayConfig(scenario, {
     bits: 2 * count > 2 ** old.bits ? Math.ceil(Math.log2(count)) + 3 : old.bits,
   }).config as OverlayConfig
   const listed = { ...old, nodes: getOverlayJoinOrder(old, new RandomStream(scenario.seed, 'workload')) }

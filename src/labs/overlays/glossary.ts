@@ -3,4 +3,4 @@ import { dhtTerms } from '../../scene/glossary/dht.ts'
 import { otherDhtTerms } from '../../scene/glossary/otherDhts.ts'
 import type { Glossary } from '../../scene/terms.ts'
 
-export const glossary: Glossary = { ...commonTerms, ...dhtTerms, ...otherDhtTerms }
+export const overlayGlossary: Glossary = { ...commonTerms, ...dhtTerms, ...otherDhtTerms }

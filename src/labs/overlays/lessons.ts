@@ -1,22 +1,22 @@
-import type { Destination, Lesson, Lessons, Suggestion } from '../lesson.ts'
+import type { LabLessons, Lesson, LessonLink, LessonSuggestion } from '../lesson.ts'
 
-const run = (name: string) => `/overlays/overlays-${name}`
-const to = (title: string, name: string): Destination => ({ title, path: run(name) })
+const scenarioPath = (name: string) => `/overlays/overlays-${name}`
+const createDestination = (title: string, name: string): LessonLink => ({ title, path: scenarioPath(name) })
 
-const RAFT: Destination = { title: 'Raft', path: '/raft' }
+const RAFT: LessonLink = { title: 'Raft', path: '/raft' }
 
 const CAN_PAPER = 'Ratnasamy et al., 2001'
 const PASTRY_PAPER = 'Rowstron and Druschel, 2001'
 const TAPESTRY_PAPER = 'Zhao et al., 2004'
 const KADEMLIA_PAPER = 'Maymounkov and Mazières, 2002'
 
-const compareLarge = (question: string): Suggestion => ({
+const compareLarge = (question: string): LessonSuggestion => ({
   question,
   label: 'Compare with 1,000 nodes',
   path: '/overlays/compare/nodes=1000&key=rose',
 })
 
-const crashHalf = (dht: string): Suggestion => ({
+const crashHalf = (dht: string): LessonSuggestion => ({
   question: `How many ${dht} lookups still succeed if half of the nodes crash?`,
   label: 'Crash half of 1,000 nodes',
   path: '/overlays/compare/nodes=1000&fail=50&key=rose',
@@ -31,9 +31,9 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     suggestion: {
       question: 'Where does a new node get its zone?',
       label: 'Add node 27',
-      path: run('can-join'),
+      path: scenarioPath('can-join'),
     },
-    next: to('Pastry', 'pastry-lookup'),
+    next: createDestination('Pastry', 'pastry-lookup'),
   },
   'overlays-can-join': {
     subject: 'Joining CAN',
@@ -41,7 +41,7 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     summary:
       'A new node takes half of an existing zone, with the keys in that half. Only the nodes around that zone update their neighbor lists.',
     suggestion: compareLarge('How long do the paths in CAN get when many more nodes join?'),
-    next: to('A crash in CAN', 'can-failure'),
+    next: createDestination('A crash in CAN', 'can-failure'),
   },
   'overlays-can-failure': {
     subject: 'A crash in CAN',
@@ -49,7 +49,7 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     summary:
       'A lookup can avoid a crashed node by using another neighbor. The zone of the crashed node has no owner until a neighbor takes it over.',
     suggestion: crashHalf('CAN'),
-    next: to('Pastry', 'pastry-lookup'),
+    next: createDestination('Pastry', 'pastry-lookup'),
   },
   'overlays-pastry-lookup': {
     subject: 'Routing in Pastry',
@@ -59,9 +59,9 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     suggestion: {
       question: 'What if node 29, the first hop, has crashed?',
       label: 'Crash node 29',
-      path: run('pastry-failure'),
+      path: scenarioPath('pastry-failure'),
     },
-    next: to('Tapestry', 'tapestry-lookup'),
+    next: createDestination('Tapestry', 'tapestry-lookup'),
   },
   'overlays-pastry-join': {
     subject: 'Joining Pastry',
@@ -69,7 +69,7 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     summary:
       'A new node routes a message to its own ID. It copies routing table rows from the nodes on that path, and gets its leaf set from the last node.',
     suggestion: compareLarge('How large does a Pastry routing table get when many more nodes join?'),
-    next: to('A crash in Pastry', 'pastry-failure'),
+    next: createDestination('A crash in Pastry', 'pastry-failure'),
   },
   'overlays-pastry-failure': {
     subject: 'A crash in Pastry',
@@ -77,7 +77,7 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     summary:
       'If a routing table entry has crashed, Pastry uses another node that is closer to the key. Later, repair replaces the entry with a live node.',
     suggestion: crashHalf('Pastry'),
-    next: to('Tapestry', 'tapestry-lookup'),
+    next: createDestination('Tapestry', 'tapestry-lookup'),
   },
   'overlays-tapestry-lookup': {
     subject: 'Locating objects in Tapestry',
@@ -87,9 +87,9 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     suggestion: {
       question: 'Can a read still find an object after its root crashes?',
       label: 'Crash a root',
-      path: run('tapestry-failure'),
+      path: scenarioPath('tapestry-failure'),
     },
-    next: to('Kademlia', 'kademlia-lookup'),
+    next: createDestination('Kademlia', 'kademlia-lookup'),
   },
   'overlays-tapestry-join': {
     subject: 'Joining Tapestry',
@@ -97,7 +97,7 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     summary:
       'A new node can become the root of existing objects. It receives the pointers to these objects, but the objects stay on their servers.',
     suggestion: compareLarge('How many hops does Tapestry need when many more nodes join?'),
-    next: to('A crash in Tapestry', 'tapestry-failure'),
+    next: createDestination('A crash in Tapestry', 'tapestry-failure'),
   },
   'overlays-tapestry-failure': {
     subject: 'A crash in Tapestry',
@@ -105,7 +105,7 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     summary:
       'When a root crashes, its pointers are lost but the objects are not. Reads succeed again after the server republishes the object to the new root.',
     suggestion: crashHalf('Tapestry'),
-    next: to('Kademlia', 'kademlia-lookup'),
+    next: createDestination('Kademlia', 'kademlia-lookup'),
   },
   'overlays-kademlia-lookup': {
     subject: 'Routing in Kademlia',
@@ -115,7 +115,7 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     suggestion: {
       question: 'Can key 20 still be read if one of its two replicas is lost?',
       label: 'Crash node 21',
-      path: run('kademlia-failure'),
+      path: scenarioPath('kademlia-failure'),
     },
     next: RAFT,
   },
@@ -125,7 +125,7 @@ const byScenario: Readonly<Record<string, Lesson>> = {
     summary:
       'Kademlia needs no join message. The new node fills its k-buckets with ordinary lookups, and the nodes that it queries learn about it.',
     suggestion: compareLarge('How many contacts does a Kademlia node keep when many more nodes join?'),
-    next: to('A crash in Kademlia', 'kademlia-failure'),
+    next: createDestination('A crash in Kademlia', 'kademlia-failure'),
   },
   'overlays-kademlia-failure': {
     subject: 'A crash in Kademlia',
@@ -137,7 +137,7 @@ const byScenario: Readonly<Record<string, Lesson>> = {
   },
 }
 
-export const lessons: Lessons = {
+export const overlayLessons: LabLessons = {
   byScenario,
   fallback: { suggestion: compareLarge('Which DHT needs the fewest hops in a large network?'), next: RAFT },
 }

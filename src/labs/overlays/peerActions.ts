@@ -3,12 +3,12 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
-import { standingOf } from './picture/standing.ts'
+import { getOverlayNodeStatus } from './picture/standing.ts'
 
 /** Returns the actions currently available for a node. They appear in its menu and as buttons in the inspector. */
-export function peerActions(node: DhtId, world: World<OverlayPeer>): MenuItem[] {
-  const standing = standingOf(world, node)
-  if (standing === 'down')
+export function getOverlayNodeActions(node: DhtId, world: World<OverlayPeer>): MenuItem[] {
+  const status = getOverlayNodeStatus(world, node)
+  if (status === 'down')
     return [
       {
         label: 'Recover',
@@ -16,7 +16,7 @@ export function peerActions(node: DhtId, world: World<OverlayPeer>): MenuItem[] 
         run: () => performAction({ do: 'recover', node }),
       },
     ]
-  const isMember = standing === 'member'
+  const isMember = status === 'member'
   return [
     {
       label: 'Repair',

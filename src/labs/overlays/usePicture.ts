@@ -3,12 +3,12 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import type { Picture } from './picture/picture.ts'
-import { pictureOf } from './picture/picture.ts'
+import type { OverlayViewModel } from './picture/picture.ts'
+import { buildOverlayViewModel } from './picture/picture.ts'
 
 /** Returns the view model of the current step, or undefined if no overlay scenario is open. */
-export function usePicture(): Picture | undefined {
+export function useOverlayViewModel(): OverlayViewModel | undefined {
   const frame = useSession(({ opened }) => (opened?.scenario.lab === 'overlays' ? opened.frame : undefined))
   const selected = useView((view) => view.selected)
-  return useMemo(() => frame && pictureOf(frame as Frame<OverlayPeer>, selected), [frame, selected])
+  return useMemo(() => frame && buildOverlayViewModel(frame as Frame<OverlayPeer>, selected), [frame, selected])
 }

@@ -1,17 +1,17 @@
 import type { OverlayConfig } from '../../protocols/overlays/config.ts'
 import { getOtherOverlayProperties } from '../../protocols/overlays/properties.ts'
-import { dhtCommands } from '../dht/commands.ts'
-import { lanes } from '../dht/lanes.ts'
+import { createDhtCommands } from '../dht/commands.ts'
+import { dhtTimelineLanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
-import { glossary } from './glossary.ts'
-import { lessons } from './lessons.ts'
+import { overlayGlossary } from './glossary.ts'
+import { overlayLessons } from './lessons.ts'
 import { OverlayParameters } from './OverlayParameters.tsx'
 import { OverlayStage } from './OverlayStage.tsx'
-import { OverlayChecks } from './panes/OverlayChecks.tsx'
+import { OverlayInvariants } from './panes/OverlayChecks.tsx'
 import { OverlayCode } from './panes/OverlayCode.tsx'
 import { OverlayInspector } from './panes/OverlayInspector.tsx'
-import { standingOf } from './picture/standing.ts'
-import { overlaySigns } from './signs.tsx'
+import { getOverlayNodeStatus } from './picture/standing.ts'
+import { overlayLegend } from './signs.tsx'
 
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
 export const overlayViews: LabViews = {
@@ -20,14 +20,14 @@ export const overlayViews: LabViews = {
   panes: [
     { id: 'Code', label: 'Code', Content: OverlayCode, kind: 'code' },
     { id: 'State', label: 'State', Content: OverlayInspector, kind: 'state' },
-    { id: 'Checks', label: 'Invariants', Content: OverlayChecks, kind: 'state', showsInPresenterMode: true },
+    { id: 'Checks', label: 'Invariants', Content: OverlayInvariants, kind: 'state', showsInPresenterMode: true },
   ],
-  lessons,
-  glossary,
+  lessons: overlayLessons,
+  glossary: overlayGlossary,
   tryIt: { examples: { disable: 'overlays-can-join' } },
-  legend: overlaySigns,
-  commands: dhtCommands('overlays', 'Repair all nodes'),
-  lanes,
+  legend: overlayLegend,
+  commands: createDhtCommands('overlays', 'Repair all nodes'),
+  lanes: dhtTimelineLanes,
   hiddenProperties: (config) => getOtherOverlayProperties((config as OverlayConfig).overlay),
-  laneState: standingOf,
+  laneState: getOverlayNodeStatus,
 }

@@ -13,37 +13,37 @@ import { StackLayerContext } from '../../ui/inLayer.ts'
 import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
 import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import styles from './ActionBar.module.css'
-import { CutAction } from './CutAction.tsx'
-import { LAYERS } from './layers.ts'
-import { firstKey, writersOf } from './picture/cast.ts'
-import { shownOf } from './picture/shown.ts'
-import { sideFields } from './sideField.ts'
+import { QuorumPartitionAction } from './CutAction.tsx'
+import { QUORUM_LAYERS } from './layers.ts'
+import { findWriterClients, initialDisplayedKey } from './picture/cast.ts'
+import { displayedOperationsAt } from './picture/shown.ts'
+import { partitionSideFields } from './sideField.ts'
 
 /** The actions that the user can perform at any step: write, read and partition. */
-export function ActionBar() {
+export function QuorumActionBar() {
   const opened = useSession((session) => session.opened)
   const control = useExclusiveOpen()
   if (opened === undefined) return null
   const { frame, scenario } = opened
   const config = scenario.config as QuorumConfig
-  const shown = shownOf(frame)
-  const key = shown.key ?? firstKey(config, scenario.actions) ?? 'K14'
+  const shown = displayedOperationsAt(frame)
+  const key = shown.key ?? initialDisplayedKey(config, scenario.actions) ?? 'K14'
   const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !config.nodes.includes(name))
-  const writers = writersOf(frame, scenario.actions)
+  const writers = findWriterClients(frame, scenario.actions)
   const writer = shown.put?.client ?? clients[0] ?? 'writer'
   // If every client is a writer, default to a new reader, which gets its own box below the replicas.
   const reader = shown.get?.client ?? clients.findLast((name) => !writers.has(name)) ?? 'reader'
   const replicas = createReplicaPlacement(config)(key)
-  const sides = sideFields(frame, config)
-  const ask = (action: ScenarioAction): boolean => {
-    const faults = validateQuorumRequest(action, config)
-    if (faults.length === 0) return performAction(action)
+  const sides = partitionSideFields(frame, config)
+  const submit = (action: ScenarioAction): boolean => {
+    const errors = validateQuorumRequest(action, config)
+    if (errors.length === 0) return performAction(action)
     const title = `Cannot run ${action.do}()`
-    useNotices.getState().show({ kind: 'error', clearsOnStep: true, title, lines: formatErrorSentences(faults) })
+    useNotices.getState().show({ kind: 'error', clearsOnStep: true, title, lines: formatErrorSentences(errors) })
     return false
   }
   const puts = frame.operations.filter(({ description }) => (description as { do: string }).do === 'put').length
-  if (use(StackLayerContext)) return <PhoneViewMenu layers={LAYERS} />
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={QUORUM_LAYERS} />
   return (
     <div className={styles.bar}>
       <ActionForm
@@ -56,7 +56,7 @@ export function ActionBar() {
           { name: 'key', label: 'Key', kind: 'text', initial: key },
           { name: 'value', label: 'Value', kind: 'text', initial: `v${puts + 1}` },
         ]}
-        onSubmit={(values) => ask({ do: 'put', ...trimmed(values) })}
+        onSubmit={(values) => submit({ do: 'put', ...trimValues(values) })}
       />
       <ActionForm
         {...control('get')}
@@ -78,15 +78,15 @@ export function ActionBar() {
         ]}
         onSubmit={({ from, ...values }) => {
           const first = from === undefined || from === '' ? {} : { from: from.split(',') }
-          return ask({ do: 'get', ...trimmed(values), ...first })
+          return submit({ do: 'get', ...trimValues(values), ...first })
         }}
       />
-      <CutAction {...control('cut')} frame={frame} config={config} />
-      <PhoneViewMenu layers={LAYERS} />
+      <QuorumPartitionAction {...control('cut')} frame={frame} config={config} />
+      <PhoneViewMenu layers={QUORUM_LAYERS} />
     </div>
   )
 }
 
-function trimmed(values: Readonly<Record<string, string>>): Record<string, string> {
+function trimValues(values: Readonly<Record<string, string>>): Record<string, string> {
   return Object.fromEntries(Object.entries(values).map(([name, text]) => [name, text.trim()]))
 }

@@ -5,13 +5,13 @@ import { partitionNodes } from '../../store/cutOff.ts'
 import { performAction } from '../../store/perform.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
-import { useCutting } from './cutting.ts'
+import { usePartitionGesture } from './cutting.ts'
 
 /**
  * Splits the network in two, using a form or a line drawn across the figure. During a partition, shows a button that
  * heals it.
  */
-export function CutAction({
+export function QuorumPartitionAction({
   frame,
   config,
   open,
@@ -22,7 +22,7 @@ export function CutAction({
   open: boolean
   onOpenChange(open: boolean): void
 }) {
-  const { armed, arm } = useCutting()
+  const { armed, arm } = usePartitionGesture()
   if (frame.networkPartition !== undefined)
     return (
       <Button

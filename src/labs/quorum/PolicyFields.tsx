@@ -1,7 +1,7 @@
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { LabeledSelect } from '../../ui/Choice.tsx'
-import { withConfig } from './sizes.ts'
+import { withQuorumConfig } from './sizes.ts'
 
 const READS = {
   none: 'Off',
@@ -19,10 +19,11 @@ const QUORUMS = {
 const UNREACHABLE = { refuse: 'Fail (consistent)', answerLocal: 'Respond (available)' } as const
 const SCHEMES = { quorum: 'Quorum consensus', leader: 'Single leader', everyone: 'Unordered writes' } as const
 
-const edit = (what: string, change: Partial<QuorumConfig>) => editScenario(what, (old) => withConfig(old, change))
+const edit = (description: string, change: Partial<QuorumConfig>) =>
+  editScenario(description, (old) => withQuorumConfig(old, change))
 
 /** Only the quorum scheme supports these policies. The other schemes require the values given here. */
-const PLAIN = {
+const NON_QUORUM_POLICIES = {
   read: 'none',
   versions: 'timestamp',
   sloppy: false,
@@ -31,7 +32,7 @@ const PLAIN = {
 } as const satisfies Partial<QuorumConfig>
 
 /** Form fields for the policies of a quorum scenario. A change reruns the scenario immediately. */
-export function PolicyFields({ config }: { config: QuorumConfig }) {
+export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
   const { scheme, read, versions, sloppy, hintedHandoff, unreachable } = config
   return (
     <>
@@ -42,7 +43,7 @@ export function PolicyFields({ config }: { config: QuorumConfig }) {
         onChange={(chosen) =>
           edit('the replication scheme', {
             scheme: chosen,
-            ...(chosen === 'quorum' ? {} : PLAIN),
+            ...(chosen === 'quorum' ? {} : NON_QUORUM_POLICIES),
             ...(chosen === 'leader' ? {} : { ackAfter: 0 }),
           })
         }

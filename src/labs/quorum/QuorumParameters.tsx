@@ -5,7 +5,7 @@ import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { NumberStepper } from '../../ui/Stepper.tsx'
-import { PolicyFields } from './PolicyFields.tsx'
+import { QuorumPolicyFields } from './PolicyFields.tsx'
 
 /**
  * The delay that the stepper edits: the write delay if the scenario defines one, and otherwise the delay of all
@@ -66,7 +66,7 @@ export function QuorumParameters() {
   const config = scenario.config as QuorumConfig
   return (
     <>
-      <PolicyFields config={config} />
+      <QuorumPolicyFields config={config} />
       {delay && (
         <NumberStepper
           label={delay.label}

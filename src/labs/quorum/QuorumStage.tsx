@@ -14,26 +14,26 @@ import { useMediaQuery } from '../../ui/timeline/useMedia.ts'
 import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { type ElementSize, useElementSize } from '../../ui/useSize.ts'
-import { ActionBar } from './ActionBar.tsx'
-import { LOW_SCREEN, layOut, type StageLayout } from './drawing/layout.ts'
-import { quorumMarks } from './drawing/marks.ts'
-import { projectionOf, treesBeside } from './drawing/projection.ts'
-import { Answers } from './figure/Answers.tsx'
-import { CutGesture } from './figure/CutGesture.tsx'
+import { QuorumActionBar } from './ActionBar.tsx'
+import { layOutQuorumStage, type QuorumStageLayout, SHORT_SCREEN_QUERY } from './drawing/layout.ts'
+import { layOutQuorumShapes } from './drawing/marks.ts'
+import { layOutQuorumPresenter, presenterTreesSize } from './drawing/projection.ts'
+import { QuorumRepliesTable } from './figure/Answers.tsx'
+import { PartitionGestureOverlay } from './figure/CutGesture.tsx'
 import { QuorumFigure } from './figure/QuorumFigure.tsx'
-import { MOVE_READ_SET, readSetHold } from './hands/readSetHold.tsx'
-import { LAYERS } from './layers.ts'
-import { comparisonAt, storedByBoth } from './merkle/comparison.ts'
-import { treesPlace } from './merkle/place.ts'
-import { Trees } from './merkle/Trees.tsx'
-import { nodeActions } from './nodeActions.ts'
-import { castOf, firstKey } from './picture/cast.ts'
-import { shownOf } from './picture/shown.ts'
-import { troubleAt } from './picture/trouble.ts'
+import { createReadQuorumDrag, MOVE_READ_QUORUM_ITEM } from './hands/readSetHold.tsx'
+import { QUORUM_LAYERS } from './layers.ts'
+import { createSharedKeyTest, merkleComparisonAt } from './merkle/comparison.ts'
+import { positionMerkleTrees } from './merkle/place.ts'
+import { MerkleTrees } from './merkle/Trees.tsx'
+import { quorumNodeActions } from './nodeActions.ts'
+import { initialDisplayedKey, quorumParticipantsOf } from './picture/cast.ts'
+import { displayedOperationsAt } from './picture/shown.ts'
+import { consistencyAnomalyAt } from './picture/trouble.ts'
 import { QuorumCode } from './QuorumCode.tsx'
 import styles from './QuorumStage.module.css'
 import { QuorumTable } from './QuorumTable.tsx'
-import { cut } from './words.ts'
+import { truncateLabel } from './words.ts'
 
 /** Shows the replicas of a key with the clients above and below them, and the code and replies at the bottom. */
 export function QuorumStage() {
@@ -45,22 +45,22 @@ export function QuorumStage() {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const zoom = useFigureZoom()
-  const asTabs = useMediaQuery(TABS)
-  const isLow = useMediaQuery(LOW_SCREEN)
+  const asTabs = useMediaQuery(TABBED_SIDEBAR_QUERY)
+  const isLow = useMediaQuery(SHORT_SCREEN_QUERY)
   const frame = opened?.frame
   const scenario = opened?.scenario
-  const layers = useLayerVisibility(LAYERS)
+  const layers = useLayerVisibility(QUORUM_LAYERS)
   const focus = useMemo(() => frame && frameFocus(frame), [frame])
   const shown = useMemo(() => {
     if (frame === undefined || scenario === undefined) return undefined
-    const found = shownOf(frame)
-    const key = found.key ?? firstKey(scenario.config as QuorumConfig, scenario.actions)
+    const found = displayedOperationsAt(frame)
+    const key = found.key ?? initialDisplayedKey(scenario.config as QuorumConfig, scenario.actions)
     return { ...found, key }
   }, [frame, scenario])
-  const cast = useMemo(
+  const participants = useMemo(
     () =>
       frame && shown && scenario
-        ? castOf(frame, scenario.config as QuorumConfig, scenario.actions, shown.key)
+        ? quorumParticipantsOf(frame, scenario.config as QuorumConfig, scenario.actions, shown.key)
         : undefined,
     [frame, shown, scenario],
   )
@@ -68,7 +68,7 @@ export function QuorumStage() {
   const recording = opened?.recording
   const length = opened?.length ?? 0
   // Recomputed when the recording grows, not at every step.
-  const isEverWrong = useMemo(
+  const hasViolation = useMemo(
     () =>
       recording !== undefined &&
       findViolationRanges(recording, opened?.protocol.suite.properties ?? [], { first: 0, last: length }, config)
@@ -77,49 +77,60 @@ export function QuorumStage() {
   )
   // The scenario of the current branch includes the user's actions.
   const branch = opened?.tree.branch(opened.branch).scenario
-  const isEver = (action: string) => branch?.actions.some((one) => one.do === action) ?? false
-  const isEverCut = isEver('partition')
-  const isEverCompared = isEver('antiEntropy') || config?.antiEntropy_s !== undefined
-  const projection = useMemo(
-    () => (presenting && cast && size ? projectionOf(cast, size, zoom, isEverCompared) : undefined),
-    [presenting, cast, size, zoom, isEverCompared],
+  const hasAction = (action: string) => branch?.actions.some((one) => one.do === action) ?? false
+  const hasPartition = hasAction('partition')
+  const hasAntiEntropy = hasAction('antiEntropy') || config?.antiEntropy_s !== undefined
+  const presenterLayout = useMemo(
+    () =>
+      presenting && participants && size ? layOutQuorumPresenter(participants, size, zoom, hasAntiEntropy) : undefined,
+    [presenting, participants, size, zoom, hasAntiEntropy],
   )
   // In a side-by-side comparison, the figure also uses the space of the replies table.
-  const fills = use(CompareSideContext) !== undefined && !isEverCompared
+  const fills = use(CompareSideContext) !== undefined && !hasAntiEntropy
   const drawnHeight = size ? (fills ? size.height - 8 : figureHeight(size, zoom, presenting, asTabs)) : 0
   // If the run has a violation, reserve the space for its explanation from the first step.
-  const strip = isEverWrong && size && !isLow && !projection ? stripHeight(size) : 0
+  const strip = hasViolation && size && !isLow && !presenterLayout ? stripHeight(size) : 0
   const comparison = useMemo(
-    () => frame && comparisonAt(frame, selected as QuorumNodeName | undefined, storedByBoth(config)),
+    () => frame && merkleComparisonAt(frame, selected as QuorumNodeName | undefined, createSharedKeyTest(config)),
     [frame, config, selected],
   )
   const trees = useMemo(
     () =>
-      comparison && size && !projection
-        ? treesPlace(comparison, size, size.height - figureHeight(size, zoom, presenting, asTabs), {
+      comparison && size && !presenterLayout
+        ? positionMerkleTrees(comparison, size, size.height - figureHeight(size, zoom, presenting, asTabs), {
             zoom,
             presenting,
             asTabs,
           })
         : undefined,
-    [comparison, size, zoom, presenting, asTabs, projection],
+    [comparison, size, zoom, presenting, asTabs, presenterLayout],
   )
-  const hasTrees = trees !== undefined || (projection?.trees === true && comparison !== undefined)
-  const marks = useMemo(() => {
-    if (!frame || !focus || !shown || !cast || !size) return undefined
-    const { width, height } = projection?.figure ?? {
+  const hasTrees = trees !== undefined || (presenterLayout?.trees === true && comparison !== undefined)
+  const shapes = useMemo(() => {
+    if (!frame || !focus || !shown || !participants || !size) return undefined
+    const { width, height } = presenterLayout?.figure ?? {
       width: size.width,
       height: drawnHeight - (trees ? trees.over : strip),
     }
-    const layout = layOut(cast, width, height, zoom, presenting)
+    const layout = layOutQuorumStage(participants, width, height, zoom, presenting)
     const { read, scheme } = config
-    const scene = { frame, focus, shown, cast, layout, selected: chosen, read, scheme, labelled: isEverCut }
-    return quorumMarks(scene, hasTrees ? { ...layers, sets: false, ways: false } : layers)
+    const scene = {
+      frame,
+      focus,
+      shown,
+      cast: participants,
+      layout,
+      selected: chosen,
+      read,
+      scheme,
+      labelled: hasPartition,
+    }
+    return layOutQuorumShapes(scene, hasTrees ? { ...layers, sets: false, ways: false } : layers)
   }, [
     frame,
     focus,
     shown,
-    cast,
+    participants,
     size,
     zoom,
     presenting,
@@ -128,44 +139,47 @@ export function QuorumStage() {
     layers,
     trees,
     hasTrees,
-    projection,
+    presenterLayout,
     strip,
     config,
-    isEverCut,
+    hasPartition,
   ])
   if (opened === undefined || frame === undefined || shown === undefined || scenario === undefined) return null
 
   const ids = frame.addresses
   const hasCorner =
-    cast !== undefined && !cast.isPartitioned && marks !== undefined && size !== undefined
-      ? isCornerFree(marks.layout, size, shown.key)
+    participants !== undefined && !participants.isPartitioned && shapes !== undefined && size !== undefined
+      ? isCornerFree(shapes.layout, size, shown.key)
       : false
-  const hasFreeCorners = cast !== undefined && cast.top.length <= 1 && cast.sides.length === 0 && trees === undefined
+  const hasFreeCorners =
+    participants !== undefined && participants.top.length <= 1 && participants.sides.length === 0 && trees === undefined
   const hasStrip = strip > 0 && trees === undefined
-  const hasReason = projection ? !hasTrees : (hasFreeCorners && !isLow && size && size.width >= ROOMY) || hasStrip
-  const trouble = hasReason ? troubleAt(opened, shown) : undefined
-  const placed = shown.key === undefined ? undefined : cast?.replicas
-  const subject = shown.key !== undefined && (hasCorner || projection) && !layers.table && (
+  const hasReason = presenterLayout
+    ? !hasTrees
+    : (hasFreeCorners && !isLow && size && size.width >= MIN_SIDE_EXPLANATION_WIDTH) || hasStrip
+  const anomaly = hasReason ? consistencyAnomalyAt(opened, shown) : undefined
+  const placed = shown.key === undefined ? undefined : participants?.replicas
+  const subject = shown.key !== undefined && (hasCorner || presenterLayout) && !layers.table && (
     <p className={styles.subject}>
-      Replicas of <b title={shown.key}>{cut(shown.key, LONGEST_KEY)}</b>
+      Replicas of <b title={shown.key}>{truncateLabel(shown.key, MAX_KEY_LENGTH)}</b>
     </p>
   )
-  const reason = trouble && !layers.table && (
+  const reason = anomaly && !layers.table && (
     <p
       className={hasStrip ? styles.strip : styles.trouble}
       style={hasStrip && size ? { top: drawnHeight - strip } : undefined}
-      data-trouble={trouble.kind}
+      data-trouble={anomaly.kind}
     >
-      <b>{trouble.label}:</b> {trouble.why}
+      <b>{anomaly.label}:</b> {anomaly.why}
     </p>
   )
-  const hold =
-    marks && placed && config.scheme !== 'leader' && !layers.table && !use(StackLayerContext)
-      ? readSetHold(shown, placed, marks.layout)
+  const drag =
+    shapes && placed && config.scheme !== 'leader' && !layers.table && !use(StackLayerContext)
+      ? createReadQuorumDrag(shown, placed, shapes.layout)
       : undefined
   const answers = (
     <div className={styles.answers}>
-      <Answers frame={frame} shown={shown} replicas={projection && cast?.replicas} />
+      <QuorumRepliesTable frame={frame} shown={shown} replicas={presenterLayout && participants?.replicas} />
     </div>
   )
   return (
@@ -177,12 +191,12 @@ export function QuorumStage() {
       selected={selected}
       menuTitle={(id) => String(id)}
       menuOf={(id) => [
-        ...nodeActions(id as QuorumNodeName, frame, config),
-        ...(hold && id === shown.get?.client ? [MOVE_READ_SET] : []),
+        ...quorumNodeActions(id as QuorumNodeName, frame, config),
+        ...(drag && id === shown.get?.client ? [MOVE_READ_QUORUM_ITEM] : []),
       ]}
-      getDragBehavior={(thing) => ('grip' in thing ? hold : undefined)}
-      staticLayer={marks && <QuorumFigure marks={marks} zoom={zoom} hasGrips={hold !== undefined && !isEmbedded} />}
-      messages={marks?.messages ?? []}
+      getDragBehavior={(thing) => ('grip' in thing ? drag : undefined)}
+      staticLayer={shapes && <QuorumFigure marks={shapes} zoom={zoom} hasGrips={drag !== undefined && !isEmbedded} />}
+      messages={shapes?.messages ?? []}
       zoom={zoom}
       tableView={
         layers.table && (
@@ -196,18 +210,22 @@ export function QuorumStage() {
           />
         )
       }
-      layers={LAYERS}
-      actions={<ActionBar />}
+      layers={QUORUM_LAYERS}
+      actions={<QuorumActionBar />}
     >
-      {projection && size ? (
+      {presenterLayout && size ? (
         <div
           className={styles.notes}
-          data-notes={projection.notes}
-          style={projection.notes === 'beside' ? { left: projection.figure.width } : { top: projection.figure.height }}
+          data-notes={presenterLayout.notes}
+          style={
+            presenterLayout.notes === 'beside'
+              ? { left: presenterLayout.figure.width }
+              : { top: presenterLayout.figure.height }
+          }
         >
           {subject}
           {hasTrees && comparison ? (
-            <Trees shown={comparison} zoom={zoom} {...treesBeside(projection, size, zoom)} />
+            <MerkleTrees shown={comparison} zoom={zoom} {...presenterTreesSize(presenterLayout, size, zoom)} />
           ) : (
             answers
           )}
@@ -224,51 +242,51 @@ export function QuorumStage() {
           <QuorumCode />
         </div>
       )}
-      {!projection && !fills && trees === undefined && answers}
+      {!presenterLayout && !fills && trees === undefined && answers}
       {trees !== undefined && !layers.table && (
         <div className={styles.comparison} style={{ left: trees.left, bottom: trees.bottom }}>
-          <Trees shown={trees.shown} zoom={zoom} width={trees.width} height={trees.height} />
+          <MerkleTrees shown={trees.shown} zoom={zoom} width={trees.width} height={trees.height} />
         </div>
       )}
-      {marks && !layers.table && <CutGesture layout={marks.layout} />}
+      {shapes && !layers.table && <PartitionGestureOverlay layout={shapes.layout} />}
     </StageFigure>
   )
 }
 
 /** The maximum number of characters of the key in the stage's caption. */
-const LONGEST_KEY = 10
+const MAX_KEY_LENGTH = 10
 /** Matches screens on which the sidebar becomes tabs below the stage. The code is then one of the tabs. */
-const TABS = 'screen and (max-width: 899px) and (min-height: 600px)'
+const TABBED_SIDEBAR_QUERY = 'screen and (max-width: 899px) and (min-height: 600px)'
 /** From this stage size, the code and the replies fit below the figure. */
-const WIDE = 560
-const LOW = 480
+const MIN_FOOTER_WIDTH = 560
+const MIN_FULL_FOOTER_HEIGHT = 480
 
 /** From this width, the explanation of a wrong result fits beside the writer's box. */
-const ROOMY = 860
+const MIN_SIDE_EXPLANATION_WIDTH = 860
 
 /** The caption in the corner: its margin, the width of one character, and its length without the key. */
 const CORNER = { margin: 36, letter: 7.4, letters: 14 } as const
 
 /** Whether the upper right corner, which shows the key, is free of client boxes. */
-function isCornerFree({ boxes, height }: StageLayout, { width }: ElementSize, key = ''): boolean {
-  const words = (CORNER.letters + cut(key, LONGEST_KEY).length) * CORNER.letter
+function isCornerFree({ boxes, height }: QuorumStageLayout, { width }: ElementSize, key = ''): boolean {
+  const labelWidth = (CORNER.letters + truncateLabel(key, MAX_KEY_LENGTH).length) * CORNER.letter
   return [...boxes.values()].every(
-    ({ at, width: wide }) => at.y > height / 2 || at.x + wide / 2 < width - CORNER.margin - words,
+    ({ at, width: wide }) => at.y > height / 2 || at.x + wide / 2 < width - CORNER.margin - labelWidth,
   )
 }
 
 /** Returns the height reserved below the figure for the explanation of a wrong result. */
 function stripHeight({ width }: ElementSize): number {
-  if (width >= ROOMY) return 0
-  return width < WIDE ? 70 : 44
+  if (width >= MIN_SIDE_EXPLANATION_WIDTH) return 0
+  return width < MIN_FOOTER_WIDTH ? 70 : 44
 }
 
 /** Returns the height of the figure: the space above the code, or above the replies in presenter mode. */
 function figureHeight({ width, height }: ElementSize, zoom: number, presenting: boolean, asTabs: boolean): number {
-  if (width < WIDE) return height
+  if (width < MIN_FOOTER_WIDTH) return height
   if (presenting) return height - 110 * zoom
   if (asTabs) return height - 70
-  if (height >= LOW) return height - 178
+  if (height >= MIN_FULL_FOOTER_HEIGHT) return height - 178
   // The footer is shorter without the replies table.
-  return height - (width < ROOMY ? 98 : 120)
+  return height - (width < MIN_SIDE_EXPLANATION_WIDTH ? 98 : 120)
 }

@@ -8,14 +8,21 @@ import {
 } from '../../protocols/quorum/messages.ts'
 import { formatQuorumCount } from '../../protocols/quorum/words.ts'
 import { DataTable, TableView } from '../../ui/TwinTable.tsx'
-import { ComparisonTable } from './merkle/ComparisonTable.tsx'
-import type { ShownComparison } from './merkle/comparison.ts'
-import { schemeNotes } from './picture/schemeNotes.ts'
-import { ageOf, formatAge, latestVersions, readSet, type Shown, writeSet } from './picture/shown.ts'
-import { sideOf, sidesOf } from './picture/sides.ts'
-import { missedBy, whereText } from './picture/staleness.ts'
+import { MerkleComparisonTable } from './merkle/ComparisonTable.tsx'
+import type { MerkleComparisonView } from './merkle/comparison.ts'
+import { replicationSchemeNotes } from './picture/schemeNotes.ts'
+import {
+  type DisplayedOperations,
+  formatReplicaFreshness,
+  latestVersionsOfKey,
+  readQuorumOf,
+  replicaFreshnessOf,
+  writeQuorumOf,
+} from './picture/shown.ts'
+import { findPartitionSide, letteredPartitionSides } from './picture/sides.ts'
+import { findMissedPut, summarizeMissedPut } from './picture/staleness.ts'
 import styles from './QuorumTable.module.css'
-import { answerText, outcomeText } from './words.ts'
+import { formatGetResult, formatPutStatus } from './words.ts'
 
 const hintsOf = (state: unknown) => (state as Partial<QuorumReplicaState> | undefined)?.hints ?? []
 
@@ -29,25 +36,25 @@ export function QuorumTable({
   comparison,
 }: {
   frame: Frame<unknown>
-  shown: Shown
+  shown: DisplayedOperations
   replicas: readonly QuorumNodeName[]
   /** The replicas of the key. Undefined if there is no key yet. */
   placed: readonly QuorumNodeName[] | undefined
   scheme: QuorumConfig['scheme']
-  comparison: ShownComparison | undefined
+  comparison: MerkleComparisonView | undefined
 }) {
   const { key, put, get } = shown
-  const latest = latestVersions(frame, key)
-  const missed = missedBy(frame, get)
-  const sides = sidesOf(frame)
-  const notes = schemeNotes(frame, scheme, placed ?? [], key)
+  const latest = latestVersionsOfKey(frame, key)
+  const missed = findMissedPut(frame, get)
+  const sides = letteredPartitionSides(frame)
+  const notes = replicationSchemeNotes(frame, scheme, placed ?? [], key)
   const hasHints = replicas.some((name) => hintsOf(frame.state(name)).length > 0)
   const extra = [
     ...(hasHints ? ['Hints'] : []),
     ...(sides.length > 0 ? ['Partition side'] : []),
     ...(notes.size > 0 ? ['Order of writes'] : []),
   ]
-  const [inWrite, inRead] = [writeSet(put), readSet(get)]
+  const [inWrite, inRead] = [writeQuorumOf(put), readQuorumOf(get)]
   return (
     <TableView className={styles.above}>
       <DataTable
@@ -63,7 +70,7 @@ export function QuorumTable({
               <th scope="row">{name}</th>
               <td>{frame.status(name) === 'up' ? 'up' : 'down'}</td>
               <td data-field="value">{isOther ? '' : formatReplicaValue(copy)}</td>
-              <td>{isOther ? 'not in the replica set' : formatAge(ageOf(copy, latest))}</td>
+              <td>{isOther ? 'not in the replica set' : formatReplicaFreshness(replicaFreshnessOf(copy, latest))}</td>
               <td>{inWrite.includes(name) ? '✓' : ''}</td>
               <td>{inRead.includes(name) ? '✓' : ''}</td>
               {hasHints && (
@@ -73,7 +80,7 @@ export function QuorumTable({
                     .join(', ')}
                 </td>
               )}
-              {sides.length > 0 && <td>{sideOf(sides, name)?.letter}</td>}
+              {sides.length > 0 && <td>{findPartitionSide(sides, name)?.letter}</td>}
               {notes.size > 0 && <td>{notes.get(name)?.text}</td>}
             </tr>
           )
@@ -88,7 +95,7 @@ export function QuorumTable({
             </td>
             <td>{formatQuorumCount(put.need, 'ack')} (W)</td>
             <td>{put.acks.join(', ')}</td>
-            <td>{outcomeText(put.status)}</td>
+            <td>{formatPutStatus(put.status)}</td>
           </tr>
         )}
         {get && (
@@ -98,13 +105,13 @@ export function QuorumTable({
             <td>{formatQuorumCount(get.need, 'response')} (R)</td>
             <td>{get.answers.map(({ from, copy }) => `${formatReplicaValue(copy)} from ${from}`).join(', ')}</td>
             <td>
-              {answerText(get.status, get.copy)}
-              {missed && ` (stale: ${whereText(missed)})`}
+              {formatGetResult(get.status, get.copy)}
+              {missed && ` (stale: ${summarizeMissedPut(missed)})`}
             </td>
           </tr>
         )}
       </DataTable>
-      {comparison && <ComparisonTable shown={comparison} />}
+      {comparison && <MerkleComparisonTable shown={comparison} />}
     </TableView>
   )
 }

@@ -3,12 +3,12 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { frameFocus } from '../../scene/focus.ts'
 import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
-import type { Thumbnail } from '../lab.ts'
-import { layOut } from './drawing/layout.ts'
-import { quorumMarks } from './drawing/marks.ts'
+import type { LabThumbnail } from '../lab.ts'
+import { layOutQuorumStage } from './drawing/layout.ts'
+import { layOutQuorumShapes } from './drawing/marks.ts'
 import { QuorumFigure } from './figure/QuorumFigure.tsx'
-import { castOf } from './picture/cast.ts'
-import { shownOf } from './picture/shown.ts'
+import { quorumParticipantsOf } from './picture/cast.ts'
+import { displayedOperationsAt } from './picture/shown.ts'
 
 const LAYERS = { sets: true, ways: false } as const
 const ZOOM = 0.42
@@ -25,26 +25,26 @@ function QuorumThumbnail({
   width: number
   height: number
 }) {
-  const marks = useMemo(() => {
-    const shown = shownOf(frame)
+  const shapes = useMemo(() => {
+    const shown = displayedOperationsAt(frame)
     // Nodes that do not store the key are omitted.
-    const whole = castOf(frame, config as QuorumConfig, [], shown.key)
-    const cast = { ...whole, others: [], order: whole.replicas }
-    const layout = layOut(cast, width, height, ZOOM)
+    const allParticipants = quorumParticipantsOf(frame, config as QuorumConfig, [], shown.key)
+    const participants = { ...allParticipants, others: [], order: allParticipants.replicas }
+    const layout = layOutQuorumStage(participants, width, height, ZOOM)
     const focus = frameFocus(frame)
-    return quorumMarks({ frame, focus, shown, cast, layout, selected: undefined }, LAYERS)
+    return layOutQuorumShapes({ frame, focus, shown, cast: participants, layout, selected: undefined }, LAYERS)
   }, [frame, config, width, height])
   return (
     <>
       <WithoutLabels>
-        <QuorumFigure marks={marks} zoom={ZOOM} />
+        <QuorumFigure marks={shapes} zoom={ZOOM} />
       </WithoutLabels>
-      <ThumbnailMessages messages={marks.messages} />
+      <ThumbnailMessages messages={shapes.messages} />
     </>
   )
 }
 
-export const thumbnail: Thumbnail = {
+export const thumbnail: LabThumbnail = {
   lab: 'quorum',
   Drawing: QuorumThumbnail,
 }

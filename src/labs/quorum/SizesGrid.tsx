@@ -1,10 +1,10 @@
 import { type CSSProperties, type KeyboardEvent, useId } from 'react'
-import { movedCell } from './explore/grid.ts'
+import { gridCellAfterKey } from './explore/grid.ts'
 import styles from './SizesGrid.module.css'
 import { sizesAround } from './sizes.ts'
 import type { QuorumSizes } from './sliders/worstCase.ts'
 
-export interface GridCell {
+export interface QuorumSizesCell {
   readonly text: string
   /** The value in full, for screen readers. */
   readonly label: string
@@ -21,7 +21,7 @@ export const MAX_WIDE_COLUMNS = 7
  *
  * @param maxSize A larger table shows only this many rows and columns around the chosen cell.
  */
-export function SizesGrid({
+export function QuorumSizesGrid({
   name,
   sizes: { n, w, r },
   maxSize,
@@ -31,7 +31,7 @@ export function SizesGrid({
   name: string
   sizes: QuorumSizes
   maxSize: number
-  cellOf(w: number, r: number): GridCell
+  cellOf(w: number, r: number): QuorumSizesCell
   onChoose(sizes: Pick<QuorumSizes, 'w' | 'r'>): void
 }) {
   const id = useId()
@@ -39,7 +39,7 @@ export function SizesGrid({
   const columns = sizesAround(r, n, maxSize)
   const isDense = columns.length > MAX_WIDE_COLUMNS
   const move = (event: KeyboardEvent) => {
-    const to = event.altKey || event.metaKey ? undefined : movedCell(event, { row: w - 1, column: r - 1 }, n, n)
+    const to = event.altKey || event.metaKey ? undefined : gridCellAfterKey(event, { row: w - 1, column: r - 1 }, n, n)
     if (to === undefined) return
     event.preventDefault()
     event.stopPropagation()

@@ -1,6 +1,6 @@
 import { quorumMissProbability } from '../../protocols/quorum/subsets.ts'
-import { percentText } from './picture/chances.ts'
-import { type GridCell, MAX_WIDE_COLUMNS, SizesGrid } from './SizesGrid.tsx'
+import { formatWholePercent } from './picture/chances.ts'
+import { MAX_WIDE_COLUMNS, type QuorumSizesCell, QuorumSizesGrid } from './SizesGrid.tsx'
 import { MAX_SLIDER_N } from './sizes.ts'
 import type { QuorumSizes } from './sliders/worstCase.ts'
 
@@ -12,12 +12,18 @@ export function StalenessGrid({
   sizes: QuorumSizes
   onChoose(sizes: Pick<QuorumSizes, 'w' | 'r'>): void
 }) {
-  const cellOf = (w: number, r: number): GridCell => {
+  const cellOf = (w: number, r: number): QuorumSizesCell => {
     const risk = quorumMissProbability(sizes.n, w, r)
-    const label = percentText(risk)
+    const label = formatWholePercent(risk)
     return { text: sizes.n > MAX_WIDE_COLUMNS ? label.replace('%', '') : label, label, risk }
   }
   return (
-    <SizesGrid name="Chance of a stale read" sizes={sizes} maxSize={MAX_SLIDER_N} cellOf={cellOf} onChoose={onChoose} />
+    <QuorumSizesGrid
+      name="Chance of a stale read"
+      sizes={sizes}
+      maxSize={MAX_SLIDER_N}
+      cellOf={cellOf}
+      onChoose={onChoose}
+    />
   )
 }

@@ -1,8 +1,8 @@
-import type { LabContents, PageEntry } from '../lab.ts'
+import type { LabContents, LabPageEntry } from '../lab.ts'
 
 /** The group headings in the quorum lab's scenario picker. */
-const SETS = 'Read and write quorums'
-const ORDER_OF_GETS = 'Read repair and linearizability'
+const QUORUMS = 'Read and write quorums'
+const READ_CONSISTENCY = 'Read repair and linearizability'
 const DYNAMO = 'Techniques from Dynamo'
 const CAP = 'CAP theorem'
 const LEADERS = 'Leaders and update order'
@@ -14,73 +14,73 @@ const CHALLENGES = 'Challenges'
  * @param experiments Creates the entry for the Experiments page, which all labs share, from a short hint for the
  * picker.
  */
-export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
+export const quorumContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
     {
       name: 'quorum-sliders',
       title: 'Quorum overlap',
-      group: SETS,
+      group: QUORUMS,
       keywords: 'lecture sliders choose N W R W + R > N W > N/2 majority stale read chance',
     },
     {
       name: 'quorum-put-at-3-get-at-3',
       title: 'Quorums tolerate a crashed replica',
-      group: SETS,
+      group: QUORUMS,
       keywords: 'lecture overlap crash availability put at 3 get at 3 one down',
     },
     {
       name: 'quorum-put-k14',
       title: 'A write succeeds although N3 fails',
-      group: SETS,
+      group: QUORUMS,
       keywords: 'lecture refuse ack replica set put(K14, V14) fails on N3',
     },
     {
       name: 'quorum-n3-alone-nil',
       title: 'With R = 1, a read misses the write',
-      group: SETS,
+      group: QUORUMS,
       keywords: 'lecture stale N3 alone answers NIL',
     },
     {
       name: 'quorum-overlap',
       title: 'Read and write quorums always overlap',
-      group: SETS,
+      group: QUORUMS,
       keywords: 'lecture W + R > N intersection fresh write set read set',
     },
     {
       name: 'quorum-stale-read',
       title: 'A stale read with W + R ≤ N',
-      group: SETS,
+      group: QUORUMS,
       keywords: 'PBS staleness eventual consistency late write',
     },
     {
       name: 'quorum-lost-copy',
       title: 'W + R = N + 1 fails after a lost disk',
-      group: SETS,
+      group: QUORUMS,
       keywords: 'wipe durability NIL copy replica',
     },
     {
       name: 'quorum-lost-copy-overlap',
       title: 'W + R = N + 2 survives a lost disk',
-      group: SETS,
+      group: QUORUMS,
       keywords: 'wipe durability copy replica',
     },
     {
       name: 'quorum-read-repair',
       title: 'Read repair updates a stale replica',
-      group: ORDER_OF_GETS,
+      group: READ_CONSISTENCY,
       keywords: 'get asynchronous',
     },
     {
       name: 'quorum-new-then-old',
       title: 'Quorum reads are not linearizable',
-      group: ORDER_OF_GETS,
+      group: READ_CONSISTENCY,
       keywords: 'linearizability history consistency regular register new then old',
       opensInKeySteps: true,
     },
     {
       name: 'quorum-write-back',
       title: 'Write-back makes reads linearizable',
-      group: ORDER_OF_GETS,
+      group: READ_CONSISTENCY,
       keywords: 'linearizable linearizability history ABD atomic register',
     },
     {
@@ -169,14 +169,15 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       id: 'explore',
       title: 'Explore N, W and R',
       hint: 'Calculate overlap, staleness and availability',
-      load: async () => (await import('./explore/ExplorePage.tsx')).ExplorePage,
+      load: async () => (await import('./explore/ExplorePage.tsx')).QuorumExplorePage,
     },
     {
       id: 'history',
       title: 'Check your own history',
       hint: 'Test a log of reads and writes for linearizability',
-      load: async () => (await import('./history/HistoryPage.tsx')).HistoryPage,
-      urlStateForText: async (name, text) => (await import('./history/ownHistory.ts')).addressOfText(name, text),
+      load: async () => (await import('./history/HistoryPage.tsx')).HistoryCheckPage,
+      urlStateForText: async (name, text) =>
+        (await import('./history/ownHistory.ts')).historyUrlStateForText(name, text),
     },
     {
       id: 'leaders',

@@ -1,13 +1,13 @@
 import { create } from 'zustand'
 
-interface Cutting {
+interface PartitionGestureState {
   /** Whether drawing a line across the figure partitions the network. True while the partition form is open. */
   readonly armed: boolean
   arm(on: boolean): void
 }
 
 /** Stores whether the user is about to partition the network. */
-export const useCutting = create<Cutting>((set) => ({
+export const usePartitionGesture = create<PartitionGestureState>((set) => ({
   armed: false,
   arm: (armed) => set({ armed }),
 }))

@@ -1,18 +1,18 @@
 import { editScenario, getRunBeingEdited } from '../../store/editScenario.ts'
 import { isAtEndOfRun } from '../../ui/SummarySlot.tsx'
 import { LAST_STEP } from '../showOutcome.ts'
-import { replicaSlider } from './replicaSlider.ts'
-import { formatSizeNames, withQuorums } from './sizes.ts'
-import { isSliderRun, setSliderSizes } from './sliders/sliderRun.ts'
+import { createReplicaCountEditor } from './replicaSlider.ts'
+import { formatSizeNames, withQuorumSizes } from './sizes.ts'
+import { isQuorumSliderRun, setSliderSizes } from './sliders/sliderRun.ts'
 import type { QuorumSizes } from './sliders/worstCase.ts'
 
 /** One shared instance for the page, so that restoring N also restores the scenario. */
-const withN = replicaSlider()
+const withN = createReplicaCountEditor()
 
 /** Reruns the open scenario with a different N, W or R. The slider scenario continues to show the worst case. */
-export function editSizes(change: Pick<QuorumSizes, 'n'> | Partial<Omit<QuorumSizes, 'n'>>): void {
+export function editQuorumSizes(change: Pick<QuorumSizes, 'n'> | Partial<Omit<QuorumSizes, 'n'>>): void {
   const run = getRunBeingEdited()
-  if (run !== undefined && isSliderRun(run)) setSliderSizes(change, isAtEndOfRun(run) ? LAST_STEP : undefined)
+  if (run !== undefined && isQuorumSliderRun(run)) setSliderSizes(change, isAtEndOfRun(run) ? LAST_STEP : undefined)
   else if ('n' in change) editScenario('N', (old) => withN(old, change.n))
-  else editScenario(formatSizeNames(change), (old) => withQuorums(old, change))
+  else editScenario(formatSizeNames(change), (old) => withQuorumSizes(old, change))
 }

@@ -2,4 +2,4 @@ import { commonTerms } from '../../scene/glossary/common.ts'
 import { quorumTerms } from '../../scene/glossary/quorums.ts'
 import type { Glossary } from '../../scene/terms.ts'
 
-export const glossary: Glossary = { ...commonTerms, ...quorumTerms }
+export const quorumGlossary: Glossary = { ...commonTerms, ...quorumTerms }

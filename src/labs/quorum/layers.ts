@@ -1,8 +1,8 @@
 /** The layers of the figure, in the order of their toggles. */
-export const LAYERS = [
+export const QUORUM_LAYERS = [
   { name: 'sets', label: 'Quorums', on: true },
   { name: 'ways', label: 'Past messages', on: true },
   { name: 'table', label: 'Table view', on: false },
 ] as const
 
-export type LayerName = (typeof LAYERS)[number]['name']
+export type QuorumLayerName = (typeof QUORUM_LAYERS)[number]['name']

@@ -2,11 +2,11 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { usePlayer } from '../../store/player.ts'
 import { whenRecorded } from '../../store/steppingMode.ts'
-import type { Destination, Lessons } from '../lesson.ts'
-import { LAST_STEP, showOutcome } from '../showOutcome.ts'
-import { withConfig } from './sizes.ts'
-import { sliderLesson } from './sliders/lesson.ts'
-import { isSliderRun } from './sliders/sliderRun.ts'
+import type { LabLessons, LessonLink } from '../lesson.ts'
+import { editAndShowOutcome, LAST_STEP } from '../showOutcome.ts'
+import { withQuorumConfig } from './sizes.ts'
+import { quorumSliderLesson } from './sliders/lesson.ts'
+import { isQuorumSliderRun } from './sliders/sliderRun.ts'
 
 /**
  * Runs a changed scenario and shows the step that answers the question.
@@ -14,7 +14,7 @@ import { isSliderRun } from './sliders/sliderRun.ts'
  * @param operation The index of the read or write whose return is that step. By default, the last step is shown.
  */
 function rerun(change: (scenario: Scenario) => Scenario, operation?: number): void {
-  showOutcome('the scenario', change)
+  editAndShowOutcome('the scenario', change)
   if (operation === undefined) return
   void whenRecorded(({ recording }) =>
     usePlayer.getState().seek(recording.operationRecords[operation]?.returnedStep ?? LAST_STEP),
@@ -22,20 +22,20 @@ function rerun(change: (scenario: Scenario) => Scenario, operation?: number): vo
 }
 
 const setConfig = (change: Partial<QuorumConfig>, operation?: number) => () =>
-  rerun((old) => withConfig(old, change), operation)
+  rerun((old) => withQuorumConfig(old, change), operation)
 
 const setActions = (change: (actions: readonly ScenarioAction[]) => ScenarioAction[]) => () =>
   rerun((old) => ({ ...old, actions: change(old.actions) }))
 
-const to = (title: string, name: string): Destination => ({ title, path: `/quorum/quorum-${name}` })
+const linkTo = (title: string, name: string): LessonLink => ({ title, path: `/quorum/quorum-${name}` })
 
-const CHORD: Destination = { title: 'Chord', path: '/chord' }
+const CHORD: LessonLink = { title: 'Chord', path: '/chord' }
 const DYNAMO = 'Dynamo paper'
 const LECTURE_2 = 'Lecture 2'
 
-export const lessons: Lessons = {
+export const quorumLessons: LabLessons = {
   byScenario: {
-    'quorum-sliders': sliderLesson({ n: 3, w: 2, r: 2 }),
+    'quorum-sliders': quorumSliderLesson({ n: 3, w: 2, r: 2 }),
     'quorum-overlap': {
       subject: 'Every pair of quorums',
       source: 'slide 3',
@@ -46,7 +46,7 @@ export const lessons: Lessons = {
         label: 'Set R = 1',
         run: setConfig({ r: 1 }, 7),
       },
-      next: to('A lost disk', 'lost-copy'),
+      next: linkTo('A lost disk', 'lost-copy'),
     },
     'quorum-lost-copy': {
       subject: 'A lost disk',
@@ -58,7 +58,7 @@ export const lessons: Lessons = {
         label: 'Set R = 3',
         run: setConfig({ r: 3 }, 1),
       },
-      next: to('A larger overlap', 'lost-copy-overlap'),
+      next: linkTo('A larger overlap', 'lost-copy-overlap'),
     },
     'quorum-lost-copy-overlap': {
       subject: 'A larger overlap',
@@ -74,7 +74,7 @@ export const lessons: Lessons = {
           { do: 'get', client: 'reader', key: 'x', from: ['N1', 'N2', 'N5'] },
         ]),
       },
-      next: to('A write fails on N3', 'put-k14'),
+      next: linkTo('A write fails on N3', 'put-k14'),
     },
     'quorum-put-k14': {
       subject: 'A write fails on one replica',
@@ -86,7 +86,7 @@ export const lessons: Lessons = {
         label: 'Set W = 3',
         run: setConfig({ w: 3 }, 0),
       },
-      next: to('Reading one replica', 'n3-alone-nil'),
+      next: linkTo('Reading one replica', 'n3-alone-nil'),
     },
     'quorum-n3-alone-nil': {
       subject: 'Reading one replica',
@@ -109,7 +109,7 @@ export const lessons: Lessons = {
         label: 'Set R = 2',
         run: setConfig({ r: 2 }, 2),
       },
-      next: to('Eventual consistency', 'stale-read'),
+      next: linkTo('Eventual consistency', 'stale-read'),
     },
     'quorum-stale-read': {
       subject: 'Eventual consistency',
@@ -120,7 +120,7 @@ export const lessons: Lessons = {
         label: 'Set R = 5',
         run: setConfig({ r: 5 }, 2),
       },
-      next: to('Read repair', 'read-repair'),
+      next: linkTo('Read repair', 'read-repair'),
     },
     'quorum-read-repair': {
       subject: 'Read repair',
@@ -132,7 +132,7 @@ export const lessons: Lessons = {
         label: 'Turn off read repair',
         run: setConfig({ read: 'none' }),
       },
-      next: to('Linearizability', 'new-then-old'),
+      next: linkTo('Linearizability', 'new-then-old'),
     },
     'quorum-new-then-old': {
       subject: 'Linearizability',
@@ -143,7 +143,7 @@ export const lessons: Lessons = {
         label: 'Use blocking read repair',
         run: setConfig({ read: 'blockingRepair' }, 2),
       },
-      next: to('Write-back', 'write-back'),
+      next: linkTo('Write-back', 'write-back'),
     },
     'quorum-write-back': {
       subject: 'Write-back',
@@ -155,7 +155,7 @@ export const lessons: Lessons = {
         label: 'Turn off write-back',
         run: setConfig({ read: 'none' }, 2),
       },
-      next: to('Last write wins', 'lost-update'),
+      next: linkTo('Last write wins', 'lost-update'),
     },
     'quorum-lost-update': {
       subject: 'Last write wins',
@@ -166,7 +166,7 @@ export const lessons: Lessons = {
         label: 'Correct the clock',
         run: () => rerun((old) => ({ ...old, actions: old.actions.filter((one) => one.do !== 'clockSkew') }), 2),
       },
-      next: to('Vector clocks', 'siblings'),
+      next: linkTo('Vector clocks', 'siblings'),
     },
     'quorum-siblings': {
       subject: 'Vector clocks',
@@ -178,7 +178,7 @@ export const lessons: Lessons = {
         label: 'Use timestamps',
         run: setConfig({ versions: 'timestamp' }, 2),
       },
-      next: to('Sloppy quorums', 'sloppy'),
+      next: linkTo('Sloppy quorums', 'sloppy'),
     },
     'quorum-sloppy': {
       subject: 'Sloppy quorums',
@@ -190,7 +190,7 @@ export const lessons: Lessons = {
         label: 'Use strict quorums',
         run: setConfig({ sloppy: false, hintedHandoff: false }, 0),
       },
-      next: to('Merkle trees', 'merkle'),
+      next: linkTo('Merkle trees', 'merkle'),
     },
     'quorum-merkle': {
       subject: 'Anti-entropy',
@@ -206,7 +206,7 @@ export const lessons: Lessons = {
           { do: 'antiEntropy', node: 'N1', with: 'N3' },
         ]),
       },
-      next: to('Update order', 'order-lost'),
+      next: linkTo('Update order', 'order-lost'),
     },
     'quorum-order-lost': {
       subject: 'Update order',
@@ -218,7 +218,7 @@ export const lessons: Lessons = {
         label: 'Write “c”',
         run: setActions((actions) => [...actions, { do: 'put', client: 'bob', key: 'x', value: 'c' }]),
       },
-      next: to('Versions', 'order-kept'),
+      next: linkTo('Versions', 'order-kept'),
     },
     'quorum-order-kept': {
       subject: 'Versions',
@@ -230,7 +230,7 @@ export const lessons: Lessons = {
         label: 'Set bob’s clock back',
         run: setActions((actions) => [{ do: 'clockSkew', node: 'bob', ms: -50, at_ms: 0 }, ...actions]),
       },
-      next: to('Asynchronous replication', 'leader-lost'),
+      next: linkTo('Asynchronous replication', 'leader-lost'),
     },
     'quorum-leader-lost': {
       subject: 'Asynchronous replication',
@@ -242,7 +242,7 @@ export const lessons: Lessons = {
         label: 'Compare the two runs',
         path: '/quorum/leaders',
       },
-      next: to('Synchronous replication', 'leader-kept'),
+      next: linkTo('Synchronous replication', 'leader-kept'),
     },
     'quorum-leader-kept': {
       subject: 'Synchronous replication',
@@ -258,7 +258,7 @@ export const lessons: Lessons = {
           { do: 'get', client: 'reader', key: 'x' },
         ]),
       },
-      next: to('The CAP theorem', 'cap-stock'),
+      next: linkTo('The CAP theorem', 'cap-stock'),
     },
     'quorum-cap-stock': {
       subject: 'CAP: choosing consistency',
@@ -270,7 +270,7 @@ export const lessons: Lessons = {
         label: 'Choose availability',
         run: setConfig({ unreachable: 'answerLocal' }, 2),
       },
-      next: to('Choosing availability', 'cap-views'),
+      next: linkTo('Choosing availability', 'cap-views'),
     },
     'quorum-cap-views': {
       subject: 'CAP: choosing availability',
@@ -285,7 +285,8 @@ export const lessons: Lessons = {
       next: CHORD,
     },
   },
-  forEdited: (opened) => (isSliderRun(opened) ? sliderLesson(opened.scenario.config as QuorumConfig) : undefined),
+  forEdited: (opened) =>
+    isQuorumSliderRun(opened) ? quorumSliderLesson(opened.scenario.config as QuorumConfig) : undefined,
   fallback: {
     suggestion: {
       question: 'For which values of N, W and R can a read be stale?',

@@ -6,12 +6,12 @@ import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
 /** The maximum number of "Compare with" items in a replica's menu. */
-const MOST_PEERS = 4
+const MAX_PEERS = 4
 /** The clock skew that the menu applies to a client. */
 const SKEW_ms = 50
 
 /** Returns the menu items for a replica or client. The inspector also shows the first two as buttons. */
-export function nodeActions(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
+export function quorumNodeActions(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
   const isReplica = config.nodes.includes(node)
   if (frame.status(node) !== 'up') {
     return [
@@ -59,12 +59,12 @@ function replicaActions(node: QuorumNodeName, frame: Frame<unknown>, config: Quo
 /** Returns the replicas that share at least one known key with the node. */
 function peersOf(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): QuorumNodeName[] {
   const replicasOf = createReplicaPlacement(config)
-  const asked = frame.operations.map(({ description }) => (description as { key: string }).key)
-  const keys = [...new Set([...asked, ...Object.keys(config.placement)])]
-  const homes = keys.map(replicasOf).filter((names) => names.includes(node))
+  const usedKeys = frame.operations.map(({ description }) => (description as { key: string }).key)
+  const keys = [...new Set([...usedKeys, ...Object.keys(config.placement)])]
+  const replicaSets = keys.map(replicasOf).filter((names) => names.includes(node))
   return config.nodes
-    .filter((name) => name !== node && homes.some((names) => names.includes(name)))
-    .slice(0, MOST_PEERS)
+    .filter((name) => name !== node && replicaSets.some((names) => names.includes(name)))
+    .slice(0, MAX_PEERS)
 }
 
 function clientActions(node: QuorumNodeName, frame: Frame<unknown>): MenuItem[] {

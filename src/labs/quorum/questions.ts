@@ -49,18 +49,18 @@ const askOverlap: QuestionGenerator = (step, trace) => {
 const askStale: QuestionGenerator = (step, trace) => {
   const { recording } = trace
   const get = recording.operationRecords.find(({ returnedStep }) => returnedStep === step.index)?.operation
-  const judged = (get?.judgement as QuorumOperationVerdict | undefined)?.get
-  if (get === undefined || judged === undefined) return undefined
+  const evaluation = (get?.judgement as QuorumOperationVerdict | undefined)?.get
+  if (get === undefined || evaluation === undefined) return undefined
   const { answers, copy } = get.result as QuorumGetResult
-  const last = findPutByVersion(judged.newest, recording.operationsAt(step.index))
+  const last = findPutByVersion(evaluation.newest, recording.operationsAt(step.index))
   const before = last ? `The write of ${last.value} had` : 'No write had'
   return {
     kind: 'stale',
     prompt: say`${describeStepTrigger(step, trace)} The read now returns. Is its result fresh or stale?`,
     given: 'A read is stale if it misses a write that completed before the read began.',
     choices: [
-      { label: 'Fresh', isRight: judged.fresh },
-      { label: 'Stale', isRight: !judged.fresh },
+      { label: 'Fresh', isRight: evaluation.fresh },
+      { label: 'Stale', isRight: !evaluation.fresh },
     ],
     reason: `${before} completed before the read began. The newest value from ${answers.map(({ from }) => from).join(', ')} was ${formatReplicaValue(copy)}.`,
   }

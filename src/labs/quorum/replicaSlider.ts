@@ -1,6 +1,6 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { withConfig, withReplicas } from './sizes.ts'
+import { withQuorumConfig, withReplicaCount } from './sizes.ts'
 
 /**
  * Changes N reversibly. A smaller N removes replicas from gets and a larger N adds nodes, so applying each change to
@@ -9,42 +9,49 @@ import { withConfig, withReplicas } from './sizes.ts'
  *
  * @returns A function that returns a scenario with a different N.
  */
-export function replicaSlider(): (scenario: Scenario, n: number) => Scenario {
+export function createReplicaCountEditor(): (scenario: Scenario, n: number) => Scenario {
   let base: Scenario | undefined
   return (scenario, n) => {
-    base = (base && continued(base, scenario)) ?? scenario
-    return withReplicas(base, n)
+    base = (base && updateBase(base, scenario)) ?? scenario
+    return withReplicaCount(base, n)
   }
 }
 
 /** Returns `base` with the user's later edits applied, or undefined if `scenario` was not derived from `base`. */
-function continued(base: Scenario, scenario: Scenario): Scenario | undefined {
-  const begun = base.config as QuorumConfig
-  const now = scenario.config as QuorumConfig
-  const moved = withReplicas(base, now.n)
-  const then = moved.config as QuorumConfig
-  const isMoved =
-    sameData(now.nodes, then.nodes) &&
-    sameData(now.placement, then.placement) &&
-    isMostOf(scenario.actions, moved.actions)
-  if (!isMoved) return undefined
+function updateBase(base: Scenario, scenario: Scenario): Scenario | undefined {
+  const baseConfig = base.config as QuorumConfig
+  const currentConfig = scenario.config as QuorumConfig
+  const moved = withReplicaCount(base, currentConfig.n)
+  const expectedConfig = moved.config as QuorumConfig
+  const isDerivedFromBase =
+    sameData(currentConfig.nodes, expectedConfig.nodes) &&
+    sameData(currentConfig.placement, expectedConfig.placement) &&
+    matchesIgnoringMessageActions(scenario.actions, moved.actions)
+  if (!isDerivedFromBase) return undefined
   // Restore W and R if a smaller N had lowered them, but keep values that the user chose.
-  const w = now.w === then.w ? begun.w : now.w
-  const r = now.r === then.r ? begun.r : now.r
-  const config: QuorumConfig = { ...now, n: begun.n, nodes: begun.nodes, placement: begun.placement, w, r }
-  const before = { ...scenario, config: begun, actions: base.actions }
-  return sameData(config, begun) ? before : withConfig(before, config)
+  const w = currentConfig.w === expectedConfig.w ? baseConfig.w : currentConfig.w
+  const r = currentConfig.r === expectedConfig.r ? baseConfig.r : currentConfig.r
+  const config: QuorumConfig = {
+    ...currentConfig,
+    n: baseConfig.n,
+    nodes: baseConfig.nodes,
+    placement: baseConfig.placement,
+    w,
+    r,
+  }
+  const before = { ...scenario, config: baseConfig, actions: base.actions }
+  return sameData(config, baseConfig) ? before : withQuorumConfig(before, config)
 }
 
 /**
  * Whether `actions` equals `all`, except for missing user actions on messages. An edit removes such actions if their
  * messages no longer exist (`edit` in store/byHand.ts).
  */
-function isMostOf(actions: readonly ScenarioAction[], all: readonly ScenarioAction[]): boolean {
+function matchesIgnoringMessageActions(actions: readonly ScenarioAction[], all: readonly ScenarioAction[]): boolean {
   let found = 0
   for (const action of all) {
     const next = actions[found]
-    if (next !== undefined && sameData(deedOf(next), deedOf(action))) found++
+    if (next !== undefined && sameData(comparableAction(next), comparableAction(action))) found++
     else if (action.message === undefined) return false
   }
   return found === actions.length
@@ -54,7 +61,7 @@ function isMostOf(actions: readonly ScenarioAction[], all: readonly ScenarioActi
  * Returns an action without its milestone. For a user action, also removes the step and message numbers, which change
  * between runs.
  */
-function deedOf({
+function comparableAction({
   mark: _mark,
   mark_id: _markId,
   at_event: _event,

@@ -1,7 +1,7 @@
-import type { Sign } from '../lab.ts'
+import type { LegendEntry } from '../lab.ts'
 
 /** The legend entries of the quorum lab. */
-export const quorumSigns: readonly Sign[] = [
+export const quorumLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>

@@ -19,32 +19,32 @@ export const formatSizeNames = (change: object): string =>
     .join(' and ')
 
 /** Returns the scenario with different quorum sizes, or a different number of follower acks. */
-export function withQuorums(
+export function withQuorumSizes(
   scenario: Scenario,
   quorums: { readonly w?: number; readonly r?: number; readonly ackAfter?: number },
 ): Scenario {
-  return withConfig(scenario, quorums)
+  return withQuorumConfig(scenario, quorums)
 }
 
 /** Returns the scenario with a changed configuration. Removes action milestones whose labels may no longer be true. */
-export function withConfig(scenario: Scenario, change: Partial<QuorumConfig>): Scenario {
+export function withQuorumConfig(scenario: Scenario, change: Partial<QuorumConfig>): Scenario {
   const old = scenario.config as QuorumConfig
   const config: QuorumConfig = { ...old, ...change }
-  const isTrue = (action: ScenarioAction) => staysTrue(action, config, config.scheme !== old.scheme)
-  return { ...scenario, config, actions: scenario.actions.map((one) => (isTrue(one) ? one : unmarked(one))) }
+  const isMarkValid = (action: ScenarioAction) => isMarkStillValid(action, config, config.scheme !== old.scheme)
+  return { ...scenario, config, actions: scenario.actions.map((one) => (isMarkValid(one) ? one : withoutMark(one))) }
 }
 
 /**
  * Whether an action's milestone label is still true with different quorums or policies. The action itself is repeated,
  * but a refused write may lead to a different write quorum, and a get may contact more replicas than it lists.
  */
-function staysTrue({ do: verb, from }: ScenarioAction, { r }: QuorumConfig, hasOtherScheme: boolean): boolean {
+function isMarkStillValid({ do: verb, from }: ScenarioAction, { r }: QuorumConfig, hasOtherScheme: boolean): boolean {
   if (verb === 'put') return true
   if (hasOtherScheme || verb === 'refuse') return false
   return verb !== 'get' || from === undefined || (from as readonly string[]).length >= r
 }
 
-function unmarked(marked: ScenarioAction): ScenarioAction {
+function withoutMark(marked: ScenarioAction): ScenarioAction {
   const { mark: _mark, mark_id: _markId, ...action } = marked
   return action as ScenarioAction
 }
@@ -53,10 +53,10 @@ function unmarked(marked: ScenarioAction): ScenarioAction {
  * Returns the scenario with a different N. W and R are limited to N, and nodes are added if there are too few. Each
  * explicit placement is truncated, or extended with the next nodes.
  */
-export function withReplicas(scenario: Scenario, n: number): Scenario {
+export function withReplicaCount(scenario: Scenario, n: number): Scenario {
   const old = scenario.config as QuorumConfig
   const clients = new Set(scenario.actions.flatMap(({ client }) => (typeof client === 'string' ? [client] : [])))
-  const nodes = withEnough(old.nodes, n, clients)
+  const nodes = withMinimumNodeCount(old.nodes, n, clients)
   const placement = Object.fromEntries(
     Object.entries(old.placement).map(([key, replicas]) => {
       const others = nodes.filter((name) => !replicas.includes(name))
@@ -77,7 +77,7 @@ export function withReplicas(scenario: Scenario, n: number): Scenario {
 }
 
 /** Adds nodes with unused names (N1, N2 and so on) until there are at least `count`. */
-function withEnough(nodes: readonly string[], count: number, taken: ReadonlySet<string>): string[] {
+function withMinimumNodeCount(nodes: readonly string[], count: number, taken: ReadonlySet<string>): string[] {
   const names = [...nodes]
   for (let i = 1; names.length < count; i++) {
     const name = `N${i}`

@@ -8,7 +8,7 @@ import {
 import { formatVectorClock, type ReplicaValue, type WriteVersion } from '../../protocols/quorum/versions.ts'
 
 /** Shortens a text to at most `length` characters, ending in an ellipsis. */
-export function cut(text: string, length: number): string {
+export function truncateLabel(text: string, length: number): string {
   return text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`
 }
 
@@ -16,30 +16,30 @@ const SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 
 const RULES = new Intl.PluralRules('en', { type: 'ordinal' })
 
 /** 1st, 2nd, 3rd. */
-export const ordinal = (place: number) => `${place}${SUFFIXES[RULES.select(place)]}`
+export const formatOrdinal = (position: number) => `${position}${SUFFIXES[RULES.select(position)]}`
 
 /** The read repair policy. It determines the label of the messages that a get writes to outdated replicas. */
 export type ReadPolicy = QuorumConfig['read']
 
 /** Returns a label that is short enough for a message capsule. */
-export function shortLabel(message: QuorumMessage, read: ReadPolicy = 'none'): string {
-  const text = cut(formatQuorumMessage(message), 10)
+export function shortQuorumMessageLabel(message: QuorumMessage, read: ReadPolicy = 'none'): string {
+  const text = truncateLabel(formatQuorumMessage(message), 10)
   if (message.kind === 'repair') return `${read === 'writeBack' ? 'write back' : 'repair'} ${text}`
-  if (message.kind === 'write' && message.home !== undefined) return `${text} for ${cut(message.home, 8)}`
+  if (message.kind === 'write' && message.home !== undefined) return `${text} for ${truncateLabel(message.home, 8)}`
   return message.kind === 'handoff' ? `hint ${text}` : text
 }
 
-export function outcomeText(status: QuorumOperationStatus): string {
+export function formatPutStatus(status: QuorumOperationStatus): string {
   return status === 'pending' ? 'waiting' : status
 }
 
 /** Returns the value that a get returned, or else its status. */
-export function answerText(status: QuorumOperationStatus, copy: ReplicaValue | null | undefined): string {
+export function formatGetResult(status: QuorumOperationStatus, copy: ReplicaValue | null | undefined): string {
   if (status === 'ok') return formatReplicaValue(copy)
   return status === 'pending' ? 'waiting' : status
 }
 
 /** Formats a version for the inspector: its vector clock, or its timestamp in milliseconds of virtual time. */
-export function versionText({ clock, timestamp_us, writer }: WriteVersion): string {
+export function formatVersion({ clock, timestamp_us, writer }: WriteVersion): string {
   return clock === undefined ? `written at ${timestamp_us / 1000} ms by ${writer}` : formatVectorClock(clock)
 }

@@ -6,19 +6,19 @@ import { Button } from '../../ui/Button.tsx'
 import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
 import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
 import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
-import { LAYERS } from './layers.ts'
-import { comeBack, nextValue, stop, timeActions } from './menus.ts'
+import { RAFT_LAYERS } from './layers.ts'
+import { getNextRaftPutValue, getRaftPauseAction, getRaftRecoverAction, getRaftTimerActions } from './menus.ts'
 import styles from './panes/panes.module.css'
-import type { Picture, Seen } from './picture/picture.ts'
+import type { RaftServerView, RaftViewModel } from './picture/picture.ts'
 
-const choice = (
+const createChoiceField = (
   name: string,
-  words: string,
+  label: string,
   options: readonly string[],
   initial = options[0] ?? '',
 ): ActionFormField => ({
   name,
-  label: words,
+  label,
   kind: 'choice',
   options,
   initial,
@@ -28,24 +28,24 @@ const choice = (
  * The action bar: client requests and faults that the user can trigger at any step. Each server's menu has more
  * actions.
  */
-export function RaftActions({ picture }: { picture: Picture }) {
+export function RaftActions({ picture }: { picture: RaftViewModel }) {
   const { frame, config, servers } = picture
   const opening = useExclusiveOpen()
   const form = (
-    words: string,
+    label: string,
     fields: ActionFormField[],
     onSubmit: (values: Readonly<Record<string, string>>) => boolean,
     submitLabel?: (values: Readonly<Record<string, string>>) => string,
-  ) => <ActionForm label={words} fields={fields} onSubmit={onSubmit} submitLabel={submitLabel} {...opening(words)} />
-  const doing = (verb: string) => (values: object) => performAction({ do: verb, ...values })
+  ) => <ActionForm label={label} fields={fields} onSubmit={onSubmit} submitLabel={submitLabel} {...opening(label)} />
+  const performerFor = (verb: string) => (values: object) => performAction({ do: verb, ...values })
   const leader =
     servers.find(({ name }) => name === findRaftLeader(frame)?.[0]) ??
     servers.find(({ isUp }) => isUp) ??
-    (servers[0] as Seen)
+    (servers[0] as RaftServerView)
   const down = servers.find(({ isUp }) => !isUp) ?? leader
   const follower = servers.find(({ s, isUp }) => isUp && s.role !== 'leader')
-  const asking: ActionFormField[] = [
-    choice('client', 'Client', config.clients),
+  const requestFields: ActionFormField[] = [
+    createChoiceField('client', 'Client', config.clients),
     { name: 'key', label: 'Key', kind: 'text', initial: 'x' },
   ]
   const minority = [config.clients[0], ...config.servers.slice(0, Math.floor(servers.length / 2))]
@@ -53,10 +53,14 @@ export function RaftActions({ picture }: { picture: Picture }) {
     <div className={styles.actions}>
       {form(
         'Write a value',
-        [...asking, { name: 'value', label: 'Value', kind: 'text', initial: nextValue(picture) }],
-        doing('put'),
+        [...requestFields, { name: 'value', label: 'Value', kind: 'text', initial: getNextRaftPutValue(picture) }],
+        performerFor('put'),
       )}
-      {form('Crash a server', [choice('node', 'Server', config.servers, leader.name)], doing('crash'))}
+      {form(
+        'Crash a server',
+        [createChoiceField('node', 'Server', config.servers, leader.name)],
+        performerFor('crash'),
+      )}
       {frame.networkPartition ? (
         <Button onClick={() => performAction({ do: 'heal' })}>Heal the network</Button>
       ) : (
@@ -75,16 +79,20 @@ export function RaftActions({ picture }: { picture: Picture }) {
         )
       )}
       <MoreActionsMenu>
-        {form('Read a value', asking, doing('get'))}
-        {form('Start an election', [choice('node', 'Server', config.servers, follower?.name)], doing('timeout'))}
-        {form('Pause a server', [choice('node', 'Server', config.servers, leader.name)], ({ node = '' }) =>
-          stop(node).run(),
+        {form('Read a value', requestFields, performerFor('get'))}
+        {form(
+          'Start an election',
+          [createChoiceField('node', 'Server', config.servers, follower?.name)],
+          performerFor('timeout'),
+        )}
+        {form('Pause a server', [createChoiceField('node', 'Server', config.servers, leader.name)], ({ node = '' }) =>
+          getRaftPauseAction(node).run(),
         )}
         {form(
-          `${comeBack(down.name, picture).label} a server`,
-          [choice('node', 'Server', config.servers, down.name)],
-          ({ node = '' }) => comeBack(node, picture).run(),
-          ({ node = '' }) => `${comeBack(node, picture).label} ${node}`,
+          `${getRaftRecoverAction(down.name, picture).label} a server`,
+          [createChoiceField('node', 'Server', config.servers, down.name)],
+          ({ node = '' }) => getRaftRecoverAction(node, picture).run(),
+          ({ node = '' }) => `${getRaftRecoverAction(node, picture).label} ${node}`,
         )}
         {form(
           'Change the members',
@@ -101,13 +109,13 @@ export function RaftActions({ picture }: { picture: Picture }) {
           ({ members }) => performAction({ do: 'change', members: members ? members.split(',') : [] }),
           () => 'Request membership change',
         )}
-        {timeActions(picture).map((item) => (
+        {getRaftTimerActions(picture).map((item) => (
           <Button key={item.label} title={item.hint} onClick={() => item.run()}>
             {item.label}
           </Button>
         ))}
       </MoreActionsMenu>
-      <PhoneViewMenu layers={LAYERS} />
+      <PhoneViewMenu layers={RAFT_LAYERS} />
     </div>
   )
 }

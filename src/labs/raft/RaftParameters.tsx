@@ -5,9 +5,9 @@ import { useSession } from '../../store/session.ts'
 import { LabeledSelect } from '../../ui/Choice.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { NumberStepper } from '../../ui/Stepper.tsx'
-import { fewestServers, withServers } from './edits.ts'
+import { getMinRaftServerCount, withRaftServerCount } from './edits.ts'
 
-const AMOUNTS = [
+const NUMERIC_PARAMETERS = [
   ['timeout_ms', 'Minimum election timeout', [12, 25, 50, 100, 150, 300, 800], (ms: number) => `${ms} ms`],
   ['spread_ms', 'Random extra timeout', [0, 1, 5, 25, 50, 150, 300], (ms: number) => `${ms} ms`],
   [
@@ -25,8 +25,8 @@ const SWITCHES = [
   ['noop', 'No-op after election'],
 ] as const
 
-const set = (what: string, values: Partial<RaftConfig>) =>
-  editScenario(what, (old) => ({ ...old, config: { ...(old.config as RaftConfig), ...values } }))
+const editConfig = (label: string, values: Partial<RaftConfig>) =>
+  editScenario(label, (old) => ({ ...old, config: { ...(old.config as RaftConfig), ...values } }))
 
 /** The controls for Raft's parameters. Each change reruns the scenario immediately. */
 export function RaftParameters() {
@@ -39,33 +39,33 @@ export function RaftParameters() {
         label="Servers"
         title="The number of servers at the start of the run. You cannot remove a server that appears in the scenario’s actions. To change the voting members during the run, use “Change the members”."
         value={config.servers.length}
-        min={fewestServers(scenario)}
+        min={getMinRaftServerCount(scenario)}
         max={MAX_RAFT_SERVERS}
-        onChange={(count) => editScenario('servers', (old) => withServers(old, count))}
+        onChange={(count) => editScenario('servers', (old) => withRaftServerCount(old, count))}
       />
-      {AMOUNTS.map(([field, what, usual, words]) => (
+      {NUMERIC_PARAMETERS.map(([field, label, presets, format]) => (
         <LabeledSelect
           key={field}
-          label={what}
-          options={Object.fromEntries([...usual, config[field]].map((value) => [value, words(value)]))}
+          label={label}
+          options={Object.fromEntries([...presets, config[field]].map((value) => [value, format(value)]))}
           value={String(config[field])}
-          onChange={(value) => set(`“${what}”`, { [field]: Number(value) })}
+          onChange={(value) => editConfig(`“${label}”`, { [field]: Number(value) })}
         />
       ))}
-      {SWITCHES.map(([field, what]) => (
+      {SWITCHES.map(([field, label]) => (
         <LabeledSelect
           key={field}
-          label={what}
+          label={label}
           options={{ off: 'Off', on: 'On' }}
           value={config[field] ? 'on' : 'off'}
-          onChange={(value) => set(`“${what}”`, { [field]: value === 'on' })}
+          onChange={(value) => editConfig(`“${label}”`, { [field]: value === 'on' })}
         />
       ))}
       <LabeledSelect
         label="Membership changes"
         options={{ joint: 'Joint consensus', single: 'One server at a time', direct: 'Direct (unsafe)' }}
         value={config.membership}
-        onChange={(membership) => set('membership', { membership })}
+        onChange={(membership) => editConfig('membership', { membership })}
       />
       <SeedStepper />
     </>

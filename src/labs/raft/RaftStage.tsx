@@ -10,26 +10,26 @@ import { StageFigure } from '../../ui/Figure.tsx'
 import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { type ElementSize, useElementSize } from '../../ui/useSize.ts'
-import { type Extent, planOf } from './drawing/plan.ts'
-import { onScreen, trafficOf } from './drawing/traffic.ts'
-import { Conditions } from './figure/Conditions.tsx'
+import { layOutRaftStage, type RaftRunExtent } from './drawing/plan.ts'
+import { layOutRaftMessages, transformMessageToScreen } from './drawing/traffic.ts'
+import { RaftStageAnnotations } from './figure/Conditions.tsx'
 import styles from './figure/figure.module.css'
-import { Logs } from './figure/Logs.tsx'
-import { Nodes } from './figure/Nodes.tsx'
-import { LAYERS } from './layers.ts'
-import { nodeActions } from './menus.ts'
-import type { Picture } from './picture/picture.ts'
+import { RaftLogs } from './figure/Logs.tsx'
+import { RaftNodes } from './figure/Nodes.tsx'
+import { RAFT_LAYERS } from './layers.ts'
+import { getRaftNodeActions } from './menus.ts'
+import type { RaftViewModel } from './picture/picture.ts'
 import { RaftActions } from './RaftActions.tsx'
 import { RaftTables } from './RaftTables.tsx'
-import { usePicture } from './usePicture.ts'
+import { useRaftViewModel } from './usePicture.ts'
 
 /** The Raft figure, which shows each server beside its log. */
 export function RaftStage() {
-  const picture = usePicture()
+  const picture = useRaftViewModel()
   return picture && <Stage picture={picture} />
 }
 
-function useExtent(): Extent {
+function useRunExtent(): RaftRunExtent {
   const { recording, length, scenario } = useSession(({ opened }) => opened) ?? {}
   return useMemo(() => {
     const states = recording
@@ -51,7 +51,7 @@ function useExtent(): Extent {
  * Returns the zoom and the space available for the figure. At a zoom of 2.1, the smallest text in presenter mode is 27
  * px.
  */
-function roomOf({ width, height }: ElementSize, presenting: boolean, pageZoom: number) {
+function getAvailableSpace({ width, height }: ElementSize, presenting: boolean, pageZoom: number) {
   const zoom = Math.max(
     1,
     presenting ? Math.min(2.1, 1.45 * pageZoom, width / 400, height / 260) : Math.min(1.4, width / 900, height / 500),
@@ -67,23 +67,25 @@ function roomOf({ width, height }: ElementSize, presenting: boolean, pageZoom: n
   }
 }
 
-function Stage({ picture }: { picture: Picture }) {
+function Stage({ picture }: { picture: RaftViewModel }) {
   const { config, frame } = picture
-  const { heartbeats, table } = useLayerVisibility(LAYERS)
+  const { heartbeats, table } = useLayerVisibility(RAFT_LAYERS)
   const presenting = useView((view) => view.presenting)
   const pageZoom = usePresenterZoom()
-  const extent = useExtent()
+  const extent = useRunExtent()
   const chosen = useView((view) => view.selected)
   const box = useRef<HTMLDivElement>(null)
   const selected = useSelectedNode()
   const size = useElementSize(box)
   const { plan, corner, zoom, messages } = useMemo(() => {
-    const room = roomOf(size ?? { width: 900, height: 500 }, presenting, pageZoom)
-    const laid = planOf(picture.config, extent, room.width, room.height)
+    const space = getAvailableSpace(size ?? { width: 900, height: 500 }, presenting, pageZoom)
+    const layout = layOutRaftStage(picture.config, extent, space.width, space.height)
     return {
-      ...room,
-      plan: laid,
-      messages: trafficOf(picture, laid, heartbeats).map((one) => onScreen(one, room.corner, room.zoom)),
+      ...space,
+      plan: layout,
+      messages: layOutRaftMessages(picture, layout, heartbeats).map((one) =>
+        transformMessageToScreen(one, space.corner, space.zoom),
+      ),
     }
   }, [picture, size, presenting, pageZoom, extent, heartbeats])
   return (
@@ -93,18 +95,18 @@ function Stage({ picture }: { picture: Picture }) {
       label={`Servers ${config.servers.join(', ')} with their logs`}
       ids={frame.addresses}
       selected={selected}
-      menuOf={(name) => nodeActions(name, picture)}
+      menuOf={(name) => getRaftNodeActions(name, picture)}
       staticLayer={
         <g className={styles.figure} transform={`translate(${formatSvgPoint(corner)}) scale(${zoom})`} data-key-object>
-          <Logs picture={picture} plan={plan} focusedServer={selected} />
-          <Nodes picture={picture} plan={plan} chosen={chosen} />
-          <Conditions picture={picture} plan={plan} />
+          <RaftLogs picture={picture} plan={plan} focusedServer={selected} />
+          <RaftNodes picture={picture} plan={plan} chosen={chosen} />
+          <RaftStageAnnotations picture={picture} plan={plan} />
         </g>
       }
       messages={messages}
       zoom={zoom}
       tableView={table && <RaftTables picture={picture} />}
-      layers={LAYERS}
+      layers={RAFT_LAYERS}
       actions={<RaftActions picture={picture} />}
     />
   )

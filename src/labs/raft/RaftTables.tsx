@@ -1,35 +1,35 @@
 import { formatRaftCommand } from '../../protocols/raft/words.ts'
 import { PlainDataTable, TableView } from '../../ui/TwinTable.tsx'
-import type { Picture, Seen } from './picture/picture.ts'
-import { machineWords, membersWords, requestsOf, roleWords } from './picture/words.ts'
+import type { RaftServerView, RaftViewModel } from './picture/picture.ts'
+import { formatRaftMembers, formatRaftRole, formatRaftStateMachine, listRaftClientRequests } from './picture/words.ts'
 
 /** The table view of the figure. */
-export function RaftTables({ picture: { servers, frame } }: { picture: Picture }) {
+export function RaftTables({ picture: { servers, frame } }: { picture: RaftViewModel }) {
   const length = Math.max(...servers.map(({ log }) => log.length))
   return (
     <TableView>
       <PlainDataTable
         caption="Servers"
         titles={['Server', 'Role', 'Term', 'Voted for', 'Times out in', 'Members', 'State machine']}
-        rows={servers.map((seen) => [
-          seen.name,
-          roleWords(seen),
-          seen.s.currentTerm,
-          seen.s.votedFor ?? '–',
-          seen.timeLeft ? `${seen.timeLeft.ms} ms` : seen.s.isHeld ? 'timer frozen' : '–',
-          membersWords(seen.configuration),
-          machineWords(seen.s),
+        rows={servers.map((server) => [
+          server.name,
+          formatRaftRole(server),
+          server.s.currentTerm,
+          server.s.votedFor ?? '–',
+          server.timeLeft ? `${server.timeLeft.ms} ms` : server.s.isHeld ? 'timer frozen' : '–',
+          formatRaftMembers(server.configuration),
+          formatRaftStateMachine(server.s),
         ])}
       />
       <PlainDataTable
         caption="Logs"
         titles={['Index', ...servers.map(({ name }) => name)]}
-        rows={Array.from({ length }, (_, i) => [i + 1, ...servers.map((seen) => entryWords(seen, i))])}
+        rows={Array.from({ length }, (_, i) => [i + 1, ...servers.map((server) => describeEntry(server, i))])}
       />
       <PlainDataTable
         caption="Requests"
         titles={['Client', 'Request', 'Result', 'Time']}
-        rows={requestsOf(frame).map(({ client, asked, answer, time }) => [client, asked, answer, time])}
+        rows={listRaftClientRequests(frame).map(({ client, asked, answer, time }) => [client, asked, answer, time])}
       />
       <PlainDataTable
         caption="Network partition"
@@ -40,7 +40,7 @@ export function RaftTables({ picture: { servers, frame } }: { picture: Picture }
   )
 }
 
-function entryWords({ s, log }: Seen, i: number): string {
+function describeEntry({ s, log }: RaftServerView, i: number): string {
   const entry = log[i]
   if (i < s.snapshot.lastIncludedIndex) return 'in the snapshot'
   return entry

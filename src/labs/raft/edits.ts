@@ -2,7 +2,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 
 /** Returns the smallest server count that still includes every server that the scenario refers to. */
-export function fewestServers({ config, actions }: Scenario): number {
+export function getMinRaftServerCount({ config, actions }: Scenario): number {
   const { servers, leader, members } = config as RaftConfig
   const named = [
     leader,
@@ -16,7 +16,7 @@ export function fewestServers({ config, actions }: Scenario): number {
  * Adds or removes servers at the end of the list. In a network partition, a new server joins the group of the last
  * server.
  */
-export function withServers(scenario: Scenario, count: number): Scenario {
+export function withRaftServerCount(scenario: Scenario, count: number): Scenario {
   const old = scenario.config as RaftConfig
   const stem = /^([A-Za-z]{1,4})\d+$/.exec(old.servers[0] ?? '')?.[1] ?? 'S'
   const added: string[] = []

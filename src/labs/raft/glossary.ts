@@ -2,4 +2,4 @@ import { commonTerms } from '../../scene/glossary/common.ts'
 import { raftTerms } from '../../scene/glossary/raft.ts'
 import type { Glossary } from '../../scene/terms.ts'
 
-export const glossary: Glossary = { ...commonTerms, ...raftTerms }
+export const raftGlossary: Glossary = { ...commonTerms, ...raftTerms }

@@ -1,4 +1,4 @@
-export const LAYERS = [
+export const RAFT_LAYERS = [
   { name: 'heartbeats', label: 'Heartbeats', on: true },
   { name: 'table', label: 'Table view', on: false },
 ] as const

@@ -1,15 +1,15 @@
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 import { performAction } from '../../store/perform.ts'
-import type { Destination, Lessons } from '../lesson.ts'
-import { inSequence } from '../lessonSequence.ts'
-import { showOutcome, showOutcomeWithConfig, showOutcomeWithout } from '../showOutcome.ts'
+import type { LabLessons, LessonLink } from '../lesson.ts'
+import { linkLessons } from '../lessonSequence.ts'
+import { editAndShowOutcome, showOutcomeWithConfig, showOutcomeWithoutLines } from '../showOutcome.ts'
 
-const CONCURRENCY: Destination = { title: 'Concurrency', path: '/threads' }
+const CONCURRENCY: LessonLink = { title: 'Concurrency', path: '/threads' }
 
 const changeConfig = showOutcomeWithConfig<RaftConfig>
 
-export const lessons: Lessons = {
-  byScenario: inSequence(
+export const raftLessons: LabLessons = {
+  byScenario: linkLessons(
     'raft',
     {
       'raft-election': {
@@ -32,7 +32,7 @@ export const lessons: Lessons = {
           question: 'If the two servers do not time out at the same moment, which term gets a leader?',
           label: 'Use random timeouts',
           run: () =>
-            showOutcome('the timeouts', (old) => ({
+            editAndShowOutcome('the timeouts', (old) => ({
               ...old,
               actions: old.actions.filter((action) => action.do !== 'timeout'),
             })),
@@ -47,7 +47,7 @@ export const lessons: Lessons = {
           question: 'Can the leader still commit the write if two of the five servers are down?',
           label: 'Crash S4 and S5 first',
           run: () =>
-            showOutcome('the crashed servers', (old) => ({
+            editAndShowOutcome('the crashed servers', (old) => ({
               ...old,
               actions: [{ do: 'crash', node: 'S4' }, { do: 'crash', node: 'S5' }, ...old.actions],
             })),
@@ -83,7 +83,7 @@ export const lessons: Lessons = {
         suggestion: {
           question: 'Do the logs still match if followers accept entries without checking the previous entry?',
           label: 'Disable the check',
-          run: () => showOutcomeWithout('append.match'),
+          run: () => showOutcomeWithoutLines('append.match'),
         },
       },
       'raft-figure-8': {
@@ -105,7 +105,7 @@ export const lessons: Lessons = {
         suggestion: {
           question: 'Could S5 win if servers voted without comparing logs?',
           label: 'Disable the log comparison',
-          run: () => showOutcomeWithout('vote.complete'),
+          run: () => showOutcomeWithoutLines('vote.complete'),
         },
       },
       'raft-figure-8-lost': {
@@ -116,7 +116,7 @@ export const lessons: Lessons = {
         suggestion: {
           question: 'With the rule, does client A still receive ok for the write that is lost?',
           label: 'Restore the rule',
-          run: () => showOutcomeWithout(),
+          run: () => showOutcomeWithoutLines(),
         },
       },
       'raft-two-leaders': {
@@ -160,7 +160,7 @@ export const lessons: Lessons = {
         suggestion: {
           question: 'Which value does the last read return if the servers do not detect duplicates?',
           label: 'Disable duplicate detection',
-          run: () => showOutcomeWithout('serve.known', 'commit.once'),
+          run: () => showOutcomeWithoutLines('serve.known', 'commit.once'),
         },
       },
       'raft-snapshot': {
@@ -193,7 +193,7 @@ export const lessons: Lessons = {
         suggestion: {
           question: 'Which value does client A read if S1 answers without that confirmation?',
           label: 'Skip the confirmation',
-          run: () => showOutcomeWithout('serve.confirm'),
+          run: () => showOutcomeWithoutLines('serve.confirm'),
         },
       },
     },

@@ -4,28 +4,28 @@ import { areRaftTimersFrozen } from '../../protocols/raft/cluster.ts'
 import type { RaftState } from '../../protocols/raft/state.ts'
 import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
-import type { Picture } from './picture/picture.ts'
+import type { RaftViewModel } from './picture/picture.ts'
 
-interface Deed extends MenuItem {
+interface ActionMenuItem extends MenuItem {
   /** Performs the action and returns whether it succeeded. */
   run(): boolean
 }
 
-const item = (words: string, hint: string, action: ScenarioAction, steps = 1): Deed => ({
-  label: words,
+const createMenuItem = (label: string, hint: string, action: ScenarioAction, steps = 1): ActionMenuItem => ({
+  label,
   hint,
   run: () => performAction(action, steps),
 })
 
 /** Returns a value that distinguishes the next put from earlier puts. */
-export const nextValue = ({ frame, servers }: Picture): string =>
+export const getNextRaftPutValue = ({ frame, servers }: RaftViewModel): string =>
   String(Math.max(frame.operations.length, ...servers.map(({ log }) => log.length)) + 1)
 
 /**
  * Returns the action that starts a node again: Resume if it is paused, Recover if it has crashed, or Restart if it is
  * running.
  */
-export function comeBack(node: Address, { frame }: Picture): Deed {
+export function getRaftRecoverAction(node: Address, { frame }: RaftViewModel): ActionMenuItem {
   const s = frame.state(node) as RaftState
   if (frame.status(node) === 'up')
     return {
@@ -36,55 +36,57 @@ export function comeBack(node: Address, { frame }: Picture): Deed {
       run: () => performAction({ do: 'crash', node }) && performAction({ do: 'recover', node }),
     }
   return s.role !== 'client' && s.isPaused
-    ? item('Resume', 'Let the paused server continue with its state unchanged', { do: 'recover', node })
-    : item('Recover', 'Start again with the state saved on disk', { do: 'recover', node })
+    ? createMenuItem('Resume', 'Let the paused server continue with its state unchanged', { do: 'recover', node })
+    : createMenuItem('Recover', 'Start again with the state saved on disk', { do: 'recover', node })
 }
 
-export const stop = (node: Address): Deed =>
-  item('Pause', 'Stop the server but keep its whole state', { do: 'pause', node }, 2)
+export const getRaftPauseAction = (node: Address): ActionMenuItem =>
+  createMenuItem('Pause', 'Stop the server but keep its whole state', { do: 'pause', node }, 2)
 
 /** Returns the actions currently available for a node, the most common first. */
-export function nodeActions(node: Address, picture: Picture): MenuItem[] {
+export function getRaftNodeActions(node: Address, picture: RaftViewModel): MenuItem[] {
   const s = picture.frame.state(node) as RaftState
-  if (picture.frame.status(node) !== 'up') return [comeBack(node, picture)]
-  const crash = item('Crash', 'Stop the node; a server loses all state that is not saved on disk', {
+  if (picture.frame.status(node) !== 'up') return [getRaftRecoverAction(node, picture)]
+  const crash = createMenuItem('Crash', 'Stop the node; a server loses all state that is not saved on disk', {
     do: 'crash',
     node,
   })
-  const who = s.role === 'client' ? { client: node } : { via: node }
-  const value = nextValue(picture)
-  const put = item('Put', `Write x = ${value}`, { do: 'put', key: 'x', value, ...who })
-  const get = item('Get', 'Read the value of x', { do: 'get', key: 'x', ...who })
+  const sender = s.role === 'client' ? { client: node } : { via: node }
+  const value = getNextRaftPutValue(picture)
+  const put = createMenuItem('Put', `Write x = ${value}`, { do: 'put', key: 'x', value, ...sender })
+  const get = createMenuItem('Get', 'Read the value of x', { do: 'get', key: 'x', ...sender })
   if (s.role === 'client') return [put, get, crash]
-  const leads = s.role === 'leader'
-  const followers = leads && s.isHeld ? picture.config.servers.filter((name) => name !== node) : []
+  const isLeader = s.role === 'leader'
+  const followers = isLeader && s.isHeld ? picture.config.servers.filter((name) => name !== node) : []
   return [
-    ...(leads ? [put, crash] : [item('Time out', 'Start an election now', { do: 'timeout', node }), crash, put]),
+    ...(isLeader
+      ? [put, crash]
+      : [createMenuItem('Time out', 'Start an election now', { do: 'timeout', node }), crash, put]),
     get,
-    ...followers.map((to) => item(`Replicate to ${to}`, '', { do: 'replicate', node, to })),
-    stop(node),
-    comeBack(node, picture),
+    ...followers.map((to) => createMenuItem(`Replicate to ${to}`, '', { do: 'replicate', node, to })),
+    getRaftPauseAction(node),
+    getRaftRecoverAction(node, picture),
     {
-      ...item('Take a snapshot', 'Replace the applied log entries with a snapshot', { do: 'snapshot', node }),
+      ...createMenuItem('Take a snapshot', 'Replace the applied log entries with a snapshot', { do: 'snapshot', node }),
       disabled: s.commitIndex <= s.snapshot.lastIncludedIndex,
     },
   ]
 }
 
 /** Returns the actions that affect the timers of all nodes. */
-export function timeActions({ frame, config }: Picture): MenuItem[] {
+export function getRaftTimerActions({ frame, config }: RaftViewModel): MenuItem[] {
   const steps = frame.addresses.length
   if (areRaftTimersFrozen(frame))
-    return [item('Unfreeze timers', 'Resume heartbeats and election timeouts', { do: 'release' }, steps)]
+    return [createMenuItem('Unfreeze timers', 'Resume heartbeats and election timeouts', { do: 'release' }, steps)]
   const ms = config.timeout_ms + config.spread_ms
   return [
-    item(
+    createMenuItem(
       'Freeze timers',
       'Stop all heartbeats and timeouts. Then use each server’s menu to start elections and send entries.',
       { do: 'hold' },
       steps,
     ),
-    item(`Extend the run by ${ms} ms`, 'Extend the run by at least this time, then step or play', {
+    createMenuItem(`Extend the run by ${ms} ms`, 'Extend the run by at least this time, then step or play', {
       do: 'advance',
       seconds: ms / 1000,
     }),

@@ -1,17 +1,17 @@
-import type { Sign } from '../lab.ts'
-import { EntryCell } from './figure/EntryCell.tsx'
+import type { LegendEntry } from '../lab.ts'
+import { RaftLogEntryCell } from './figure/EntryCell.tsx'
 import styles from './figure/figure.module.css'
-import { TimerArc } from './figure/Nodes.tsx'
+import { ElectionTimerArc } from './figure/Nodes.tsx'
 
-const cell = (is: 'committed' | 'open' | 'deleted') => (
-  <EntryCell entry={{ term: 2, command: { do: 'noop' } }} is={is} x={16} y={2} width={32} height={23} />
+const drawCell = (is: 'committed' | 'open' | 'deleted') => (
+  <RaftLogEntryCell entry={{ term: 2, command: { do: 'noop' } }} is={is} x={16} y={2} width={32} height={23} />
 )
 
-export const raftSigns: readonly Sign[] = [
+export const raftLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <g transform="translate(32 16)">
-        <TimerArc radius={13} part={0.6} />
+        <ElectionTimerArc radius={13} part={0.6} />
       </g>
     ),
     name: 'Election timeout',
@@ -26,14 +26,14 @@ export const raftSigns: readonly Sign[] = [
     meaning: 'Each dot is one cluster member. A filled dot means that the member voted for this candidate.',
   },
   {
-    drawing: cell('open'),
+    drawing: drawCell('open'),
     name: 'Log entry',
     meaning: 'The number is the entry’s term. The border is dashed until the server knows that the entry is committed.',
   },
   {
     drawing: (
       <>
-        {cell('committed')}
+        {drawCell('committed')}
         <path className={styles.committed} d="M16 29h32" />
       </>
     ),
@@ -41,7 +41,7 @@ export const raftSigns: readonly Sign[] = [
     meaning: 'The bar marks the entries that the server knows are committed (up to its commitIndex).',
   },
   {
-    drawing: cell('deleted'),
+    drawing: drawCell('deleted'),
     name: 'Deleted entry',
     meaning: 'The server deleted this entry in this step, because it conflicts with the leader’s log.',
   },

@@ -3,14 +3,17 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 import type { RaftState } from '../../protocols/raft/state.ts'
 import { useSession } from '../../store/session.ts'
-import { type Picture, pictureOf } from './picture/picture.ts'
+import { buildRaftViewModel, type RaftViewModel } from './picture/picture.ts'
 
 /** Returns the view model of the current frame, or undefined if no Raft scenario is open. */
-export function usePicture(): Picture | undefined {
+export function useRaftViewModel(): RaftViewModel | undefined {
   const frame = useSession(({ opened }) => opened?.frame)
   const scenario = useSession(({ opened }) => opened?.scenario)
   return useMemo(
-    () => (scenario?.lab === 'raft' ? pictureOf(frame as Frame<RaftState>, scenario.config as RaftConfig) : undefined),
+    () =>
+      scenario?.lab === 'raft'
+        ? buildRaftViewModel(frame as Frame<RaftState>, scenario.config as RaftConfig)
+        : undefined,
     [frame, scenario],
   )
 }

@@ -5,16 +5,16 @@ import { Button } from '../../ui/Button.tsx'
 import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
 import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
 import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
-import { maySubmit, switchMachine } from './menus.ts'
+import { canSubmitStackJob, crashOrRecoverMachine } from './menus.ts'
 import styles from './panes/panes.module.css'
-import type { Picture } from './picture/picture.ts'
-import { SWITCHES } from './switches.ts'
+import type { StackViewModel } from './picture/picture.ts'
+import { STACK_VIEW_OPTIONS } from './switches.ts'
 
 /** The actions that the user can perform at any step: crash or recover a machine, read a count, and submit the job. */
-export function StackActions({ picture }: { picture: Picture }) {
+export function StackActions({ picture }: { picture: StackViewModel }) {
   const { machines, active, frame } = picture
   const opening = useExclusiveOpen()
-  const ofMachine = (label: string, verb: 'crash' | 'recover') => {
+  const machineAction = (label: string, verb: 'crash' | 'recover') => {
     const options = machines
       .filter(({ isUp }) => isUp === (verb === 'crash'))
       .map(({ name }) => name)
@@ -25,7 +25,7 @@ export function StackActions({ picture }: { picture: Picture }) {
       <ActionForm
         label={label}
         fields={[{ name: 'node', label: 'Machine', kind: 'choice', options, initial }]}
-        onSubmit={({ node = initial }) => switchMachine(verb, node)}
+        onSubmit={({ node = initial }) => crashOrRecoverMachine(verb, node)}
         {...opening(label)}
       />
     )
@@ -33,7 +33,7 @@ export function StackActions({ picture }: { picture: Picture }) {
   const [word = ''] = writtenWordCounts(frame).keys()
   return (
     <div className={styles.actions}>
-      {ofMachine('Crash a machine', 'crash')}
+      {machineAction('Crash a machine', 'crash')}
       <MoreActionsMenu>
         <ActionForm
           label="Read a word count"
@@ -41,12 +41,12 @@ export function StackActions({ picture }: { picture: Picture }) {
           onSubmit={({ key }) => performAction({ do: 'get', key })}
           {...opening('get')}
         />
-        {ofMachine('Recover a machine', 'recover')}
-        <Button disabled={!maySubmit(picture)} onClick={() => performAction({ do: 'submit' })}>
+        {machineAction('Recover a machine', 'recover')}
+        <Button disabled={!canSubmitStackJob(picture)} onClick={() => performAction({ do: 'submit' })}>
           Submit the job
         </Button>
       </MoreActionsMenu>
-      <PhoneViewMenu layers={SWITCHES} />
+      <PhoneViewMenu layers={STACK_VIEW_OPTIONS} />
     </div>
   )
 }

@@ -5,10 +5,10 @@ import { useSession } from '../../store/session.ts'
 import { LabeledSelect } from '../../ui/Choice.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { NumberStepper } from '../../ui/Stepper.tsx'
-import { fewestMachines, withMachines, withPart } from './edits.ts'
+import { minStackMachineCount, withStackMachineCount, withStackPartConfig } from './edits.ts'
 
-const setting = (what: string, part: StackPartName, field: string) => (value: number | string) =>
-  editScenario(`“${what}”`, (old) => withPart(old, part, { [field]: Number(value) }))
+const setting = (label: string, part: StackPartName, field: string) => (value: number | string) =>
+  editScenario(`“${label}”`, (old) => withStackPartConfig(old, part, { [field]: Number(value) }))
 
 /** Form fields for the stack's parameters. A change reruns the scenario immediately. */
 export function StackParameters() {
@@ -31,7 +31,7 @@ export function StackParameters() {
     ['W', 'Write quorum: the number of replicas that must acknowledge a write', 'quorum', 'w', quorum.w, quorum.n],
     ['R', 'Read quorum: the number of replicas that must reply to a read', 'quorum', 'r', quorum.r, quorum.n],
   ] as const
-  const clocks = [
+  const timingSettings = [
     ['Worker timeout', 'mapreduce', 'timeout_s', mapreduce.timeout_s, [6, 10, 20, 30]],
     ['Agent report interval', 'mesos', 'report_interval_s', mesos.report_interval_s, [1, 3, 5, 15]],
     ['Datanode timeout', 'mapreduce', 'datanode_timeout_s', mapreduce.datanode_timeout_s, [6, 15, 30, 60]],
@@ -43,28 +43,28 @@ export function StackParameters() {
         label="Machines"
         title="Number of machines. You cannot remove a machine that an action in this scenario refers to"
         value={count}
-        min={fewestMachines(scenario)}
+        min={minStackMachineCount(scenario)}
         max={8}
-        onChange={(to) => editScenario('machines', (old) => withMachines(old, to))}
+        onChange={(to) => editScenario('machines', (old) => withStackMachineCount(old, to))}
       />
-      {sizes.map(([what, title, part, field, value, most]) => (
+      {sizes.map(([label, title, part, field, value, max]) => (
         <NumberStepper
           key={field}
-          label={what}
+          label={label}
           title={title}
           value={value}
           min={1}
-          max={most}
-          onChange={setting(what, part, field)}
+          max={max}
+          onChange={setting(label, part, field)}
         />
       ))}
-      {clocks.map(([what, part, field, value, usual]) => (
+      {timingSettings.map(([label, part, field, value, presets]) => (
         <LabeledSelect
           key={field}
-          label={what}
-          options={Object.fromEntries([...usual, value].map((s) => [s, `${s} s`]))}
+          label={label}
+          options={Object.fromEntries([...presets, value].map((s) => [s, `${s} s`]))}
           value={String(value)}
-          onChange={setting(what, part, field)}
+          onChange={setting(label, part, field)}
         />
       ))}
       <SeedStepper />

@@ -7,22 +7,22 @@ import { StageFigure } from '../../ui/Figure.tsx'
 import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { type ElementSize, useElementSize } from '../../ui/useSize.ts'
-import { planOf } from './drawing/plan.ts'
-import { extentOf } from './drawing/tiles.ts'
-import { CAPSULE_ZOOM, trafficOf } from './drawing/traffic.ts'
-import { Columns } from './figure/Columns.tsx'
+import { layOutStack } from './drawing/plan.ts'
+import { stackCellCapacityOf } from './drawing/tiles.ts'
+import { layOutStackMessages, STACK_CAPSULE_ZOOM } from './drawing/traffic.ts'
+import { StackMachineColumns } from './figure/Columns.tsx'
 import styles from './figure/figure.module.css'
-import { Heads } from './figure/Heads.tsx'
-import { Margins } from './figure/Margins.tsx'
-import { nodeActions } from './menus.ts'
-import { machineOf } from './picture/places.ts'
+import { StackLayerTitles } from './figure/Heads.tsx'
+import { StackMargins } from './figure/Margins.tsx'
+import { stackNodeActions } from './menus.ts'
+import { stackMachineOfNode } from './picture/places.ts'
 import { StackActions } from './StackActions.tsx'
 import { StackTables } from './StackTables.tsx'
-import { SWITCHES } from './switches.ts'
-import { usePicture } from './usePicture.ts'
+import { STACK_VIEW_OPTIONS } from './switches.ts'
+import { useStackViewModel } from './usePicture.ts'
 
 /** Returns the figure's zoom, origin and size. At a zoom of 2.08, the smallest text in presenter mode is 27 px. */
-function roomOf({ width, height }: ElementSize, presenting: boolean) {
+function availableSpaceOf({ width, height }: ElementSize, presenting: boolean) {
   const isPhone = width < 560
   const zoom = Math.max(
     1,
@@ -40,19 +40,19 @@ function roomOf({ width, height }: ElementSize, presenting: boolean) {
 
 /** Draws the machines as columns and the layers as rows. */
 export function StackStage() {
-  const picture = usePicture()
+  const model = useStackViewModel()
   const { recording, length } = useSession(({ opened }) => opened) ?? {}
-  const extent = useMemo(() => extentOf(recording?.steps.slice(0, length) ?? []), [recording, length])
-  const { upkeep, table } = useLayerVisibility(SWITCHES)
+  const capacity = useMemo(() => stackCellCapacityOf(recording?.steps.slice(0, length) ?? []), [recording, length])
+  const { upkeep, table } = useLayerVisibility(STACK_VIEW_OPTIONS)
   const chosen = useView((view) => view.selected)
   const selected = useSelectedNode()
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const presenting = useView((view) => view.presenting)
-  if (picture === undefined) return null
-  const { config, frame, machines } = picture
-  const { zoom, corner, width, height } = roomOf(size ?? { width: 1000, height: 560 }, presenting)
-  const plan = planOf(config, width, height)
+  if (model === undefined) return null
+  const { config, frame, machines } = model
+  const { zoom, corner, width, height } = availableSpaceOf(size ?? { width: 1000, height: 560 }, presenting)
+  const layout = layOutStack(config, width, height)
   return (
     <StageFigure
       label={`${machines.length} machines as columns, five layers as rows`}
@@ -60,27 +60,27 @@ export function StackStage() {
       size={size}
       ids={[...new Set([...machines.flatMap(({ name }) => nodesOnMachine(name).reverse()), ...frame.addresses])]}
       selected={selected}
-      menuTitle={(node) => machineOf(node, config) ?? String(node)}
-      menuOf={(node) => nodeActions(node, picture)}
+      menuTitle={(node) => stackMachineOfNode(node, config) ?? String(node)}
+      menuOf={(node) => stackNodeActions(node, model)}
       staticLayer={
         <g className={styles.figure} transform={`translate(${formatSvgPoint(corner)}) scale(${zoom})`} data-key-object>
-          <Columns picture={picture} plan={plan} extent={extent} chosen={chosen} />
-          <Margins picture={picture} plan={plan} chosen={chosen} />
+          <StackMachineColumns picture={model} plan={layout} extent={capacity} chosen={chosen} />
+          <StackMargins picture={model} plan={layout} chosen={chosen} />
         </g>
       }
-      messages={trafficOf(picture, plan, upkeep).map((one) => ({
+      messages={layOutStackMessages(model, layout, upkeep).map((one) => ({
         ...one,
         width: one.width * zoom,
         curve: {
           corners: one.curve.corners.map(({ x, y }) => ({ x: corner.x + x * zoom, y: corner.y + y * zoom })),
         },
       }))}
-      zoom={zoom * CAPSULE_ZOOM}
-      tableView={table && <StackTables picture={picture} />}
-      layers={SWITCHES}
-      actions={<StackActions picture={picture} />}
+      zoom={zoom * STACK_CAPSULE_ZOOM}
+      tableView={table && <StackTables picture={model} />}
+      layers={STACK_VIEW_OPTIONS}
+      actions={<StackActions picture={model} />}
     >
-      {!table && <Heads plan={plan} corner={corner} zoom={zoom} />}
+      {!table && <StackLayerTitles plan={layout} corner={corner} zoom={zoom} />}
     </StageFigure>
   )
 }

@@ -5,7 +5,7 @@ import { isStackMachineName } from '../../protocols/stack/names.ts'
 type Parts = StackConfig['parts']
 
 /** Limits the HDFS replication factor and N to the number of machines, and limits W and R to N. */
-function fitted(scenario: Scenario, { machines, parts }: StackConfig): Scenario {
+function withValidSizes(scenario: Scenario, { machines, parts }: StackConfig): Scenario {
   const { mapreduce, quorum } = parts
   const n = Math.min(quorum.n, machines.count)
   return {
@@ -21,16 +21,20 @@ function fitted(scenario: Scenario, { machines, parts }: StackConfig): Scenario 
   }
 }
 
-export function withMachines(scenario: Scenario, count: number): Scenario {
+export function withStackMachineCount(scenario: Scenario, count: number): Scenario {
   const { machines, parts } = scenario.config as StackConfig
-  return fitted(scenario, { machines: { ...machines, count }, parts })
+  return withValidSizes(scenario, { machines: { ...machines, count }, parts })
 }
 
-export function withPart<P extends keyof Parts>(scenario: Scenario, part: P, values: Partial<Parts[P]>): Scenario {
+export function withStackPartConfig<P extends keyof Parts>(
+  scenario: Scenario,
+  part: P,
+  values: Partial<Parts[P]>,
+): Scenario {
   const { machines, parts } = scenario.config as StackConfig
-  return fitted(scenario, { machines, parts: { ...parts, [part]: { ...parts[part], ...values } } })
+  return withValidSizes(scenario, { machines, parts: { ...parts, [part]: { ...parts[part], ...values } } })
 }
 
 /** Returns the smallest machine count that includes every machine named by the scenario's actions. It is at least 4. */
-export const fewestMachines = ({ actions }: Scenario): number =>
+export const minStackMachineCount = ({ actions }: Scenario): number =>
   Math.max(4, ...actions.map(({ node }) => (isStackMachineName(node) ? Number(String(node).slice(1)) : 0)))

@@ -6,7 +6,7 @@ import { mesosTerms } from '../../scene/glossary/mesos.ts'
 import { quorumTerms } from '../../scene/glossary/quorums.ts'
 import type { Glossary } from '../../scene/terms.ts'
 
-export const glossary: Glossary = {
+export const stackGlossary: Glossary = {
   ...commonTerms,
   ...mesosTerms,
   ...mapReduceTerms,

@@ -1,12 +1,12 @@
 import { performAction } from '../../store/perform.ts'
-import type { Destination, Lessons } from '../lesson.ts'
-import { inSequence } from '../lessonSequence.ts'
-import { switchMachine } from './menus.ts'
+import type { LabLessons, LessonLink } from '../lesson.ts'
+import { linkLessons } from '../lessonSequence.ts'
+import { crashOrRecoverMachine } from './menus.ts'
 
-const REVIEW: Destination = { title: 'Review quorums', path: '/quorum' }
+const REVIEW: LessonLink = { title: 'Review quorums', path: '/quorum' }
 
-export const lessons: Lessons = {
-  byScenario: inSequence(
+export const stackLessons: LabLessons = {
+  byScenario: linkLessons(
     'stack',
     {
       'stack-word-count': {
@@ -26,7 +26,7 @@ export const lessons: Lessons = {
         suggestion: {
           question: 'What does each layer do when machine w3 comes back?',
           label: 'Recover w3',
-          run: () => switchMachine('recover', 'w3'),
+          run: () => crashOrRecoverMachine('recover', 'w3'),
         },
       },
       'stack-replica-dies': {
@@ -36,7 +36,7 @@ export const lessons: Lessons = {
         suggestion: {
           question: 'Machine w6 also stores “rose”. Can the layers repair a second crash?',
           label: 'Crash w6',
-          run: () => switchMachine('crash', 'w6'),
+          run: () => crashOrRecoverMachine('crash', 'w6'),
         },
       },
     },

@@ -3,22 +3,23 @@ import { isStackMachineUp, mapReduceClusterIn, writtenWordCounts } from '../../p
 import { nodesOnMachine } from '../../protocols/stack/parts.ts'
 import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
-import type { Picture } from './picture/picture.ts'
-import { layerOf, machineOf, TITLES } from './picture/places.ts'
-import { zoomInto } from './zoom/zoomInto.ts'
+import type { StackViewModel } from './picture/picture.ts'
+import { STACK_LAYER_TITLES, stackLayerOfNode, stackMachineOfNode } from './picture/places.ts'
+import { openLayerInLab } from './zoom/zoomInto.ts'
 
 /** Crashes or recovers a machine. This takes one step for each node on the machine. */
-export const switchMachine = (verb: 'crash' | 'recover', node: string): boolean =>
+export const crashOrRecoverMachine = (verb: 'crash' | 'recover', node: string): boolean =>
   performAction({ do: verb, node }, nodesOnMachine(node).length)
 
-export const maySubmit = ({ frame }: Picture): boolean => mapReduceClusterIn(frame).client.phase === 'idle'
+export const canSubmitStackJob = ({ frame }: StackViewModel): boolean =>
+  mapReduceClusterIn(frame).client.phase === 'idle'
 
-const MOST_WORDS = 4
+const MAX_READ_ITEMS = 4
 
 /** Returns the menu items for a node, with the most common action first. */
-export function nodeActions(node: Address, picture: Picture): MenuItem[] {
-  const { frame, config, machines } = picture
-  const [name, layer] = [machineOf(node, config), layerOf(node)]
+export function stackNodeActions(node: Address, model: StackViewModel): MenuItem[] {
+  const { frame, config, machines } = model
+  const [name, layer] = [stackMachineOfNode(node, config), stackLayerOfNode(node)]
   const items: MenuItem[] = []
   if (name !== undefined)
     items.push(
@@ -26,15 +27,15 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
         ? {
             label: `Crash ${name}`,
             hint: 'Stops everything that runs on this machine, in all layers',
-            run: () => switchMachine('crash', name),
+            run: () => crashOrRecoverMachine('crash', name),
           }
         : {
             label: `Recover ${name}`,
             hint: 'Restarts the machine with the data on its disk',
-            run: () => switchMachine('recover', name),
+            run: () => crashOrRecoverMachine('recover', name),
           },
     )
-  else if (layer === 'mapreduce' && maySubmit(picture))
+  else if (layer === 'mapreduce' && canSubmitStackJob(model))
     items.push({
       label: 'Submit',
       hint: 'The client submits its MapReduce job',
@@ -42,15 +43,15 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
     })
   if (layer === 'quorum') {
     const words = machines.find((one) => one.name === name)?.words ?? writtenWordCounts(frame)
-    for (const key of [...words.keys()].slice(0, MOST_WORDS))
+    for (const key of [...words.keys()].slice(0, MAX_READ_ITEMS))
       items.push({ label: `Read “${key}”`, hint: '', run: () => performAction({ do: 'get', key }) })
   }
   return [
     ...items,
     {
-      label: `Open ${TITLES[layer]}`,
+      label: `Open ${STACK_LAYER_TITLES[layer]}`,
       hint: 'Shows this layer in its own lab, at the same step',
-      run: () => zoomInto(layer),
+      run: () => openLayerInLab(layer),
     },
   ]
 }

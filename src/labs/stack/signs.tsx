@@ -1,11 +1,11 @@
-import type { Sign } from '../lab.ts'
-import { Tile, type Tone } from './figure/Tile.tsx'
+import type { LegendEntry } from '../lab.ts'
+import { StackTile, type StackTileTone } from './figure/Tile.tsx'
 
-const tile = (tone: Tone, words: string, round: number) => (
-  <Tile box={{ x: 6, y: 4, width: 52, height: 24 }} tone={tone} round={round} wordings={[words]} />
+const tile = (tone: StackTileTone, label: string, round: number) => (
+  <StackTile box={{ x: 6, y: 4, width: 52, height: 24 }} tone={tone} round={round} wordings={[label]} />
 )
 
-export const stackSigns: readonly Sign[] = [
+export const stackLegend: readonly LegendEntry[] = [
   {
     drawing: tile('running', 'm0', 12),
     name: 'Task',
@@ -22,7 +22,7 @@ export const stackSigns: readonly Sign[] = [
     meaning: 'Resources that another framework uses, so the job cannot have them.',
   },
   {
-    drawing: <Tile box={{ x: 20, y: 3, width: 24, height: 26 }} tone="read" wordings={['1']} />,
+    drawing: <StackTile box={{ x: 20, y: 3, width: 24, height: 26 }} tone="read" wordings={['1']} />,
     name: 'Block',
     meaning: 'A replica of an HDFS block. The box is filled in when the current map task reads this replica.',
   },

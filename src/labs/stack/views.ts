@@ -1,20 +1,20 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { InvariantsPane } from '../../ui/Checks.tsx'
 import { CodePane } from '../../ui/CodePane.tsx'
-import type { LabViews, Pane } from '../lab.ts'
-import { glossary } from './glossary.ts'
-import { layerLanes } from './lanes.ts'
-import { lessons } from './lessons.ts'
-import { LayersPane } from './panes/LayersPane.tsx'
-import { StatePane } from './panes/StatePane.tsx'
+import type { LabViews, SidebarPane } from '../lab.ts'
+import { stackGlossary } from './glossary.ts'
+import { stackLayerLanes } from './lanes.ts'
+import { stackLessons } from './lessons.ts'
+import { StackLayersPane } from './panes/LayersPane.tsx'
+import { StackStatePane } from './panes/StatePane.tsx'
 import { StackParameters } from './StackParameters.tsx'
 import { StackStage } from './StackStage.tsx'
-import { stackSigns } from './signs.tsx'
+import { stackLegend } from './signs.tsx'
 
-const LAYERS_PANE: Pane = {
+const LAYERS_PANE: SidebarPane = {
   id: 'Layers',
   label: 'Layers',
-  Content: LayersPane,
+  Content: StackLayersPane,
   kind: 'state',
   showsInPresenterMode: true,
 }
@@ -31,7 +31,7 @@ export const stackViews: LabViews = {
     // The table of crash effects needs the whole height, so the code moves to a tab.
     { ...LAYERS_PANE, tabbed: true, appliesTo: hasCrash },
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true, appliesTo: hasCrash },
-    { id: 'State', label: 'State', Content: StatePane, kind: 'state', onlyNarrow: true },
+    { id: 'State', label: 'State', Content: StackStatePane, kind: 'state', onlyNarrow: true },
     {
       id: 'Checks',
       label: 'Invariants',
@@ -41,9 +41,9 @@ export const stackViews: LabViews = {
       showsInPresenterMode: true,
     },
   ],
-  lessons,
+  lessons: stackLessons,
   hasOpenEndedOperations: true,
-  glossary,
-  legend: stackSigns,
-  ...layerLanes,
+  glossary: stackGlossary,
+  legend: stackLegend,
+  ...stackLayerLanes,
 }

@@ -1,6 +1,6 @@
 import type { ThreadState } from '../../protocols/threads/state.ts'
 import { formatSvgPoint } from '../../scene/geometry.ts'
-import type { Picture } from './picture.ts'
+import type { ThreadsViewModel } from './picture.ts'
 import styles from './StatePane.module.css'
 
 const [LEFT, TOP, WIDTH, HEIGHT] = [72, 8, 230, 90]
@@ -9,13 +9,13 @@ const [LEFT, TOP, WIDTH, HEIGHT] = [72, 8, 230, 90]
  * Draws an interleaving of two threads as a path: A's lines move right, and B's lines move up. In the marked square,
  * both threads have read and neither has written.
  */
-export function PathGrid({
+export function InterleavingPathGrid({
   picture: {
     frame,
     survey: { code },
   },
 }: {
-  picture: Picture
+  picture: ThreadsViewModel
 }) {
   const ids = code.lineIdsOf('A')
   const at = (a: number, b: number) => ({

@@ -2,28 +2,28 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { programSetupOf } from '../../protocols/threads/code.ts'
 import type { ThreadProgramSetup } from '../../protocols/threads/state.ts'
 import { NodeChip } from '../../ui/NodeId.tsx'
-import { PathGrid } from './PathGrid.tsx'
-import { standingWords } from './picture.ts'
+import { InterleavingPathGrid } from './PathGrid.tsx'
+import { describeThreadStatus } from './picture.ts'
 import styles from './StatePane.module.css'
-import { usePicture } from './usePicture.ts'
+import { useThreadsViewModel } from './usePicture.ts'
 
 const fitsGrid = ({ program, threads, rounds }: ThreadProgramSetup) =>
   program === 'counter' && threads === 2 && rounds === 1
 
-export const hasPathGrid = (scenario: Scenario): boolean => fitsGrid(programSetupOf(scenario))
+export const hasInterleavingPathGrid = (scenario: Scenario): boolean => fitsGrid(programSetupOf(scenario))
 
 /**
  * Lists the locks and the next line of each thread. For two threads that each add once, shows the interleaving grid
  * instead.
  */
-export function StatePane() {
-  const picture = usePicture()
-  if (picture === undefined) return null
-  const { survey } = picture
+export function ThreadsStatePane() {
+  const model = useThreadsViewModel()
+  if (model === undefined) return null
+  const { survey } = model
   return (
     <section className={styles.pane} aria-label="Threads">
       {fitsGrid(survey.memory.setup) ? (
-        <PathGrid picture={picture} />
+        <InterleavingPathGrid picture={model} />
       ) : (
         <table>
           <thead>
@@ -36,14 +36,14 @@ export function StatePane() {
             </tr>
           </thead>
           <tbody>
-            {survey.threads.map((seen) => (
-              <tr key={seen.name}>
+            {survey.threads.map((thread) => (
+              <tr key={thread.name}>
                 <th scope="row">
-                  <NodeChip address={seen.name} tone={seen.phase === 'killed' ? 'down' : 'plain'} />
+                  <NodeChip address={thread.name} tone={thread.phase === 'killed' ? 'down' : 'plain'} />
                 </th>
-                <td>{seen.holds.join(', ')}</td>
-                <td className={survey.deadlocked.includes(seen.name) ? styles.dead : ''}>
-                  {standingWords(survey, seen)}
+                <td>{thread.holds.join(', ')}</td>
+                <td className={survey.deadlocked.includes(thread.name) ? styles.dead : ''}>
+                  {describeThreadStatus(survey, thread)}
                 </td>
               </tr>
             ))}

@@ -11,7 +11,7 @@ import { useSession } from '../../store/session.ts'
 import { LabeledSelect } from '../../ui/Choice.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { NumberStepper } from '../../ui/Stepper.tsx'
-import { turnsOf } from './picture.ts'
+import { threadTurnsOf } from './picture.ts'
 
 const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THREAD_PROGRAMS[name].title])) as Record<
   ThreadProgramName,
@@ -22,8 +22,8 @@ const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THRE
  * Edits the configuration. An interleaving that the user chose becomes the scenario's scripted actions, because its
  * step numbers no longer apply. Actions of removed threads are dropped.
  */
-function edit(what: string, change: (config: ThreadsConfig) => ThreadsConfig): void {
-  editScenario(what, (old) => {
+function edit(description: string, change: (config: ThreadsConfig) => ThreadsConfig): void {
+  editScenario(description, (old) => {
     const recording = getRunBeingEdited()?.recording
     if (recording === undefined) return old
     const before = old.config as ThreadsConfig
@@ -37,7 +37,7 @@ function edit(what: string, change: (config: ThreadsConfig) => ThreadsConfig): v
       .map(({ index, node }) => ({ do: 'crash', step: index, name: node as string }))
     const actions = old.actions.every(({ at_step }) => at_step === undefined)
       ? old.actions
-      : [...turnsOf(steps).map((turn) => ({ do: 'run', ...turn })), ...kills]
+      : [...threadTurnsOf(steps).map((turn) => ({ do: 'run', ...turn })), ...kills]
           .sort((a, b) => a.step - b.step)
           .map((one) => ({ do: one.do, node: one.name }))
     return {

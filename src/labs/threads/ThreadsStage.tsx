@@ -9,33 +9,33 @@ import { isAtEndOfRun } from '../../ui/SummarySlot.tsx'
 import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { type ElementSize, useElementSize } from '../../ui/useSize.ts'
-import { capsulesOf } from './drawing/capsules.ts'
-import { planOf } from './drawing/plan.ts'
-import { Dinner } from './figure/Dinner.tsx'
-import { Machine } from './figure/Machine.tsx'
-import { layersOf } from './layers.ts'
-import { Orders } from './orders/Orders.tsx'
-import type { Picture } from './picture.ts'
-import { leaveToChance, letRun, threadMenu } from './scheduling.ts'
+import { layOutThreadMessages } from './drawing/capsules.ts'
+import { layOutThreads } from './drawing/plan.ts'
+import { DiningPhilosophers } from './figure/Dinner.tsx'
+import { SharedMemoryFigure } from './figure/Machine.tsx'
+import { threadsViewLayers } from './layers.ts'
+import { InterleavingList } from './orders/Orders.tsx'
+import type { ThreadsViewModel } from './picture.ts'
+import { runThreadOneLine, scheduleThreadsRandomly, threadMenuItems } from './scheduling.ts'
 import styles from './ThreadsStage.module.css'
 import { ThreadsTables } from './ThreadsTables.tsx'
-import { Trace } from './trace/Trace.tsx'
-import { usePicture } from './usePicture.ts'
+import { ThreadTrace } from './trace/Trace.tsx'
+import { useThreadsViewModel } from './usePicture.ts'
 
 /** Draws the threads, next to either the lines that they have run or all interleavings of the program. */
 export function ThreadsStage() {
-  const picture = usePicture()
-  return picture && <Stage picture={picture} />
+  const model = useThreadsViewModel()
+  return model && <Stage picture={model} />
 }
 
 /** Returns the figure's area before zoom, and the side panel's area in pixels. A phone has no side panel. */
-function roomsOf({ width, height }: ElementSize, pageZoom: number, presenting: boolean, hasSide: boolean) {
+function availableAreasOf({ width, height }: ElementSize, pageZoom: number, presenting: boolean, hasSide: boolean) {
   const zoom = Math.max(
     1,
     Math.min(presenting ? pageZoom : 1.25, height / (presenting ? 320 : 540), width / (presenting ? 400 : 1000)),
   )
   const margin = width < 560 ? 8 : width < 860 ? 20 : 32
-  const high = Math.max(160, height - (presenting ? 12 : width < 560 ? 58 : 70))
+  const availableHeight = Math.max(160, height - (presenting ? 12 : width < 560 ? 58 : 70))
   const side = hasSide && width / zoom >= 640 ? Math.min(presenting ? 375 * zoom : 350, width * 0.44) : 0
   return {
     zoom,
@@ -43,13 +43,13 @@ function roomsOf({ width, height }: ElementSize, pageZoom: number, presenting: b
       x: margin / zoom,
       y: 4,
       width: (width - side - (side > 0 ? 3 : 2) * margin) / zoom,
-      height: high / zoom - 4,
+      height: availableHeight / zoom - 4,
     },
-    side: side > 0 && { right: margin, width: side, height: high },
+    side: side > 0 && { right: margin, width: side, height: availableHeight },
   }
 }
 
-function Stage({ picture }: { picture: Picture }) {
+function Stage({ picture }: { picture: ThreadsViewModel }) {
   const { survey } = picture
   const presenting = useView((view) => view.presenting)
   const chosen = useView((view) => view.selected)
@@ -61,15 +61,15 @@ function Stage({ picture }: { picture: Picture }) {
   const pageZoom = useFigureZoom()
   const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))
   // Presenter mode has no buttons, so the list appears automatically when the run ends.
-  const allLayers = useMemo(() => layersOf(presenting && isAtEnd), [presenting, isAtEnd])
+  const allLayers = useMemo(() => threadsViewLayers(presenting && isAtEnd), [presenting, isAtEnd])
   const layers = useLayerVisibility(allLayers)
-  const showsOrders = layers.orders && !isChallenge
+  const showsInterleavings = layers.orders && !isChallenge
   const drawn = useMemo(() => {
     if (size === undefined || layers.table) return undefined
-    const rooms = roomsOf(size, pageZoom, presenting, showsOrders || layers.trace)
-    const plan = planOf(picture.survey, rooms.room)
-    return { ...rooms, plan, messages: capsulesOf(picture, plan, rooms.zoom) }
-  }, [picture, size, pageZoom, presenting, layers, showsOrders])
+    const areas = availableAreasOf(size, pageZoom, presenting, showsInterleavings || layers.trace)
+    const layout = layOutThreads(picture.survey, areas.room)
+    return { ...areas, plan: layout, messages: layOutThreadMessages(picture, layout, areas.zoom) }
+  }, [picture, size, pageZoom, presenting, layers, showsInterleavings])
   const switches = allLayers.filter(({ name }) => !isChallenge || name !== 'orders')
   const { ready, code } = survey
   return (
@@ -80,14 +80,14 @@ function Stage({ picture }: { picture: Picture }) {
       ids={code.threads}
       selected={selected}
       menuTitle={(name) => `Thread ${name}`}
-      menuOf={(name) => threadMenu(survey, name as string)}
+      menuOf={(name) => threadMenuItems(survey, name as string)}
       staticLayer={
         drawn && (
           <g transform={`scale(${drawn.zoom})`} data-key-object>
             {drawn.plan.table ? (
-              <Dinner picture={picture} table={drawn.plan.table} chosen={chosen} />
+              <DiningPhilosophers picture={picture} table={drawn.plan.table} chosen={chosen} />
             ) : (
-              <Machine picture={picture} plan={drawn.plan} room={drawn.room} chosen={chosen} />
+              <SharedMemoryFigure picture={picture} plan={drawn.plan} room={drawn.room} chosen={chosen} />
             )}
           </g>
         )
@@ -106,7 +106,7 @@ function Stage({ picture }: { picture: Picture }) {
               key={name}
               aria-label={`Run thread ${name}`}
               aria-disabled={!ready.includes(name)}
-              onClick={() => ready.includes(name) && letRun(name)}
+              onClick={() => ready.includes(name) && runThreadOneLine(name)}
             >
               {name}
             </Button>
@@ -115,14 +115,14 @@ function Stage({ picture }: { picture: Picture }) {
             <Button
               title="Let the scheduler pick threads at random from now on"
               disabled={ready.length === 0}
-              onClick={leaveToChance}
+              onClick={scheduleThreadsRandomly}
             >
               Run at random
             </Button>
           )}
           {drawn?.side && !isChallenge && (
-            <Button onClick={() => useView.getState().setLayer('orders', !showsOrders)}>
-              {showsOrders ? 'Show this interleaving' : 'Show all interleavings'}
+            <Button onClick={() => useView.getState().setLayer('orders', !showsInterleavings)}>
+              {showsInterleavings ? 'Show this interleaving' : 'Show all interleavings'}
             </Button>
           )}
           <PhoneViewMenu layers={switches} />
@@ -131,7 +131,7 @@ function Stage({ picture }: { picture: Picture }) {
     >
       {drawn?.side && (
         <div className={styles.side} style={drawn.side}>
-          {showsOrders ? <Orders /> : <Trace picture={picture} />}
+          {showsInterleavings ? <InterleavingList /> : <ThreadTrace picture={picture} />}
         </div>
       )}
     </StageFigure>

@@ -1,6 +1,6 @@
 import type { ThreadsSnapshot } from '../../protocols/threads/survey.ts'
 import { PlainDataTable, TableView } from '../../ui/TwinTable.tsx'
-import { cellWords, localWords, standingWords } from './picture.ts'
+import { describeThreadStatus, formatSharedValue, formatThreadLocals } from './picture.ts'
 
 /** The table view of the figure, for screen readers and for reading exact values. */
 export function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
@@ -9,12 +9,12 @@ export function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
       <PlainDataTable
         caption="Threads"
         titles={['Thread', 'Next line', 'Local variables', 'Holds', 'Waits for']}
-        rows={survey.threads.map((seen) => [
-          seen.name,
-          standingWords(survey, seen),
-          localWords(seen).join(', '),
-          seen.holds.join(', '),
-          survey.waitsFor(seen).join(' or '),
+        rows={survey.threads.map((thread) => [
+          thread.name,
+          describeThreadStatus(survey, thread),
+          formatThreadLocals(thread).join(', '),
+          thread.holds.join(', '),
+          survey.waitsFor(thread).join(' or '),
         ])}
       />
       <PlainDataTable
@@ -23,7 +23,7 @@ export function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
         rows={Object.entries(survey.code.shared).map(([name, { kind }]) => [
           name,
           kind === 'tally' ? 'count' : kind,
-          cellWords(survey, name),
+          formatSharedValue(survey, name),
           survey.memory.cells[name]?.queue.join(', ') ?? '',
         ])}
       />

@@ -1,6 +1,6 @@
-import type { LabContents, PageEntry } from '../lab.ts'
+import type { LabContents, LabPageEntry } from '../lab.ts'
 
-export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
+export const threadsContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
     {
       name: 'threads-counter',

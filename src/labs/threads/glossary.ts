@@ -2,4 +2,4 @@ import { commonTerms } from '../../scene/glossary/common.ts'
 import { concurrencyTerms } from '../../scene/glossary/concurrency.ts'
 import type { Glossary } from '../../scene/terms.ts'
 
-export const glossary: Glossary = { ...commonTerms, ...concurrencyTerms }
+export const threadsGlossary: Glossary = { ...commonTerms, ...concurrencyTerms }

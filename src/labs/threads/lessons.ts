@@ -1,28 +1,28 @@
 import type { ThreadsConfig } from '../../protocols/threads/config.ts'
-import type { Destination, Lessons, Suggestion } from '../lesson.ts'
-import { inSequence } from '../lessonSequence.ts'
-import { showOutcome, showOutcomeWithConfig } from '../showOutcome.ts'
+import type { LabLessons, LessonLink, LessonSuggestion } from '../lesson.ts'
+import { linkLessons } from '../lessonSequence.ts'
+import { editAndShowOutcome, showOutcomeWithConfig } from '../showOutcome.ts'
 
-const CLOUD: Destination = { title: 'Cloud tiers', path: '/tiers/slowest' }
+const CLOUD: LessonLink = { title: 'Cloud tiers', path: '/tiers/slowest' }
 
 /** @param order The name of the thread that runs each line, one letter per line. */
 const runInOrder = (order: string) => order.split('').map((node) => ({ do: 'run', node }))
 
 /** Runs another variant of the program, with the threads scheduled in the same order. */
-const tryVariant = (question: string, label: string, variant: string): Suggestion => ({
+const tryVariant = (question: string, label: string, variant: string): LessonSuggestion => ({
   question,
   label,
   run: () => showOutcomeWithConfig<ThreadsConfig>('the variant', { variant }),
 })
 
-const DEADLOCK_CHALLENGE: Suggestion = {
+const DEADLOCK_CHALLENGE: LessonSuggestion = {
   question: 'Can you schedule two philosophers so that they deadlock?',
   label: 'Start the challenge',
   path: '/threads/threads-challenge-deadlock',
 }
 
-export const lessons: Lessons = {
-  byScenario: inSequence(
+export const threadsLessons: LabLessons = {
+  byScenario: linkLessons(
     'threads',
     {
       'threads-counter': {
@@ -34,7 +34,7 @@ export const lessons: Lessons = {
           question: 'What is the result if thread A finishes before thread B starts?',
           label: 'Run A, then B',
           run: () =>
-            showOutcome('the interleaving', (old) => ({
+            editAndShowOutcome('the interleaving', (old) => ({
               ...old,
               actions: runInOrder('AAABBB'),
             })),
@@ -60,7 +60,7 @@ export const lessons: Lessons = {
           question: 'Can three threads get in at once if a plain variable counts the free places?',
           label: 'Use a plain variable',
           run: () =>
-            showOutcome('the variant', (old) => ({
+            editAndShowOutcome('the variant', (old) => ({
               ...old,
               config: { ...(old.config as ThreadsConfig), variant: 'variable' },
               actions: runInOrder('ABCABCABC'),

@@ -6,7 +6,7 @@ import { describeThreadWait } from '../../protocols/threads/stuck.ts'
 import { type ThreadStatus, ThreadsSnapshot } from '../../protocols/threads/survey.ts'
 
 /** The view model of one frame in the threads lab. */
-export interface Picture {
+export interface ThreadsViewModel {
   readonly frame: Frame<ThreadsNodeState>
   readonly survey: ThreadsSnapshot
   /** The thread whose line has just run. */
@@ -15,7 +15,7 @@ export interface Picture {
   readonly lastAccess: (MemoryAccess & { readonly answer: MemoryAccessResult }) | undefined
 }
 
-export function pictureOf(frame: Frame<ThreadsNodeState>): Picture {
+export function buildThreadsViewModel(frame: Frame<ThreadsNodeState>): ThreadsViewModel {
   const survey = new ThreadsSnapshot(frame)
   const { last } = frame
   if (last?.before?.role !== 'thread' || isRoutineStep(last))
@@ -27,25 +27,25 @@ export function pictureOf(frame: Frame<ThreadsNodeState>): Picture {
 }
 
 /** A step in which a thread is scheduled, with the line that it runs. */
-export interface Turn {
+export interface ThreadTurn {
   readonly step: number
   readonly name: string
   readonly line: string
 }
 
-export function turnsOf(steps: readonly Step<unknown>[]): Turn[] {
+export function threadTurnsOf(steps: readonly Step<unknown>[]): ThreadTurn[] {
   return steps.flatMap(({ kind, index, node, before }) =>
     kind === 'timer' ? { step: index, name: node as string, line: (before as ThreadState).line as string } : [],
   )
 }
 
 /** Returns the last step of a line, after the memory has replied and all messages have arrived. */
-export function endOfLine(recording: Pick<Recording<unknown>, 'step'>, step: number): number {
+export function lastStepOfLine(recording: Pick<Recording<unknown>, 'step'>, step: number): number {
   const kind = recording.step(step + 1)?.kind
-  return kind === 'message' || kind === 'lost' ? endOfLine(recording, step + 1) : step
+  return kind === 'message' || kind === 'lost' ? lastStepOfLine(recording, step + 1) : step
 }
 
-export const PHASES = {
+export const THREAD_PHASE_LABELS = {
   ready: 'ready',
   running: 'running',
   waiting: 'blocked',
@@ -54,12 +54,14 @@ export const PHASES = {
 } as const
 
 /** Describes a thread's status, such as "waits for fork 2 (held by P2)". For a ready thread, returns its next line. */
-export function standingWords(survey: ThreadsSnapshot, seen: ThreadStatus): string {
-  if (seen.phase === 'waiting') return `waits for ${describeThreadWait(survey, seen)}`
-  return seen.phase === 'ready' ? (survey.code.lineAt(seen.state)?.text.trim() ?? '') : PHASES[seen.phase]
+export function describeThreadStatus(survey: ThreadsSnapshot, thread: ThreadStatus): string {
+  if (thread.phase === 'waiting') return `waits for ${describeThreadWait(survey, thread)}`
+  return thread.phase === 'ready'
+    ? (survey.code.lineAt(thread.state)?.text.trim() ?? '')
+    : THREAD_PHASE_LABELS[thread.phase]
 }
 
-export function localWords({ state: { locals, inbox } }: ThreadStatus): string[] {
+export function formatThreadLocals({ state: { locals, inbox } }: ThreadStatus): string[] {
   return [
     ...Object.entries(locals)
       .map(([name, value]) => `${name} = ${value}`)
@@ -69,7 +71,7 @@ export function localWords({ state: { locals, inbox } }: ThreadStatus): string[]
 }
 
 /** Formats the current value of a shared variable, lock, condition variable or barrier. */
-export function cellWords({ code, memory }: ThreadsSnapshot, name: string): string {
+export function formatSharedValue({ code, memory }: ThreadsSnapshot, name: string): string {
   const { value = 0, holder, queue = [] } = memory.cells[name] ?? {}
   switch (code.shared[name]?.kind) {
     case 'lock':

@@ -8,15 +8,15 @@ import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
-import { endOfLine } from './picture.ts'
+import { lastStepOfLine } from './picture.ts'
 
 /** Performs an action between two lines, after all threads have started, and moves the cursor to its result. */
-function betweenLines(action: ScenarioAction): boolean {
+function performBetweenLines(action: ScenarioAction): boolean {
   const { opened } = useSession.getState()
   if (opened === undefined) return false
   const { recording, cursor, scenario } = opened
   const started = ThreadProgramCode.of(programSetupOf(scenario)).threads.length
-  const at_step = endOfLine(recording, Math.max(started, cursor))
+  const at_step = lastStepOfLine(recording, Math.max(started, cursor))
   usePlayer.getState().seek(at_step)
   if (!performAction({ ...action, at_step })) return false
   // The new branch may not be fully recorded yet.
@@ -24,38 +24,38 @@ function betweenLines(action: ScenarioAction): boolean {
     const now = useSession.getState().opened
     if (now?.isRecording) return
     stop()
-    if (now !== undefined) useSession.getState().goTo(endOfLine(now.recording, now.recording.stopAfter(at_step)))
+    if (now !== undefined) useSession.getState().goTo(lastStepOfLine(now.recording, now.recording.stopAfter(at_step)))
   }
   const stop = useSession.subscribe(show)
   show()
   return true
 }
 
-export const letRun = (node: string): boolean => betweenLines({ do: 'run', node })
+export const runThreadOneLine = (node: string): boolean => performBetweenLines({ do: 'run', node })
 
-export const leaveToChance = (): boolean => betweenLines({ do: 'chance' })
+export const scheduleThreadsRandomly = (): boolean => performBetweenLines({ do: 'chance' })
 
 /** Replaces the scenario's interleaving with this order and goes back to the start. */
-export function takeOrder(order: readonly Address[]): void {
+export function applyInterleaving(order: readonly Address[]): void {
   // Keep the list open in presenter mode, although the run is no longer at its end.
   useView.getState().setLayer('orders', true)
   editScenario('the interleaving', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
 }
 
-export function threadMenu({ threads }: ThreadsSnapshot, name: string): MenuItem[] {
+export function threadMenuItems({ threads }: ThreadsSnapshot, name: string): MenuItem[] {
   const phase = threads.find((one) => one.name === name)?.phase
   return [
     {
       label: `Run thread ${name}`,
       hint: 'The thread runs one line. Then you choose again.',
       disabled: phase !== 'ready',
-      run: () => letRun(name),
+      run: () => runThreadOneLine(name),
     },
     {
       label: 'Kill thread',
       hint: 'The thread stops and never releases its locks',
       disabled: phase === 'done' || phase === 'killed',
-      run: () => betweenLines({ do: 'crash', node: name }),
+      run: () => performBetweenLines({ do: 'crash', node: name }),
     },
   ]
 }

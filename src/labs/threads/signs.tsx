@@ -1,10 +1,10 @@
-import type { Sign } from '../lab.ts'
+import type { LegendEntry } from '../lab.ts'
 import styles from './figure/figure.module.css'
-import { WaitArrow } from './figure/marks.tsx'
+import { WaitForArrow } from './figure/marks.tsx'
 
-const arrow = (isDead: boolean) => <WaitArrow from="A" to="B" d="M6 26Q32 -6 58 26" isDead={isDead} />
+const arrow = (isDead: boolean) => <WaitForArrow from="A" to="B" d="M6 26Q32 -6 58 26" isDead={isDead} />
 
-export const threadsSigns: readonly Sign[] = [
+export const threadsLegend: readonly LegendEntry[] = [
   {
     drawing: arrow(false),
     name: 'Waits for',

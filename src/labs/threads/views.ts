@@ -2,11 +2,11 @@ import type { ThreadsConfig } from '../../protocols/threads/config.ts'
 import { invariantsOfOtherPrograms } from '../../protocols/threads/properties.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
 import type { LabViews } from '../lab.ts'
-import { glossary } from './glossary.ts'
-import { lessons } from './lessons.ts'
-import { OrdersPane, ThreadsChecks, ThreadsCode } from './panes.tsx'
-import { hasPathGrid, StatePane } from './StatePane.tsx'
-import { threadsSigns } from './signs.tsx'
+import { threadsGlossary } from './glossary.ts'
+import { threadsLessons } from './lessons.ts'
+import { InterleavingsPane, ThreadsCode, ThreadsInvariantsPane } from './panes.tsx'
+import { hasInterleavingPathGrid, ThreadsStatePane } from './StatePane.tsx'
+import { threadsLegend } from './signs.tsx'
 import { ThreadsParameters } from './ThreadsParameters.tsx'
 import { ThreadsStage } from './ThreadsStage.tsx'
 
@@ -17,30 +17,30 @@ export const threadsViews: LabViews = {
   loadQuestions: () => import('./questions.ts'),
   panes: [
     { id: 'Code', label: 'Code', Content: ThreadsCode, kind: 'code' },
-    { id: 'State', label: 'State', Content: StatePane, kind: 'state', appliesTo: hasPathGrid },
+    { id: 'State', label: 'State', Content: ThreadsStatePane, kind: 'state', appliesTo: hasInterleavingPathGrid },
     // On a wide screen, the code needs the height, and the figure and the code already show the same information.
     {
       id: 'State',
       label: 'State',
-      Content: StatePane,
+      Content: ThreadsStatePane,
       kind: 'state',
       onlyNarrow: true,
-      appliesTo: (scenario) => !hasPathGrid(scenario),
+      appliesTo: (scenario) => !hasInterleavingPathGrid(scenario),
     },
     {
       id: 'Orders',
       label: 'Interleavings',
-      Content: OrdersPane,
+      Content: InterleavingsPane,
       kind: 'state',
       onlyNarrow: true,
       appliesTo: ({ goal }) => goal === undefined,
     },
-    { id: 'Checks', label: 'Invariants', Content: ThreadsChecks, kind: 'state', showsInPresenterMode: true },
+    { id: 'Checks', label: 'Invariants', Content: ThreadsInvariantsPane, kind: 'state', showsInPresenterMode: true },
   ],
-  lessons,
+  lessons: threadsLessons,
   tryIt: { crashLabel: 'Kill thread', hasNoNetwork: true, examples: { disable: 'threads-counter-lock' } },
-  glossary,
-  legend: threadsSigns,
+  glossary: threadsGlossary,
+  legend: threadsLegend,
   lanes: (recording, length) => recording.addressesAt(length).filter((name) => name !== SHARED_MEMORY_ADDRESS),
   laneState: (frame, name) => (frame.status(name) === 'up' ? 'member' : 'down'),
   hiddenProperties: (config) => invariantsOfOtherPrograms((config as ThreadsConfig).program),

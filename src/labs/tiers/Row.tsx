@@ -1,5 +1,5 @@
 /** A table row whose first cell is the row header. */
-export function Row({ cells: [head, ...cells] }: { cells: readonly (string | number)[] }) {
+export function TiersTableRow({ cells: [head, ...cells] }: { cells: readonly (string | number)[] }) {
   return (
     <tr>
       <th scope="row">{head}</th>

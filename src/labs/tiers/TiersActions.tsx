@@ -5,23 +5,23 @@ import { ActionForm, type ActionFormField } from '../../ui/ActionForm.tsx'
 import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
 import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
 import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
-import { LAYERS } from './layers.ts'
+import { TIERS_VIEW_LAYERS } from './layers.ts'
 import styles from './panes/panes.module.css'
 
 /** The actions that the user can perform at any step: request or update a page, and stall, clear or crash a replica. */
 export function TiersActions({ config }: { config: TiersConfig }) {
   const opening = useExclusiveOpen()
-  const asking: ActionFormField[] = [
+  const requestFields: ActionFormField[] = [
     { name: 'key', label: 'Page', kind: 'integer', min: 1, max: config.keys, initial: '1' },
     { name: 'user', label: 'User', kind: 'choice', options: TIERS_USERS, initial: 'u2' },
   ]
-  const copy: ActionFormField[] = [
+  const replicaFields: ActionFormField[] = [
     { name: 'node', label: 'Replica', kind: 'choice', options: getAllCacheReplicas(config), initial: '1a' },
   ]
   const userAction = (verb: 'request' | 'update', label: string) => (
     <ActionForm
       label={label}
-      fields={asking}
+      fields={requestFields}
       {...opening(verb)}
       onSubmit={({ key, user }) => performAction({ do: verb, key: Number(key), user })}
     />
@@ -29,7 +29,7 @@ export function TiersActions({ config }: { config: TiersConfig }) {
   const replicaAction = (verb: 'stall' | 'clear' | 'crash', label: string) => (
     <ActionForm
       label={label}
-      fields={copy}
+      fields={replicaFields}
       {...opening(verb)}
       onSubmit={(values) => performAction({ do: verb, ...values })}
     />
@@ -43,7 +43,7 @@ export function TiersActions({ config }: { config: TiersConfig }) {
         {replicaAction('clear', 'Clear a cache')}
         {replicaAction('crash', 'Crash a replica')}
       </MoreActionsMenu>
-      <PhoneViewMenu layers={LAYERS} />
+      <PhoneViewMenu layers={TIERS_VIEW_LAYERS} />
     </div>
   )
 }

@@ -6,34 +6,37 @@ import { StageFigure } from '../../ui/Figure.tsx'
 import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { type ElementSize, useElementSize } from '../../ui/useSize.ts'
-import { crowdsOf } from './crowd/asked.ts'
-import { play, stop, useWhose } from './crowd/crowds.ts'
-import { planOf } from './drawing/plan.ts'
-import { capsuleMarks } from './drawing/traffic.ts'
-import { Caches } from './figure/Caches.tsx'
+import { loadTestsForScenario } from './crowd/asked.ts'
+import { startLoadTests, stopLoadTests, useLoadTestSlot } from './crowd/crowds.ts'
+import { layOutTiers } from './drawing/plan.ts'
+import { layOutTiersMessages } from './drawing/traffic.ts'
+import { ShardCaches } from './figure/Caches.tsx'
 import styles from './figure/figure.module.css'
-import { Headings } from './figure/Headings.tsx'
-import { Nodes } from './figure/Nodes.tsx'
-import { Tail } from './figure/Tail.tsx'
-import { Waits } from './figure/Waits.tsx'
-import { LAYERS } from './layers.ts'
-import { nodeActions } from './nodeActions.ts'
-import { pictureOf } from './picture/picture.ts'
+import { TiersHeadings } from './figure/Headings.tsx'
+import { TiersNodes } from './figure/Nodes.tsx'
+import { LoadTestDistribution } from './figure/Tail.tsx'
+import { ReplyTimeBars } from './figure/Waits.tsx'
+import { TIERS_VIEW_LAYERS } from './layers.ts'
+import { tiersNodeActions } from './nodeActions.ts'
+import { buildTiersViewModel } from './picture/picture.ts'
 import { TiersActions } from './TiersActions.tsx'
 import { TiersTables } from './TiersTables.tsx'
-import { type Cloud, useCloud } from './useCloud.ts'
+import { type OpenTiersRun, useTiersRun } from './useCloud.ts'
 
 /** Draws the tiers with one request in progress, and the results of a load test with thousands of requests. */
 export function TiersStage() {
-  const cloud = useCloud()
-  return cloud && <Stage {...cloud} />
+  const run = useTiersRun()
+  return run && <Stage {...run} />
 }
 
 /**
  * Returns the space that remains after the margins and the action bar, before zoom. At a zoom of 2.1, the smallest text
  * in presenter mode is 27 px.
  */
-function roomOf({ width, height }: ElementSize, presenting: boolean): ElementSize & { zoom: number; left: number } {
+function availableSpaceOf(
+  { width, height }: ElementSize,
+  presenting: boolean,
+): ElementSize & { zoom: number; left: number } {
   const zoom = Math.max(
     1,
     presenting ? Math.min(2.1, width / 520, height / 300) : Math.min(1.3, width / 930, height / 500),
@@ -50,10 +53,10 @@ function roomOf({ width, height }: ElementSize, presenting: boolean): ElementSiz
 
 const TOP = 8
 /** The space after the longest bar for its label. */
-const END = 32
+const BAR_LABEL_WIDTH = 32
 
 /** Returns the end of the time axis for the whole run, rounded up to a multiple of 120 ms. */
-function useSpan(): number {
+function useTimeAxisEnd(): number {
   const recording = useSession(({ opened }) => opened?.recording)
   const length = useSession(({ opened }) => opened?.length ?? 0)
   return useMemo(
@@ -66,30 +69,30 @@ function useSpan(): number {
   )
 }
 
-function Stage({ scenario, config, frame }: Cloud) {
+function Stage({ scenario, config, frame }: OpenTiersRun) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const chosen = useView((view) => view.selected)
-  const { zoom, left, width, height } = roomOf(
+  const { zoom, left, width, height } = availableSpaceOf(
     size ?? { width: 900, height: 500 },
     useView((view) => view.presenting),
   )
-  const layers = useLayerVisibility(LAYERS)
-  const picture = useMemo(() => pictureOf(frame, config), [frame, config])
-  const plan = useMemo(() => planOf(config, width, height), [config, width, height])
+  const layers = useLayerVisibility(TIERS_VIEW_LAYERS)
+  const model = useMemo(() => buildTiersViewModel(frame, config), [frame, config])
+  const layout = useMemo(() => layOutTiers(config, width, height), [config, width, height])
   const messages = useMemo(
-    () => capsuleMarks(picture, plan, ({ x, y }) => ({ x: left + x * zoom, y: TOP + y * zoom }), zoom),
-    [picture, plan, left, zoom],
+    () => layOutTiersMessages(model, layout, ({ x, y }) => ({ x: left + x * zoom, y: TOP + y * zoom }), zoom),
+    [model, layout, left, zoom],
   )
-  const whose = useWhose()
-  const crowds = JSON.stringify(crowdsOf(scenario, frame))
+  const slot = useLoadTestSlot()
+  const loadTests = JSON.stringify(loadTestsForScenario(scenario, frame))
   useEffect(() => {
-    play(whose, JSON.parse(crowds))
-    return () => stop(whose)
-  }, [crowds, whose])
-  useEffect(() => () => stop('published'), [])
-  const span_ms = useSpan()
-  const xOf = (ms: number) => plan.x.waits + Math.min(1, ms / span_ms) * (width - END - plan.x.waits)
+    startLoadTests(slot, JSON.parse(loadTests))
+    return () => stopLoadTests(slot)
+  }, [loadTests, slot])
+  useEffect(() => () => stopLoadTests('published'), [])
+  const span_ms = useTimeAxisEnd()
+  const xOf = (ms: number) => layout.x.waits + Math.min(1, ms / span_ms) * (width - BAR_LABEL_WIDTH - layout.x.waits)
   return (
     <StageFigure
       box={box}
@@ -97,20 +100,20 @@ function Stage({ scenario, config, frame }: Cloud) {
       label={`The first and second tier of a cloud service, with ${frame.addresses.length} nodes`}
       ids={frame.addresses}
       selected={useSelectedNode()}
-      menuOf={(name) => nodeActions(name, frame)}
+      menuOf={(name) => tiersNodeActions(name, frame)}
       staticLayer={
         <g className={styles.figure} transform={`translate(${left} ${TOP}) scale(${zoom})`} data-key-object>
-          <Headings plan={plan} shards={config.shards} />
-          {!plan.isTiny && <Caches picture={picture} plan={plan} />}
-          <Nodes picture={picture} plan={plan} chosen={chosen} />
-          <Waits picture={picture} plan={plan} xOf={xOf} />
-          <Tail picture={picture} plan={plan} xOf={xOf} span_ms={span_ms} hasDots={layers.crowd} />
+          <TiersHeadings plan={layout} shards={config.shards} />
+          {!layout.isTiny && <ShardCaches picture={model} plan={layout} />}
+          <TiersNodes picture={model} plan={layout} chosen={chosen} />
+          <ReplyTimeBars picture={model} plan={layout} xOf={xOf} />
+          <LoadTestDistribution picture={model} plan={layout} xOf={xOf} span_ms={span_ms} hasDots={layers.crowd} />
         </g>
       }
       messages={messages}
       zoom={zoom}
-      tableView={layers.table && <TiersTables picture={picture} />}
-      layers={LAYERS}
+      tableView={layers.table && <TiersTables picture={model} />}
+      layers={TIERS_VIEW_LAYERS}
       actions={<TiersActions config={config} />}
     />
   )

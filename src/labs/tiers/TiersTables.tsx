@@ -2,14 +2,14 @@ import type { TiersState } from '../../protocols/tiers/messages.ts'
 import { getTiersRequest } from '../../protocols/tiers/properties.ts'
 import { SLOW_REPLY_ms } from '../../protocols/tiers/times.ts'
 import { DataTable, TableView } from '../../ui/TwinTable.tsx'
-import { useCrowds } from './crowd/crowds.ts'
-import type { Picture } from './picture/picture.ts'
-import { FOUND_LABELS, fieldsOf, percentText, TITLES } from './picture/words.ts'
-import { Row } from './Row.tsx'
+import { useLoadTests } from './crowd/crowds.ts'
+import type { TiersViewModel } from './picture/picture.ts'
+import { CACHE_RESULT_LABELS, formatPercentOneDecimal, TIERS_ROLE_TITLES, tiersStateFields } from './picture/words.ts'
+import { TiersTableRow } from './Row.tsx'
 
 /** The table view of the tiers figure. */
-export function TiersTables({ picture: { frame, config, waits, operation } }: { picture: Picture }) {
-  const tallies = useCrowds(({ own }) => own.tallies)
+export function TiersTables({ picture: { frame, config, waits, operation } }: { picture: TiersViewModel }) {
+  const tallies = useLoadTests(({ own }) => own.tallies)
   return (
     <TableView>
       {operation && waits.length > 0 && (
@@ -18,11 +18,11 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
           titles={['Sent to', 'Result', 'Start (ms)', 'End (ms)', 'Status']}
         >
           {waits.map((one, i) => (
-            <Row
+            <TiersTableRow
               key={i}
               cells={[
                 one.target,
-                one.found ? FOUND_LABELS[one.found] : '–',
+                one.found ? CACHE_RESULT_LABELS[one.found] : '–',
                 Math.round(one.from_ms),
                 Math.round(one.to_ms),
                 one.outcome,
@@ -34,9 +34,12 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
       <DataTable caption="Nodes" titles={['Node', 'Role', 'Status', 'State']}>
         {frame.addresses.map((name) => {
           const state = frame.state(name) as TiersState
-          const fields = fieldsOf(state, config).map(({ label, value }) => `${label}: ${value}`)
+          const fields = tiersStateFields(state, config).map(({ label, value }) => `${label}: ${value}`)
           return (
-            <Row key={name} cells={[name, TITLES[state.role], frame.status(name) ?? '', fields.join('; ') || '–']} />
+            <TiersTableRow
+              key={name}
+              cells={[name, TIERS_ROLE_TITLES[state.role], frame.status(name) ?? '', fields.join('; ') || '–']}
+            />
           )
         })}
       </DataTable>
@@ -53,12 +56,12 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
           ]}
         >
           {tallies.map(({ answered, slow, percentiles_ms }, i) => (
-            <Row
+            <TiersTableRow
               key={i}
               cells={[
                 i > 0 ? 'Hedged' : 'Not hedged',
                 answered,
-                percentText(slow / answered),
+                formatPercentOneDecimal(slow / answered),
                 ...[49, 89, 98].map((rank) => percentiles_ms[rank]?.toFixed(0) ?? '–'),
               ]}
             />

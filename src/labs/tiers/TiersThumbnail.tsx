@@ -2,29 +2,29 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
 import type { TiersState } from '../../protocols/tiers/messages.ts'
 import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
-import type { Thumbnail } from '../lab.ts'
-import { planOf } from './drawing/plan.ts'
-import { capsuleMarks } from './drawing/traffic.ts'
-import { Nodes } from './figure/Nodes.tsx'
-import { Waits } from './figure/Waits.tsx'
-import { pictureOf } from './picture/picture.ts'
+import type { LabThumbnail } from '../lab.ts'
+import { layOutTiers } from './drawing/plan.ts'
+import { layOutTiersMessages } from './drawing/traffic.ts'
+import { TiersNodes } from './figure/Nodes.tsx'
+import { ReplyTimeBars } from './figure/Waits.tsx'
+import { buildTiersViewModel } from './picture/picture.ts'
 
 const HEIGHT = 215
 
-export const thumbnail: Thumbnail = {
+export const thumbnail: LabThumbnail = {
   lab: 'tiers',
   Drawing({ frame, config, width, height }) {
     const zoom = height / HEIGHT
-    const picture = pictureOf(frame as Frame<TiersState>, config as TiersConfig)
-    const plan = planOf(picture.config, width / zoom, HEIGHT)
-    const perMs = (plan.width - plan.x.waits - 20) / Math.max(60, picture.elapsed_ms)
+    const model = buildTiersViewModel(frame as Frame<TiersState>, config as TiersConfig)
+    const layout = layOutTiers(model.config, width / zoom, HEIGHT)
+    const perMs = (layout.width - layout.x.waits - 20) / Math.max(60, model.elapsed_ms)
     return (
       <g transform={`scale(${zoom})`}>
         <WithoutLabels>
-          <Nodes picture={picture} plan={plan} />
-          <Waits picture={picture} plan={plan} xOf={(ms) => plan.x.waits + ms * perMs} />
+          <TiersNodes picture={model} plan={layout} />
+          <ReplyTimeBars picture={model} plan={layout} xOf={(ms) => layout.x.waits + ms * perMs} />
         </WithoutLabels>
-        <ThumbnailMessages messages={capsuleMarks(picture, plan, (point) => point, 1)} />
+        <ThumbnailMessages messages={layOutTiersMessages(model, layout, (point) => point, 1)} />
       </g>
     )
   },

@@ -1,7 +1,7 @@
-import type { LabContents, PageEntry } from '../lab.ts'
-import { computedPages } from './pages.ts'
+import type { LabContents, LabPageEntry } from '../lab.ts'
+import { tiersComputedPages } from './pages.ts'
 
-export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
+export const tiersContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
     {
       name: 'tiers-fan-out',
@@ -67,9 +67,9 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       id: 'slowest',
       title: 'The slowest of k servers',
       hint: 'Tail latency: the more servers a request needs, the more often it is slow',
-      load: async () => (await import('./slowest/SlowestPage.tsx')).SlowestPage,
+      load: async () => (await import('./slowest/SlowestPage.tsx')).SlowestServerPage,
     },
-    ...computedPages,
+    ...tiersComputedPages,
     experiments('Measure tail latency, hit rate and load over thousands of requests'),
   ],
   firstInEmbed: 'tiers-request',

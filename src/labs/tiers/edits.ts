@@ -5,7 +5,7 @@ import type { TiersConfig } from '../../protocols/tiers/config.ts'
  * Returns the scenario with changed settings. Raising the fan-out adds shards if needed, and lowering the shard count
  * lowers the fan-out.
  */
-export function withValues(scenario: Scenario, values: Partial<TiersConfig>): Scenario {
+export function withTiersConfig(scenario: Scenario, values: Partial<TiersConfig>): Scenario {
   const config = { ...(scenario.config as TiersConfig), ...values }
   const shards = Math.max(config.shards, values.fanOut ?? 1)
   // A hedged request needs a second replica.
@@ -18,7 +18,7 @@ export function withValues(scenario: Scenario, values: Partial<TiersConfig>): Sc
 }
 
 /** Returns the smallest shard and replica counts that include every replica named by the scenario's actions. */
-export function leastFor({ actions }: Scenario): Partial<TiersConfig> {
+export function minTiersSizes({ actions }: Scenario): Partial<TiersConfig> {
   const named = actions
     .flatMap(({ node, groups }) => [node, groups].flat(2))
     .map(String)

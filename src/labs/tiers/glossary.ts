@@ -2,4 +2,4 @@ import { cloudTerms } from '../../scene/glossary/cloud.ts'
 import { commonTerms } from '../../scene/glossary/common.ts'
 import type { Glossary } from '../../scene/terms.ts'
 
-export const glossary: Glossary = { ...commonTerms, ...cloudTerms }
+export const tiersGlossary: Glossary = { ...commonTerms, ...cloudTerms }

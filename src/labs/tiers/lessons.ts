@@ -1,21 +1,21 @@
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
-import type { Destination, Lessons, Suggestion } from '../lesson.ts'
-import { inSequence } from '../lessonSequence.ts'
+import type { LabLessons, LessonLink, LessonSuggestion } from '../lesson.ts'
+import { linkLessons } from '../lessonSequence.ts'
 import { showOutcomeWithConfig } from '../showOutcome.ts'
 
-const STACK: Destination = { title: 'The whole stack', path: '/stack' }
+const STACK: LessonLink = { title: 'The whole stack', path: '/stack' }
 const TAIL_PAPER = 'Dean and Barroso, The Tail at Scale'
 
 const changeConfig = showOutcomeWithConfig<TiersConfig>
 
-const VARY_FAN_OUT: Suggestion = {
+const VARY_FAN_OUT: LessonSuggestion = {
   question: 'How many servers can a request use before most requests are slow?',
   label: 'Change the number of servers',
   path: '/tiers/slowest',
 }
 
-export const lessons: Lessons = {
-  byScenario: inSequence(
+export const tiersLessons: LabLessons = {
+  byScenario: linkLessons(
     'tiers',
     {
       'tiers-fan-out': {

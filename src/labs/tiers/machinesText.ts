@@ -1,3 +1,4 @@
 import { formatChartNumber } from '../../ui/chart/picture.ts'
 
-export const machinesText = (count: number): string => `${formatChartNumber(count)} machine${count === 1 ? '' : 's'}`
+export const formatMachineCount = (count: number): string =>
+  `${formatChartNumber(count)} machine${count === 1 ? '' : 's'}`

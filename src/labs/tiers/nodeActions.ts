@@ -5,7 +5,7 @@ import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
 /** Returns the menu items for a node in its current state. */
-export function nodeActions(node: Address, world: World<TiersState>): MenuItem[] {
+export function tiersNodeActions(node: Address, world: World<TiersState>): MenuItem[] {
   const item = (verb: string, label: string, hint: string): MenuItem => ({
     label,
     hint,

@@ -1,26 +1,26 @@
-import type { PageEntry } from '../lab.ts'
+import type { LabPageEntry } from '../lab.ts'
 
 /** The pages of the tiers lab that use formulas instead of a run. */
-export const computedPages: readonly PageEntry[] = [
+export const tiersComputedPages: readonly LabPageEntry[] = [
   {
     id: 'rent',
     title: 'Own or rent',
     hint: 'Compare the cost of owning and renting machines; IaaS, PaaS and SaaS',
-    load: async () => (await import('./rent/RentPage.tsx')).RentPage,
-    loadKeySteps: async () => (await import('./rent/beats.ts')).rentBeats,
+    load: async () => (await import('./rent/RentPage.tsx')).OwnOrRentPage,
+    loadKeySteps: async () => (await import('./rent/beats.ts')).ownOrRentKeySteps,
   },
   {
     id: 'deluge',
     title: 'Data growth',
     hint: 'Why big data needs a cluster: data grows faster than one machine',
-    load: async () => (await import('./deluge/DelugePage.tsx')).DelugePage,
-    loadKeySteps: async () => (await import('./deluge/beats.ts')).delugeBeats,
+    load: async () => (await import('./deluge/DelugePage.tsx')).DataGrowthPage,
+    loadKeySteps: async () => (await import('./deluge/beats.ts')).dataGrowthKeySteps,
   },
   {
     id: 'stacks',
     title: 'Software stacks',
     hint: 'The layers of the Hadoop and Berkeley (BDAS) stacks',
-    load: async () => (await import('./stacks/StacksPage.tsx')).StacksPage,
-    loadKeySteps: async () => (await import('./stacks/beats.ts')).stacksBeats,
+    load: async () => (await import('./stacks/StacksPage.tsx')).SoftwareStacksPage,
+    loadKeySteps: async () => (await import('./stacks/beats.ts')).softwareStacksKeySteps,
   },
 ]

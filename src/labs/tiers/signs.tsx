@@ -1,11 +1,11 @@
-import type { Sign } from '../lab.ts'
+import type { LegendEntry } from '../lab.ts'
 import styles from './figure/figure.module.css'
 
 const bar = (look: string, y: number, width: number) => (
   <rect key={look} className={styles[look]} x={4} y={y} width={width} height={10} rx={2} />
 )
 
-export const tiersSigns: readonly Sign[] = [
+export const tiersLegend: readonly LegendEntry[] = [
   {
     drawing: [bar('answered', 4, 24), bar('longest', 18, 56)],
     name: 'Reply time',

@@ -4,14 +4,14 @@ import type { TiersConfig } from '../../protocols/tiers/config.ts'
 import type { TiersState } from '../../protocols/tiers/messages.ts'
 import { useSession } from '../../store/session.ts'
 
-export interface Cloud {
+export interface OpenTiersRun {
   readonly scenario: Scenario
   readonly config: TiersConfig
   readonly frame: Frame<TiersState>
 }
 
 /** Returns the open run, or undefined if it is from another lab. */
-export function useCloud(): Cloud | undefined {
+export function useTiersRun(): OpenTiersRun | undefined {
   const opened = useSession((session) => session.opened)
   if (opened?.scenario.lab !== 'tiers') return undefined
   return {

@@ -1,8 +1,8 @@
 import { listLab } from '../../../src/app/labParts.ts'
 import { lectures } from '../../../src/app/lecture/lectures.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
-import type { ListedLab } from '../../../src/labs/lab.ts'
-import { labs } from '../../../src/labs/registry.ts'
+import type { LabWithContents } from '../../../src/labs/lab.ts'
+import { LABS } from '../../../src/labs/registry.ts'
 import { findStepByEventHash } from '../../../src/store/eventMark.ts'
 import { type ParsedLink, parseLink } from '../../../src/store/link.ts'
 import { resolveLink } from '../../../src/store/linkedPlace.ts'
@@ -36,7 +36,7 @@ export async function checkAppUrls(page: Page): Promise<string[]> {
 async function checkAppPath(path: string): Promise<readonly string[]> {
   if (path === '/' || lectures.some(({ id }) => path === `/${id}`)) return []
   const [, labId, pageId = '', ...rest] = path.split('/')
-  const named = labs.find(({ id }) => id === labId)
+  const named = LABS.find(({ id }) => id === labId)
   if (named === undefined) return ['no such lab']
   const lab = await listLab(named)
   if (lab.pages.some(({ id }) => id === pageId)) return checkLabPage(lab.id, pageId, rest.join('/'))
@@ -44,7 +44,7 @@ async function checkAppPath(path: string): Promise<readonly string[]> {
   return parsed.ok ? checkRun(lab, parsed.link) : parsed.problem.lines
 }
 
-async function checkRun(lab: ListedLab, link: ParsedLink): Promise<readonly string[]> {
+async function checkRun(lab: LabWithContents, link: ParsedLink): Promise<readonly string[]> {
   if (link.layer !== undefined) {
     const layers = (await lab.loadLenses?.()) ?? []
     if (!layers.some(({ id }) => id === link.layer)) return ['no such layer']

@@ -1,25 +1,25 @@
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
-import { readPlace as readDirectory } from '../../../src/labs/chord/directory/place.ts'
-import { askedBy } from '../../../src/labs/experiments/address.ts'
-import { readPlace as readSchedulers } from '../../../src/labs/mesos/four/place.ts'
-import { readPlace as readComparison } from '../../../src/labs/overlays/compare/place.ts'
-import { readAddress as readFigure8 } from '../../../src/labs/raft/figure8/address.ts'
-import { readAddress as readDataGrowth } from '../../../src/labs/tiers/deluge/address.ts'
-import { readAddress as readRent } from '../../../src/labs/tiers/rent/address.ts'
-import { readAddress as readSlowest } from '../../../src/labs/tiers/slowest/address.ts'
-import { readAddress as readStacks } from '../../../src/labs/tiers/stacks/address.ts'
+import { parseDirectoryState } from '../../../src/labs/chord/directory/place.ts'
+import { parseExperimentUrl } from '../../../src/labs/experiments/address.ts'
+import { parseSchedulersUrl } from '../../../src/labs/mesos/four/place.ts'
+import { parseDhtCompareUrl } from '../../../src/labs/overlays/compare/place.ts'
+import { parseFigure8Url } from '../../../src/labs/raft/figure8/address.ts'
+import { parseDataGrowthUrl } from '../../../src/labs/tiers/deluge/address.ts'
+import { parseOwnOrRentUrl } from '../../../src/labs/tiers/rent/address.ts'
+import { parseSlowestPageUrl } from '../../../src/labs/tiers/slowest/address.ts'
+import { parseSoftwareStacksUrl } from '../../../src/labs/tiers/stacks/address.ts'
 import { TOPICS } from '../../../src/labs/topics.ts'
 
 /** The parsers that report invalid settings in a URL. For other pages, only the page id is checked. */
 const PARSERS: Readonly<Record<string, (rest: string) => { readonly faults: readonly string[] }>> = {
-  'chord/directory': readDirectory,
-  'mesos/four': readSchedulers,
-  'overlays/compare': readComparison,
-  'raft/figure-8': readFigure8,
-  'tiers/deluge': readDataGrowth,
-  'tiers/rent': readRent,
-  'tiers/slowest': readSlowest,
-  'tiers/stacks': readStacks,
+  'chord/directory': parseDirectoryState,
+  'mesos/four': parseSchedulersUrl,
+  'overlays/compare': parseDhtCompareUrl,
+  'raft/figure-8': parseFigure8Url,
+  'tiers/deluge': parseDataGrowthUrl,
+  'tiers/rent': parseOwnOrRentUrl,
+  'tiers/slowest': parseSlowestPageUrl,
+  'tiers/stacks': parseSoftwareStacksUrl,
 }
 
 /** Checks the part of a URL that follows `#/LAB/PAGE/`. */
@@ -29,7 +29,7 @@ export async function checkLabPage(lab: string, page: string, rest: string): Pro
   const topics = TOPICS.filter((topic) => topic.lab === lab)
   const names = experimentNames.filter((name) => topics.some(({ id }) => name.startsWith(`${id}/`)))
   const experiments = await Promise.all(names.map(loadExperiment))
-  const { error } = askedBy(
+  const { error } = parseExperimentUrl(
     rest,
     experiments.filter((experiment) => experiment !== undefined),
   )

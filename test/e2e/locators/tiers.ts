@@ -1,5 +1,5 @@
 // The controls of the tiers lab and of its pages: own or rent, data growth, and software stacks.
-import { RELATIONS } from '../../../src/labs/tiers/stacks/words.ts'
+import { COMPONENT_RELATION_LABELS } from '../../../src/labs/tiers/stacks/words.ts'
 import { button, byRole, menuItem, type Scope } from './common.ts'
 
 const value = (name: string) => (scope: Scope) => scope.locator(`[data-value="${name}"]`)
@@ -36,9 +36,9 @@ export const dataGrowth = {
 }
 
 export const stacks = {
-  part: (scope: Scope, name: string, relation?: keyof typeof RELATIONS) =>
-    button(relation === undefined ? name : `${name}, ${RELATIONS[relation]}`)(scope),
-  stoppedParts: byRole('button', new RegExp(`, ${RELATIONS.stopped}$`)),
+  part: (scope: Scope, name: string, relation?: keyof typeof COMPONENT_RELATION_LABELS) =>
+    button(relation === undefined ? name : `${name}, ${COMPONENT_RELATION_LABELS[relation]}`)(scope),
+  stoppedParts: byRole('button', new RegExp(`, ${COMPONENT_RELATION_LABELS.stopped}$`)),
   remove: button('Remove component'),
   restore: button('Restore component'),
   mapReduceLink: byRole('link', /Run MapReduce/),

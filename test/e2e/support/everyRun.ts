@@ -1,8 +1,8 @@
-import { labs } from '../../../src/labs/registry.ts'
+import { LABS } from '../../../src/labs/registry.ts'
 
 /** The scenarios and pages of every lab in the registry. Each built-in scenario is given as the start of its URL. */
 export const everyRun = await Promise.all(
-  labs.map(async (lab) => {
+  LABS.map(async (lab) => {
     const { scenarios, pages } = await lab.loadContents()
     return { lab: lab.id, first: lab.firstScenario, places: scenarios.map(({ name }) => `${lab.id}/${name}`), pages }
   }),
@@ -16,9 +16,9 @@ export function samplesByLab<Sample>(
   chosen: Readonly<Record<string, Sample>>,
   defaultFor: (firstScenario: string) => Sample,
 ): [lab: string, sample: Sample][] {
-  const unknown = Object.keys(chosen).filter((id) => !labs.some((lab) => lab.id === id))
+  const unknown = Object.keys(chosen).filter((id) => !LABS.some((lab) => lab.id === id))
   if (unknown.length > 0) throw new Error(`The registry has no lab ${unknown.join(', ')}`)
-  return labs.map(({ id, firstScenario }) => [id, chosen[id] ?? defaultFor(firstScenario)])
+  return LABS.map(({ id, firstScenario }) => [id, chosen[id] ?? defaultFor(firstScenario)])
 }
 
 /**

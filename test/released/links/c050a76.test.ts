@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
-import { labs } from '../../../src/labs/registry.ts'
+import { LABS } from '../../../src/labs/registry.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { eventHashOfStep, findStepByEventHash } from '../../../src/store/eventMark.ts'
 import { parseLink } from '../../../src/store/link.ts'
@@ -17,7 +17,7 @@ test('the list is complete', () => {
 
 async function expectEventExists(hash: string) {
   const { link } = parseLink(hash.slice(1))
-  const { scenarios } = await labs.find(({ id }) => id === link.lab).loadContents()
+  const { scenarios } = await LABS.find(({ id }) => id === link.lab).loadContents()
   expect(scenarios.map(({ name }) => name)).toContain(link.scenario.name)
 
   const recorder = new Recorder(getLoadedProtocol(link.lab), publicScenario(link.scenario.name))

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { labs } from '../../../src/labs/registry.ts'
+import { LABS } from '../../../src/labs/registry.ts'
 import { common } from '../../e2e/locators/common.ts'
 import { expect, ready, test } from '../../e2e/support/fixtures.ts'
 import { expectNarration, modelOf } from '../../e2e/support/model.ts'
@@ -30,7 +30,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 /** Opens a link and expects the window title of its scenario or page. Only a test's first link loads the app. */
 async function openLink(page: Page, hash: string, releasedTitle = '') {
   const [, labId, name] = hash.split('/')
-  const lab = labs.find(({ id }) => id === labId)
+  const lab = LABS.find(({ id }) => id === labId)
   const { scenarios, pages } = await lab.loadContents()
   const listed = scenarios.find((scenario) => scenario.name === name) ?? pages.find(({ id }) => id === name)
   const title = name.startsWith('~') ? releasedTitle.split(' · ')[0] : listed.title

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../src/engine/causes/causes.ts'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
-import { keyMoves, moveSentence } from '../../../src/labs/chord/hands/nodeMove.ts'
-import { groundOf } from '../../../src/labs/chord/picture/ground.ts'
+import { findKeyOwnerChanges, narrateNodeMove } from '../../../src/labs/chord/hands/nodeMove.ts'
+import { buildRingSnapshot } from '../../../src/labs/chord/picture/ground.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { frameFocus } from '../../../src/scene/focus.ts'
 import { explainCorrectAnswer } from '../../../src/scene/predict/results.ts'
@@ -38,14 +38,14 @@ function explain(name: string, story: typeof traceCauses, step: number) {
 
 test('dragging node 32 previews the keys that would move', () => {
   const frame = traceOf('chord-join-50').recording.frame(16)
-  const ground = groundOf(frame, frameFocus(frame))
-  const [backward, forward] = [26, 41].map((place) => keyMoves(ground, 32, place))
+  const ground = buildRingSnapshot(frame, frameFocus(frame))
+  const [backward, forward] = [26, 41].map((place) => findKeyOwnerChanges(ground, 32, place))
   expect(backward).toMatchObject([28, 30].map((key) => ({ key, from: 32, to: 35 })))
   expect(forward).toContainEqual(expect.objectContaining({ key: 40, from: 44, to: 41 }))
-  expect(sentenceToText(moveSentence(32, 26, backward))).toMatchInlineSnapshot(
+  expect(sentenceToText(narrateNodeMove(32, 26, backward))).toMatchInlineSnapshot(
     `"Release to move node 32 to identifier 26: keys 28 and 30 move from node 32 to node 35."`,
   )
-  expect(sentenceToText(moveSentence(32, 41, forward))).toMatchInlineSnapshot(
+  expect(sentenceToText(narrateNodeMove(32, 41, forward))).toMatchInlineSnapshot(
     `"Release to move node 32 to identifier 41: keys 24, 28 and 30 move from node 32 to node 35, and key 40 moves from node 44 to node 41."`,
   )
 })

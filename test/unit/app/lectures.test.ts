@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { listLabs } from '../../../src/app/labParts.ts'
 import { lectures } from '../../../src/app/lecture/lectures.ts'
-import { labs } from '../../../src/labs/registry.ts'
+import { LABS } from '../../../src/labs/registry.ts'
 
 /** The figure codes of the two lectures, as listed in docs/lectures.md. */
 const rows = {
@@ -14,7 +14,7 @@ test.each(lectures)(
   async ({ id, stops }) => {
     const shown = new Set(stops.flatMap((stop) => stop.rows))
     expect([...shown].sort()).toEqual([...rows[id as keyof typeof rows]].sort())
-    const listed = await listLabs(labs)
+    const listed = await listLabs(LABS)
     const missing = stops.flatMap(({ place }) => {
       const lab = listed.find((one) => one.id === place?.lab)
       const names = [...(lab?.scenarios ?? []).map(({ name }) => name), ...(lab?.pages ?? []).map((page) => page.id)]

@@ -1,20 +1,23 @@
 import { expect, test } from 'vitest'
 import { summaryContent } from '../../../src/app/summary/summaryContent.ts'
-import { lessons } from '../../../src/labs/mapreduce/lessons.ts'
+import { mapReduceLessons } from '../../../src/labs/mapreduce/lessons.ts'
 import type { OpenRun } from '../../../src/store/opened.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const contentOf = (name: string, { builtIn, basedOn, branch = 0 } = {}) =>
-  summaryContent({ source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as OpenRun, lessons)
+  summaryContent(
+    { source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as OpenRun,
+    mapReduceLessons,
+  )
 
 test('an edited scenario and a branch keep the next topic of their original, but not its summary', () => {
   const name = 'mapreduce-word-count'
-  const original = lessons.byScenario[name]
-  const expected = { suggestion: lessons.fallback.suggestion, next: original.next }
+  const original = mapReduceLessons.byScenario[name]
+  const expected = { suggestion: mapReduceLessons.fallback.suggestion, next: original.next }
   expect(contentOf(name, { builtIn: name })).toEqual(original)
   expect(contentOf(name, { basedOn: name })).toEqual(expected)
   expect(contentOf(name, { builtIn: name, branch: 1 })).toEqual(expected)
-  expect(contentOf(name)).toEqual(lessons.fallback)
+  expect(contentOf(name)).toEqual(mapReduceLessons.fallback)
 })
 
 test('an edited or user-made HDFS run gets a suggestion about HDFS', () => {

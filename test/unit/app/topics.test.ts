@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { CARDS, SUBTITLES } from '../../../src/app/home/entries.ts'
 import { listLabs } from '../../../src/app/labParts.ts'
 import { pickerSections } from '../../../src/app/pickerSections.ts'
-import { READINGS } from '../../../src/labs/overlays/compare/readings.ts'
-import { labs as registered } from '../../../src/labs/registry.ts'
-import { TOPICS, topicOf } from '../../../src/labs/topics.ts'
+import { DHT_DESCRIPTIONS } from '../../../src/labs/overlays/compare/readings.ts'
+import { LABS } from '../../../src/labs/registry.ts'
+import { findTopic, TOPICS } from '../../../src/labs/topics.ts'
 
-const labs = await listLabs(registered)
+const labs = await listLabs(LABS)
 const labOf = (id: string) => labs.find((lab) => lab.id === id)
 const namesIn = (id: string) => [
   ...labOf(id).scenarios.map(({ name }) => name),
@@ -21,17 +21,17 @@ function resolve(path: string): [lab: string, name: string] {
 }
 
 test('every lab has a topic, and an unknown lab has none', () => {
-  expect(labs.map(({ id }) => topicOf(id)?.lab)).toEqual(labs.map(({ id }) => id))
-  expect(topicOf('hdfs')).toBeUndefined()
+  expect(labs.map(({ id }) => findTopic(id)?.lab)).toEqual(labs.map(({ id }) => id))
+  expect(findTopic('hdfs')).toBeUndefined()
 })
 
 describe.each(TOPICS)('the topic $id', (topic) => {
   test('opens one of its own lessons', () => {
-    expect(topicOf(...resolve(topic.path))).toBe(topic)
+    expect(findTopic(...resolve(topic.path))).toBe(topic)
   })
 
   test('has a card or a subtitle on the home page', () => {
-    if (topic.isCore) expect(topicOf(...resolve(CARDS[topic.id].secondLesson.path))).toBe(topic)
+    if (topic.isCore) expect(findTopic(...resolve(CARDS[topic.id].secondLesson.path))).toBe(topic)
     else expect(SUBTITLES).toHaveProperty(topic.id)
   })
 
@@ -40,14 +40,14 @@ describe.each(TOPICS)('the topic $id', (topic) => {
     const names = sections.flatMap(({ entries }) => entries.map(({ name }) => name))
     expect(names.toSorted()).toEqual(namesIn(topic.lab).toSorted())
     expect(names[0]).toBe(resolve(topic.path)[1])
-    const isOwn = names.map((name) => topicOf(topic.lab, name) === topic)
+    const isOwn = names.map((name) => findTopic(topic.lab, name) === topic)
     expect(isOwn.slice(isOwn.lastIndexOf(true) + 1)).toEqual(isOwn.filter((own) => !own))
     for (const { entries } of sections)
-      expect(new Set(entries.map(({ name }) => topicOf(topic.lab, name))).size).toBe(1)
+      expect(new Set(entries.map(({ name }) => findTopic(topic.lab, name))).size).toBe(1)
   })
 })
 
 test('each DHT of the comparison links to a lookup lesson', () => {
-  for (const [dht, { lessonPath }] of Object.entries(READINGS))
+  for (const [dht, { lessonPath }] of Object.entries(DHT_DESCRIPTIONS))
     expect(resolve(lessonPath)[1]).toContain(`${dht}-lookup`)
 })

@@ -4,7 +4,7 @@ import { FEATURES } from '../../../src/app/tryIt/features.ts'
 import { planFeature } from '../../../src/app/tryIt/planFeature.ts'
 import { DeliveryOrderSearch } from '../../../src/engine/explore/futures.ts'
 import type { Lab } from '../../../src/labs/lab.ts'
-import { labs } from '../../../src/labs/registry.ts'
+import { LABS } from '../../../src/labs/registry.ts'
 import { groupByOutcome } from '../../../src/scene/futures.ts'
 import { isWhatIfAvailable, useWhatIfStore } from '../../../src/store/futures/asked.ts'
 import { useMenuRequest } from '../../../src/store/menuRequest.ts'
@@ -15,7 +15,7 @@ import { opened } from './testLab.ts'
 // Moving to a step cancels the animation frame, and Node.js has no such function.
 beforeEach(() => void vi.stubGlobal('cancelAnimationFrame', () => {}))
 
-const labNamed = (name: string) => labs.find(({ id }) => name.startsWith(`${id}-`)) as Lab
+const labNamed = (name: string) => LABS.find(({ id }) => name.startsWith(`${id}-`)) as Lab
 
 /** Returns the entries of the Try it tab at the end of a built-in run. */
 async function entriesAtEnd(name: string) {
@@ -73,7 +73,7 @@ test('a lab without a network does not offer to drop or reorder messages', async
   expect(Object.keys(entries).filter((id) => entries[id] === undefined)).toEqual(['drop', 'orders'])
 })
 
-test.each(labs)('$id: each entry starts in the first run, or in its example', { tags: ['slow'] }, async (lab) => {
+test.each(LABS)('$id: each entry starts in the first run, or in its example', { tags: ['slow'] }, async (lab) => {
   const { context, entries } = await entriesAtEnd(lab.firstScenario)
   expect(Object.keys(entries).filter((id) => entries[id] && !entries[id].start)).toEqual([])
   for (const [id, name] of Object.entries(context.views.tryIt?.examples ?? {})) {

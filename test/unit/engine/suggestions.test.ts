@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { readHistory } from '../../../src/engine/check/readHistory.ts'
 import { formatErrorLines, formatErrorSentences } from '../../../src/engine/scenario/fault.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
-import { labs } from '../../../src/labs/registry.ts'
+import { LABS } from '../../../src/labs/registry.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { chordDocument, publicText } from '../../support/scenarios.ts'
 
@@ -11,7 +11,7 @@ function errorsOf(document) {
   return result.ok ? [] : result.faults
 }
 const suggestionsOf = (document) => errorsOf(document).map(({ suggestions }) => suggestions)
-const firstScenario = (lab) => JSON.parse(publicText(labs.find(({ id }) => id === lab).firstScenario))
+const firstScenario = (lab) => JSON.parse(publicText(LABS.find(({ id }) => id === lab).firstScenario))
 const quorum = (config, actions = []) => ({
   ...chordDocument(actions),
   lab: 'quorum',

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
-import { withWorkers } from '../../../src/labs/mapreduce/sizes.ts'
-import { withAgents, withFrameworks } from '../../../src/labs/mesos/sizes.ts'
-import { withNodes, withValues } from '../../../src/labs/overlays/edits.ts'
-import { withConfig, withQuorums, withReplicas } from '../../../src/labs/quorum/sizes.ts'
-import { withServers } from '../../../src/labs/raft/edits.ts'
-import { withMachines, withPart } from '../../../src/labs/stack/edits.ts'
+import { withWorkerCount } from '../../../src/labs/mapreduce/sizes.ts'
+import { withAgentCount, withFrameworkCount } from '../../../src/labs/mesos/sizes.ts'
+import { withOverlayConfig, withOverlayNodeCount } from '../../../src/labs/overlays/edits.ts'
+import { withQuorumConfig, withQuorumSizes, withReplicaCount } from '../../../src/labs/quorum/sizes.ts'
+import { withRaftServerCount } from '../../../src/labs/raft/edits.ts'
+import { withStackMachineCount, withStackPartConfig } from '../../../src/labs/stack/edits.ts'
 import { toAgentSpecs } from '../../../src/protocols/mesos/specs.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { openingCaption } from '../../../src/scene/caption.ts'
@@ -33,27 +33,27 @@ const CHANGES = {
       ...upTo(4, 2).map((successors) => ({ successors, replicas: 1 })),
     ])(old),
   overlays: (old) => [
-    ...[4, 32].map((count) => withNodes(old, count)),
-    ...['can', 'pastry', 'tapestry', 'kademlia'].map((overlay) => withValues(old, { overlay })),
-    withValues(old, { dimensions: 3, digitBits: 3, k: 3 }),
+    ...[4, 32].map((count) => withOverlayNodeCount(old, count)),
+    ...['can', 'pastry', 'tapestry', 'kademlia'].map((overlay) => withOverlayConfig(old, { overlay })),
+    withOverlayConfig(old, { dimensions: 3, digitBits: 3, k: 3 }),
   ],
   threads: configs(upTo(5).flatMap((count) => [{ rounds: count }, { threads: count }])),
   quorum: (old) => [
-    ...upTo(7).map((n) => withReplicas(old, n)),
+    ...upTo(7).map((n) => withReplicaCount(old, n)),
     ...(old.config.scheme === 'leader'
-      ? upTo(old.config.n - 1, 0).map((ackAfter) => withQuorums(old, { ackAfter }))
-      : upTo(old.config.n).flatMap((size) => [withQuorums(old, { w: size }), withQuorums(old, { r: size })])),
-    ...['timestamp', 'vectorClock'].map((versions) => withConfig(old, { versions })),
-    ...['none', 'asyncRepair', 'blockingRepair', 'writeBack'].map((policy) => withConfig(old, { read: policy })),
+      ? upTo(old.config.n - 1, 0).map((ackAfter) => withQuorumSizes(old, { ackAfter }))
+      : upTo(old.config.n).flatMap((size) => [withQuorumSizes(old, { w: size }), withQuorumSizes(old, { r: size })])),
+    ...['timestamp', 'vectorClock'].map((versions) => withQuorumConfig(old, { versions })),
+    ...['none', 'asyncRepair', 'blockingRepair', 'writeBack'].map((policy) => withQuorumConfig(old, { read: policy })),
   ],
   raft: (old) => [
-    withServers(old, old.config.servers.length + 1),
+    withRaftServerCount(old, old.config.servers.length + 1),
     ...configs([{ spread_ms: 50 }, { preVote: true }, { batch: 2 }, { membership: 'single' }])(old),
   ],
   stack: (old) => [
-    ...upTo(8, 5).map((count) => withMachines(old, count)),
-    withPart(old, 'quorum', { n: 1 }),
-    withPart(old, 'mapreduce', { replication: 2 }),
+    ...upTo(8, 5).map((count) => withStackMachineCount(old, count)),
+    withStackPartConfig(old, 'quorum', { n: 1 }),
+    withStackPartConfig(old, 'mapreduce', { replication: 2 }),
   ],
   tiers: configs([
     { shards: 200 },
@@ -67,15 +67,15 @@ const CHANGES = {
     { updates: 'background' },
   ]),
   mesos: (old) => [
-    ...upTo(5).map((count) => ({ ...old, config: withAgents(old.config, count) })),
-    ...upTo(4).map((count) => ({ ...old, config: withFrameworks(old.config, count) })),
+    ...upTo(5).map((count) => ({ ...old, config: withAgentCount(old.config, count) })),
+    ...upTo(4).map((count) => ({ ...old, config: withFrameworkCount(old.config, count) })),
     ...configs([
       ...['drf', 'fair', 'priority'].map((allocator) => ({ allocator })),
       ...upTo(3).map((allocation_interval_s) => ({ allocation_interval_s })),
     ])(old),
   ],
   mapreduce: (old) => [
-    ...upTo(8, 4).map((count) => ({ ...old, config: withWorkers(old.config, count) })),
+    ...upTo(8, 4).map((count) => ({ ...old, config: withWorkerCount(old.config, count) })),
     ...configs([
       ...upTo(4).map((reducers) => ({ reducers })),
       ...[true, false].flatMap((on) => [{ combiner: on }, { speculative: on }]),

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { listLabs } from '../../../src/app/labParts.ts'
 import type { Lesson } from '../../../src/labs/lesson.ts'
-import { labs } from '../../../src/labs/registry.ts'
+import { LABS } from '../../../src/labs/registry.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const MAX_SUMMARY_LENGTH = 200
 const MAX_QUESTION_LENGTH = 110
 
-const listed = await listLabs(labs)
+const listed = await listLabs(LABS)
 const loaded = await Promise.all(listed.map(async (lab) => ({ ...lab, views: await lab.load() })))
 
 /** Returns whether a path names the home page, a lab, or a built-in scenario or page of a lab. */

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { lessons as raft } from '../../../src/labs/raft/lessons.ts'
-import { lessons as stack } from '../../../src/labs/stack/lessons.ts'
-import { lessons as threads } from '../../../src/labs/threads/lessons.ts'
-import { lessons as tiers } from '../../../src/labs/tiers/lessons.ts'
+import { raftLessons } from '../../../src/labs/raft/lessons.ts'
+import { stackLessons } from '../../../src/labs/stack/lessons.ts'
+import { threadsLessons } from '../../../src/labs/threads/lessons.ts'
+import { tiersLessons } from '../../../src/labs/tiers/lessons.ts'
 import { counterOutcomeCode } from '../../../src/protocols/threads/releasedCodes.ts'
 import { factsAfterSuggestion } from '../../support/lessons.ts'
 
-const LESSONS = { raft, threads, tiers, stack }
+const LESSONS = { raft: raftLessons, threads: threadsLessons, tiers: tiersLessons, stack: stackLessons }
 
 /** The answer to each suggestion's question, as facts at the end of the run that its button starts. */
 const ANSWERS: Record<string, Record<string, unknown>> = {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { CHOICES } from '../../../src/labs/chord/compare/choices.ts'
-import { labs } from '../../../src/labs/registry.ts'
+import { VARIANTS_PRESETS } from '../../../src/labs/chord/compare/choices.ts'
+import { LABS } from '../../../src/labs/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 
 /** Returns the title in a built-in scenario's file, which is also the title of the run's page. */
@@ -10,7 +10,7 @@ function titleInFile(name: string): string {
   return (JSON.parse(text) as { title: string }).title
 }
 
-const contents = await Promise.all(labs.map((lab) => lab.loadContents()))
+const contents = await Promise.all(LABS.map((lab) => lab.loadContents()))
 const listed = contents.flatMap(({ scenarios }) => scenarios)
 
 describe('a scenario has the same title everywhere', () => {
@@ -18,12 +18,12 @@ describe('a scenario has the same title everywhere', () => {
     expect(removeAccents(title)).toBe(removeAccents(titleInFile(name)))
   })
 
-  test.each([...CHOICES])('the variants page uses the title in the file of $name', ({ name, title }) => {
+  test.each([...VARIANTS_PRESETS])('the variants page uses the title in the file of $name', ({ name, title }) => {
     expect(removeAccents(title)).toBe(removeAccents(titleInFile(name)))
   })
 
   test('each lab’s first scenario is in its list', () => {
-    for (const { firstScenario } of labs) expect(listed.map(({ name }) => name)).toContain(firstScenario)
+    for (const { firstScenario } of LABS) expect(listed.map(({ name }) => name)).toContain(firstScenario)
   })
 
   test('no two scenarios of a lab have the same title', () => {

@@ -1,9 +1,9 @@
 // The terms come from the cloud slides of Extreme Computing (utility computing up to parallel updates) and from
 // slides 24.35 to 24.46 of CS162 (Fall 2017). Tail latency and hedged requests are from Dean and Barroso 2013.
 import { expect, test } from 'vitest'
-import { delugeBeats } from '../../../src/labs/tiers/deluge/beats.ts'
-import { rentBeats } from '../../../src/labs/tiers/rent/beats.ts'
-import { stacksBeats } from '../../../src/labs/tiers/stacks/beats.ts'
+import { dataGrowthKeySteps } from '../../../src/labs/tiers/deluge/beats.ts'
+import { ownOrRentKeySteps } from '../../../src/labs/tiers/rent/beats.ts'
+import { softwareStacksKeySteps } from '../../../src/labs/tiers/stacks/beats.ts'
 import { publicNames, publicText } from '../../support/scenarios.ts'
 
 const SCENARIO_TERMS = [
@@ -61,6 +61,6 @@ test('the headlines of the cloud scenarios use the terms of the lecture', () => 
 
 // These headlines are in src/, which `npm run test:reword` changes, so the check is a snapshot. It must stay empty.
 test('the headlines of the cloud pages use the terms of the lectures', () => {
-  const beats = [rentBeats, delugeBeats, stacksBeats].flatMap((page) => page.beats)
+  const beats = [ownOrRentKeySteps, dataGrowthKeySteps, softwareStacksKeySteps].flatMap((page) => page.beats)
   expect(missingTerms(PAGE_TERMS, beats)).toMatchInlineSnapshot(`[]`)
 })

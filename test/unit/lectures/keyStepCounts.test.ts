@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
-import { labs } from '../../../src/labs/registry.ts'
+import { LABS } from '../../../src/labs/registry.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { MAX_SHORT_RUN_STEPS } from '../../../src/store/beats.ts'
 import { publicScenario } from '../../support/scenarios.ts'
@@ -12,7 +12,7 @@ function isLong(name: string): boolean {
   return run.kernel.steps > MAX_SHORT_RUN_STEPS
 }
 
-const contents = await Promise.all(labs.map((lab) => lab.loadContents()))
+const contents = await Promise.all(LABS.map((lab) => lab.loadContents()))
 const longRuns = contents
   .flatMap(({ scenarios, blankScenario }) => scenarios.map(({ name }) => name).filter((name) => name !== blankScenario))
   .filter((name) => publicScenario(name).goal === undefined && isLong(name))

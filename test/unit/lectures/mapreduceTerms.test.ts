@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { scanBeats } from '../../../src/labs/mapreduce/scan/beats.ts'
+import { sequentialAccessKeySteps } from '../../../src/labs/mapreduce/scan/beats.ts'
 
 /** Terms from the MapReduce slides of lecture 2 (Extreme Computing), by the subject of the slide. */
 const SLIDE_TERMS = {
@@ -31,7 +31,7 @@ function scenarioHeadlines(): string[] {
 }
 
 test('every MapReduce term appears in the headline of a key step', () => {
-  const headlines = [...scenarioHeadlines(), ...scanBeats.beats.map(({ claim }) => claim)]
+  const headlines = [...scenarioHeadlines(), ...sequentialAccessKeySteps.beats.map(({ claim }) => claim)]
   const text = headlines
     .join('\n')
     .replace(/[*[\]]/g, '')

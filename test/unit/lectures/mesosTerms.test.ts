@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { fourBeats, grainBeats } from '../../../src/labs/mesos/four/beats.ts'
-import { sharingBeats } from '../../../src/labs/mesos/sharing/beats.ts'
+import { granularityKeySteps, schedulersKeySteps } from '../../../src/labs/mesos/four/beats.ts'
+import { sharingKeySteps } from '../../../src/labs/mesos/sharing/beats.ts'
 
 /** The terms of CS162 lecture 24 (fall 2017) by slide, and the standard terms that the slides omit. */
 const TERMS = {
@@ -34,7 +34,7 @@ test('every Mesos term of the lecture appears in a headline', () => {
   const scenarios = readdirSync('public/scenarios')
     .filter((file) => file.startsWith('mesos-'))
     .map((file): { beats?: { claim: string }[] } => JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8')))
-  const headlines = [...scenarios, fourBeats, grainBeats, sharingBeats]
+  const headlines = [...scenarios, schedulersKeySteps, granularityKeySteps, sharingKeySteps]
     .flatMap(({ beats = [] }) => beats.map(({ claim }) => claim))
     .join('\n')
     .replaceAll('*', '')

@@ -1,6 +1,6 @@
 // The component tests of the experiment pages find controls here, so a changed label is corrected in one place.
 import { screen } from '@testing-library/react'
-import { parameterTitle } from '../../../src/labs/experiments/words.ts'
+import { formatParameterName } from '../../../src/labs/experiments/words.ts'
 
 /** `REWORD=1` puts accents on the vowels of all labels. */
 const withoutAccents = (text: string) => text.normalize('NFD').replace(/\p{Diacritic}/gu, '')
@@ -8,7 +8,7 @@ const named = (label: string) => ({ name: (name: string) => withoutAccents(name)
 const button = (label: string) => screen.getByRole('button', named(label))
 
 export const experimentPage = {
-  field: (parameter: string) => screen.getByLabelText(parameterTitle(parameter)),
+  field: (parameter: string) => screen.getByLabelText(formatParameterName(parameter)),
   increaseSeed: () => button('increase seed'),
   run: () => button('Run'),
   runSweep: (title: string) => button(`Run sweep: ${title}`),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../src/engine/record/recording.ts'
-import { lanes as dhtLanes } from '../../../src/labs/dht/lanes.ts'
+import { dhtTimelineLanes } from '../../../src/labs/dht/lanes.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { foldLanes } from '../../../src/scene/laneFolding.ts'
 import { layOutTimelineRows } from '../../../src/scene/plotRows.ts'
@@ -81,7 +81,7 @@ describe('collapsing lanes', () => {
   test('keeps the receiver of a dropped message, so that the loss is drawn', () => {
     const [{ id }] = join.inFlightAt(3)
     const run = record('chord-join-50', { do: 'drop', message: id, at_step: 3 })
-    const all = dhtLanes(run, run.length)
+    const all = dhtTimelineLanes(run, run.length)
     const whole = { first: 0, last: run.length }
     const { addresses } = foldLanes(undefined, all, run, whole, 4, { ...ROOM, hideIdle: true })
     const { messages } = layOut(run, 0, run.length, [...addresses] as number[])

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { replicaSlider } from '../../../src/labs/quorum/replicaSlider.ts'
-import { withQuorums } from '../../../src/labs/quorum/sizes.ts'
+import { createReplicaCountEditor } from '../../../src/labs/quorum/replicaSlider.ts'
+import { withQuorumSizes } from '../../../src/labs/quorum/sizes.ts'
 import { loadBuiltInScenario } from '../../../src/store/builtIn.ts'
 import { editScenario } from '../../../src/store/editScenario.ts'
 import { useNotices } from '../../../src/store/notices.ts'
@@ -23,7 +23,7 @@ const marks = () => opened()?.recording.milestones.map(({ id }) => id)
 const actionsOnMessages = () => opened()?.scenario.actions.filter(({ message }) => message !== undefined)
 /** Returns the text for a parameter of the open scenario, such as `W = 3`. */
 const parameterText = (name) => opened().protocol.parameters(opened().scenario)[name]
-const setW = (w) => editScenario('W', (old) => withQuorums(old, { w }))
+const setW = (w) => editScenario('W', (old) => withQuorumSizes(old, { w }))
 
 /** Waits for the recording to finish, because a busy machine records a run in several time slices. */
 const recorded = () => vi.waitFor(() => expect(opened()?.isRecording).toBe(false), { timeout: 300_000 })
@@ -66,7 +66,7 @@ test('restoring the original values restores the actions on messages, although t
 })
 
 test('the same N gives the same run, regardless of the slider’s earlier values', async () => {
-  const slide = replicaSlider()
+  const slide = createReplicaCountEditor()
   const setN = (n) => editScenario('N', (old) => slide(old, n))
   const messages = () => opened()?.recording.messages.map(({ message, to }) => [message.kind, to])
   const name = 'quorum-put-at-3-get-at-3'
@@ -92,7 +92,7 @@ test('the same N gives the same run, regardless of the slider’s earlier values
 
 test('a user action in an edited run does not repeat the notice about removed actions', async () => {
   await openBuiltIn('quorum-put-at-3-get-at-3')
-  const slide = replicaSlider()
+  const slide = createReplicaCountEditor()
   editScenario('N', (old) => slide(old, 4))
   useNotices.setState({ notices: [] })
   useSession.getState().goTo(opened()?.length)

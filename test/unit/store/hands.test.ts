@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
-import { keyMoves, moveActions } from '../../../src/labs/chord/hands/nodeMove.ts'
-import { groundOf } from '../../../src/labs/chord/picture/ground.ts'
-import { setBeside, setPulled } from '../../../src/labs/quorum/hands/readSets.ts'
+import { createNodeMoveActions, findKeyOwnerChanges } from '../../../src/labs/chord/hands/nodeMove.ts'
+import { buildRingSnapshot } from '../../../src/labs/chord/picture/ground.ts'
+import { adjacentReadQuorum, draggedReadQuorum } from '../../../src/labs/quorum/hands/readSets.ts'
 import { frameFocus } from '../../../src/scene/focus.ts'
 import { applyUserActions } from '../../../src/store/byHand.ts'
 import type { OpenRun } from '../../../src/store/opened.ts'
@@ -25,7 +25,7 @@ const changeIn = (sentence) => sentence.find((part) => part.change !== undefined
 
 test('wherever a node is dropped, exactly the previewed keys move', async () => {
   const opened = await openAt('chord-join-50', 16)
-  const ground = groundOf(opened.frame, frameFocus(opened.frame))
+  const ground = buildRingSnapshot(opened.frame, frameFocus(opened.frame))
   const holders = ({ nodes }: ReturnType<typeof chordResult>) =>
     new Map(nodes.flatMap(({ id, keys }) => Object.keys(keys).map((key) => [Number(key), id] as const)))
   const before = holders(chordResult(opened.scenario))
@@ -35,10 +35,11 @@ test('wherever a node is dropped, exactly the previewed keys move', async () => 
       if (ground.ids.includes(place)) continue
       moves++
       const foretold = new Map([...before].map(([key, holder]) => [key, holder === id ? place : holder]))
-      for (const { key, to } of keyMoves(ground, id, place)) foretold.set(key, to)
-      expect(holders(chordResult(branchOf(opened, moveActions(ground, id, place)))), `${id} to ${place}`).toEqual(
-        foretold,
-      )
+      for (const { key, to } of findKeyOwnerChanges(ground, id, place)) foretold.set(key, to)
+      expect(
+        holders(chordResult(branchOf(opened, createNodeMoveActions(ground, id, place)))),
+        `${id} to ${place}`,
+      ).toEqual(foretold)
     }
   expect(moves).toBe(42)
 })
@@ -74,13 +75,13 @@ test('the arrow keys move through every read quorum in both directions', () => {
   const row = 'abcd'.split('')
   const sets = ['ab', 'ac', 'ad', 'bc', 'bd', 'cd']
   for (const side of [-1, 1] as const)
-    expect(sets.map((set) => setBeside(row, set.split(''), side).join(''))).toEqual(
+    expect(sets.map((set) => adjacentReadQuorum(row, set.split(''), side).join(''))).toEqual(
       sets.map((set, i) => sets[i + side] ?? set),
     )
 })
 
 test('a dragged read quorum takes in the replicas that it passes, and keeps its size', () => {
   const row = 'abcde'.split('')
-  const pulled = (to: number) => setPulled(row, 'ac'.split(''), (name) => row.indexOf(name), 2.5, to).join('')
+  const pulled = (to: number) => draggedReadQuorum(row, 'ac'.split(''), (name) => row.indexOf(name), 2.5, to).join('')
   expect([2.7, 3, 4, 0].map(pulled)).toEqual(['ac', 'cd', 'de', 'ab'])
 })

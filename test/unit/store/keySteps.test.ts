@@ -2,8 +2,8 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { withShownKeySteps } from '../../../src/app/export/shownKeySteps.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
-import { lessons as mesosLessons } from '../../../src/labs/mesos/lessons.ts'
-import { editSizes } from '../../../src/labs/quorum/editSizes.ts'
+import { mesosLessons } from '../../../src/labs/mesos/lessons.ts'
+import { editQuorumSizes } from '../../../src/labs/quorum/editSizes.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { locateKeySteps } from '../../../src/scene/beats.ts'
 import { keyStepAxis } from '../../../src/scene/keyStepAxis.ts'
@@ -149,11 +149,11 @@ describe('an edited built-in scenario', () => {
 
   test('generated key steps last only until another setting changes', async () => {
     await openBuiltIn('quorum-sliders')
-    editSizes({ w: 1 })
+    editQuorumSizes({ w: 1 })
     await recorded()
     expect(headlines()).not.toEqual([])
     setDelay()
-    editSizes({ w: 3 })
+    editQuorumSizes({ w: 3 })
     await recorded()
     expect(opened().scenario.config.w).toBe(3)
     expect(headlines()).toEqual([])

@@ -1,5 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { hdfsPictureOf } from '../../../labs/mapreduce/hdfs/picture/picture.ts'
+import { buildHdfsViewModel } from '../../../labs/mapreduce/hdfs/picture/picture.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { Cover } from './cover.ts'
 import { LabeledBox, MessagePath, Sheet } from './shapes.tsx'
@@ -10,7 +10,7 @@ const EXPECTED = { fill: 'var(--join-tint)', stroke: 'var(--join)', strokeDashar
 
 /** Racks of datanodes, and a block that travels along the write pipeline. */
 function Drawing({ frame }: { frame: Frame<unknown> }) {
-  const { racks } = hdfsPictureOf(frame, frame.config as MapReduceConfig)
+  const { racks } = buildHdfsViewModel(frame, frame.config as MapReduceConfig)
   const datanodes = racks.flatMap(({ datanodes }, column) =>
     datanodes.map(({ name, blocks }, row) => ({
       name,

@@ -1,5 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { pictureOf } from '../../../labs/mapreduce/picture/picture.ts'
+import { buildJobViewModel } from '../../../labs/mapreduce/picture/picture.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { frameFocus } from '../../../scene/focus.ts'
 import type { Cover } from './cover.ts'
@@ -10,7 +10,7 @@ const reduceTop = (index: number) => 7 + 41 * index
 
 /** Input splits, map tasks and reducers, with a curve for each partition that has pairs. */
 function Drawing({ frame }: { frame: Frame<unknown> }) {
-  const { maps, reduces } = pictureOf(frame, frameFocus(frame), frame.config as MapReduceConfig, true)
+  const { maps, reduces } = buildJobViewModel(frame, frameFocus(frame), frame.config as MapReduceConfig, true)
   return (
     <>
       {maps.map(({ index, partitions }) => {

@@ -1,5 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { fillOf, identitiesOf } from '../../../labs/mesos/identity.ts'
+import { getActiveFrameworkStyles, getFrameworkFill } from '../../../labs/mesos/identity.ts'
 import type { AgentState, MesosState } from '../../../protocols/mesos/state.ts'
 import type { Cover } from './cover.ts'
 import { Label } from './shapes.tsx'
@@ -12,7 +12,7 @@ const BAR_WIDTH = 24
 /** Each agent's CPU and memory as two bars, filled by the tasks that run there. */
 function Drawing({ frame }: { frame: Frame<unknown> }) {
   const world = frame as Frame<MesosState>
-  const identities = identitiesOf(world)
+  const identities = getActiveFrameworkStyles(world)
   const agents = world.addresses.flatMap((name): [string, AgentState][] => {
     const state = world.state(name)
     return state?.role === 'agent' ? [[String(name), state]] : []
@@ -36,7 +36,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
                   <rect
                     key={`${task.framework} ${task.task}`}
                     {...bar(usedBefore(index), task[resource])}
-                    fill={fillOf(identities.get(task.framework) ?? { look: 0 })}
+                    fill={getFrameworkFill(identities.get(task.framework) ?? { look: 0 })}
                   />
                 ))}
                 <rect {...bar(0, total[resource])} rx={3} fill="none" stroke="var(--ink-2)" strokeWidth={1.5} />

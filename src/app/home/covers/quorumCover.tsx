@@ -1,5 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { readSet, shownOf, writeSet } from '../../../labs/quorum/picture/shown.ts'
+import { displayedOperationsAt, readQuorumOf, writeQuorumOf } from '../../../labs/quorum/picture/shown.ts'
 import type { QuorumState } from '../../../protocols/quorum/messages.ts'
 import type { Cover } from './cover.ts'
 import { Label } from './shapes.tsx'
@@ -10,7 +10,7 @@ const HEIGHT = 52
 
 /** The replicas with their values, inside the outlines of a write quorum and a read quorum. */
 function Drawing({ frame }: { frame: Frame<unknown> }) {
-  const { key = '', put, get } = shownOf(frame)
+  const { key = '', put, get } = displayedOperationsAt(frame)
   const replicas = frame.addresses.flatMap((address) => {
     const state = frame.state(address) as QuorumState
     return state.role === 'replica' ? [{ name: String(address), value: state.copies[key]?.value }] : []
@@ -21,7 +21,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
     x: MARGIN + pitch * replicas.findIndex(({ name }) => members.includes(name)),
     width: pitch * members.length,
   })
-  const [written, read] = [writeSet(put), readSet(get)]
+  const [written, read] = [writeQuorumOf(put), readQuorumOf(get)]
   const [writeSpan, readSpan] = [spanOf(written), spanOf(read)]
   const overlap = spanOf(written.filter((name) => read.includes(name)))
   return (

@@ -9,10 +9,10 @@ import { formatGroupedNumber } from '../../../ui/timeline/words.ts'
 import { useElementSize } from '../../../ui/useSize.ts'
 import { useStepKeys } from '../../../ui/useStepKeys.ts'
 import styles from './CompareTimeline.module.css'
-import type { Comparison } from './comparison.ts'
-import { actionStarts } from './comparison.ts'
-import { Lanes, lanesBottom } from './Lanes.tsx'
-import { placeWords } from './sentences.ts'
+import type { VariantComparison } from './comparison.ts'
+import { findActionPositions } from './comparison.ts'
+import { VariantLanes, variantLanesBottom } from './Lanes.tsx'
+import { describeScriptPosition } from './sentences.ts'
 
 /**
  * The font size of milestone labels. It is larger on a wide screen, so that the back row of a lecture hall can read
@@ -22,17 +22,17 @@ const labelSize = (width: number) => (width > 1300 ? 17 : 13.5)
 const LABEL_GAP = 10
 
 /** One timeline for the three runs, with the current position in the script and the step controls. */
-export function CompareTimeline({
+export function VariantsTimeline({
   comparison,
   position,
   onGo,
 }: {
-  comparison: Comparison
+  comparison: VariantComparison
   position: number
   onGo: (position: number) => void
 }) {
   const { alignment, columns } = comparison
-  const moves = createTimelineMoves(comparison.alignment.length, actionStarts(comparison), position, onGo)
+  const moves = createTimelineMoves(comparison.alignment.length, findActionPositions(comparison), position, onGo)
   useStepKeys(moves)
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width ?? 0
@@ -40,7 +40,7 @@ export function CompareTimeline({
   const axis = useMemo(() => createStepAxis({ first: 0, last: alignment.length }, width), [alignment.length, width])
   const labels = useMemo(
     () =>
-      placeMilestones(marksOf(comparison), axis, {
+      placeMilestones(findMilestones(comparison), axis, {
         left: -8,
         right: axis.width + 8,
         gap: LABEL_GAP,
@@ -50,15 +50,15 @@ export function CompareTimeline({
       }),
     [comparison, axis, fonts],
   )
-  const words = placeWords(comparison, position)
-  const bottom = lanesBottom(columns.length)
+  const positionText = describeScriptPosition(comparison, position)
+  const bottom = variantLanesBottom(columns.length)
   return (
     <section className={styles.timeline} aria-label="Timeline">
       <div className={styles.left}>
         <p className={styles.place}>
           {/* This is the position on the shared timeline. Each run has its own step numbers. */}
           Position <b>{formatGroupedNumber(position)}</b> of {formatGroupedNumber(alignment.length)}
-          <span className={styles.action}>{words}</span>
+          <span className={styles.action}>{positionText}</span>
         </p>
         <div data-aside>
           <StepButtons moves={moves} milestone="action" />
@@ -72,7 +72,7 @@ export function CompareTimeline({
       <div ref={box} className={styles.plot}>
         {width > 0 && (
           <svg className={styles.drawing} width="100%" height="100%" aria-hidden="true">
-            <Lanes comparison={comparison} axis={axis} />
+            <VariantLanes comparison={comparison} axis={axis} />
             <g transform={`translate(${axis.x(position).toFixed(1)} 0)`}>
               <path className={styles.playhead} d={`M0 0V${bottom}`} />
               <circle className={styles.focus} cy={bottom} r={11} />
@@ -99,7 +99,7 @@ export function CompareTimeline({
           type="range"
           className={styles.input}
           aria-label="Position"
-          aria-valuetext={`${formatGroupedNumber(position)} of ${formatGroupedNumber(alignment.length)}: ${words}`}
+          aria-valuetext={`${formatGroupedNumber(position)} of ${formatGroupedNumber(alignment.length)}: ${positionText}`}
           min={0}
           max={alignment.length}
           step={1}
@@ -115,7 +115,7 @@ export function CompareTimeline({
  * Returns the scenario's milestones. A scripted action is placed at its start, and a user action at its step in the
  * original variant's run.
  */
-function marksOf({ alignment, scenario, columns }: Comparison) {
+function findMilestones({ alignment, scenario, columns }: VariantComparison) {
   const own = columns.findIndex((column) => column.scenario === scenario)
   const marks: { step: number; label: string }[] = []
   let part = 0

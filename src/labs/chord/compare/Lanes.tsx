@@ -1,30 +1,30 @@
 import type { StepAxis } from '../../../scene/stepAxis.ts'
 import styles from './CompareTimeline.module.css'
-import type { Column, Comparison } from './comparison.ts'
+import type { ComparedVariant, VariantComparison } from './comparison.ts'
 
 /** Sizes in pixels. */
-export const LANES = { top: 8, lane: 17, bar: 7 } as const
+export const VARIANT_LANE_SIZES = { top: 8, lane: 17, bar: 7 } as const
 
 /** Ticks that are closer than this many pixels would merge into a gray band. */
-const CLOSEST_TICKS = 4
+const MIN_TICK_GAP = 4
 
 /** Returns the y coordinate below the last lane. */
-export const lanesBottom = (count: number) => LANES.top + count * LANES.lane
+export const variantLanesBottom = (count: number) => VARIANT_LANE_SIZES.top + count * VARIANT_LANE_SIZES.lane
 
 /**
  * Draws one lane per variant: a bar while it works on an action, a line while it waits for the other variants, and red
  * while an invariant is violated.
  */
-export function Lanes({ comparison, axis }: { comparison: Comparison; axis: StepAxis }) {
+export function VariantLanes({ comparison, axis }: { comparison: VariantComparison; axis: StepAxis }) {
   const { alignment, columns } = comparison
   const begins = alignment.starts.filter((_, part) => part > 0 && alignment.widthOf(part) > 0)
   return (
     <>
-      {thinned(begins, axis).map((start) => (
+      {dropCloseTicks(begins, axis).map((start) => (
         <path
           key={start}
           className={styles.tick}
-          d={`M${axis.x(start).toFixed(1)} 2V${lanesBottom(columns.length) + 2}`}
+          d={`M${axis.x(start).toFixed(1)} 2V${variantLanesBottom(columns.length) + 2}`}
         />
       ))}
       {columns.map((column, index) => (
@@ -40,12 +40,12 @@ function Lane({
   comparison: { alignment },
   axis,
 }: {
-  column: Column
+  column: ComparedVariant
   index: number
-  comparison: Comparison
+  comparison: VariantComparison
   axis: StepAxis
 }) {
-  const y = LANES.top + index * LANES.lane + LANES.lane / 2
+  const y = VARIANT_LANE_SIZES.top + index * VARIANT_LANE_SIZES.lane + VARIANT_LANE_SIZES.lane / 2
   const from = (position: number) => axis.x(position).toFixed(1)
   let busy = ''
   let waiting = ''
@@ -59,8 +59,8 @@ function Lane({
   return (
     <g data-lane={column.variant}>
       <path className={styles.waiting} d={waiting} />
-      <path className={styles.busy} d={busy} strokeWidth={LANES.bar} />
-      <path className={styles.broken} d={broken.join('')} strokeWidth={LANES.bar} />
+      <path className={styles.busy} d={busy} strokeWidth={VARIANT_LANE_SIZES.bar} />
+      <path className={styles.broken} d={broken.join('')} strokeWidth={VARIANT_LANE_SIZES.bar} />
       {column.broken.map(({ from: first }) => (
         <path
           key={first}
@@ -74,11 +74,11 @@ function Lane({
 }
 
 /** Drops the positions that are too close to the previous one. */
-function thinned(positions: readonly number[], axis: StepAxis): number[] {
+function dropCloseTicks(positions: readonly number[], axis: StepAxis): number[] {
   const kept: number[] = []
   for (const position of positions) {
     const last = kept.at(-1)
-    if (last === undefined || axis.x(position) - axis.x(last) >= CLOSEST_TICKS) kept.push(position)
+    if (last === undefined || axis.x(position) - axis.x(last) >= MIN_TICK_GAP) kept.push(position)
   }
   return kept
 }

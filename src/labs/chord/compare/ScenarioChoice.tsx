@@ -3,24 +3,24 @@ import { DropdownMenu } from 'radix-ui'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
 import menu from '../../../ui/Menu.module.css'
-import { type Chosen, openChoice, type Read } from './address.ts'
-import { CHOICES } from './choices.ts'
+import { loadVariantsScenario, type VariantsLoadResult, type VariantsScenario } from './address.ts'
+import { VARIANTS_PRESETS } from './choices.ts'
 import styles from './VariantsPage.module.css'
 
 /** A menu for choosing the scenario to compare: a preset, or the scenario that is open in the lab. */
-export function ScenarioChoice({
+export function VariantsScenarioMenu({
   chosen,
   onChoose,
 }: {
-  chosen: Chosen | undefined
-  onChoose: (scenario: Promise<Read>) => void
+  chosen: VariantsScenario | undefined
+  onChoose: (scenario: Promise<VariantsLoadResult>) => void
 }) {
   const opened = useSession((session) => session.opened)
-  const own = opened?.scenario.lab === 'chord' ? opened : undefined
-  const compareOwn = () => {
-    if (own === undefined) return
-    const { scenario } = own.tree.branch(own.branch)
-    const source = own.branch === 0 ? own.source : { builtIn: undefined }
+  const current = opened?.scenario.lab === 'chord' ? opened : undefined
+  const compareCurrent = () => {
+    if (current === undefined) return
+    const { scenario } = current.tree.branch(current.branch)
+    const source = current.branch === 0 ? current.source : { builtIn: undefined }
     onChoose(Promise.resolve({ ok: true, chosen: { scenario, source }, position: 0 }))
   }
   return (
@@ -34,27 +34,27 @@ export function ScenarioChoice({
       <DropdownMenu.Portal>
         <DropdownMenu.Content className={menu.menu} sideOffset={6} align="start" collisionPadding={8}>
           <DropdownMenu.RadioGroup value={chosen?.source.builtIn ?? ''}>
-            {CHOICES.map(({ name, title, hint }) => (
+            {VARIANTS_PRESETS.map(({ name, title, hint }) => (
               <DropdownMenu.RadioItem
                 key={name}
                 value={name}
                 data-scenario={name}
                 className={menu.item}
-                onSelect={() => onChoose(openChoice(name, 0))}
+                onSelect={() => onChoose(loadVariantsScenario(name, 0))}
               >
                 {title}
                 <span className={menu.hint}>{hint}</span>
               </DropdownMenu.RadioItem>
             ))}
           </DropdownMenu.RadioGroup>
-          {own && (
+          {current && (
             <>
               <DropdownMenu.Separator className={menu.separator} />
-              <DropdownMenu.Item className={menu.item} onSelect={compareOwn}>
+              <DropdownMenu.Item className={menu.item} onSelect={compareCurrent}>
                 Current scenario
                 <span className={menu.hint}>
-                  {own.scenario.title || 'The scenario that is open in the lab'}
-                  {own.branch > 0 && `, branch ${own.branch + 1}`}
+                  {current.scenario.title || 'The scenario that is open in the lab'}
+                  {current.branch > 0 && `, branch ${current.branch + 1}`}
                 </span>
               </DropdownMenu.Item>
             </>

@@ -1,8 +1,8 @@
-import type { Said } from './sentences.ts'
+import type { VariantSummary } from './sentences.ts'
 import styles from './VariantsPage.module.css'
 
 /** Shows the differences between the variants at a position in one line. */
-export function Summary({ said }: { said: readonly Said[] }) {
+export function VariantSummaryLine({ said }: { said: readonly VariantSummary[] }) {
   return (
     <p className={styles.summary} aria-hidden="true">
       {said.map(({ variant, rings, ringsBroken, broken }) => (

@@ -8,16 +8,16 @@ import { frameCaption } from '../../../scene/caption.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { ScenarioSource } from '../../../store/opened.ts'
 import { StaticNarration } from '../../../ui/Narration.tsx'
-import { goingOnWords } from '../drawing/bestSuccessors.ts'
-import { standingsOf as nodeStandings } from '../picture/ground.ts'
-import { ringMembers, ringsWords } from '../picture/rings.ts'
-import { toneOfStanding } from '../words.ts'
-import { linkTo } from './address.ts'
-import { type Comparison, cursorOf, standingsOf } from './comparison.ts'
+import { describeBestSuccessors } from '../drawing/bestSuccessors.ts'
+import { getRingNodeStatuses } from '../picture/ground.ts'
+import { formatRingCount, formatRingMembers } from '../picture/rings.ts'
+import { toneOfRingNodeStatus } from '../words.ts'
+import { formatChordStepLink } from './address.ts'
+import { getVariantInvariants, type VariantComparison, variantStepAt } from './comparison.ts'
 import styles from './VariantColumn.module.css'
 import { VariantRing } from './VariantRing.tsx'
-import { Verdicts } from './Verdicts.tsx'
-import { characterOf, VARIANTS } from './variants.ts'
+import { VariantInvariantList } from './Verdicts.tsx'
+import { CHORD_VARIANTS, describeChordVariant } from './variants.ts'
 
 /** Shows one variant's ring, narration and invariants at a position of the shared timeline. */
 export function VariantColumn({
@@ -28,7 +28,7 @@ export function VariantColumn({
   chosen,
   onGo,
 }: {
-  comparison: Comparison
+  comparison: VariantComparison
   /** The index of the variant. */
   index: number
   position: number
@@ -40,19 +40,25 @@ export function VariantColumn({
 }) {
   const { alignment, protocol, scenario } = comparison
   const column = comparison.columns[index]
-  const variant = VARIANTS[index]
-  const cursor = cursorOf(comparison, index, position)
+  const variant = CHORD_VARIANTS[index]
+  const cursor = variantStepAt(comparison, index, position)
   const frame = useMemo(() => column?.recording.frame(cursor), [column, cursor])
   if (column === undefined || variant === undefined || frame === undefined) return null
 
   const waits = alignment.isWaitingAt(index, position)
   const { bits, successors } = column.scenario.config as ChordConfig
   // The scenario's summary describes only the run of its original variant.
-  const isOwn = column.scenario === scenario
-  const opening = isOwn && scenario.summary !== '' ? scenario.summary : characterOf(variant.id, successors)
-  const link = linkTo(column.scenario, isOwn ? source : { builtIn: undefined }, cursor, column.recording)
+  const isOriginalVariant = column.scenario === scenario
+  const opening =
+    isOriginalVariant && scenario.summary !== '' ? scenario.summary : describeChordVariant(variant.id, successors)
+  const link = formatChordStepLink(
+    column.scenario,
+    isOriginalVariant ? source : { builtIn: undefined },
+    cursor,
+    column.recording,
+  )
   const { length } = column.recording
-  const goingOn = goingOnWords(frame)
+  const fallbackText = describeBestSuccessors(frame)
   return (
     <section
       className={`${styles.column} ${waits ? styles.waiting : ''} ${chosen ? styles.chosen : ''}`}
@@ -80,21 +86,21 @@ export function VariantColumn({
         )}
       </header>
       <div className={styles.voice}>
-        <StaticNarration sentence={frameCaption(frame, protocol, opening)} toneOf={tonesIn(frame)} />
+        <StaticNarration sentence={frameCaption(frame, protocol, opening)} toneOf={createToneLookup(frame)} />
       </div>
       <VariantRing
         frame={frame}
         bits={bits}
-        label={[`${variant.id}: ${ringsWords(frame)}`, goingOn].filter(Boolean).join('; ')}
+        label={[`${variant.id}: ${formatRingCount(frame)}`, fallbackText].filter(Boolean).join('; ')}
         faint={waits}
       />
       <footer className={styles.foot}>
         <p className={styles.rings}>
           <span
             className={styles.members}
-            title={goingOn || 'The rings formed by the pointers from each node to its first live successor'}
+            title={fallbackText || 'The rings formed by the pointers from each node to its first live successor'}
           >
-            <b>{ringsWords(frame)}</b> {ringMembers(frame)}
+            <b>{formatRingCount(frame)}</b> {formatRingMembers(frame)}
           </span>
           {link === undefined ? (
             <span className={styles.source} data-aside>
@@ -112,8 +118,8 @@ export function VariantColumn({
             </a>
           )}
         </p>
-        <Verdicts
-          statuses={standingsOf(comparison, column, frame)}
+        <VariantInvariantList
+          statuses={getVariantInvariants(comparison, column, frame)}
           places={column.recording}
           onStep={(step) => onGo(alignment.positionOf(index, step))}
         />
@@ -123,9 +129,9 @@ export function VariantColumn({
 }
 
 /** Returns a function that gives the color of a node's chip in the narration. */
-function tonesIn(frame: Frame<unknown>) {
+function createToneLookup(frame: Frame<unknown>) {
   return (address: Address) => {
-    const standing = nodeStandings(frame, [address as DhtId]).get(address as DhtId)
-    return standing === undefined || frame.status(address) === undefined ? 'plain' : toneOfStanding(standing)
+    const status = getRingNodeStatuses(frame, [address as DhtId]).get(address as DhtId)
+    return status === undefined || frame.status(address) === undefined ? 'plain' : toneOfRingNodeStatus(status)
   }
 }

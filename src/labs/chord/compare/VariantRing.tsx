@@ -4,8 +4,8 @@ import { frameFocus } from '../../../scene/focus.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
 import { MessageLayer } from '../../../ui/MessageLayer.tsx'
 import { type ElementSize, useElementSize } from '../../../ui/useSize.ts'
-import { withRings } from '../drawing/bestSuccessors.ts'
-import { ringMarks } from '../drawing/marks.ts'
+import { withBestSuccessorArrows } from '../drawing/bestSuccessors.ts'
+import { layOutChordRing } from '../drawing/marks.ts'
 import { RingFigure } from '../figure/RingFigure.tsx'
 import styles from './VariantRing.module.css'
 
@@ -13,7 +13,7 @@ import styles from './VariantRing.module.css'
 const LAYERS = { keys: true, ownership: true, pointers: true, route: true } as const
 
 /** The figure size, in pixels, at which the zoom is 1. */
-const NORMAL = 400
+const NORMAL_SIZE = 400
 /** Smaller shapes would be unreadable, and larger shapes would leave no space for the ring. */
 const ZOOM = { min: 0.87, max: 1.3 } as const
 
@@ -34,13 +34,14 @@ export function VariantRing({
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const layout = useMemo(() => size && layoutFor(size, 2 ** bits), [size, bits])
-  const marks = useMemo(
-    () => layout && withRings(ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS), frame),
+  const shapes = useMemo(
+    () =>
+      layout && withBestSuccessorArrows(layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS), frame),
     [frame, layout],
   )
   return (
     <div ref={box} className={styles.box}>
-      {layout && marks && (
+      {layout && shapes && (
         <svg
           className={`${styles.drawing} ${faint ? styles.faint : ''}`}
           width="100%"
@@ -48,8 +49,8 @@ export function VariantRing({
           role="img"
           aria-label={label}
         >
-          <RingFigure marks={marks} />
-          <MessageLayer messages={marks.messages} zoom={layout.zoom} onOpen={nothing} />
+          <RingFigure marks={shapes} />
+          <MessageLayer messages={shapes.messages} zoom={layout.zoom} onOpen={noop} />
         </svg>
       )}
     </div>
@@ -57,12 +58,12 @@ export function VariantRing({
 }
 
 /** Messages are not interactive here, because the figure ignores pointer events. */
-function nothing(): void {}
+function noop(): void {}
 
 function layoutFor({ width, height }: ElementSize, size: number): RingLayout {
-  const zoom = Math.max(ZOOM.min, Math.min(ZOOM.max, Math.min(width, height) / NORMAL))
+  const zoom = Math.max(ZOOM.min, Math.min(ZOOM.max, Math.min(width, height) / NORMAL_SIZE))
   // Leave space for the pointers outside the ring.
-  const beside = 50 * zoom
-  const radius = Math.max(40, Math.min(width / 2 - beside, height / 2 - beside))
+  const margin = 50 * zoom
+  const radius = Math.max(40, Math.min(width / 2 - margin, height / 2 - margin))
   return { centre: { x: width / 2, y: height / 2 }, radius, size, zoom }
 }

@@ -1,35 +1,35 @@
 import { useEffect, useState } from 'react'
-import type { PageProps } from '../../lab.ts'
-import { CompareTimeline } from './CompareTimeline.tsx'
-import { positionOfEvent } from './comparison.ts'
-import { ScenarioChoice } from './ScenarioChoice.tsx'
-import { Summary } from './Summary.tsx'
-import { saidAt } from './saidAt.ts'
-import { summaryWords } from './sentences.ts'
-import { useComparison } from './useComparison.ts'
-import { usePlace } from './usePlace.ts'
+import type { LabPageProps } from '../../lab.ts'
+import { VariantsTimeline } from './CompareTimeline.tsx'
+import { findEventPosition } from './comparison.ts'
+import { VariantsScenarioMenu } from './ScenarioChoice.tsx'
+import { VariantSummaryLine } from './Summary.tsx'
+import { summarizeVariantsAt } from './saidAt.ts'
+import { describeVariantSummaries } from './sentences.ts'
+import { useVariantComparison } from './useComparison.ts'
+import { useVariantsPageState } from './usePlace.ts'
 import { VariantColumn } from './VariantColumn.tsx'
 import styles from './VariantsPage.module.css'
-import { VerdictTable } from './VerdictTable.tsx'
-import { VARIANTS } from './variants.ts'
+import { VariantsTableView } from './VerdictTable.tsx'
+import { CHORD_VARIANTS } from './variants.ts'
 
 /** Runs one script under the three versions of Chord and shows them on one timeline. */
-export function VariantsPage({ urlState, saveUrlState }: PageProps) {
-  const place = usePlace({ urlState, saveUrlState })
-  const { chosen, go } = place
-  const recorded = useComparison(chosen?.scenario)
+export function ChordVariantsPage({ urlState, saveUrlState }: LabPageProps) {
+  const pageState = useVariantsPageState({ urlState, saveUrlState })
+  const { chosen, go } = pageState
+  const recorded = useVariantComparison(chosen?.scenario)
   const comparison = recorded.state === 'ready' ? recorded.comparison : undefined
-  const [onNarrow, setOnNarrow] = useState(0)
+  const [visibleColumn, setVisibleColumn] = useState(0)
   const [asTable, setAsTable] = useState(false)
   const last = comparison?.alignment.length
-  const position = Math.min(place.position, last ?? 0)
+  const position = Math.min(pageState.position, last ?? 0)
   // The URL may contain an event to find, or a position beyond the end of the runs.
   useEffect(() => {
     if (comparison === undefined || last === undefined) return
-    if (place.event !== undefined) go(positionOfEvent(comparison, place.event, place.position))
-    else if (place.position > last) go(last)
-  }, [comparison, last, place.position, place.event, go])
-  const said = comparison ? saidAt(comparison, position) : []
+    if (pageState.event !== undefined) go(findEventPosition(comparison, pageState.event, pageState.position))
+    else if (pageState.position > last) go(last)
+  }, [comparison, last, pageState.position, pageState.event, go])
+  const summaries = comparison ? summarizeVariantsAt(comparison, position) : []
   return (
     <div
       className={styles.page}
@@ -41,13 +41,13 @@ export function VariantsPage({ urlState, saveUrlState }: PageProps) {
       <h1 className="visually-hidden">Three versions of Chord compared</h1>
       {comparison && (
         <p className="visually-hidden" aria-live="polite" data-testid="summary">
-          {summaryWords(said)}
+          {describeVariantSummaries(summaries)}
         </p>
       )}
       <div className={styles.top} data-aside={comparison && true}>
-        <ScenarioChoice chosen={chosen} onChoose={place.choose} />
+        <VariantsScenarioMenu chosen={chosen} onChoose={pageState.choose} />
         {comparison ? (
-          <Summary said={said} />
+          <VariantSummaryLine said={summaries} />
         ) : (
           <p className={styles.progress} role="status">
             {recorded.state !== 'ready' && recorded.words}
@@ -58,38 +58,38 @@ export function VariantsPage({ urlState, saveUrlState }: PageProps) {
           Table view
         </label>
         <div className={styles.tabs} role="group" aria-label="Protocol version">
-          {VARIANTS.map(({ id }, index) => (
+          {CHORD_VARIANTS.map(({ id }, index) => (
             <button
               key={id}
               type="button"
-              aria-pressed={onNarrow === index}
+              aria-pressed={visibleColumn === index}
               data-variant-tab={id}
-              data-broken={said[index]?.broken !== undefined || undefined}
-              onClick={() => setOnNarrow(index)}
+              data-broken={summaries[index]?.broken !== undefined || undefined}
+              onClick={() => setVisibleColumn(index)}
             >
               {id}
-              {said[index]?.broken !== undefined && <span aria-hidden="true"> ✕</span>}
+              {summaries[index]?.broken !== undefined && <span aria-hidden="true"> ✕</span>}
             </button>
           ))}
         </div>
       </div>
-      {comparison && asTable && <VerdictTable comparison={comparison} position={position} />}
+      {comparison && asTable && <VariantsTableView comparison={comparison} position={position} />}
       {comparison && chosen && !asTable && (
         <div className={styles.columns}>
-          {VARIANTS.map(({ id }, index) => (
+          {CHORD_VARIANTS.map(({ id }, index) => (
             <VariantColumn
               key={id}
               comparison={comparison}
               index={index}
               position={position}
               source={chosen.source}
-              chosen={onNarrow === index}
+              chosen={visibleColumn === index}
               onGo={go}
             />
           ))}
         </div>
       )}
-      {comparison && <CompareTimeline comparison={comparison} position={position} onGo={go} />}
+      {comparison && <VariantsTimeline comparison={comparison} position={position} onGo={go} />}
     </div>
   )
 }

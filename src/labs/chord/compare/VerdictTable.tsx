@@ -1,29 +1,34 @@
 import type { StepPositions } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { DataTable } from '../../../ui/TwinTable.tsx'
-import { ringMembers, ringsWords } from '../picture/rings.ts'
-import { type Comparison, cursorOf, type Standing, standingsOf } from './comparison.ts'
+import { formatRingCount, formatRingMembers } from '../picture/rings.ts'
+import {
+  getVariantInvariants,
+  type VariantComparison,
+  type VariantInvariantStatus,
+  variantStepAt,
+} from './comparison.ts'
 import styles from './VariantsPage.module.css'
-import { VARIANTS } from './variants.ts'
+import { CHORD_VARIANTS } from './variants.ts'
 
 /**
  * The table view of the three variants: steps, rings and invariants. The cell is empty if a property does not apply to
  * a variant.
  */
-export function VerdictTable({ comparison, position }: { comparison: Comparison; position: number }) {
+export function VariantsTableView({ comparison, position }: { comparison: VariantComparison; position: number }) {
   const columns = comparison.columns.map((column, index) => {
-    const cursor = cursorOf(comparison, index, position)
+    const cursor = variantStepAt(comparison, index, position)
     const frame = column.recording.frame(cursor)
-    return { column, cursor, frame, standings: standingsOf(comparison, column, frame) }
+    return { column, cursor, frame, standings: getVariantInvariants(comparison, column, frame) }
   })
   const shownProperties = comparison.protocol.suite.properties.filter((property) =>
-    columns.some(({ standings }) => standings.some((standing) => standing.property === property)),
+    columns.some(({ standings }) => standings.some((status) => status.property === property)),
   )
   return (
     <div className={styles.table}>
       <DataTable
         caption="The three versions at this point on the timeline"
-        titles={['', ...VARIANTS.map(({ id }) => id)]}
+        titles={['', ...CHORD_VARIANTS.map(({ id }) => id)]}
       >
         <tr>
           <th scope="row">Step</th>
@@ -38,8 +43,8 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
           <th scope="row">Rings</th>
           {columns.map(({ column, frame }) => (
             <td key={column.variant}>
-              {ringsWords(frame)}
-              {ringMembers(frame) !== '' && `: ${ringMembers(frame)}`}
+              {formatRingCount(frame)}
+              {formatRingMembers(frame) !== '' && `: ${formatRingMembers(frame)}`}
             </td>
           ))}
         </tr>
@@ -48,7 +53,7 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
             <th scope="row">{label}</th>
             {columns.map(({ column, standings }) => (
               <td key={column.variant}>
-                {words(
+                {formatStatus(
                   standings.find(({ property }) => property.name === name),
                   column.recording,
                 )}
@@ -61,12 +66,12 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
   )
 }
 
-const STATES = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
+const STATUS_LABELS = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
 
-function words(standing: Standing | undefined, places: StepPositions): string {
-  if (standing === undefined) return ''
-  const { state, since, where } = standing
-  const who = where.length === 0 ? '' : `: ${where.slice(0, 6).join(', ')}${where.length > 6 ? ' …' : ''}`
-  const word = STATES[state]
-  return `${word}${who}${since === undefined ? '' : ` (since step ${formatStepNumber(places, since)})`}`
+function formatStatus(status: VariantInvariantStatus | undefined, places: StepPositions): string {
+  if (status === undefined) return ''
+  const { state, since, where } = status
+  const nodes = where.length === 0 ? '' : `: ${where.slice(0, 6).join(', ')}${where.length > 6 ? ' …' : ''}`
+  const word = STATUS_LABELS[state]
+  return `${word}${nodes}${since === undefined ? '' : ` (since step ${formatStepNumber(places, since)})`}`
 }

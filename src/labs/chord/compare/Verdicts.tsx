@@ -1,18 +1,18 @@
 import type { StepPositions } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
-import type { Standing } from './comparison.ts'
+import type { VariantInvariantStatus } from './comparison.ts'
 import styles from './Verdicts.module.css'
 
-const WORDS = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
+const STATUS_LABELS = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
 
 /** Lists the status of each property in one variant. A violated property links to the step of the violation. */
-export function Verdicts({
+export function VariantInvariantList({
   statuses,
   places,
   onStep,
 }: {
-  statuses: readonly Standing[]
+  statuses: readonly VariantInvariantStatus[]
   places: StepPositions
   onStep: (step: number) => void
 }) {
@@ -30,7 +30,7 @@ export function Verdicts({
         >
           <InvariantStatusIcon state={state} />
           <span className={styles.label}>{property.label}</span>
-          <span className="visually-hidden">{WORDS[state]}</span>
+          <span className="visually-hidden">{STATUS_LABELS[state]}</span>
           {state === 'violated' && since !== undefined && (
             <button
               type="button"

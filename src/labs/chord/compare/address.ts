@@ -6,20 +6,20 @@ import { loadBuiltInScenario } from '../../../store/builtIn.ts'
 import { hashEventName } from '../../../store/eventMark.ts'
 import { formatLink, parseLink } from '../../../store/link.ts'
 import type { ScenarioSource } from '../../../store/opened.ts'
-import { CHOICES } from './choices.ts'
+import { VARIANTS_PRESETS } from './choices.ts'
 
 const LAB = 'chord'
 
 /** The scenario to compare, and its source. */
-export interface Chosen {
+export interface VariantsScenario {
   readonly scenario: Scenario
   readonly source: ScenarioSource
 }
 
-export type Read =
+export type VariantsLoadResult =
   | {
       readonly ok: true
-      readonly chosen: Chosen
+      readonly chosen: VariantsScenario
       readonly position: number
       /** The mark of the linked event. It is set for links from older releases, whose position may have changed. */
       readonly event?: string | undefined
@@ -30,33 +30,33 @@ export type Read =
  * Parses the page's URL state, `SCENARIO/POSITION` as in a link to a step, and loads the scenario. The input is
  * untrusted. Without a scenario, loads the page's first preset.
  */
-export async function readAddress(rest: string): Promise<Read> {
+export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadResult> {
   try {
     await loadProtocol(LAB)
   } catch {
-    return refuse('The Chord lab could not be loaded', ['Check your connection, then reload the page.'])
+    return failure('The Chord lab could not be loaded', ['Check your connection, then reload the page.'])
   }
-  if (rest === '') return openChoice(CHOICES[0]?.name ?? '', 0)
+  if (rest === '') return loadVariantsScenario(VARIANTS_PRESETS[0]?.name ?? '', 0)
   const parsed = parseLink(`/${LAB}/${rest}`)
-  if (!parsed.ok) return refuse(parsed.problem.title, parsed.problem.lines)
+  if (!parsed.ok) return failure(parsed.problem.title, parsed.problem.lines)
   const { scenario, cursor, usesV1Numbering } = parsed.link
   if (scenario.kind === 'own') {
     const chosen = { scenario: scenario.scenario, source: { builtIn: undefined } }
     return { ok: true, chosen, position: cursor }
   }
-  const name = scenario.kind === 'builtIn' ? scenario.name : (CHOICES[0]?.name ?? '')
-  const opened = await openChoice(name, cursor)
+  const name = scenario.kind === 'builtIn' ? scenario.name : (VARIANTS_PRESETS[0]?.name ?? '')
+  const opened = await loadVariantsScenario(name, cursor)
   if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
   const event = (await loadFirstReleaseNames(name))?.variantComparisonEvent(cursor)
   return { ...opened, event: event && hashEventName(event) }
 }
 
 /** Loads a built-in scenario for the page. */
-export async function openChoice(name: string, position: number): Promise<Read> {
+export async function loadVariantsScenario(name: string, position: number): Promise<VariantsLoadResult> {
   const loaded = await loadBuiltInScenario(name)
-  if (!loaded.ok) return refuse(`The scenario ${name} could not be loaded`, loaded.lines)
+  if (!loaded.ok) return failure(`The scenario ${name} could not be loaded`, loaded.lines)
   if (loaded.scenario.lab !== LAB) {
-    return refuse(`${name} cannot be compared`, ['This page compares only Chord scenarios.'])
+    return failure(`${name} cannot be compared`, ['This page compares only Chord scenarios.'])
   }
   return { ok: true, chosen: { scenario: loaded.scenario, source: { builtIn: name } }, position }
 }
@@ -65,8 +65,8 @@ export async function openChoice(name: string, position: number): Promise<Read> 
  * Formats the page's URL state. It is empty if the scenario is too large for a link. The `/x` suffix marks a position
  * in the current step numbering.
  */
-export function addressOf({ scenario, source }: Chosen, position: number): string {
-  const path = linkTo(scenario, source, position)?.slice(`/${LAB}/`.length) ?? ''
+export function formatVariantsUrlState({ scenario, source }: VariantsScenario, position: number): string {
+  const path = formatChordStepLink(scenario, source, position)?.slice(`/${LAB}/`.length) ?? ''
   return source.builtIn === undefined || position === 0 ? path : `${path}/x`
 }
 
@@ -75,7 +75,7 @@ export function addressOf({ scenario, source }: Chosen, position: number): strin
  *
  * @param recording the scenario's run. If given, the link also identifies the step by its event.
  */
-export function linkTo(
+export function formatChordStepLink(
   scenario: Scenario,
   source: ScenarioSource,
   cursor: number,
@@ -84,6 +84,6 @@ export function linkTo(
   return formatLink({ scenario, source, tree: { branches: [] }, branch: 0, cursor, recording })
 }
 
-function refuse(title: string, lines: readonly string[]): Read {
+function failure(title: string, lines: readonly string[]): VariantsLoadResult {
   return { ok: false, title, lines }
 }

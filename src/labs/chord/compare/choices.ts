@@ -1,5 +1,5 @@
 /** A built-in scenario that shows how the variants differ. */
-export interface Choice {
+export interface VariantsPreset {
   readonly name: string
   readonly title: string
   /** Tells the user which difference to look for. */
@@ -7,7 +7,7 @@ export interface Choice {
 }
 
 /** The scenarios that the page offers. The first is the default. */
-export const CHOICES: readonly Choice[] = [
+export const VARIANTS_PRESETS: readonly VariantsPreset[] = [
   {
     name: 'chord-broken-two-rings',
     title: 'Bug: the ring splits in two',

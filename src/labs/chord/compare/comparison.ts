@@ -7,11 +7,11 @@ import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import { findPropertyChanges, type PropertyStatusChange } from '../../../scene/propertyHistory.ts'
 import { findViolationRanges, type ViolationRange } from '../../../scene/violations.ts'
 import { findStepByEventHash } from '../../../store/eventMark.ts'
-import { hiddenProperties } from '../hiddenProperties.ts'
+import { hiddenChordProperties } from '../hiddenProperties.ts'
 import type { VariantRun } from './recordVariants.ts'
 
 /** The run of one variant, with precomputed data about its invariants. */
-export interface Column extends VariantRun {
+export interface ComparedVariant extends VariantRun {
   /** For each property, the steps at which it was violated and restored. */
   readonly turns: readonly (readonly PropertyStatusChange[])[]
   /** The ranges of positions (inclusive) in which an invariant is violated. */
@@ -19,20 +19,24 @@ export interface Column extends VariantRun {
 }
 
 /** The three runs of a scenario, aligned on one timeline. */
-export interface Comparison {
+export interface VariantComparison {
   readonly protocol: AnyProtocol
   readonly scenario: Scenario
-  readonly columns: readonly Column[]
+  readonly columns: readonly ComparedVariant[]
   readonly alignment: RunAlignment
   /** The scripted actions. Each starts one part of the timeline, and part 0 is the time before the first action. */
   readonly script: readonly ScenarioAction[]
 }
 
 /** Aligns the recorded runs of the variants on one timeline. */
-export function compare(protocol: AnyProtocol, scenario: Scenario, runs: readonly VariantRun[]): Comparison {
+export function compareVariants(
+  protocol: AnyProtocol,
+  scenario: Scenario,
+  runs: readonly VariantRun[],
+): VariantComparison {
   const alignment = alignRuns(runs.map(({ parts }) => parts))
   const { properties } = protocol.suite
-  const columns = runs.map((run, index): Column => {
+  const columns = runs.map((run, index): ComparedVariant => {
     const { recording } = run
     const whole = { first: 0, last: recording.length }
     return {
@@ -43,7 +47,7 @@ export function compare(protocol: AnyProtocol, scenario: Scenario, runs: readonl
         properties,
         whole,
         run.scenario.config,
-        hiddenProperties(run.scenario.config),
+        hiddenChordProperties(run.scenario.config),
       ).map(({ from, to }) => ({
         from: alignment.positionOf(index, from),
         to:
@@ -61,8 +65,8 @@ export function compare(protocol: AnyProtocol, scenario: Scenario, runs: readonl
  * Returns a variant's step at a timeline position. At the last position, this is the run's very last step, including
  * background events.
  */
-export function cursorOf({ alignment, columns }: Comparison, column: number, position: number): number {
-  const { recording } = columns[column] as Column
+export function variantStepAt({ alignment, columns }: VariantComparison, column: number, position: number): number {
+  const { recording } = columns[column] as ComparedVariant
   return position >= alignment.length ? recording.length : alignment.cursorAt(column, position)
 }
 
@@ -70,15 +74,19 @@ export function cursorOf({ alignment, columns }: Comparison, column: number, pos
  * Returns the position of an event in the run of the scenario's original variant, or `expected` if that run has no such
  * event.
  */
-export function positionOfEvent({ alignment, columns, scenario }: Comparison, mark: string, expected: number): number {
-  const own = columns.findIndex((column) => column.scenario === scenario)
-  const { recording } = columns[own] ?? {}
+export function findEventPosition(
+  { alignment, columns, scenario }: VariantComparison,
+  mark: string,
+  expected: number,
+): number {
+  const originalIndex = columns.findIndex((column) => column.scenario === scenario)
+  const { recording } = columns[originalIndex] ?? {}
   const step = recording && findStepByEventHash(recording, mark, expected)
-  return step === undefined ? expected : alignment.positionOf(own, step)
+  return step === undefined ? expected : alignment.positionOf(originalIndex, step)
 }
 
 /** The status of one property in one variant. */
-export interface Standing {
+export interface VariantInvariantStatus {
   readonly property: Property
   readonly state: InvariantStatus
   /** The step at which the property stopped holding. Undefined if it holds now or has never held. */
@@ -87,13 +95,13 @@ export interface Standing {
 }
 
 /** Returns the status of each property that applies to the variant, at a frame. */
-export function standingsOf(
-  { protocol }: Comparison,
-  { turns, scenario }: Column,
+export function getVariantInvariants(
+  { protocol }: VariantComparison,
+  { turns, scenario }: ComparedVariant,
   frame: Frame<unknown>,
-): readonly Standing[] {
-  const hidden = hiddenProperties(scenario.config)
-  return protocol.suite.properties.flatMap((property, i): Standing[] => {
+): readonly VariantInvariantStatus[] {
+  const hidden = hiddenChordProperties(scenario.config)
+  return protocol.suite.properties.flatMap((property, i): VariantInvariantStatus[] => {
     if (hidden.includes(property.name)) return []
     const verdict = frame.verdicts[i]
     const holds = verdict?.holds ?? true
@@ -111,6 +119,6 @@ export function standingsOf(
 }
 
 /** Returns the timeline positions at which a scripted action starts. */
-export function actionStarts({ alignment }: Comparison): readonly number[] {
+export function findActionPositions({ alignment }: VariantComparison): readonly number[] {
   return alignment.starts.flatMap((start, part) => (part > 0 && alignment.widthOf(part) > 0 ? [start + 1] : []))
 }

@@ -8,8 +8,8 @@ import { type RunParts, splitRunByActions } from '../../../scene/alignment.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { recordInSlices } from '../../../store/recordInSlices.ts'
 import { describeUserAction } from '../../../ui/timeline/words.ts'
-import { counterpart } from './counterpart.ts'
-import { underVariant, VARIANTS } from './variants.ts'
+import { translateUserAction } from './counterpart.ts'
+import { adaptScenarioToVariant, CHORD_VARIANTS } from './variants.ts'
 
 /** The step limit for each run. It is low because three runs are kept in memory at once. */
 export const MAX_VARIANT_STEPS = 10_000
@@ -17,7 +17,7 @@ export const MAX_VARIANT_STEPS = 10_000
 /**
  * The maximum number of user actions that are replayed in the other variants. Placing each action takes an extra run.
  */
-const MAX_CARRIED = 20
+const MAX_REPLAYED_ACTIONS = 20
 
 /** The run of a scenario under one protocol variant. */
 export interface VariantRun {
@@ -60,37 +60,39 @@ export function recordVariants(
   function record(variant: ChordVariant, recorder: AnyRecorder): Promise<Recording<unknown>> {
     return new Promise((resolve, reject) => {
       stop = recordInSlices(recorder, maxSteps, {
-        onProgress(on) {
+        onProgress(isRecording) {
           if (stopped) return
           listener.progress(variant, recorder.recording.length)
-          if (!on) resolve(recorder.recording)
+          if (!isRecording) resolve(recorder.recording)
         },
         onError: reject,
       })
     })
   }
 
-  async function run(variant: ChordVariant, own: VariantRun | undefined): Promise<VariantRun> {
-    const adjusted = underVariant(scenario, variant)
+  async function run(variant: ChordVariant, originalRun: VariantRun | undefined): Promise<VariantRun> {
+    const adjusted = adaptScenarioToVariant(scenario, variant)
     let current = adjusted.scenario
     const notes = [...adjusted.notes]
     let recording = await record(variant, new Recorder(protocol, current))
     let parts = splitRunByActions(recording, current.actions)
-    if (own === undefined) return { variant, scenario: current, recording, parts, notes }
+    if (originalRun === undefined) return { variant, scenario: current, recording, parts, notes }
     let earliest = 0
-    for (const [number, action] of byHand(scenario).entries()) {
-      const words = describeUserAction(action, protocol, own.recording)
-      const carried =
-        number < MAX_CARRIED ? counterpart(action, own, { scenario: current, recording, parts }, earliest) : undefined
-      if (carried?.at_step === undefined) {
-        notes.push(skippedWords(words, number))
+    for (const [number, action] of getUserActions(scenario).entries()) {
+      const description = describeUserAction(action, protocol, originalRun.recording)
+      const translated =
+        number < MAX_REPLAYED_ACTIONS
+          ? translateUserAction(action, originalRun, { scenario: current, recording, parts }, earliest)
+          : undefined
+      if (translated?.at_step === undefined) {
+        notes.push(describeSkippedAction(description, number))
         continue
       }
-      const step = formatStepNumber(recording, carried.at_step)
-      const ownStep = formatStepNumber(own.recording, action.at_step as number)
-      if (step !== ownStep) notes.push(`${words} happens after step ${step} instead of step ${ownStep}`)
-      earliest = carried.at_step
-      current = { ...current, actions: [...current.actions, carried] }
+      const step = formatStepNumber(recording, translated.at_step)
+      const ownStep = formatStepNumber(originalRun.recording, action.at_step as number)
+      if (step !== ownStep) notes.push(`${description} happens after step ${step} instead of step ${ownStep}`)
+      earliest = translated.at_step
+      current = { ...current, actions: [...current.actions, translated] }
       recording = await record(variant, new Recorder(protocol, current, { recording, cursor: earliest }))
       parts = splitRunByActions(recording, current.actions)
     }
@@ -98,9 +100,10 @@ export function recordVariants(
   }
 
   async function all(): Promise<void> {
-    const own = await run((scenario.config as ChordConfig).variant, undefined)
+    const originalRun = await run((scenario.config as ChordConfig).variant, undefined)
     const runs: VariantRun[] = []
-    for (const { id } of VARIANTS) runs.push(id === own.variant ? own : await run(id, own))
+    for (const { id } of CHORD_VARIANTS)
+      runs.push(id === originalRun.variant ? originalRun : await run(id, originalRun))
     if (!stopped) listener.done(runs)
   }
 
@@ -113,14 +116,14 @@ export function recordVariants(
 type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>
 
 /** Returns the user's actions in the order in which they happened. */
-function byHand({ actions }: Scenario): ScenarioAction[] {
+function getUserActions({ actions }: Scenario): ScenarioAction[] {
   return actions
     .filter(({ at_step }) => at_step !== undefined)
     .sort((a, b) => (a.at_step as number) - (b.at_step as number))
 }
 
-function skippedWords(words: string, number: number): string {
-  return number < MAX_CARRIED
-    ? `${words} is skipped, because this version does not send that message`
-    : `${words} is skipped, because only ${MAX_CARRIED} manual actions can be replayed`
+function describeSkippedAction(description: string, number: number): string {
+  return number < MAX_REPLAYED_ACTIONS
+    ? `${description} is skipped, because this version does not send that message`
+    : `${description} is skipped, because only ${MAX_REPLAYED_ACTIONS} manual actions can be replayed`
 }

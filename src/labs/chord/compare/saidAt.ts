@@ -1,17 +1,17 @@
-import { ringsWords } from '../picture/rings.ts'
-import { type Comparison, cursorOf, standingsOf } from './comparison.ts'
-import { areRingsBroken, brokenWords, type Said } from './sentences.ts'
+import { formatRingCount } from '../picture/rings.ts'
+import { getVariantInvariants, type VariantComparison, variantStepAt } from './comparison.ts'
+import { describeVariantViolations, isRingCountViolated, type VariantSummary } from './sentences.ts'
 
 /** Returns the number of rings and the violated invariants of each variant at a position. */
-export function saidAt(comparison: Comparison, position: number): Said[] {
+export function summarizeVariantsAt(comparison: VariantComparison, position: number): VariantSummary[] {
   return comparison.columns.map((column, index) => {
-    const frame = column.recording.frame(cursorOf(comparison, index, position))
-    const standings = standingsOf(comparison, column, frame)
+    const frame = column.recording.frame(variantStepAt(comparison, index, position))
+    const statuses = getVariantInvariants(comparison, column, frame)
     return {
       variant: column.variant,
-      rings: ringsWords(frame),
-      ringsBroken: areRingsBroken(standings),
-      broken: brokenWords(standings),
+      rings: formatRingCount(frame),
+      ringsBroken: isRingCountViolated(statuses),
+      broken: describeVariantViolations(statuses),
     }
   })
 }

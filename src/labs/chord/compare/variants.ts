@@ -3,14 +3,14 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordVariant } from '../../../protocols/chord/settings.ts'
 
 /** The three versions of the protocol, in the order of the page's columns. */
-export const VARIANTS = [
+export const CHORD_VARIANTS = [
   { id: 'lecture', source: 'CS162 slides' },
   { id: 'paper', source: 'Stoica et al. 2003' },
   { id: 'corrected', source: 'Zave 2017' },
 ] as const satisfies readonly { readonly id: ChordVariant; readonly source: string }[]
 
 /** Returns a sentence about what distinguishes a variant, for a run with the given successor list length. */
-export function characterOf(variant: ChordVariant, successors: number): string {
+export function describeChordVariant(variant: ChordVariant, successors: number): string {
   switch (variant) {
     case 'lecture':
       return successors > 1
@@ -26,33 +26,33 @@ export function characterOf(variant: ChordVariant, successors: number): string {
 }
 
 /** A scenario that has been adapted to a protocol variant. */
-export interface Adjusted {
+export interface AdaptedScenario {
   readonly scenario: Scenario
   /** Describes the changes that were needed besides the variant. */
   readonly notes: readonly string[]
 }
 
 /** The longest title that the scenario format accepts. */
-const MAX_TITLE = 120
+const MAX_TITLE_LENGTH = 120
 
 /** The shortest successor list that the corrected protocol allows. */
-const FEWEST_CORRECTED = 2
+const MIN_CORRECTED_SUCCESSORS = 2
 
 /**
  * Returns the same script under another variant, changing only what the format requires. Drops the expectations,
  * because they describe the original variant's run. Also drops the user's actions, because they refer to steps and
  * messages of that run. `translateUserAction` maps them to the new run.
  */
-export function underVariant(scenario: Scenario, variant: ChordVariant): Adjusted {
+export function adaptScenarioToVariant(scenario: Scenario, variant: ChordVariant): AdaptedScenario {
   const config = scenario.config as ChordConfig
   if (config.variant === variant) return { scenario, notes: [] }
-  const isShort = variant === 'corrected' && config.successors < FEWEST_CORRECTED
-  const successors = isShort ? FEWEST_CORRECTED : config.successors
-  const ending = ` (${variant})`
+  const isShort = variant === 'corrected' && config.successors < MIN_CORRECTED_SUCCESSORS
+  const successors = isShort ? MIN_CORRECTED_SUCCESSORS : config.successors
+  const suffix = ` (${variant})`
   return {
     scenario: {
       ...scenario,
-      title: `${scenario.title.slice(0, MAX_TITLE - ending.length)}${ending}`,
+      title: `${scenario.title.slice(0, MAX_TITLE_LENGTH - suffix.length)}${suffix}`,
       config: { ...config, variant, successors },
       actions: scenario.actions.filter(({ at_step }) => at_step === undefined),
       expect: [],

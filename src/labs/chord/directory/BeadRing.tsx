@@ -6,47 +6,52 @@ import { type ElementSize, useElementSize } from '../../../ui/useSize.ts'
 import { RingFigure } from '../figure/RingFigure.tsx'
 import styles from './BeadRing.module.css'
 import {
-  type Bead as BeadOnRing,
-  beadRadius,
-  beadsOf,
-  freeRadius,
-  numberDepths,
-  ringIn,
-  ringMarksOf,
-  roomAt,
+  buildHashRingShapes,
+  type HashRingKey,
+  hashRingFreeRadius,
+  hashRingKeyRadius,
+  keySpacingAtRadius,
+  layOutHashRing,
+  layOutHashRingKeys,
+  placeHashRingKeyLabels,
 } from './beads.ts'
-import { cssTranslate } from './cssTranslate.ts'
-import { KeyMark } from './KeyMark.tsx'
-import { type Directories, rangeText } from './moves.ts'
-import { type Change, isPossible, SIZE } from './place.ts'
+import { toSvgCssTranslate } from './cssTranslate.ts'
+import { HashedKeyIcon } from './KeyMark.tsx'
+import { formatHashRingRange, type KeyPlacement } from './moves.ts'
+import { canApplyMembershipChange, DIRECTORY_RING_SIZE, type RingMembershipChange } from './place.ts'
 
 /**
  * Shows consistent hashing (CS162 slides 9 and 10): a ring of nodes, each with its keys lined up before it. A click
  * between nodes adds a node there. A click on a node offers to remove it.
  */
-export function BeadRing({
+export function HashRingFigure({
   directories,
   selected,
   inMotion,
   onChange,
 }: {
-  directories: Directories
+  directories: KeyPlacement
   selected: DhtId
   inMotion: boolean
-  onChange(change: Change): void
+  onChange(change: RingMembershipChange): void
 }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const [menu, setMenu] = useState<{ id: DhtId; x: number; y: number }>()
   const { keys, after, hashing } = directories
   const owner = findKeyOwner(selected, after) as DhtId
-  const layout = useMemo(() => size && ringIn(size), [size])
-  const marks = useMemo(() => layout && ringMarksOf(directories, layout, owner), [directories, layout, owner])
-  const beads = useMemo(() => beadsOf(keys, after), [keys, after])
-  const numbers = useMemo(
+  const layout = useMemo(() => size && layOutHashRing(size), [size])
+  const shapes = useMemo(() => layout && buildHashRingShapes(directories, layout, owner), [directories, layout, owner])
+  const ringKeys = useMemo(() => layOutHashRingKeys(keys, after), [keys, after])
+  const labelDepths = useMemo(
     () =>
-      layout && numberDepths(inOrder(beads, selected), layout, ({ key }) => key === selected || hashing.moved.has(key)),
-    [beads, layout, selected, hashing],
+      layout &&
+      placeHashRingKeyLabels(
+        selectedFirst(ringKeys, selected),
+        layout,
+        ({ key }) => key === selected || hashing.moved.has(key),
+      ),
+    [ringKeys, layout, selected, hashing],
   )
   const click = (event: MouseEvent<HTMLDivElement>) => {
     const target = event.target as Element
@@ -60,7 +65,7 @@ export function BeadRing({
     const [x, y] = [at.x - layout.centre.x, at.y - layout.centre.y]
     if (Math.abs(Math.hypot(x, y) - layout.radius) > 22 * layout.zoom) return
     const turn = (Math.atan2(x, -y) / (2 * Math.PI) + 1) % 1
-    onChange({ do: 'add', id: Math.round(turn * SIZE) % SIZE })
+    onChange({ do: 'add', id: Math.round(turn * DIRECTORY_RING_SIZE) % DIRECTORY_RING_SIZE })
   }
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure has the same for the keyboard
@@ -68,28 +73,33 @@ export function BeadRing({
       ref={box}
       className={styles.figure}
       role="img"
-      aria-label={`Ring of ${after.length} nodes with ${keys.length} keys. Node ${owner} is responsible for keys ${rangeText(owner, after)}.`}
+      aria-label={`Ring of ${after.length} nodes with ${keys.length} keys. Node ${owner} is responsible for keys ${formatHashRingRange(owner, after)}.`}
       onClick={click}
     >
-      {layout && marks && size && (
+      {layout && shapes && size && (
         <svg width={size.width} height={size.height} aria-hidden="true">
-          <RingFigure marks={marks} />
+          <RingFigure marks={shapes} />
           <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
-            {beads.map(({ key, angle }) => (
-              <Bead
+            {ringKeys.map(({ key, angle }) => (
+              <RingKey
                 key={key}
                 id={key}
                 angle={angle}
-                radius={beadRadius(layout)}
+                radius={hashRingKeyRadius(layout)}
                 svgSize={size}
                 zoom={layout.zoom}
                 moved={hashing.moved.has(key)}
-                numberDepth={numbers?.get(key)}
+                numberDepth={labelDepths?.get(key)}
                 selected={key === selected}
                 inMotion={inMotion}
               />
             ))}
-            <CenterText space={freeRadius(layout)} selected={selected} owner={owner} range={rangeText(owner, after)} />
+            <CenterText
+              space={hashRingFreeRadius(layout)}
+              selected={selected}
+              owner={owner}
+              range={formatHashRingRange(owner, after)}
+            />
           </g>
         </svg>
       )}
@@ -100,8 +110,8 @@ export function BeadRing({
           items={[
             {
               label: `Remove node ${menu.id}`,
-              hint: `It is responsible for keys ${rangeText(menu.id, after)}`,
-              disabled: !isPossible(after, { do: 'remove', id: menu.id }),
+              hint: `It is responsible for keys ${formatHashRingRange(menu.id, after)}`,
+              disabled: !canApplyMembershipChange(after, { do: 'remove', id: menu.id }),
               run: () => onChange({ do: 'remove', id: menu.id }),
             },
           ]}
@@ -149,15 +159,15 @@ function CenterText({
 }
 
 /** Sorts the selected key first, so that its label is placed before the others. */
-function inOrder(beads: readonly BeadOnRing[], selected: DhtId): readonly BeadOnRing[] {
-  return beads.toSorted((a, b) => Number(b.key === selected) - Number(a.key === selected))
+function selectedFirst(ringKeys: readonly HashRingKey[], selected: DhtId): readonly HashRingKey[] {
+  return ringKeys.toSorted((a, b) => Number(b.key === selected) - Number(a.key === selected))
 }
 
 /**
  * A key that is positioned by rotating around the ring's center, so that it slides along the ring. Its content stays
  * upright.
  */
-function Bead({
+function RingKey({
   id,
   angle,
   radius,
@@ -180,14 +190,17 @@ function Bead({
   inMotion: boolean
 }) {
   const sliding = inMotion ? styles.sliding : ''
-  const half = Math.min(6.4 * Math.max(1, Math.min(zoom, 1.2)), roomAt(radius) * 0.42)
+  const half = Math.min(6.4 * Math.max(1, Math.min(zoom, 1.2)), keySpacingAtRadius(radius) * 0.42)
   const inward = -(numberDepth ?? 0)
   const turn = (angle * Math.PI) / 180
   const label = { x: inward * Math.sin(turn), y: -inward * Math.cos(turn) }
   return (
-    <g className={sliding} style={{ transform: `rotate(${angle}deg) ${cssTranslate({ x: 0, y: -radius }, svgSize)}` }}>
+    <g
+      className={sliding}
+      style={{ transform: `rotate(${angle}deg) ${toSvgCssTranslate({ x: 0, y: -radius }, svgSize)}` }}
+    >
       <g className={sliding} style={{ transform: `rotate(${-angle}deg)` }}>
-        <KeyMark id={id} half={half} moved={moved} selected={selected} />
+        <HashedKeyIcon id={id} half={half} moved={moved} selected={selected} />
         {numberDepth !== undefined && (
           <text
             className={`${styles.number} ${moved ? styles.moved : ''}`}

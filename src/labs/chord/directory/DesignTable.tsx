@@ -1,66 +1,72 @@
 import { ValueDiff } from '../../../ui/Diff.tsx'
 import styles from './DesignTable.module.css'
-import { type Measured, QUERIES } from './measure.ts'
-import { DESIGNS, type Design } from './place.ts'
-import { figure, percent } from './scenes.ts'
-import type { Pair } from './useMeasured.ts'
+import { type LookupMeasurement, QUERIES_PER_MEASUREMENT } from './measure.ts'
+import { LOOKUP_DESIGNS, type LookupDesign } from './place.ts'
+import { formatLookupMetric, formatQueryShare } from './scenes.ts'
+import type { LookupMeasurementPair } from './useMeasured.ts'
 
-export const TITLES = {
+export const LOOKUP_DESIGN_TITLES = {
   directory: 'Central directory',
   successors: 'Successors only',
   fingers: 'Finger tables',
-} as const satisfies Record<Design, string>
+} as const satisfies Record<LookupDesign, string>
 
 interface Row {
   readonly id: 'entries' | 'steps' | 'load' | 'correct'
   readonly label: string
-  readonly text: (measured: Measured) => string
+  readonly text: (measured: LookupMeasurement) => string
   /** The value to compare with the same design without the fault. */
-  readonly value?: (measured: Measured) => number
+  readonly value?: (measured: LookupMeasurement) => number
   /** A smaller note in the same cell. */
-  readonly note?: (measured: Measured) => string
+  readonly note?: (measured: LookupMeasurement) => string
 }
 
-const ENTRIES = {
+const ENTRY_NOTES = {
   directory: () => 'all on one machine',
   successors: () => 'per node (two successors)',
   fingers: (max) => `per node, at most ${max}`,
-} as const satisfies Record<Design, (max: string) => string>
+} as const satisfies Record<LookupDesign, (max: string) => string>
 
 const ROWS: readonly Row[] = [
   {
     id: 'entries',
     label: 'Routing entries',
-    text: ({ entries }) => figure(entries.mean),
-    note: ({ system, entries }) => ENTRIES[system.design](figure(entries.max)),
+    text: ({ entries }) => formatLookupMetric(entries.mean),
+    note: ({ system, entries }) => ENTRY_NOTES[system.design](formatLookupMetric(entries.max)),
   },
   {
     id: 'steps',
     label: 'Hops per query',
-    text: ({ steps, answered }) => (answered === 0 ? 'no answer' : figure(steps.mean)),
+    text: ({ steps, answered }) => (answered === 0 ? 'no answer' : formatLookupMetric(steps.mean)),
     value: ({ steps }) => steps.mean,
-    note: ({ steps, answered }) => (answered === 0 ? '' : `at most ${figure(steps.max)}`),
+    note: ({ steps, answered }) => (answered === 0 ? '' : `at most ${formatLookupMetric(steps.max)}`),
   },
   {
     id: 'load',
     label: 'Peak load',
-    text: ({ load }) => percent(load.max),
+    text: ({ load }) => formatQueryShare(load.max),
     value: ({ load }) => load.max,
-    note: ({ load }) => `of queries; mean load ${percent(load.mean)}`,
+    note: ({ load }) => `of queries; mean load ${formatQueryShare(load.mean)}`,
   },
   {
     id: 'correct',
     label: 'Correct answers',
-    text: ({ right }) => percent(right),
+    text: ({ right }) => formatQueryShare(right),
     value: ({ right }) => right,
     // With successors only, a query crosses half of the ring on average, so fewer queries are measured.
     note: ({ queries, system }) =>
-      `of ${figure(queries)} ${system.design === 'successors' && queries < QUERIES ? 'sampled queries' : 'queries'}`,
+      `of ${formatLookupMetric(queries)} ${system.design === 'successors' && queries < QUERIES_PER_MEASUREMENT ? 'sampled queries' : 'queries'}`,
   },
 ]
 
 /** Shows the measurements of the three designs side by side. */
-export function DesignTable({ pairs, selected }: { pairs: Readonly<Partial<Record<Design, Pair>>>; selected: Design }) {
+export function LookupDesignTable({
+  pairs,
+  selected,
+}: {
+  pairs: Readonly<Partial<Record<LookupDesign, LookupMeasurementPair>>>
+  selected: LookupDesign
+}) {
   return (
     <table className={styles.table}>
       <caption className="visually-hidden">Measured cost of each design</caption>
@@ -70,9 +76,9 @@ export function DesignTable({ pairs, selected }: { pairs: Readonly<Partial<Recor
       <thead className={styles.head}>
         <tr>
           <td />
-          {DESIGNS.map((design) => (
+          {LOOKUP_DESIGNS.map((design) => (
             <th key={design} scope="col">
-              {TITLES[design]}
+              {LOOKUP_DESIGN_TITLES[design]}
             </th>
           ))}
         </tr>
@@ -81,7 +87,7 @@ export function DesignTable({ pairs, selected }: { pairs: Readonly<Partial<Recor
         {ROWS.map((row) => (
           <tr key={row.id}>
             <th scope="row">{row.label}</th>
-            {DESIGNS.map((design) => (
+            {LOOKUP_DESIGNS.map((design) => (
               <td
                 key={design}
                 className={design === selected ? styles.selected : ''}
@@ -97,7 +103,7 @@ export function DesignTable({ pairs, selected }: { pairs: Readonly<Partial<Recor
   )
 }
 
-function Cell({ row, pair: { now, base } }: { row: Row; pair: Pair }) {
+function Cell({ row, pair: { now, base } }: { row: Row; pair: LookupMeasurementPair }) {
   const text = row.text(now)
   const note = row.note?.(now)
   return (
@@ -109,7 +115,7 @@ function Cell({ row, pair: { now, base } }: { row: Row; pair: Pair }) {
 }
 
 /** A difference of less than 10% is treated as sampling noise. */
-function hasChanged({ value }: Row, now: Measured, base: Measured): boolean {
+function hasChanged({ value }: Row, now: LookupMeasurement, base: LookupMeasurement): boolean {
   if (value === undefined || now === base) return false
   const [before, after] = [value(base), value(now)]
   return Math.abs(after - before) > 0.1 * before

@@ -1,26 +1,26 @@
 import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
 import { useUrlState } from '../../../ui/useAddressState.ts'
-import type { PageProps } from '../../lab.ts'
-import { KeysPart } from './KeysPart.tsx'
-import { formatPlace, type Place, readPlace } from './place.ts'
-import { QueriesPart } from './QueriesPart.tsx'
+import type { LabPageProps } from '../../lab.ts'
+import { KeyPlacementSection } from './KeysPart.tsx'
+import { type DirectoryPageState, formatDirectoryState, parseDirectoryState } from './place.ts'
+import { LookupDesignSection } from './QueriesPart.tsx'
 
-const read = (rest: string): Place => readPlace(rest).place
+const parseState = (rest: string): DirectoryPageState => parseDirectoryState(rest).place
 
 /**
  * The introduction to Chord: how keys are assigned to nodes (CS162 slides 8 to 10), and how a key's node is found
  * (slides 11 and 12).
  */
-export function DirectoryPage({ urlState, saveUrlState }: PageProps) {
-  const [place, setPlace] = useUrlState(urlState, saveUrlState, read, formatPlace)
-  useUrlErrorNotice(urlState, readPlace)
-  const onPart = (part: Place['part']) => setPlace((old) => ({ ...old, part }))
-  return place.part === 'keys' ? (
-    <KeysPart place={place.keys} onPlace={(keys) => setPlace((old) => ({ ...old, keys }))} onPart={onPart} />
+export function DirectoryPage({ urlState, saveUrlState }: LabPageProps) {
+  const [state, setState] = useUrlState(urlState, saveUrlState, parseState, formatDirectoryState)
+  useUrlErrorNotice(urlState, parseDirectoryState)
+  const onPart = (part: DirectoryPageState['part']) => setState((old) => ({ ...old, part }))
+  return state.part === 'keys' ? (
+    <KeyPlacementSection place={state.keys} onPlace={(keys) => setState((old) => ({ ...old, keys }))} onPart={onPart} />
   ) : (
-    <QueriesPart
-      place={place.queries}
-      onPlace={(queries) => setPlace((old) => ({ ...old, queries }))}
+    <LookupDesignSection
+      place={state.queries}
+      onPlace={(queries) => setState((old) => ({ ...old, queries }))}
       onPart={onPart}
     />
   )

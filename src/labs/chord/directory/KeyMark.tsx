@@ -3,7 +3,7 @@ import styles from './KeyMark.module.css'
 /**
  * Draws a key as a diamond, with its number beside it if there is space. The key is highlighted if this step moved it.
  */
-export function KeyMark({
+export function HashedKeyIcon({
   id,
   half,
   font = 0,

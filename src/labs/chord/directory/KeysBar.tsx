@@ -4,11 +4,19 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { NumberStepper } from '../../../ui/Stepper.tsx'
 import styles from './Bar.module.css'
-import { byChance } from './moves.ts'
-import { type Change, isPossible, KEYS, type KeysPlace, MAX_SEED, nodesAfter, SIZE } from './place.ts'
+import { pickRandomMembershipChange } from './moves.ts'
+import {
+  canApplyMembershipChange,
+  DIRECTORY_KEY_LIMITS,
+  DIRECTORY_RING_SIZE,
+  type KeyPlacementState,
+  MAX_DIRECTORY_SEED,
+  nodesAfterChanges,
+  type RingMembershipChange,
+} from './place.ts'
 
 /** The toolbar of the "Placing keys" section. It adds and removes nodes and sets the display options. */
-export function KeysBar({
+export function KeyPlacementToolbar({
   place,
   keys,
   asTable,
@@ -16,35 +24,38 @@ export function KeysBar({
   onEdit,
   onTable,
 }: {
-  place: KeysPlace
+  place: KeyPlacementState
   keys: readonly DhtId[]
   asTable: boolean
-  onChange(change: Change): void
-  onEdit(fields: Partial<KeysPlace>): void
+  onChange(change: RingMembershipChange): void
+  onEdit(fields: Partial<KeyPlacementState>): void
   onTable(on: boolean): void
 }) {
-  const chance = { add: byChance(place, 'add'), remove: byChance(place, 'remove') }
+  const randomChange = {
+    add: pickRandomMembershipChange(place, 'add'),
+    remove: pickRandomMembershipChange(place, 'remove'),
+  }
   return (
     <>
       <span className={styles.group}>
         <Button
-          disabled={chance.add === undefined}
-          onClick={() => chance.add && onChange(chance.add)}
+          disabled={randomChange.add === undefined}
+          onClick={() => randomChange.add && onChange(randomChange.add)}
           title="Add a node with a random identifier"
         >
           <Plus size={16} aria-hidden="true" />
           Add a node
         </Button>
         <Button
-          disabled={chance.remove === undefined}
-          onClick={() => chance.remove && onChange(chance.remove)}
+          disabled={randomChange.remove === undefined}
+          onClick={() => randomChange.remove && onChange(randomChange.remove)}
           title="Remove a random node"
         >
           <Minus size={16} aria-hidden="true" />
           Remove a node
         </Button>
       </span>
-      <OneNode nodes={nodesAfter(place.changes, place.cursor)} onChange={onChange} />
+      <NodeIdForm nodes={nodesAfterChanges(place.changes, place.cursor)} onChange={onChange} />
       <span className={styles.grow} />
       <label className={styles.field}>
         Key
@@ -58,9 +69,9 @@ export function KeysBar({
         label="Keys"
         title="Number of keys"
         value={place.keys}
-        min={KEYS.min}
-        max={KEYS.max}
-        step={KEYS.step}
+        min={DIRECTORY_KEY_LIMITS.min}
+        max={DIRECTORY_KEY_LIMITS.max}
+        step={DIRECTORY_KEY_LIMITS.step}
         onChange={(count) => onEdit({ keys: count })}
       />
       <NumberStepper
@@ -68,7 +79,7 @@ export function KeysBar({
         title="Random seed. The same seed gives the same keys."
         value={place.seed}
         min={0}
-        max={MAX_SEED}
+        max={MAX_DIRECTORY_SEED}
         onChange={(seed) => onEdit({ seed })}
       />
       <label className={styles.check}>
@@ -80,18 +91,19 @@ export function KeysBar({
 }
 
 /** Returns the short and the accessible label of a join or leave, for the step bar. */
-export function wordsOf({ do: verb, id }: Change) {
+export function labelMembershipChange({ do: verb, id }: RingMembershipChange) {
   return verb === 'add'
     ? { text: `+ ${id}`, words: `Node ${id} joins` }
     : { text: `− ${id}`, words: `Node ${id} leaves` }
 }
 
 /** A form that takes a node identifier. It removes the node if it exists and adds it otherwise. */
-function OneNode({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(change: Change): void }) {
+function NodeIdForm({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(change: RingMembershipChange): void }) {
   const [text, setText] = useState('26')
-  const id = /^\d{1,2}$/.test(text) && Number(text) < SIZE ? Number(text) : undefined
-  const change: Change | undefined = id === undefined ? undefined : { do: nodes.includes(id) ? 'remove' : 'add', id }
-  const possible = change !== undefined && isPossible(nodes, change)
+  const id = /^\d{1,2}$/.test(text) && Number(text) < DIRECTORY_RING_SIZE ? Number(text) : undefined
+  const change: RingMembershipChange | undefined =
+    id === undefined ? undefined : { do: nodes.includes(id) ? 'remove' : 'add', id }
+  const possible = change !== undefined && canApplyMembershipChange(nodes, change)
   return (
     <form
       className={styles.group}
@@ -108,12 +120,14 @@ function OneNode({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(change
           maxLength={2}
           value={text}
           aria-invalid={id === undefined}
-          title={`A node identifier from 0 to ${SIZE - 1}`}
+          title={`A node identifier from 0 to ${DIRECTORY_RING_SIZE - 1}`}
           onChange={({ target }) => setText(target.value)}
         />
       </label>
       <Button type="submit" disabled={!possible}>
-        {change === undefined ? `0 to ${SIZE - 1}` : `${change.do === 'add' ? 'Add' : 'Remove'} ${change.id}`}
+        {change === undefined
+          ? `0 to ${DIRECTORY_RING_SIZE - 1}`
+          : `${change.do === 'add' ? 'Add' : 'Remove'} ${change.id}`}
       </Button>
     </form>
   )

@@ -1,77 +1,93 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { nodeByModuloHashing } from '../../../protocols/chord/directory.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
-import { BeadRing } from './BeadRing.tsx'
-import { KeysBar, wordsOf } from './KeysBar.tsx'
+import { HashRingFigure } from './BeadRing.tsx'
+import { KeyPlacementToolbar, labelMembershipChange } from './KeysBar.tsx'
 import styles from './KeysPart.module.css'
-import { MovedCount } from './MovedCount.tsx'
-import { MovesTable } from './MovesTable.tsx'
-import { directoriesAt, keysOf, sentenceOf } from './moves.ts'
-import { PageFrame, type Part } from './PageFrame.tsx'
-import { type Change, isPossible, type KeysPlace, LECTURE_KEY, MAX_CHANGES, nodesAfter } from './place.ts'
-import { StepRow } from './StepRow.tsx'
-import { StrawmanFigure } from './StrawmanFigure.tsx'
-import { useRowKeys } from './useRowKeys.ts'
+import { MovedKeysCount } from './MovedCount.tsx'
+import { KeyPlacementTables } from './MovesTable.tsx'
+import { computeKeyPlacement, generateDirectoryKeys, narrateKeyPlacement } from './moves.ts'
+import { DirectoryPageFrame, type DirectorySection } from './PageFrame.tsx'
+import {
+  canApplyMembershipChange,
+  type KeyPlacementState,
+  LECTURE_KEY,
+  MAX_MEMBERSHIP_CHANGES,
+  nodesAfterChanges,
+  type RingMembershipChange,
+} from './place.ts'
+import { DirectoryStepBar } from './StepRow.tsx'
+import { ModuloHashingFigure } from './StrawmanFigure.tsx'
+import { useStepBarKeys } from './useRowKeys.ts'
 
 /**
  * Compares modulo hashing with consistent hashing (CS162 slides 8 to 10) by showing which keys move when a node joins
  * or leaves.
  */
-export function KeysPart({
+export function KeyPlacementSection({
   place: given,
   onPlace,
   onPart,
 }: {
-  place: KeysPlace
-  onPlace(place: KeysPlace): void
-  onPart(part: Part): void
+  place: KeyPlacementState
+  onPlace(place: KeyPlacementState): void
+  onPart(part: DirectorySection): void
 }) {
   // Keys slide only on a step forward. All other changes appear instantly.
   const [inMotion, setInMotion] = useState(false)
   const [asTable, setAsTable] = useState(false)
   const place = useMemo(() => withStoredKey(given), [given])
   const { key, changes, cursor } = place
-  const directories = useMemo(() => directoriesAt(place), [place])
+  const directories = useMemo(() => computeKeyPlacement(place), [place])
   const { keys, after } = directories
-  const counts = useMemo(() => [0, ...changes].map((_, cursor) => nodesAfter(changes, cursor).length), [changes])
+  const counts = useMemo(() => [0, ...changes].map((_, cursor) => nodesAfterChanges(changes, cursor).length), [changes])
 
-  const go = (to: number) => {
+  const goToStep = (to: number) => {
     if (to < 0 || to > changes.length) return
     setInMotion(to === cursor + 1)
     onPlace({ ...place, cursor: to })
   }
-  const change = (made: Change) => {
-    if (cursor === MAX_CHANGES || !isPossible(after, made)) return
+  const change = (membershipChange: RingMembershipChange) => {
+    if (cursor === MAX_MEMBERSHIP_CHANGES || !canApplyMembershipChange(after, membershipChange)) return
     setInMotion(true)
-    onPlace({ ...place, changes: [...changes.slice(0, cursor), made], cursor: cursor + 1 })
+    onPlace({ ...place, changes: [...changes.slice(0, cursor), membershipChange], cursor: cursor + 1 })
   }
-  const edit = (fields: Partial<KeysPlace>) => {
+  const edit = (fields: Partial<KeyPlacementState>) => {
     setInMotion(false)
     onPlace({ ...place, ...fields })
   }
-  useRowKeys(cursor, changes.length, go)
+  useStepBarKeys(cursor, changes.length, goToStep)
 
   const count = after.length
   const rule = (which: 'modulo' | 'hashing') => (
-    <MovedCount moves={directories.change && directories[which]} keys={keys.length} rule={which} />
+    <MovedKeysCount moves={directories.change && directories[which]} keys={keys.length} rule={which} />
   )
   return (
-    <PageFrame
+    <DirectoryPageFrame
       part="keys"
       onPart={onPart}
-      sentence={sentenceOf(directories, key)}
+      sentence={narrateKeyPlacement(directories, key)}
       steps={
-        <StepRow
+        <DirectoryStepBar
           label="Changes"
-          steps={[{ text: 'Start', words: 'Start' }, ...changes.map(wordsOf)]}
+          steps={[{ text: 'Start', words: 'Start' }, ...changes.map(labelMembershipChange)]}
           current={cursor}
-          onGo={go}
+          onGo={goToStep}
         />
       }
-      bar={<KeysBar place={place} keys={keys} asTable={asTable} onChange={change} onEdit={edit} onTable={setAsTable} />}
+      bar={
+        <KeyPlacementToolbar
+          place={place}
+          keys={keys}
+          asTable={asTable}
+          onChange={change}
+          onEdit={edit}
+          onTable={setAsTable}
+        />
+      }
     >
       <div className={`${styles.sides} ${asTable ? styles.asTable : ''}`}>
-        <Side
+        <HashingPanel
           id="modulo"
           title="Modulo hashing"
           rule={`(key mod ${count}) + 1`}
@@ -81,11 +97,11 @@ export function KeysPart({
         >
           {/* biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure chooses the key by keyboard */}
           {/* biome-ignore lint/a11y/noStaticElementInteractions: the same */}
-          <div className={styles.clicks} onClick={({ target }) => choose(target as Element, edit)}>
-            <StrawmanFigure directories={directories} counts={counts} selected={key} inMotion={inMotion} />
+          <div className={styles.clicks} onClick={({ target }) => selectClickedKey(target as Element, edit)}>
+            <ModuloHashingFigure directories={directories} counts={counts} selected={key} inMotion={inMotion} />
           </div>
-        </Side>
-        <Side
+        </HashingPanel>
+        <HashingPanel
           id="hashing"
           title="Consistent hashing"
           rule="first node ≥ key"
@@ -95,32 +111,32 @@ export function KeysPart({
         >
           {/* biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure chooses the key by keyboard */}
           {/* biome-ignore lint/a11y/noStaticElementInteractions: the same */}
-          <div className={styles.clicks} onClick={({ target }) => choose(target as Element, edit)}>
-            <BeadRing directories={directories} selected={key} inMotion={inMotion} onChange={change} />
+          <div className={styles.clicks} onClick={({ target }) => selectClickedKey(target as Element, edit)}>
+            <HashRingFigure directories={directories} selected={key} inMotion={inMotion} onChange={change} />
           </div>
-        </Side>
+        </HashingPanel>
         {asTable && (
           <div className={styles.table}>
-            <MovesTable directories={directories} />
+            <KeyPlacementTables directories={directories} />
           </div>
         )}
       </div>
-    </PageFrame>
+    </DirectoryPageFrame>
   )
 }
 
 /** If the selected key is not stored, it cannot be drawn, so select the key from the slides instead. */
-function withStoredKey(place: KeysPlace): KeysPlace {
-  return keysOf(place.keys, place.seed).includes(place.key) ? place : { ...place, key: LECTURE_KEY }
+function withStoredKey(place: KeyPlacementState): KeyPlacementState {
+  return generateDirectoryKeys(place.keys, place.seed).includes(place.key) ? place : { ...place, key: LECTURE_KEY }
 }
 
-function choose(target: Element, edit: (fields: { key: DhtId }) => void): void {
+function selectClickedKey(target: Element, edit: (fields: { key: DhtId }) => void): void {
   const key = target.closest<SVGElement>('[data-key]')?.dataset.key
   if (key !== undefined) edit({ key: Number(key) })
 }
 
 /** One hashing scheme: its name, its rule applied to the selected key, the number of moved keys, and its figure. */
-function Side({
+function HashingPanel({
   id,
   title,
   rule,

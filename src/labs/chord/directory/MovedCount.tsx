@@ -1,15 +1,15 @@
-import { BarMark } from './BarMark.tsx'
+import { MovedKeysBar } from './BarMark.tsx'
 import styles from './MovedCount.module.css'
-import type { Moves } from './moves.ts'
+import type { MovedKeys } from './moves.ts'
 
 /** Shows how many keys a hashing scheme moved at a join or leave, and the expected fraction, as text and as a bar. */
-export function MovedCount({ moves, keys, rule }: { moves: Moves | undefined; keys: number; rule: string }) {
+export function MovedKeysCount({ moves, keys, rule }: { moves: MovedKeys | undefined; keys: number; rule: string }) {
   if (moves === undefined) return <p className={styles.count}>No node has joined or left yet.</p>
   const [numerator, denominator] = moves.expected
   const moved = moves.moved.size
   return (
     <p className={styles.count} data-moved-by={rule}>
-      <BarMark share={moved / keys} expected={numerator / denominator} />
+      <MovedKeysBar share={moved / keys} expected={numerator / denominator} />
       <span>
         <mark>{moved}</mark> of {keys} keys moved ({percent(moved / keys)})
       </span>

@@ -3,10 +3,10 @@ import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { ValueDiff } from '../../../ui/Diff.tsx'
 import { DataTable } from '../../../ui/TwinTable.tsx'
 import styles from './MovesTable.module.css'
-import { type Directories, rangeText } from './moves.ts'
+import { formatHashRingRange, type KeyPlacement } from './moves.ts'
 
 /** The table view of both figures: the old and new node of each key, and the key range of each node in the ring. */
-export function MovesTable({ directories }: { directories: Directories }) {
+export function KeyPlacementTables({ directories }: { directories: KeyPlacement }) {
   const { keys, before, after } = directories
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
@@ -18,8 +18,11 @@ export function MovesTable({ directories }: { directories: Directories }) {
         {keys.map((key) => (
           <tr key={key} data-row={key}>
             <th scope="row">{key}</th>
-            <Node before={nodeByModuloHashing(key, before.length)} after={nodeByModuloHashing(key, after.length)} />
-            <Node before={findKeyOwner(key, before) as DhtId} after={findKeyOwner(key, after) as DhtId} />
+            <OwnerCell
+              before={nodeByModuloHashing(key, before.length)}
+              after={nodeByModuloHashing(key, after.length)}
+            />
+            <OwnerCell before={findKeyOwner(key, before) as DhtId} after={findKeyOwner(key, after) as DhtId} />
           </tr>
         ))}
       </DataTable>
@@ -27,7 +30,7 @@ export function MovesTable({ directories }: { directories: Directories }) {
         {after.map((id) => (
           <tr key={id} data-range={id}>
             <th scope="row">{id}</th>
-            <td>{rangeText(id, after)}</td>
+            <td>{formatHashRingRange(id, after)}</td>
             <td>{keys.filter((key) => findKeyOwner(key, after) === id).join(', ') || 'none'}</td>
           </tr>
         ))}
@@ -36,6 +39,6 @@ export function MovesTable({ directories }: { directories: Directories }) {
   )
 }
 
-function Node({ before, after }: { before: number; after: number }) {
+function OwnerCell({ before, after }: { before: number; after: number }) {
   return <td>{before === after ? after : <ValueDiff before={before} after={after} />}</td>
 }

@@ -2,17 +2,17 @@ import type { ReactNode } from 'react'
 import type { Sentence } from '../../../engine/kernel/role.ts'
 import { PageNarration } from '../../../ui/Narration.tsx'
 import styles from './PageFrame.module.css'
-import type { Place } from './place.ts'
+import type { DirectoryPageState } from './place.ts'
 
-export type Part = Place['part']
+export type DirectorySection = DirectoryPageState['part']
 
-const PARTS: readonly (readonly [Part, string])[] = [
+const SECTIONS: readonly (readonly [DirectorySection, string])[] = [
   ['keys', 'Placing keys'],
   ['queries', 'Finding keys'],
 ]
 
 /** Lays out a section of the page like a lab: narration on top, then the figure, then the controls. */
-export function PageFrame({
+export function DirectoryPageFrame({
   part,
   onPart,
   sentence,
@@ -20,8 +20,8 @@ export function PageFrame({
   steps,
   bar,
 }: {
-  part: Part
-  onPart(part: Part): void
+  part: DirectorySection
+  onPart(part: DirectorySection): void
   sentence: Sentence
   /** The figure. */
   children: ReactNode
@@ -38,9 +38,9 @@ export function PageFrame({
           <PageNarration sentence={sentence} />
         </div>
         <nav data-aside className={styles.parts} aria-label="Sections of this page">
-          {PARTS.map(([id, words], i) => (
+          {SECTIONS.map(([id, label], i) => (
             <button key={id} type="button" aria-current={id === part ? 'page' : undefined} onClick={() => onPart(id)}>
-              <span aria-hidden="true">{i + 1}</span> {words}
+              <span aria-hidden="true">{i + 1}</span> {label}
             </button>
           ))}
           <a href="#/chord/chord-lookup-37">Step through a lookup</a>

@@ -1,46 +1,46 @@
 import { type Sentence, say } from '../../../engine/kernel/role.ts'
 import { Button } from '../../../ui/Button.tsx'
 import bar from './Bar.module.css'
-import { DesignFigure, Sign } from './DesignFigure.tsx'
-import { DesignTable, TITLES } from './DesignTable.tsx'
-import { PageFrame, type Part } from './PageFrame.tsx'
-import { DESIGNS, POWERS, type QueriesPlace, type Trouble } from './place.ts'
+import { LookupDesignFigure, QueryLegendIcon } from './DesignFigure.tsx'
+import { LOOKUP_DESIGN_TITLES, LookupDesignTable } from './DesignTable.tsx'
+import { DirectoryPageFrame, type DirectorySection } from './PageFrame.tsx'
+import { LOOKUP_DESIGNS, type LookupDesignState, type LookupFault, NODE_COUNT_EXPONENTS } from './place.ts'
 import styles from './QueriesPart.module.css'
-import { StepRow } from './StepRow.tsx'
-import { queriesSentence, SCENES, sceneOf } from './scenes.ts'
-import { type Pair, useMeasured } from './useMeasured.ts'
-import { useRowKeys } from './useRowKeys.ts'
+import { DirectoryStepBar } from './StepRow.tsx'
+import { findLookupDesignStep, LOOKUP_DESIGN_STEPS, narrateLookupDesign } from './scenes.ts'
+import { type LookupMeasurementPair, useLookupMeasurements } from './useMeasured.ts'
+import { useStepBarKeys } from './useRowKeys.ts'
 
 /**
  * Compares a central directory with two distributed lookup designs (CS162 slides 11 and 12) by measuring them in the
  * simulator.
  */
-export function QueriesPart({
+export function LookupDesignSection({
   place,
   onPlace,
   onPart,
 }: {
-  place: QueriesPlace
-  onPlace(place: QueriesPlace): void
-  onPart(part: Part): void
+  place: LookupDesignState
+  onPlace(place: LookupDesignState): void
+  onPart(part: DirectorySection): void
 }) {
   const { power, design, trouble } = place
-  const { pairs, progress, isCurrent } = useMeasured(place)
-  const scene = sceneOf(place)
-  const go = (to: number) => {
-    const next = SCENES[to]
+  const { pairs, progress, isCurrent } = useLookupMeasurements(place)
+  const scene = findLookupDesignStep(place)
+  const goToStep = (to: number) => {
+    const next = LOOKUP_DESIGN_STEPS[to]
     if (next) onPlace({ ...place, design: next.design, trouble: next.trouble })
   }
-  useRowKeys(scene, SCENES.length - 1, go)
+  useStepBarKeys(scene, LOOKUP_DESIGN_STEPS.length - 1, goToStep)
   return (
-    <PageFrame
+    <DirectoryPageFrame
       part="queries"
       onPart={onPart}
-      sentence={sentence(place, isCurrent(design) ? pairs[design] : undefined)}
-      steps={<StepRow label="Designs" steps={SCENES} current={scene} onGo={go} />}
+      sentence={narrate(place, isCurrent(design) ? pairs[design] : undefined)}
+      steps={<DirectoryStepBar label="Designs" steps={LOOKUP_DESIGN_STEPS} current={scene} onGo={goToStep} />}
       bar={
         <>
-          <Nodes power={power} onPower={(to) => onPlace({ ...place, power: to })} />
+          <NodeCountSlider power={power} onPower={(to) => onPlace({ ...place, power: to })} />
           <progress
             className={styles.progress}
             aria-label="Measuring"
@@ -50,37 +50,37 @@ export function QueriesPart({
           />
           <span className={bar.grow} />
           <span className={bar.group}>
-            <TroubleButton
+            <FaultButton
               place={place}
               trouble="crashed"
               title="Crash the first machine on the path of the example query (the blue line)"
               onPlace={onPlace}
             >
               Crash a machine
-            </TroubleButton>
-            <TroubleButton
+            </FaultButton>
+            <FaultButton
               place={place}
               trouble="wrecked"
               title="Point every finger to a random node. Successors stay correct."
               onPlace={onPlace}
             >
               Corrupt fingers
-            </TroubleButton>
+            </FaultButton>
           </span>
         </>
       }
     >
-      <div className={styles.part} data-measured={DESIGNS.every(isCurrent)}>
+      <div className={styles.part} data-measured={LOOKUP_DESIGNS.every(isCurrent)}>
         <p className={styles.legend}>
-          The blue line is the path of one query, from its start <Sign kind="from" /> to its key <Sign kind="key" />.
-          Bars show each node’s share of all queries.
+          The blue line is the path of one query, from its start <QueryLegendIcon kind="from" /> to its key{' '}
+          <QueryLegendIcon kind="key" />. Bars show each node’s share of all queries.
         </p>
         <div className={styles.figures}>
-          {DESIGNS.map((one) => (
+          {LOOKUP_DESIGNS.map((one) => (
             <section
               key={one}
               className={`${styles.design} ${one === design ? styles.selected : ''}`}
-              aria-label={TITLES[one]}
+              aria-label={LOOKUP_DESIGN_TITLES[one]}
             >
               <h2>
                 <button
@@ -89,39 +89,39 @@ export function QueriesPart({
                   data-design={one}
                   onClick={() => onPlace({ ...place, design: one })}
                 >
-                  {TITLES[one]}
+                  {LOOKUP_DESIGN_TITLES[one]}
                 </button>
               </h2>
-              <DesignFigure measured={pairs[one]?.now} label={labelOf(one, 2 ** power, trouble)} />
+              <LookupDesignFigure measured={pairs[one]?.now} label={describeFigure(one, 2 ** power, trouble)} />
             </section>
           ))}
         </div>
-        <DesignTable pairs={pairs} selected={design} />
+        <LookupDesignTable pairs={pairs} selected={design} />
       </div>
-    </PageFrame>
+    </DirectoryPageFrame>
   )
 }
 
 /** @param pair the measurements for the current state, or undefined while they are running. */
-function sentence(place: QueriesPlace, pair: Pair | undefined): Sentence {
-  return pair ? queriesSentence(place, pair.now, pair.base) : say`Running queries to measure each design…`
+function narrate(place: LookupDesignState, pair: LookupMeasurementPair | undefined): Sentence {
+  return pair ? narrateLookupDesign(place, pair.now, pair.base) : say`Running queries to measure each design…`
 }
 
-function labelOf(design: QueriesPlace['design'], nodes: number, trouble: Trouble): string {
+function describeFigure(design: LookupDesignState['design'], nodes: number, trouble: LookupFault): string {
   const state = trouble === 'crashed' ? ', one machine crashed' : ''
-  return `${TITLES[design]}, ${nodes} nodes${state}. Bars outside the ring show each node’s share of the queries.`
+  return `${LOOKUP_DESIGN_TITLES[design]}, ${nodes} nodes${state}. Bars outside the ring show each node’s share of the queries.`
 }
 
 /** Sets the number of nodes to a power of two. */
-function Nodes({ power, onPower }: { power: number; onPower(power: number): void }) {
+function NodeCountSlider({ power, onPower }: { power: number; onPower(power: number): void }) {
   return (
     <label className={bar.field}>
       Nodes
       <input
         type="range"
         data-own-keys
-        min={POWERS.min}
-        max={POWERS.max}
+        min={NODE_COUNT_EXPONENTS.min}
+        max={NODE_COUNT_EXPONENTS.max}
         value={power}
         aria-valuetext={`${2 ** power} nodes`}
         onChange={({ target }) => onPower(Number(target.value))}
@@ -132,17 +132,17 @@ function Nodes({ power, onPower }: { power: number; onPower(power: number): void
 }
 
 /** Toggles a fault. */
-function TroubleButton({
+function FaultButton({
   place,
   trouble,
   title,
   onPlace,
   children,
 }: {
-  place: QueriesPlace
-  trouble: Exclude<Trouble, 'none'>
+  place: LookupDesignState
+  trouble: Exclude<LookupFault, 'none'>
   title: string
-  onPlace(place: QueriesPlace): void
+  onPlace(place: LookupDesignState): void
   children: string
 }) {
   const on = place.trouble === trouble

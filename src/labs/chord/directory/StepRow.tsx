@@ -4,7 +4,7 @@ import { Button } from '../../../ui/Button.tsx'
 import styles from './StepRow.module.css'
 
 /** Shows the steps of a section in a row, with back and forward buttons. */
-export function StepRow({
+export function DirectoryStepBar({
   label,
   steps,
   current,

@@ -1,22 +1,22 @@
 import { useMemo, useRef } from 'react'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { useElementSize } from '../../../ui/useSize.ts'
-import { boxesIn } from './boxes.ts'
-import { cssTranslate } from './cssTranslate.ts'
-import { KeyMark } from './KeyMark.tsx'
-import type { Directories } from './moves.ts'
+import { layOutModuloBoxes } from './boxes.ts'
+import { toSvgCssTranslate } from './cssTranslate.ts'
+import { HashedKeyIcon } from './KeyMark.tsx'
+import type { KeyPlacement } from './moves.ts'
 import styles from './StrawmanFigure.module.css'
 
 /**
  * Shows modulo hashing (CS162 slide 8): nodes 1 to M as boxes, each with the keys that `key mod M + 1` assigns to it.
  */
-export function StrawmanFigure({
+export function ModuloHashingFigure({
   directories,
   counts,
   selected,
   inMotion,
 }: {
-  directories: Directories
+  directories: KeyPlacement
   /** The number of nodes at every step. */
   counts: readonly number[]
   selected: DhtId
@@ -26,7 +26,10 @@ export function StrawmanFigure({
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const { keys, after, before, modulo } = directories
-  const layout = useMemo(() => size && boxesIn(size, keys, after.length, counts), [size, keys, after.length, counts])
+  const layout = useMemo(
+    () => size && layOutModuloBoxes(size, keys, after.length, counts),
+    [size, keys, after.length, counts],
+  )
   const font = layout?.cell.font ?? 0
   const half = layout === undefined ? 0 : font > 0 ? font * 0.46 : Math.min(6.4, layout.cell.width / 2 - 1)
   return (
@@ -57,9 +60,13 @@ export function StrawmanFigure({
             const at = layout.at.get(key)
             return (
               at && (
-                <g key={key} className={inMotion ? styles.sliding : ''} style={{ transform: cssTranslate(at, size) }}>
+                <g
+                  key={key}
+                  className={inMotion ? styles.sliding : ''}
+                  style={{ transform: toSvgCssTranslate(at, size) }}
+                >
                   <g transform={font > 0 ? `translate(${-font * 0.8} 0)` : ''}>
-                    <KeyMark
+                    <HashedKeyIcon
                       id={key}
                       half={half}
                       font={font}

@@ -1,14 +1,20 @@
 import { nodeByModuloHashing } from '../../../protocols/chord/directory.ts'
-import type { PageBeats } from '../../lab.ts'
-import { measure } from './measure.ts'
-import { directoriesAt } from './moves.ts'
-import { DESIGNS, type Design, type KeysPlace, type QueriesPlace, readPlace } from './place.ts'
+import type { LabPageKeySteps } from '../../lab.ts'
+import { measureLookupSystem } from './measure.ts'
+import { computeKeyPlacement } from './moves.ts'
+import {
+  type KeyPlacementState,
+  LOOKUP_DESIGNS,
+  type LookupDesign,
+  type LookupDesignState,
+  parseDirectoryState,
+} from './place.ts'
 
 /**
  * The key steps of the directory page. They show which keys move when a node joins or leaves, and what happens when a
  * central directory crashes.
  */
-export const directoryBeats: PageBeats = {
+export const directoryKeySteps: LabPageKeySteps = {
   beats: [
     {
       rest: 'keys/32/1/14/0/+50-15',
@@ -83,15 +89,15 @@ export const directoryBeats: PageBeats = {
         'With 256 nodes, a node has 8.6 routing entries on average. Doubling the number of nodes adds only one entry and half a hop. There is no hot spot: the busiest node handles 8% of the queries. With successors only, a query takes 127 hops.',
     },
   ],
-  draw: async (...of) => (await import('./drawSmall.tsx')).drawSmall(...of),
+  draw: async (...of) => (await import('./drawSmall.tsx')).drawDirectoryThumbnail(...of),
   async facts(rest) {
-    const { part, keys, queries } = readPlace(rest).place
-    return part === 'keys' ? movesAt(keys) : answersAt(queries)
+    const { part, keys, queries } = parseDirectoryState(rest).place
+    return part === 'keys' ? keyPlacementFacts(keys) : queryFacts(queries)
   },
 }
 
-function movesAt(place: KeysPlace) {
-  const { keys, after, modulo, hashing } = directoriesAt(place)
+function keyPlacementFacts(place: KeyPlacementState) {
+  const { keys, after, modulo, hashing } = computeKeyPlacement(place)
   return {
     keys: keys.length,
     nodes: after.length,
@@ -101,15 +107,15 @@ function movesAt(place: KeysPlace) {
 }
 
 /** Measures a design and the earlier designs that it is compared with. */
-async function answersAt({ power, design, trouble }: QueriesPlace) {
-  const figures: Partial<Record<Design, object>> = {}
-  for (const one of DESIGNS.slice(0, DESIGNS.indexOf(design) + 1)) {
-    const system = { design: one, nodes: 2 ** power, trouble }
-    const { entries, steps, load, answered } = await measure(system, {
+async function queryFacts({ power, design, trouble }: LookupDesignState) {
+  const results: Partial<Record<LookupDesign, object>> = {}
+  for (const compared of LOOKUP_DESIGNS.slice(0, LOOKUP_DESIGNS.indexOf(design) + 1)) {
+    const system = { design: compared, nodes: 2 ** power, trouble }
+    const { entries, steps, load, answered } = await measureLookupSystem(system, {
       progress() {},
       cancelled: () => false,
     })
-    figures[one] = { entries: entries.mean, steps: steps.mean, busiest: load.max, answered }
+    results[compared] = { entries: entries.mean, steps: steps.mean, busiest: load.max, answered }
   }
-  return figures
+  return results
 }

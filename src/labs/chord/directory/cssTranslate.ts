@@ -6,6 +6,6 @@ import type { ElementSize } from '../../../ui/useSize.ts'
  * CSS `zoom` of presenter mode twice to pixel values. The `transform` attribute is not an alternative, because WebKit
  * does not animate it.
  */
-export function cssTranslate({ x, y }: Point, svg: ElementSize): string {
+export function toSvgCssTranslate({ x, y }: Point, svg: ElementSize): string {
   return `translate(${(100 * x) / (svg.width || 1)}%, ${(100 * y) / (svg.height || 1)}%)`
 }

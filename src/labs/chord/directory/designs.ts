@@ -14,24 +14,24 @@ import { initialRingIdentifiers } from '../../../protocols/chord/population.ts'
 import { chordProtocol } from '../../../protocols/chord/protocol.ts'
 import { successorListOf } from '../../../protocols/chord/state.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
-import type { Design, Trouble } from './place.ts'
+import type { LookupDesign, LookupFault } from './place.ts'
 
 /** The identifier length: enough for a few thousand nodes, while the numbers stay readable. */
-export const BITS = 16
+export const LOOKUP_SYSTEM_BITS = 16
 /** With one spare successor, the ring survives a crash. */
-const SUCCESSORS = 2
+const SUCCESSOR_LIST_LENGTH = 2
 /** A fixed seed gives the same ring every time, so that only the design varies. */
 const SEED = 1
 
 /** The parameters of a lookup system to simulate. */
-export interface System {
-  readonly design: Design
+export interface LookupSystemSpec {
+  readonly design: LookupDesign
   readonly nodes: number
-  readonly trouble: Trouble
+  readonly trouble: LookupFault
 }
 
 /** A simulated lookup system that counts the queries that each machine handles. */
-export interface Built {
+export interface LookupSystem {
   readonly kernel: Kernel<unknown, unknown, unknown, unknown>
   /** The node identifiers in ascending order, without the directory. */
   readonly ids: readonly DhtId[]
@@ -43,13 +43,13 @@ export interface Built {
   path: Address[]
 }
 
-export function build({ design, nodes, trouble }: System): Built {
+export function buildLookupSystem({ design, nodes, trouble }: LookupSystemSpec): LookupSystem {
   const workload = new RandomStream(SEED, 'workload')
   const config: ChordConfig = {
-    bits: BITS,
+    bits: LOOKUP_SYSTEM_BITS,
     nodes: { count: nodes, placement: 'random' },
     keys: {},
-    successors: SUCCESSORS,
+    successors: SUCCESSOR_LIST_LENGTH,
     replicas: 1,
     virtualNodes: 1,
     variant: 'paper',
@@ -75,39 +75,39 @@ export function build({ design, nodes, trouble }: System): Built {
   const population = chordProtocol.initialNodes(scenario, workload)
   return assemble(
     chordProtocol.behavior(scenario),
-    trouble === 'wrecked' ? wreckFingers(population, ids) : population,
+    trouble === 'wrecked' ? randomizeFingers(population, ids) : population,
     ids,
-    (states) => states.map((state) => entriesOf(state as ChordState, design)),
+    (states) => states.map((state) => countRoutingEntries(state as ChordState, design)),
   )
 }
 
 /** Points every finger to a random node and leaves the successors unchanged. */
-function* wreckFingers(
+function* randomizeFingers(
   population: Iterable<readonly [Address, ChordState]>,
   ids: readonly DhtId[],
 ): Generator<readonly [Address, ChordState]> {
-  const dice = new RandomStream(SEED, 'choices')
+  const random = new RandomStream(SEED, 'choices')
   for (const [id, state] of population) {
-    yield [id, { ...state, fingers: state.fingers.map(() => ids[dice.below(ids.length)] as DhtId) }]
+    yield [id, { ...state, fingers: state.fingers.map(() => ids[random.below(ids.length)] as DhtId) }]
   }
 }
 
 /** Returns the number of distinct nodes in a node's routing state. */
-function entriesOf(state: ChordState, design: Design): number {
+function countRoutingEntries(state: ChordState, design: LookupDesign): number {
   return new Set([...successorListOf(state), ...(design === 'fingers' ? state.fingers : [])]).size
 }
 
 function assemble<S, M extends { readonly kind: string }, T, C>(
-  behaviour: Behavior<S, M, T, C>,
+  behavior: Behavior<S, M, T, C>,
   population: Iterable<readonly [Address, S]>,
   ids: readonly DhtId[],
-  entriesIn: (states: readonly S[]) => readonly number[],
-): Built {
+  countEntries: (states: readonly S[]) => readonly number[],
+): LookupSystem {
   const handled = new Map<Address, number>()
   const states: S[] = []
   const built: { path: Address[] } = { path: [] }
   const kernel = new Kernel(
-    watched(behaviour, (address) => {
+    withQueryObserver(behavior, (address) => {
       handled.set(address, (handled.get(address) ?? 0) + 1)
       built.path.push(address)
     }),
@@ -119,30 +119,30 @@ function assemble<S, M extends { readonly kind: string }, T, C>(
     states.push(state)
   }
   return Object.assign(built, {
-    kernel: kernel as unknown as Built['kernel'],
+    kernel: kernel as unknown as LookupSystem['kernel'],
     ids,
-    entries: entriesIn(states),
+    entries: countEntries(states),
     handled,
   })
 }
 
 /** Wraps a behavior so that `onQuery` is called whenever a node receives a query. */
-function watched<S, M extends { readonly kind: string }, T, C>(
-  behaviour: Behavior<S, M, T, C>,
-  takesIn: (address: Address) => void,
+function withQueryObserver<S, M extends { readonly kind: string }, T, C>(
+  behavior: Behavior<S, M, T, C>,
+  onQuery: (address: Address) => void,
 ): Behavior<S, M, T, C> {
-  const role = behaviour.role(CENTRAL_DIRECTORY_ADDRESS)
-  const seen: typeof role = {
+  const role = behavior.role(CENTRAL_DIRECTORY_ADDRESS)
+  const observedRole: typeof role = {
     ...role,
     onMessage(state, message, from, ctx) {
-      if (message.kind === 'query') takesIn(ctx.self)
+      if (message.kind === 'query') onQuery(ctx.self)
       role.onMessage(state, message, from, ctx)
     },
   }
-  return { ...behaviour, role: () => seen }
+  return { ...behavior, role: () => observedRole }
 }
 
-export interface Asked {
+export interface LookupQueryResult {
   /** The machines that received the query, without the node where it started. */
   readonly path: readonly Address[]
   readonly answered: boolean
@@ -151,7 +151,12 @@ export interface Asked {
 }
 
 /** Starts one query and runs the simulation until no events remain. */
-export function ask(built: Built, from: DhtId, key: DhtId, live: readonly DhtId[]): Asked {
+export function runLookupQuery(
+  built: LookupSystem,
+  from: DhtId,
+  key: DhtId,
+  live: readonly DhtId[],
+): LookupQueryResult {
   const { kernel } = built
   built.path = []
   kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })

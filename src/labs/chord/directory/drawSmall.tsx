@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import { directoriesAt } from './moves.ts'
-import { readPlace } from './place.ts'
+import { computeKeyPlacement } from './moves.ts'
+import { parseDirectoryState } from './place.ts'
 
 const COLUMNS = 8
 
@@ -9,8 +9,8 @@ const COLUMNS = 8
  * Draws all keys twice, highlighting the keys that move under modulo hashing (left) and under consistent hashing
  * (right).
  */
-export function drawSmall(rest: string, { width, height }: ElementSize): ReactNode {
-  const { keys, modulo, hashing } = directoriesAt(readPlace(rest).place.keys)
+export function drawDirectoryThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
+  const { keys, modulo, hashing } = computeKeyPlacement(parseDirectoryState(rest).place.keys)
   const cell = width / 2 / (COLUMNS + 1)
   const top = (height - (keys.length / COLUMNS) * cell) / 2
   return [modulo.moved, hashing.moved].map((moved, side) => (

@@ -3,16 +3,22 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { createYieldControl, type ExperimentControl } from '../../../experiments/experiment.ts'
 import { CENTRAL_DIRECTORY_ADDRESS } from '../../../protocols/chord/centralDirectory.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { ask, BITS, type Built, build, type System } from './designs.ts'
+import {
+  buildLookupSystem,
+  LOOKUP_SYSTEM_BITS,
+  type LookupSystem,
+  type LookupSystemSpec,
+  runLookupQuery,
+} from './designs.ts'
 
 /** Fewer queries are run if each one crosses half of a large ring. */
-export const QUERIES = 2000
-const MOST_STEPS = 150_000
-const FEWEST = 64
+export const QUERIES_PER_MEASUREMENT = 2000
+const MAX_TOTAL_HOPS = 150_000
+const MIN_QUERIES = 64
 
 /** The results of running queries for random keys from random nodes. */
-export interface Measured {
-  readonly system: System
+export interface LookupMeasurement {
+  readonly system: LookupSystemSpec
   readonly queries: number
   /** The number of routing entries per node, or of the directory in the central design. */
   readonly entries: { readonly mean: number; readonly max: number }
@@ -34,13 +40,16 @@ export interface Measured {
 }
 
 /** Caches the measurements until the page is reloaded. The same system always gives the same results. */
-export const known = new Map<string, Measured>()
-export const nameOf = ({ design, nodes, trouble }: System) => `${design} ${nodes} ${trouble}`
+export const lookupMeasurementCache = new Map<string, LookupMeasurement>()
+export const getLookupSystemKey = ({ design, nodes, trouble }: LookupSystemSpec) => `${design} ${nodes} ${trouble}`
 
 /** Returns the cached measurement of a system, or measures it now. */
-export async function measure(system: System, control: ExperimentControl): Promise<Measured> {
-  const found = known.get(nameOf(system)) ?? (await tried(system, control))
-  known.set(nameOf(system), found)
+export async function measureLookupSystem(
+  system: LookupSystemSpec,
+  control: ExperimentControl,
+): Promise<LookupMeasurement> {
+  const found = lookupMeasurementCache.get(getLookupSystemKey(system)) ?? (await runMeasurement(system, control))
+  lookupMeasurementCache.set(getLookupSystemKey(system), found)
   return found
 }
 
@@ -48,64 +57,69 @@ export async function measure(system: System, control: ExperimentControl): Promi
  * Builds a system and runs the queries. If the system should have a crash, first crashes the first hop of the example
  * query.
  */
-async function tried(system: System, control: ExperimentControl): Promise<Measured> {
-  const rest = createYieldControl(control)
-  const built = build(system)
-  const example = exampleOf(built.ids)
-  let way = ask(built, example.from, example.key, built.ids).path
-  const crashed = system.trouble === 'crashed' ? way[0] : undefined
+async function runMeasurement(system: LookupSystemSpec, control: ExperimentControl): Promise<LookupMeasurement> {
+  const yieldToBrowser = createYieldControl(control)
+  const built = buildLookupSystem(system)
+  const example = chooseExampleQuery(built.ids)
+  let path = runLookupQuery(built, example.from, example.key, built.ids).path
+  const crashed = system.trouble === 'crashed' ? path[0] : undefined
   const live = built.ids.filter((id) => id !== crashed)
   if (crashed !== undefined) {
     built.kernel.execute({ do: 'crash', node: crashed })
-    way = ask(built, example.from, example.key, live).path
+    path = runLookupQuery(built, example.from, example.key, live).path
   }
   built.handled.clear()
-  const dice = new RandomStream(1, 'choices')
-  const queries = queriesFor(system)
+  const random = new RandomStream(1, 'choices')
+  const queries = chooseQueryCount(system)
   let steps = 0
   let longest = 0
   let answered = 0
   let right = 0
   for (let i = 0; i < queries; i++) {
-    const asked = ask(built, live[dice.below(live.length)] as DhtId, dice.below(2 ** BITS), live)
-    if (asked.answered) {
+    const result = runLookupQuery(
+      built,
+      live[random.below(live.length)] as DhtId,
+      random.below(2 ** LOOKUP_SYSTEM_BITS),
+      live,
+    )
+    if (result.answered) {
       answered++
-      steps += asked.path.length
-      longest = Math.max(longest, asked.path.length)
+      steps += result.path.length
+      longest = Math.max(longest, result.path.length)
     }
-    if (asked.isCorrect) right++
-    await rest((i + 1) / queries)
+    if (result.isCorrect) right++
+    await yieldToBrowser((i + 1) / queries)
   }
   const share = (address: Address) => (built.handled.get(address) ?? 0) / queries
   const machines = system.design === 'directory' ? [CENTRAL_DIRECTORY_ADDRESS, ...built.ids] : built.ids
   return {
     system,
     queries,
-    entries: summaryOf(built.entries),
+    entries: meanAndMax(built.entries),
     steps: { mean: answered === 0 ? 0 : steps / answered, max: longest },
-    load: summaryOf(machines.map(share)),
+    load: meanAndMax(machines.map(share)),
     answered: answered / queries,
     right: right / queries,
     nodes: built.ids.map((id) => ({ id, load: share(id) })),
     directoryLoad: system.design === 'directory' ? share(CENTRAL_DIRECTORY_ADDRESS) : undefined,
-    example: [example.from, ...way],
+    example: [example.from, ...path],
     crashed,
   }
 }
 
 /** The node one third around the ring looks up a key at the end of the ring, which gives a path long enough to see. */
-function exampleOf(ids: Built['ids']): { readonly from: DhtId; readonly key: DhtId } {
+function chooseExampleQuery(ids: LookupSystem['ids']): { readonly from: DhtId; readonly key: DhtId } {
   const from = ids[Math.floor(ids.length / 3)] as DhtId
   return { from, key: ids[ids.length - 1] as DhtId }
 }
 
 /** With successors only, a query crosses half of the ring on average, so large rings get fewer queries. */
-function queriesFor({ design, nodes }: System): number {
-  if (design !== 'successors') return QUERIES
-  return Math.max(FEWEST, Math.min(QUERIES, Math.floor(MOST_STEPS / (nodes / 2))))
+function chooseQueryCount({ design, nodes }: LookupSystemSpec): number {
+  if (design !== 'successors') return QUERIES_PER_MEASUREMENT
+  return Math.max(MIN_QUERIES, Math.min(QUERIES_PER_MEASUREMENT, Math.floor(MAX_TOTAL_HOPS / (nodes / 2))))
 }
 
-function summaryOf(values: readonly number[]): { readonly mean: number; readonly max: number } {
+function meanAndMax(values: readonly number[]): { readonly mean: number; readonly max: number } {
   let sum = 0
   let max = 0
   for (const value of values) {

@@ -8,38 +8,45 @@ import {
 } from '../../../protocols/chord/directory.ts'
 import { drawDistinctIntegers } from '../../../protocols/dht/distinct.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
-import { type Change, isPossible, type KeysPlace, LECTURE_KEY, nodesAfter, SIZE } from './place.ts'
+import {
+  canApplyMembershipChange,
+  DIRECTORY_RING_SIZE,
+  type KeyPlacementState,
+  LECTURE_KEY,
+  nodesAfterChanges,
+  type RingMembershipChange,
+} from './place.ts'
 
 /** The keys that one hashing scheme moves at a join or leave. */
-export interface Moves {
+export interface MovedKeys {
   readonly moved: ReadonlySet<DhtId>
   /** The fraction of keys that is expected to move. */
   readonly expected: readonly [numerator: number, denominator: number]
 }
 
 /** The state of both hashing schemes at one step: the nodes, the keys, and the keys that the step moved. */
-export interface Directories {
+export interface KeyPlacement {
   /** In ascending order. Always includes the key from the slides. */
   readonly keys: readonly DhtId[]
   /** The ring's nodes before and after the change, in ascending order. Modulo hashing uses the same number of nodes. */
   readonly before: readonly DhtId[]
   readonly after: readonly DhtId[]
   /** Undefined at the start. */
-  readonly change: Change | undefined
-  readonly modulo: Moves
-  readonly hashing: Moves
+  readonly change: RingMembershipChange | undefined
+  readonly modulo: MovedKeys
+  readonly hashing: MovedKeys
 }
 
 /** Returns `count` distinct keys. The same seed gives the same keys. */
-export function keysOf(count: number, seed: number): readonly DhtId[] {
-  const others = drawDistinctIntegers(count - 1, SIZE - 1, new RandomStream(seed, 'workload'))
+export function generateDirectoryKeys(count: number, seed: number): readonly DhtId[] {
+  const others = drawDistinctIntegers(count - 1, DIRECTORY_RING_SIZE - 1, new RandomStream(seed, 'workload'))
   return [LECTURE_KEY, ...[...others].map((id) => (id < LECTURE_KEY ? id : id + 1))].sort((a, b) => a - b)
 }
 
-export function directoriesAt({ keys: count, seed, changes, cursor }: KeysPlace): Directories {
-  const keys = keysOf(count, seed)
-  const after = nodesAfter(changes, cursor)
-  const before = nodesAfter(changes, Math.max(0, cursor - 1))
+export function computeKeyPlacement({ keys: count, seed, changes, cursor }: KeyPlacementState): KeyPlacement {
+  const keys = generateDirectoryKeys(count, seed)
+  const after = nodesAfterChanges(changes, cursor)
+  const before = nodesAfterChanges(changes, Math.max(0, cursor - 1))
   const made = cursor === 0 ? undefined : changes[cursor - 1]
   // Between M and M + 1 nodes, a key keeps its remainder in only M of the M (M + 1) cases.
   const larger = Math.max(before.length, after.length)
@@ -57,37 +64,44 @@ export function directoriesAt({ keys: count, seed, changes, cursor }: KeysPlace)
 }
 
 /** Picks a random node to add or remove. Returns undefined if no such change is possible. */
-export function byChance({ seed, changes, cursor }: KeysPlace, verb: Change['do']): Change | undefined {
-  const nodes = nodesAfter(changes, cursor)
-  const possible = Array.from({ length: SIZE }, (_, id): Change => ({ do: verb, id })).filter((one) =>
-    isPossible(nodes, one),
-  )
+export function pickRandomMembershipChange(
+  { seed, changes, cursor }: KeyPlacementState,
+  verb: RingMembershipChange['do'],
+): RingMembershipChange | undefined {
+  const nodes = nodesAfterChanges(changes, cursor)
+  const possible = Array.from(
+    { length: DIRECTORY_RING_SIZE },
+    (_, id): RingMembershipChange => ({ do: verb, id }),
+  ).filter((one) => canApplyMembershipChange(nodes, one))
   if (possible.length === 0) return undefined
   // The choice differs from step to step, but repeating a step gives the same choice.
-  const dice = new RandomStream(seed + cursor * 7919, 'choices')
-  return possible[dice.below(possible.length)]
+  const random = new RandomStream(seed + cursor * 7919, 'choices')
+  return possible[random.below(possible.length)]
 }
 
 /** Formats the range of identifiers that a node owns, such as "[9, 15]". */
-export function rangeText(id: DhtId, nodes: readonly DhtId[]): string {
-  const [first, last] = ownedKeyRange(id, nodes, SIZE)
+export function formatHashRingRange(id: DhtId, nodes: readonly DhtId[]): string {
+  const [first, last] = ownedKeyRange(id, nodes, DIRECTORY_RING_SIZE)
   return `[${first}, ${last}]`
 }
 
 /** Returns the narration of a step. */
-export function sentenceOf({ keys, before, after, change: made, modulo, hashing }: Directories, k: DhtId): Sentence {
+export function narrateKeyPlacement(
+  { keys, before, after, change: made, modulo, hashing }: KeyPlacement,
+  k: DhtId,
+): Sentence {
   if (made === undefined) {
     const owner = findKeyOwner(k, after) as DhtId
     return say`Modulo hashing puts ${keySegment(k)} on node ${nodeSegment(nodeByModuloHashing(k, after.length))}. Consistent hashing puts it on node ${nodeSegment(owner)}, the first node at or after identifier ${k}.`
   }
   // A no-break space keeps the range on one line.
-  const range = rangeText(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
+  const range = formatHashRingRange(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
   const [byModulo, onRing] = [modulo.moved.size, hashing.moved.size]
-  const strawman = say`Modulo hashing moves ${changeSegment(`${byModulo} of ${keys.length} keys`)}`
+  const moduloClause = say`Modulo hashing moves ${changeSegment(`${byModulo} of ${keys.length} keys`)}`
   if (made.do === 'add') {
-    const giver = findKeyOwner(made.id, before) as DhtId
-    return say`Node ${nodeSegment(made.id)} joins. ${strawman}; consistent hashing moves ${changeSegment(`${onRing}`)}. Node ${made.id} takes over identifiers ${range} from node ${nodeSegment(giver)}.`
+    const oldOwner = findKeyOwner(made.id, before) as DhtId
+    return say`Node ${nodeSegment(made.id)} joins. ${moduloClause}; consistent hashing moves ${changeSegment(`${onRing}`)}. Node ${made.id} takes over identifiers ${range} from node ${nodeSegment(oldOwner)}.`
   }
-  const taker = findKeyOwner(made.id, after) as DhtId
-  return say`Node ${nodeSegment(made.id)} leaves. ${strawman}; consistent hashing moves ${changeSegment(`${onRing}`)}. Node ${nodeSegment(taker)} takes over identifiers ${range} from node ${made.id}.`
+  const newOwner = findKeyOwner(made.id, after) as DhtId
+  return say`Node ${nodeSegment(made.id)} leaves. ${moduloClause}; consistent hashing moves ${changeSegment(`${onRing}`)}. Node ${nodeSegment(newOwner)} takes over identifiers ${range} from node ${made.id}.`
 }

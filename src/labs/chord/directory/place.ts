@@ -1,64 +1,64 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 
 /** The ring of CS162 slide 10 has m = 6 and eight nodes. */
-export const SIZE = 64
+export const DIRECTORY_RING_SIZE = 64
 export const LECTURE_NODES: readonly DhtId[] = [4, 8, 15, 20, 32, 35, 44, 58]
 /** The example key of slide 10, which node 15 stores. */
 export const LECTURE_KEY: DhtId = 14
 
-export const KEYS = { min: 12, max: SIZE, step: 4 } as const
-export const NODES = { min: 2, max: 16 } as const
-export const MAX_SEED = 1_000_000
+export const DIRECTORY_KEY_LIMITS = { min: 12, max: DIRECTORY_RING_SIZE, step: 4 } as const
+export const DIRECTORY_NODE_LIMITS = { min: 2, max: 16 } as const
+export const MAX_DIRECTORY_SEED = 1_000_000
 /** Far more changes than a user would step through. */
-export const MAX_CHANGES = 60
+export const MAX_MEMBERSHIP_CHANGES = 60
 
 /** A node that joins or leaves. On the ring it has this identifier. With modulo hashing it is always the last node. */
-export interface Change {
+export interface RingMembershipChange {
   readonly do: 'add' | 'remove'
   readonly id: DhtId
 }
 
 /** The state of the "Placing keys" section. */
-export interface KeysPlace {
+export interface KeyPlacementState {
   /** The number of keys. */
   readonly keys: number
   readonly seed: number
   /** The selected key, whose node is calculated as an example. */
   readonly key: DhtId
-  readonly changes: readonly Change[]
+  readonly changes: readonly RingMembershipChange[]
   /** The number of changes that have been applied. */
   readonly cursor: number
 }
 
-export const DESIGNS = ['directory', 'successors', 'fingers'] as const
+export const LOOKUP_DESIGNS = ['directory', 'successors', 'fingers'] as const
 /** The method of finding a key: a central directory, a ring with successors only, or a ring with finger tables. */
-export type Design = (typeof DESIGNS)[number]
+export type LookupDesign = (typeof LOOKUP_DESIGNS)[number]
 
 /** The state of the "Finding keys" section. */
-export interface QueriesPlace {
+export interface LookupDesignState {
   /** The number of nodes is 2^power. */
   readonly power: number
-  readonly design: Design
-  readonly trouble: Trouble
+  readonly design: LookupDesign
+  readonly trouble: LookupFault
 }
 
 /**
  * The injected fault. `crashed`: the first hop of the example query is down. `wrecked`: all fingers point to random
  * nodes.
  */
-export type Trouble = 'none' | 'crashed' | 'wrecked'
-const TROUBLES: readonly Trouble[] = ['none', 'crashed', 'wrecked']
+export type LookupFault = 'none' | 'crashed' | 'wrecked'
+const FAULTS: readonly LookupFault[] = ['none', 'crashed', 'wrecked']
 
-export const POWERS = { min: 3, max: 12 } as const
+export const NODE_COUNT_EXPONENTS = { min: 3, max: 12 } as const
 
-export interface Place {
+export interface DirectoryPageState {
   readonly part: 'keys' | 'queries'
-  readonly keys: KeysPlace
-  readonly queries: QueriesPlace
+  readonly keys: KeyPlacementState
+  readonly queries: LookupDesignState
 }
 
 /** In the initial state, one join and one leave are ready to step through. */
-export const START: Place = {
+export const DEFAULT_DIRECTORY_STATE: DirectoryPageState = {
   part: 'keys',
   keys: {
     keys: 32,
@@ -74,11 +74,11 @@ export const START: Place = {
 }
 
 /** Returns the nodes after the first `cursor` changes, in ascending order. */
-export function nodesAfter(changes: readonly Change[], cursor: number): readonly DhtId[] {
-  return changes.slice(0, cursor).reduce(changed, LECTURE_NODES)
+export function nodesAfterChanges(changes: readonly RingMembershipChange[], cursor: number): readonly DhtId[] {
+  return changes.slice(0, cursor).reduce(applyChange, LECTURE_NODES)
 }
 
-function changed(nodes: readonly DhtId[], { do: verb, id }: Change): readonly DhtId[] {
+function applyChange(nodes: readonly DhtId[], { do: verb, id }: RingMembershipChange): readonly DhtId[] {
   return verb === 'add' ? [...nodes, id].sort((a, b) => a - b) : nodes.filter((other) => other !== id)
 }
 
@@ -86,14 +86,14 @@ function changed(nodes: readonly DhtId[], { do: verb, id }: Change): readonly Dh
  * Returns whether a change is valid. A joining identifier must be free, a leaving node must exist, and 2 to 16 nodes
  * must remain.
  */
-export function isPossible(nodes: readonly DhtId[], { do: verb, id }: Change): boolean {
+export function canApplyMembershipChange(nodes: readonly DhtId[], { do: verb, id }: RingMembershipChange): boolean {
   return verb === 'add'
-    ? id < SIZE && !nodes.includes(id) && nodes.length < NODES.max
-    : nodes.includes(id) && nodes.length > NODES.min
+    ? id < DIRECTORY_RING_SIZE && !nodes.includes(id) && nodes.length < DIRECTORY_NODE_LIMITS.max
+    : nodes.includes(id) && nodes.length > DIRECTORY_NODE_LIMITS.min
 }
 
 /** Formats the state for the URL: `keys/32/1/14/0/+50-15` or `queries/6/fingers/wrecked`. */
-export function formatPlace({ part, keys, queries }: Place): string {
+export function formatDirectoryState({ part, keys, queries }: DirectoryPageState): string {
   if (part === 'queries') {
     return `queries/${queries.power}/${queries.design}/${queries.trouble}`
   }
@@ -102,90 +102,92 @@ export function formatPlace({ part, keys, queries }: Place): string {
 }
 
 /** The state parsed from an untrusted URL, with the validation errors. */
-export interface ReadPlace {
-  readonly place: Place
+export interface ParsedDirectoryState {
+  readonly place: DirectoryPageState
   /** Error messages for a notice. Empty if the URL is valid. */
   readonly faults: readonly string[]
 }
 
-export function readPlace(rest: string): ReadPlace {
-  if (rest === '') return { place: START, faults: [] }
+export function parseDirectoryState(rest: string): ParsedDirectoryState {
+  if (rest === '') return { place: DEFAULT_DIRECTORY_STATE, faults: [] }
   const [part, ...values] = rest.split('/')
-  if (part === 'keys') return readKeys(values)
-  if (part === 'queries') return readQueries(values)
+  if (part === 'keys') return parseKeysSection(values)
+  if (part === 'queries') return parseQueriesSection(values)
   return {
-    place: START,
+    place: DEFAULT_DIRECTORY_STATE,
     faults: ['The link does not lead to any section of this page, so the first section is shown.'],
   }
 }
 
 /** Parses an integer from the URL. Returns undefined if it is malformed or out of range. */
-function wholeNumber(text: string | undefined, min: number, max: number): number | undefined {
+function parseInteger(text: string | undefined, min: number, max: number): number | undefined {
   if (text === undefined || !/^\d{1,7}$/.test(text)) return undefined
   const value = Number(text)
   return value >= min && value <= max ? value : undefined
 }
 
-function readKeys([count, seed, key, cursor, script = '', ...more]: readonly string[]): ReadPlace {
+function parseKeysSection([count, seed, key, cursor, script = '', ...more]: readonly string[]): ParsedDirectoryState {
   const faults: string[] = []
-  const number = (name: string, text: string | undefined, min: number, max: number, standard: number) => {
-    const value = wholeNumber(text, min, max)
+  const number = (name: string, text: string | undefined, min: number, max: number, fallback: number) => {
+    const value = parseInteger(text, min, max)
     if (value === undefined) faults.push(`The ${name} in the link must be a number from ${min} to ${max}.`)
-    return value ?? standard
+    return value ?? fallback
   }
-  const { keys } = START
+  const { keys } = DEFAULT_DIRECTORY_STATE
   const place = {
-    keys: number('number of keys', count, KEYS.min, KEYS.max, keys.keys),
-    seed: number('seed', seed, 0, MAX_SEED, keys.seed),
-    key: number('key', key, 0, SIZE - 1, keys.key),
+    keys: number('number of keys', count, DIRECTORY_KEY_LIMITS.min, DIRECTORY_KEY_LIMITS.max, keys.keys),
+    seed: number('seed', seed, 0, MAX_DIRECTORY_SEED, keys.seed),
+    key: number('key', key, 0, DIRECTORY_RING_SIZE - 1, keys.key),
   }
-  const changes = readChanges(script, faults)
+  const changes = parseChanges(script, faults)
   const at = number('step', cursor, 0, changes.length, 0)
   if (more.length > 0) faults.push('The link has extra text at the end, which was ignored.')
-  return { place: { ...START, part: 'keys', keys: { ...place, changes, cursor: at } }, faults }
+  return { place: { ...DEFAULT_DIRECTORY_STATE, part: 'keys', keys: { ...place, changes, cursor: at } }, faults }
 }
 
 /** Parses the joins and leaves, and stops at the first invalid change. */
-function readChanges(script: string, faults: string[]): readonly Change[] {
-  const words = script.match(/[+-]\d{1,2}/g) ?? []
-  if (words.join('') !== script || words.length > MAX_CHANGES) {
+function parseChanges(script: string, faults: string[]): readonly RingMembershipChange[] {
+  const tokens = script.match(/[+-]\d{1,2}/g) ?? []
+  if (tokens.join('') !== script || tokens.length > MAX_MEMBERSHIP_CHANGES) {
     faults.push('The list of joins and leaves in the link is not valid.')
     return []
   }
-  const changes: Change[] = []
+  const changes: RingMembershipChange[] = []
   let nodes = LECTURE_NODES
-  for (const word of words) {
-    const change: Change = { do: word.startsWith('+') ? 'add' : 'remove', id: Number(word.slice(1)) }
-    if (!isPossible(nodes, change)) {
+  for (const token of tokens) {
+    const change: RingMembershipChange = { do: token.startsWith('+') ? 'add' : 'remove', id: Number(token.slice(1)) }
+    if (!canApplyMembershipChange(nodes, change)) {
       faults.push(
-        `The join or leave “${word}” in the link is not possible. It was skipped, and so were all later changes.`,
+        `The join or leave “${token}” in the link is not possible. It was skipped, and so were all later changes.`,
       )
       break
     }
-    nodes = changed(nodes, change)
+    nodes = applyChange(nodes, change)
     changes.push(change)
   }
   return changes
 }
 
-function readQueries([power, design, state = 'none', ...more]: readonly string[]): ReadPlace {
+function parseQueriesSection([power, design, state = 'none', ...more]: readonly string[]): ParsedDirectoryState {
   const faults: string[] = []
-  const { queries } = START
-  const exponent = wholeNumber(power, POWERS.min, POWERS.max)
+  const { queries } = DEFAULT_DIRECTORY_STATE
+  const exponent = parseInteger(power, NODE_COUNT_EXPONENTS.min, NODE_COUNT_EXPONENTS.max)
   if (exponent === undefined)
-    faults.push(`The ring size in the link must be from 2^${POWERS.min} to 2^${POWERS.max} nodes.`)
-  const known = DESIGNS.find((one) => one === design)
-  if (known === undefined) faults.push(`The design in the link must be one of: ${DESIGNS.join(', ')}.`)
-  const trouble = TROUBLES.find((one) => one === state)
+    faults.push(
+      `The ring size in the link must be from 2^${NODE_COUNT_EXPONENTS.min} to 2^${NODE_COUNT_EXPONENTS.max} nodes.`,
+    )
+  const parsedDesign = LOOKUP_DESIGNS.find((one) => one === design)
+  if (parsedDesign === undefined) faults.push(`The design in the link must be one of: ${LOOKUP_DESIGNS.join(', ')}.`)
+  const trouble = FAULTS.find((one) => one === state)
   if (trouble === undefined || more.length > 0)
     faults.push('The end of the link is not valid. Check that you copied the whole link.')
   return {
     place: {
-      ...START,
+      ...DEFAULT_DIRECTORY_STATE,
       part: 'queries',
       queries: {
         power: exponent ?? queries.power,
-        design: known ?? queries.design,
+        design: parsedDesign ?? queries.design,
         trouble: trouble ?? queries.trouble,
       },
     },

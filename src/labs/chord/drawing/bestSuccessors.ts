@@ -5,8 +5,8 @@ import { surveyRing } from '../../../protocols/chord/survey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isRingDense } from '../../../scene/ringNodes.ts'
 import { successorPointerPath } from '../../../scene/ringPointers.ts'
-import type { RingMarks } from './marks.ts'
-import type { PointerMark } from './pointerMarks.ts'
+import type { ChordRingShapes } from './marks.ts'
+import type { RingPointerArrow } from './pointerMarks.ts'
 
 /**
  * Draws the successor pointers of all nodes at full strength, unless the ring is dense.
@@ -14,26 +14,26 @@ import type { PointerMark } from './pointerMarks.ts'
  * Rings are counted by best successors, the first live entry of each successor list (Zave 2017). If a node's successor
  * is down, the pointer to it is therefore drawn as old, and a pointer to the best successor is added.
  */
-export function withRings(marks: RingMarks, frame: Frame<unknown>): RingMarks {
-  const dense = isRingDense(marks.nodes.length)
+export function withBestSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
+  const dense = isRingDense(shapes.nodes.length)
   const { best } = surveyRing(frame as World<ChordState>)
-  const { layout } = marks.scene
-  const radii = new Map(marks.nodes.map(({ id, radius }) => [id, radius]))
+  const { layout } = shapes.scene
+  const radii = new Map(shapes.nodes.map(({ id, radius }) => [id, radius]))
   const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
-  const pointers = marks.pointers.flatMap((pointer): PointerMark[] => {
+  const pointers = shapes.pointers.flatMap((pointer): RingPointerArrow[] => {
     const { kind, from, to } = pointer
     const tone = pointer.tone === 'background' && !dense ? 'plain' : pointer.tone
     const next = best.get(from)
     if (kind !== 'successor' || tone === 'old' || next == null || next === to) return [{ ...pointer, tone }]
     const path = successorPointerPath(layout, from, next, radiusOf(from), radiusOf(next))
-    const past = tone === 'new' ? pointer : { ...pointer, tone: 'old' as const }
-    return [past, { name: `best ${from}`, kind, tone: 'plain', from, to: next, path, curve: undefined }]
+    const oldPointer = tone === 'new' ? pointer : { ...pointer, tone: 'old' as const }
+    return [oldPointer, { name: `best ${from}`, kind, tone: 'plain', from, to: next, path, curve: undefined }]
   })
-  return { ...marks, pointers }
+  return { ...shapes, pointers }
 }
 
 /** Describes the nodes whose successor is down: "Node 60’s first live successor is node 25". */
-export function goingOnWords(frame: Frame<unknown>): string {
+export function describeBestSuccessors(frame: Frame<unknown>): string {
   const { best, states } = surveyRing(frame as World<ChordState>)
   return [...best]
     .flatMap(([id, next]) =>

@@ -4,32 +4,32 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
 
 /** The keys that the last step transferred from one node to another. */
-export interface Handover {
+export interface RingKeyTransfer {
   readonly to: DhtId
   readonly keys: readonly string[]
 }
 
 /** More moving keys would blur together. */
-const MOST_SLIDING = 8
+const MAX_ANIMATED_KEYS = 8
 
-export function handoverOf({ last, recording }: Frame<ChordState>): Handover | undefined {
+export function findKeyTransfer({ last, recording }: Frame<ChordState>): RingKeyTransfer | undefined {
   if (last?.kind !== 'message' || last.causedBy === null || last.before?.keys === last.after?.keys) return undefined
   const held = recording.step(last.causedBy)?.before?.keys ?? {}
   const keys = Object.keys(last.after?.keys ?? {}).filter((key) => key in held && !(key in (last.before?.keys ?? {})))
-  return keys.length === 0 ? undefined : { to: last.node as DhtId, keys: keys.slice(0, MOST_SLIDING) }
+  return keys.length === 0 ? undefined : { to: last.node as DhtId, keys: keys.slice(0, MAX_ANIMATED_KEYS) }
 }
 
 /** Returns the ring position at fraction `t` of the shorter arc between two identifiers. */
-export function partWay({ size }: RingLayout, from: DhtId, to: DhtId, t: number): number {
-  const way = ((to - from + 1.5 * size) % size) - size / 2
-  return (from + way * t + size) % size
+export function interpolateOnRing({ size }: RingLayout, from: DhtId, to: DhtId, t: number): number {
+  const offset = ((to - from + 1.5 * size) % size) - size / 2
+  return (from + offset * t + size) % size
 }
 
 /**
  * Returns the target of a pointer at time `t` (0 to 1) of its animation from `old` to `next`. The pointer never passes
  * over its own node.
  */
-export function swung(
+export function interpolatePointerTarget(
   { size }: RingLayout,
   node: DhtId,
   old: DhtId | undefined,
@@ -37,9 +37,9 @@ export function swung(
   isClockwise: boolean,
   t: number,
 ): number {
-  const side = isClockwise ? 1 : -1
-  const reach = (id: DhtId) => (side * (id - node) + size) % size
+  const direction = isClockwise ? 1 : -1
+  const distanceTo = (id: DhtId) => (direction * (id - node) + size) % size
   // A pointer that was nil grows out of its node.
-  const first = reach(old ?? node) || reach(next) / 2
-  return (node + side * (first + (reach(next) - first) * t) + size) % size
+  const first = distanceTo(old ?? node) || distanceTo(next) / 2
+  return (node + direction * (first + (distanceTo(next) - first) * t) + size) % size
 }

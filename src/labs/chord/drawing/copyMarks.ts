@@ -6,7 +6,7 @@ import type { Point } from '../../../scene/geometry.ts'
 import { type RingLayout, ringPointOf } from '../../../scene/ring.ts'
 
 /** A stored key, drawn beside the node that stores it. */
-export interface CopyMark {
+export interface RingReplicaShape {
   readonly node: DhtId
   readonly key: DhtId
   readonly at: Point
@@ -19,44 +19,44 @@ export interface CopyMark {
 }
 
 /** More keys would hide the ring. Above this limit only changed keys are drawn, and the inspector lists the rest. */
-const MOST = 48
+const MAX_SHAPES = 48
 /**
  * The maximum number of keys beside one node, then their spacing and their distance from the ring in pixels before
  * zoom.
  */
-const MOST_AT_NODE = 4
-const SPACE = 17
-const OUTSIDE = 37
+const MAX_PER_NODE = 4
+const SPACING = 17
+const RING_OFFSET = 37
 /**
  * Within this fraction of the radius above or below the center, the outward direction is too horizontal to stack labels
  * along it.
  */
-const FLAT = 0.68
+const SIDE_ZONE = 0.68
 
 /**
  * Lays out keys beside the nodes that store them. With replication, shows all keys. Otherwise shows only the keys that
  * the event moves and the keys that a node hides on the ring.
  */
-export function copyMarks(
+export function layOutRingReplicas(
   world: World<ChordState>,
   focus: FrameFocus,
   layout: RingLayout,
   ids: readonly DhtId[],
   replicas: number,
   covered: ReadonlySet<DhtId> = new Set(),
-): CopyMark[] {
+): RingReplicaShape[] {
   const isShown = (key: DhtId) => replicas > 1 || covered.has(key)
-  const marks = ids.flatMap((id) => marksAt(world, focus, layout, id, isShown))
-  return marks.length > MOST ? marks.filter(({ tone }) => tone !== 'plain').slice(0, MOST) : marks
+  const shapes = ids.flatMap((id) => layOutNodeKeys(world, focus, layout, id, isShown))
+  return shapes.length > MAX_SHAPES ? shapes.filter(({ tone }) => tone !== 'plain').slice(0, MAX_SHAPES) : shapes
 }
 
-function marksAt(
+function layOutNodeKeys(
   world: World<ChordState>,
   focus: FrameFocus,
   layout: RingLayout,
   id: DhtId,
   isShown: (key: DhtId) => boolean,
-): CopyMark[] {
+): RingReplicaShape[] {
   const state = world.state(id)
   if (state === undefined || world.status(id) !== 'up') return []
   const change = findFocusedChange(focus, id, 'keys')
@@ -65,7 +65,7 @@ function marksAt(
   const moved = findFocusedChange(focus, id, 'predecessor')
   const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
   const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])]
-  const marks = keys.flatMap((text): Omit<CopyMark, 'at' | 'side'>[] => {
+  const shapes = keys.flatMap((text): Omit<RingReplicaShape, 'at' | 'side'>[] => {
     const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'
     const key = Number(text)
     if (tone === 'plain' && !isShown(key)) return []
@@ -74,15 +74,15 @@ function marksAt(
     return [{ node: id, key, kind: owns ? 'own' : 'copy', tone }]
   })
   const side = ringPointOf(layout, id).x < layout.centre.x ? 'left' : 'right'
-  const shown = marks.slice(0, MOST_AT_NODE)
-  return shown.map((mark, i) => ({ ...mark, side, at: placeOf(layout, id, i, shown.length) }))
+  const shown = shapes.slice(0, MAX_PER_NODE)
+  return shown.map((shape, i) => ({ ...shape, side, at: keyPosition(layout, id, i, shown.length) }))
 }
 
 /** Stacks the keys outward from the ring, or vertically where they would run into each other's labels. */
-function placeOf(layout: RingLayout, id: DhtId, i: number, count: number): Point {
+function keyPosition(layout: RingLayout, id: DhtId, i: number, count: number): Point {
   const { centre, radius, zoom } = layout
-  const isFlat = Math.abs(ringPointOf(layout, id).y - centre.y) < FLAT * radius
-  if (!isFlat) return ringPointOf(layout, id, (OUTSIDE + SPACE * i) * zoom)
-  const { x, y } = ringPointOf(layout, id, OUTSIDE * zoom)
-  return { x, y: y + (i - (count - 1) / 2) * SPACE * zoom }
+  const isAtSide = Math.abs(ringPointOf(layout, id).y - centre.y) < SIDE_ZONE * radius
+  if (!isAtSide) return ringPointOf(layout, id, (RING_OFFSET + SPACING * i) * zoom)
+  const { x, y } = ringPointOf(layout, id, RING_OFFSET * zoom)
+  return { x, y: y + (i - (count - 1) / 2) * SPACING * zoom }
 }

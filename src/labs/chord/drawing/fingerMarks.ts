@@ -5,11 +5,16 @@ import type { FrameFocus } from '../../../scene/focus.ts'
 import type { BezierCurve, Point } from '../../../scene/geometry.ts'
 import { RING_BAND_WIDTH, type RingLayout } from '../../../scene/ring.ts'
 import { fingerCurve } from '../../../scene/ringPointers.ts'
-import { fingerGroups, fingerRows, groupText, replacedFingers } from '../picture/fingers.ts'
-import { fingerLabelPlaces } from './fingerLabelPlaces.ts'
+import {
+  buildFingerRows,
+  findReplacedFingerTargets,
+  formatFingerGroup,
+  groupFingersByTarget,
+} from '../picture/fingers.ts'
+import { fingerLabelCandidates } from './fingerLabelPlaces.ts'
 
 /** An arrow across the ring from a node to the target of one or more of its fingers. */
-export interface FingerMark {
+export interface FingerArrow {
   readonly from: DhtId
   readonly to: DhtId
   /** Empty if there is no space for a label. */
@@ -23,49 +28,49 @@ export interface FingerMark {
 }
 
 /** The label's height, character width and padding, in pixels before zoom. */
-export const FINGER_LABEL = { height: 20, character: 6.6, padding: 8 } as const
+export const FINGER_LABEL_SIZE = { height: 20, character: 6.6, padding: 8 } as const
 
 /** Returns the width of a finger's label in pixels. */
-export function labelWidth(label: string, zoom: number): number {
-  return (label.length * FINGER_LABEL.character + FINGER_LABEL.padding) * zoom
+export function fingerLabelWidth(label: string, zoom: number): number {
+  return (label.length * FINGER_LABEL_SIZE.character + FINGER_LABEL_SIZE.padding) * zoom
 }
 
 /**
  * Lays out the fingers of one node. Fingers with the same target share one arrow, and a finger to the node itself has
  * no arrow.
  */
-export function fingerMarks(
+export function layOutFingerArrows(
   world: World<ChordState>,
   focus: FrameFocus,
   layout: RingLayout,
   id: DhtId,
   nodes: readonly { readonly at: Point; readonly radius: number }[],
   radiusOf: ReadonlyMap<DhtId, number>,
-): FingerMark[] {
+): FingerArrow[] {
   const state = world.state(id)
   if (state === undefined || world.status(id) !== 'up') return []
   const radius = (of: DhtId) => radiusOf.get(of) ?? 18
   const labels: { at: Point; width: number }[] = []
-  const rows = fingerRows(id, state, focus, Math.log2(layout.size))
-  const replaced = replacedFingers(rows)
+  const rows = buildFingerRows(id, state, focus, Math.log2(layout.size))
+  const replaced = findReplacedFingerTargets(rows)
     .filter((to) => to !== id)
-    .map((to): FingerMark => {
+    .map((to): FingerArrow => {
       const curve = fingerCurve(layout, id, to, radius(id), radius(to))
       return { from: id, to, label: '', labelAt: curve.from, curve, tone: 'old' }
     })
-  const current = fingerGroups(rows)
+  const current = groupFingersByTarget(rows)
     .filter(({ to }) => to !== id)
-    .map((group): FingerMark => {
+    .map((group): FingerArrow => {
       const curve = fingerCurve(layout, id, group.to, radius(id), radius(group.to))
-      const mark = { from: id, to: group.to, curve, tone: group.changed ? 'new' : 'plain' } as const
+      const arrow = { from: id, to: group.to, curve, tone: group.changed ? 'new' : 'plain' } as const
       // With machine letters and identifiers on the ring, finger labels would be too much text. The inspector lists the
       // fingers.
-      const label = layout.lettered ? '' : groupText(group)
-      const width = labelWidth(label, layout.zoom)
+      const label = layout.lettered ? '' : formatFingerGroup(group)
+      const width = fingerLabelWidth(label, layout.zoom)
       const labelAt = placeLabel(curve, width, layout, nodes, labels)
-      if (labelAt === undefined) return { ...mark, label: '', labelAt: curve.from }
+      if (labelAt === undefined) return { ...arrow, label: '', labelAt: curve.from }
       labels.push({ at: labelAt, width })
-      return { ...mark, label, labelAt }
+      return { ...arrow, label, labelAt }
     })
   return [...replaced, ...current]
 }
@@ -78,7 +83,7 @@ function placeLabel(
   nodes: readonly { readonly at: Point; readonly radius: number }[],
   labels: readonly { readonly at: Point; readonly width: number }[],
 ): Point | undefined {
-  const height = FINGER_LABEL.height * zoom
+  const height = FINGER_LABEL_SIZE.height * zoom
   const isFree = (at: Point) =>
     labels.every((o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > height) &&
     nodes.every(
@@ -87,6 +92,6 @@ function placeLabel(
   const isClearOfBand = ({ x, y }: Point) =>
     Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) <
     radius - (RING_BAND_WIDTH / 2) * zoom
-  const free = fingerLabelPlaces(curve, width, height).filter(isFree)
+  const free = fingerLabelCandidates(curve, width, height).filter(isFree)
   return free.find(isClearOfBand) ?? free[0]
 }

@@ -2,37 +2,38 @@ import { boundsContain } from '../../../scene/camera.ts'
 import { distance, type Point, pointOnCurve } from '../../../scene/geometry.ts'
 import { ringPointOf } from '../../../scene/ring.ts'
 import { isRingDense } from '../../../scene/ringNodes.ts'
-import { FINGER_LABEL, type FingerMark, labelWidth } from './fingerMarks.ts'
-import type { RingScene, Seen } from './ringScene.ts'
+import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from './fingerMarks.ts'
+import type { CurveClipper, RingViewport } from './ringScene.ts'
 
 /** On a dense ring, shorter fingers are not drawn. In pixels before zoom. */
-const SHORTEST_FINGER = 26
+const MIN_FINGER_LENGTH = 26
 
 /** On a dense ring, clips the finger arrows to the viewport and keeps only the labels that fit. */
-export function fingersOnScreen(
-  marks: readonly FingerMark[],
-  { layout, snapshot, area }: RingScene,
-  seen: Seen,
-): readonly FingerMark[] {
-  if (!isRingDense(snapshot.ids.length)) return marks
+export function clipFingerArrows(
+  arrows: readonly FingerArrow[],
+  { layout, snapshot, area }: RingViewport,
+  clip: CurveClipper,
+): readonly FingerArrow[] {
+  if (!isRingDense(snapshot.ids.length)) return arrows
   const { zoom } = layout
   const taken: { at: Point; width: number }[] = []
   const isFree = (at: Point, width: number) =>
     (area === undefined || boundsContain(area, at)) &&
     taken.every(
-      (o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > FINGER_LABEL.height * zoom,
+      (o) =>
+        Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > FINGER_LABEL_SIZE.height * zoom,
     )
   // Place the longest fingers first, because their labels are the most informative and have the most candidate
   // positions.
-  return marks.toReversed().flatMap((mark): FingerMark[] => {
-    const length = distance(ringPointOf(layout, mark.from), ringPointOf(layout, mark.to))
-    const curve = length < SHORTEST_FINGER * zoom ? undefined : seen(mark.curve)
+  return arrows.toReversed().flatMap((arrow): FingerArrow[] => {
+    const length = distance(ringPointOf(layout, arrow.from), ringPointOf(layout, arrow.to))
+    const curve = length < MIN_FINGER_LENGTH * zoom ? undefined : clip(arrow.curve)
     if (curve === undefined) return []
-    const width = labelWidth(mark.label, zoom)
-    const places = [0.5, 0.6, 0.4, 0.7, 0.8, 0.3].map((t) => pointOnCurve(curve, t))
-    const at = places.find((place) => isFree(place, width))
-    if (at === undefined) return [{ ...mark, curve, label: '' }]
+    const width = fingerLabelWidth(arrow.label, zoom)
+    const candidates = [0.5, 0.6, 0.4, 0.7, 0.8, 0.3].map((t) => pointOnCurve(curve, t))
+    const at = candidates.find((candidate) => isFree(candidate, width))
+    if (at === undefined) return [{ ...arrow, curve, label: '' }]
     taken.push({ at, width })
-    return [{ ...mark, curve, labelAt: at }]
+    return [{ ...arrow, curve, labelAt: at }]
   })
 }

@@ -4,11 +4,11 @@ import type { FrameFocus } from '../../../scene/focus.ts'
 import { distance, type Point } from '../../../scene/geometry.ts'
 import { type RingLayout, ringBandPath, ringPointOf } from '../../../scene/ring.ts'
 import { isRingDense, ringNodeRadius } from '../../../scene/ringNodes.ts'
-import { indexOf, keysOf, ownedFrom, type RingGround } from '../picture/ground.ts'
-import type { RingScene } from './ringScene.ts'
+import { findRingNodeIndex, getKeyRangeStart, listStoredRingKeys, type RingSnapshot } from '../picture/ground.ts'
+import type { RingViewport } from './ringScene.ts'
 
 /** The arc of the ring that a node owns. */
-export interface ArcMark {
+export interface KeyRangeArc {
   readonly owner: DhtId
   readonly path: string
   /**
@@ -19,7 +19,7 @@ export interface ArcMark {
 }
 
 /** A key, drawn at its position on the ring. */
-export interface KeyMark {
+export interface RingKeyShape {
   readonly key: DhtId
   readonly at: Point
   /** Whether a node's circle hides the key. */
@@ -34,27 +34,27 @@ export interface KeyMark {
  * Lays out the key ranges of all visible nodes. If a canvas draws the ring, returns only the selected node's range and
  * the moving range.
  */
-export function arcMarks(
-  { snapshot, layout, visible, usesCanvas }: RingScene,
+export function layOutKeyRangeArcs(
+  { snapshot, layout, visible, usesCanvas }: RingViewport,
   focus: FrameFocus,
   selected: DhtId | undefined,
-): ArcMark[] {
+): KeyRangeArc[] {
   const { ids, predecessors } = snapshot
-  const arcs: ArcMark[] = []
-  const add = (index: number | undefined, tone: ArcMark['tone']) => {
-    const predecessor = index === undefined ? undefined : ownedFrom(snapshot, index)
+  const arcs: KeyRangeArc[] = []
+  const add = (index: number | undefined, tone: KeyRangeArc['tone']) => {
+    const predecessor = index === undefined ? undefined : getKeyRangeStart(snapshot, index)
     if (index === undefined || predecessor === undefined) return
     const owner = ids[index] as DhtId
     arcs.push({ owner, path: ringBandPath(layout, predecessor, owner), tone })
   }
-  if (usesCanvas) add(selected === undefined ? undefined : indexOf(snapshot, selected), 'selected')
+  if (usesCanvas) add(selected === undefined ? undefined : findRingNodeIndex(snapshot, selected), 'selected')
   else {
     // Alternate the grays over all nodes that own a range, including hidden nodes, so that the colors do not depend on
     // the viewport.
     let dark = false
     const shown = new Set(visible)
     predecessors.forEach((_, index) => {
-      if (ownedFrom(snapshot, index) === undefined) return
+      if (getKeyRangeStart(snapshot, index) === undefined) return
       dark = !dark
       if (shown.has(index)) add(index, ids[index] === selected ? 'selected' : dark ? 'b' : 'a')
     })
@@ -71,43 +71,46 @@ export function arcMarks(
 }
 
 /** The identifier that a query searches for. */
-export interface Sought {
+export interface ChordLookupTarget {
   readonly key: DhtId
   /** True for a user's key. False for an identifier that a join or finger lookup searches for. */
   readonly isKey: boolean
 }
 
 /** Returns the target of the query in the next or last message, or undefined if that message has no query. */
-export function soughtKey({ nextArrival, lastStep }: FrameFocus): Sought | undefined {
-  const about = [nextArrival, lastStep].find((step) => step?.messageId != null)?.input as ChordMessage | undefined
-  if (about === undefined || !('query' in about)) return undefined
-  const { key, do: verb } = about.query
+export function findChordLookupTarget({ nextArrival, lastStep }: FrameFocus): ChordLookupTarget | undefined {
+  const message = [nextArrival, lastStep].find((step) => step?.messageId != null)?.input as ChordMessage | undefined
+  if (message === undefined || !('query' in message)) return undefined
+  const { key, do: verb } = message.query
   return { key, isKey: verb !== 'finger' && verb !== 'join' }
 }
 
 /** Lays out the keys on the ring. If a canvas draws the ring, returns only the lookup target. */
-export function keyMarks({ snapshot, layout, usesCanvas }: RingScene, sought: Sought | undefined): KeyMark[] {
+export function layOutRingKeys(
+  { snapshot, layout, usesCanvas }: RingViewport,
+  target: ChordLookupTarget | undefined,
+): RingKeyShape[] {
   // On a large ring, collect the stored keys only when they are needed to check whether the target is one of them.
-  const stored = usesCanvas && sought?.isKey !== false ? [] : keysOf(snapshot)
-  const keys = new Set<DhtId>(sought === undefined ? [] : [sought.key])
+  const stored = usesCanvas && target?.isKey !== false ? [] : listStoredRingKeys(snapshot)
+  const keys = new Set<DhtId>(target === undefined ? [] : [target.key])
   if (!usesCanvas) for (const key of stored) keys.add(key)
   return [...keys].map((key) => {
-    const isSought = key === sought?.key
-    const bare = isSought && !sought.isKey && !stored.includes(key)
+    const isTarget = key === target?.key
+    const bare = isTarget && !target.isKey && !stored.includes(key)
     const at = ringPointOf(layout, key)
     const covered = !usesCanvas && isCovered(snapshot, layout, at)
-    return { key, at, covered, isLookupTarget: isSought, isIdentifierOnly: bare }
+    return { key, at, covered, isLookupTarget: isTarget, isIdentifierOnly: bare }
   })
 }
 
 /** Half the width of a key's diamond, in pixels before zoom. */
-const HALF = 6.4
+const HALF_DIAMOND = 6.4
 
 /**
  * Returns whether a node's circle covers all or part of a key's diamond. Nodes drawn as dots are too small to cover it.
  */
-function isCovered({ ids }: RingGround, layout: RingLayout, at: Point): boolean {
-  const reach = HALF * layout.zoom
+function isCovered({ ids }: RingSnapshot, layout: RingLayout, at: Point): boolean {
+  const reach = HALF_DIAMOND * layout.zoom
   return (
     !isRingDense(ids.length) &&
     ids.some((id, i) => {

@@ -9,7 +9,7 @@ import type { FingerRange } from '../picture/fingerTable.ts'
  * The distance of the intervals from the ring, in pixels before zoom. They are drawn inside if the ring has labels
  * around it.
  */
-export const INTERVAL_OFFSET = { outside: 32, inside: -15 } as const
+export const FINGER_INTERVAL_OFFSET = { outside: 32, inside: -15 } as const
 /** The gap at the end of an interval, which shows that the end is excluded. */
 const END_GAP = 5
 const LABEL = { character: 8, height: 17, gap: 8 } as const
@@ -17,7 +17,7 @@ const LABEL = { character: 8, height: 17, gap: 8 } as const
 const CORNERS = [0.1, 0.4, 0.6, 0.9] as const
 
 /** A label outside the intervals, centered on `at`. */
-export interface IntervalLabel {
+export interface FingerIntervalLabel {
   readonly text: string
   readonly at: Point
   readonly width: number
@@ -27,7 +27,7 @@ export interface IntervalLabel {
 /**
  * Returns the clockwise arc of the interval [start, end), `offset` pixels outside the ring. It may pass identifier 0.
  */
-export function intervalPath(layout: RingLayout, start: DhtId, end: DhtId, offset: number): string {
+export function fingerIntervalPath(layout: RingLayout, start: DhtId, end: DhtId, offset: number): string {
   const radius = layout.radius + offset
   const span = clockwiseAngle(layout, start, end)
   const sweep = span - Math.min(span / 2, END_GAP / radius)
@@ -39,36 +39,36 @@ export function intervalPath(layout: RingLayout, start: DhtId, end: DhtId, offse
 /**
  * Places labels for the highlighted interval and for as many starts as fit. No label covers another or leaves `bounds`.
  */
-export function intervalLabels(
+export function layOutIntervalLabels(
   layout: RingLayout,
   rows: readonly FingerRow[],
-  lit: FingerRange | undefined,
+  highlighted: FingerRange | undefined,
   bounds: PixelBounds,
-): IntervalLabel[] {
+): FingerIntervalLabel[] {
   const zoom = Math.max(1, layout.zoom)
   const height = LABEL.height * zoom
-  const labels: IntervalLabel[] = []
-  const labelAt = (text: string, angle: number, isLit: boolean): IntervalLabel => {
+  const labels: FingerIntervalLabel[] = []
+  const labelAt = (text: string, angle: number, isHighlighted: boolean): FingerIntervalLabel => {
     const width = text.length * LABEL.character * zoom
-    const edge = ringPointAtAngle(layout, angle, (INTERVAL_OFFSET.outside + LABEL.gap) * layout.zoom)
+    const edge = ringPointAtAngle(layout, angle, (FINGER_INTERVAL_OFFSET.outside + LABEL.gap) * layout.zoom)
     const side = (value: number) => Math.max(-1, Math.min(1, 2.5 * value))
     const at = {
       x: edge.x + (side(Math.sin(angle)) * width) / 2,
       y: edge.y - (side(Math.cos(angle)) * height) / 2.5,
     }
-    return { text, at, width, isHighlighted: isLit }
+    return { text, at, width, isHighlighted }
   }
-  const isFree = ({ at, width }: IntervalLabel) =>
+  const isFree = ({ at, width }: FingerIntervalLabel) =>
     at.x - width / 2 >= bounds.left &&
     at.x + width / 2 <= bounds.right &&
     labels.every(
       (other) => Math.abs(other.at.x - at.x) > (other.width + width) / 2 + 4 || Math.abs(other.at.y - at.y) > height,
     )
-  const placeFirstFree = (candidates: readonly IntervalLabel[]) => {
+  const placeFirstFree = (candidates: readonly FingerIntervalLabel[]) => {
     const free = candidates.find(isFree)
     if (free !== undefined) labels.push(free)
   }
-  const [first, last] = lit === undefined ? [] : [rows[lit.first], rows[lit.last]]
+  const [first, last] = highlighted === undefined ? [] : [rows[highlighted.first], rows[highlighted.last]]
   if (first !== undefined && last !== undefined) {
     const from = ringAngleOf(layout, first.start)
     placeFirstFree([`start ${first.start}`, `${first.start}`].map((text) => labelAt(text, from, true)))

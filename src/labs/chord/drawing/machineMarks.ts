@@ -11,7 +11,7 @@ import {
 } from '../../../scene/ring.ts'
 
 /** A physical machine in a ring with virtual nodes. */
-export interface Machine {
+export interface RingMachine {
   readonly number: number
   /** A, B, … Z, then AA, AB, … */
   readonly letter: string
@@ -25,20 +25,20 @@ export interface Machine {
 }
 
 /** Returns the machines with their nodes and load, sorted by machine number. */
-export function machines(world: World<ChordState>, of: ReadonlyMap<DhtId, number>): Machine[] {
+export function listRingMachines(world: World<ChordState>, machineByNode: ReadonlyMap<DhtId, number>): RingMachine[] {
   const ids = new Map<number, DhtId[]>()
-  for (const [id, machine] of of) ids.set(machine, [...(ids.get(machine) ?? []), id])
-  const owned = ownedKeys(world)
+  for (const [id, machine] of machineByNode) ids.set(machine, [...(ids.get(machine) ?? []), id])
+  const owned = countOwnedKeys(world)
   const all = [...owned.values()].reduce((sum, count) => sum + count, 0)
   return [...ids]
     .sort(([a], [b]) => a - b)
-    .map(([number, its]) => {
-      const keys = its.reduce((sum, id) => sum + (owned.get(id) ?? 0), 0)
+    .map(([number, nodeIds]) => {
+      const keys = nodeIds.reduce((sum, id) => sum + (owned.get(id) ?? 0), 0)
       return {
         number,
-        letter: letterOf(number),
-        colorIndex: identityOf(number),
-        ids: its.toSorted((a, b) => a - b),
+        letter: formatMachineLetter(number),
+        colorIndex: machineColorIndex(number),
+        ids: nodeIds.toSorted((a, b) => a - b),
         keys,
         share: all === 0 ? 0 : keys / all,
       }
@@ -46,7 +46,7 @@ export function machines(world: World<ChordState>, of: ReadonlyMap<DhtId, number
 }
 
 /** Returns the number of stored keys that each live node owns. */
-function ownedKeys(world: World<ChordState>): Map<DhtId, number> {
+function countOwnedKeys(world: World<ChordState>): Map<DhtId, number> {
   const live = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === 'up').toSorted((a, b) => a - b)
   const keys = new Set(live.flatMap((id) => Object.keys(world.state(id)?.keys ?? {})))
   const owned = new Map<DhtId, number>()
@@ -58,7 +58,7 @@ function ownedKeys(world: World<ChordState>): Map<DhtId, number> {
 }
 
 /** The letter of a node's machine, drawn beside the node. */
-export interface LetterMark {
+export interface MachineLetterShape {
   readonly id: DhtId
   readonly machine: number
   readonly at: Point
@@ -67,34 +67,40 @@ export interface LetterMark {
 }
 
 /** The minimum distance between letters, and the offsets of the leader line's ends, in pixels before zoom. */
-const APART = 16
-const LEAD = { from: 6, to: 18 } as const
+const LETTER_SPACING = 16
+const LEADER_LINE = { from: 6, to: 18 } as const
 /** The number of passes in which overlapping letters push each other apart. */
-const ROUNDS = 60
+const SPREAD_ITERATIONS = 60
 
 /** Places the machine letters around the ring, and spreads out the letters of nodes that are close together. */
-export function letterMarks(
+export function layOutMachineLetters(
   ids: readonly DhtId[],
   machines: ReadonlyMap<DhtId, number>,
   layout: RingLayout,
-): LetterMark[] {
+): MachineLetterShape[] {
   const { radius, zoom } = layout
   const lettered = ids.filter((id) => machines.has(id))
   const angles = lettered.map((id) => ringAngleOf(layout, id))
-  const least = Math.min((APART * zoom) / (radius + RING_LETTER_SPACING.outside * zoom), (2 * Math.PI) / angles.length)
-  for (let round = 0; round < ROUNDS; round++) {
+  const minAngle = Math.min(
+    (LETTER_SPACING * zoom) / (radius + RING_LETTER_SPACING.outside * zoom),
+    (2 * Math.PI) / angles.length,
+  )
+  for (let round = 0; round < SPREAD_ITERATIONS; round++) {
     angles.forEach((angle, i) => {
       const next = (i + 1) % angles.length
       const turn = next === 0 ? 2 * Math.PI : 0
-      const lacking = least - ((angles[next] as number) + turn - angle)
-      if (next === i || lacking <= 0) return
-      angles[i] = angle - lacking / 2
-      angles[next] = (angles[next] as number) + lacking / 2
+      const overlap = minAngle - ((angles[next] as number) + turn - angle)
+      if (next === i || overlap <= 0) return
+      angles[i] = angle - overlap / 2
+      angles[next] = (angles[next] as number) + overlap / 2
     })
   }
   return lettered.map((id, i) => {
     const angle = angles[i] as number
-    const lead = [ringPointOf(layout, id, LEAD.from * zoom), ringPointAtAngle(layout, angle, LEAD.to * zoom)] as const
+    const lead = [
+      ringPointOf(layout, id, LEADER_LINE.from * zoom),
+      ringPointAtAngle(layout, angle, LEADER_LINE.to * zoom),
+    ] as const
     return {
       id,
       machine: machines.get(id) as number,
@@ -104,16 +110,16 @@ export function letterMarks(
   })
 }
 
-export function letterOf(machine: number): string {
+export function formatMachineLetter(machine: number): string {
   const rest = Math.floor(machine / 26)
-  return (rest === 0 ? '' : letterOf(rest - 1)) + String.fromCharCode(65 + (machine % 26))
+  return (rest === 0 ? '' : formatMachineLetter(rest - 1)) + String.fromCharCode(65 + (machine % 26))
 }
 
-export function identityOf(machine: number): Machine['colorIndex'] {
-  return ((machine % 5) + 1) as Machine['colorIndex']
+export function machineColorIndex(machine: number): RingMachine['colorIndex'] {
+  return ((machine % 5) + 1) as RingMachine['colorIndex']
 }
 
 /** Formats a machine's load, such as "60 keys, 30%". */
-export function loadText({ keys, share }: Machine): string {
+export function formatRingMachineLoad({ keys, share }: RingMachine): string {
   return `${keys} ${keys === 1 ? 'key' : 'keys'}, ${Math.round(100 * share)}%`
 }

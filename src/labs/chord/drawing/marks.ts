@@ -9,39 +9,52 @@ import { type BezierCurve, distance, type Point } from '../../../scene/geometry.
 import type { RingLayout } from '../../../scene/ring.ts'
 import { findNearestRingNode } from '../../../scene/ringView.ts'
 import { findRequestRoute, type RouteHop } from '../../../scene/route.ts'
-import type { Layers } from '../layers.ts'
-import type { ShownPaths } from '../pathLayers.ts'
-import { groundOf, newcomerOf } from '../picture/ground.ts'
-import type { Comparison } from '../picture/lookups.ts'
-import { type Handover, handoverOf } from './changeMarks.ts'
-import { clearOfMessages } from './clearOfMessages.ts'
-import { type FingerMark, fingerMarks } from './fingerMarks.ts'
-import { fingersOnScreen } from './fingersOnScreen.ts'
-import { type ArcMark, arcMarks, type KeyMark, keyMarks, soughtKey } from './groundMarks.ts'
-import { type MessageMark, messageMarks, type RouteMark, routeMarks } from './messageMarks.ts'
-import { type NameMark, type NewcomerMark, type NodeMark, nameMarks, newcomerMark, nodeMarks } from './nodeMarks.ts'
-import { type PathMark, pathMarks } from './pathMarks.ts'
-import { type PointerMark, pointerMarks } from './pointerMarks.ts'
-import { type RingScene, ringScene } from './ringScene.ts'
+import type { ChordLayers } from '../layers.ts'
+import type { ShownLookupPaths } from '../pathLayers.ts'
+import { buildRingSnapshot, findNextJoiningNode } from '../picture/ground.ts'
+import type { LookupComparison } from '../picture/lookups.ts'
+import { findKeyTransfer, type RingKeyTransfer } from './changeMarks.ts'
+import { moveFingerLabelsOffMessages } from './clearOfMessages.ts'
+import { type FingerArrow, layOutFingerArrows } from './fingerMarks.ts'
+import { clipFingerArrows } from './fingersOnScreen.ts'
+import {
+  findChordLookupTarget,
+  type KeyRangeArc,
+  layOutKeyRangeArcs,
+  layOutRingKeys,
+  type RingKeyShape,
+} from './groundMarks.ts'
+import { type ChordMessageShape, layOutChordMessages, layOutRouteHops, type RouteHopShape } from './messageMarks.ts'
+import {
+  type JoiningNodeShape,
+  layOutJoiningNode,
+  layOutRingNodeLabels,
+  layOutRingNodes,
+  type RingNodeLabel,
+  type RingNodeShape,
+} from './nodeMarks.ts'
+import { type LookupHopShape, layOutLookupPaths } from './pathMarks.ts'
+import { layOutPointerArrows, type RingPointerArrow } from './pointerMarks.ts'
+import { computeRingViewport, type RingViewport } from './ringScene.ts'
 
 /** All shapes of the ring figure at one frame. */
-export interface RingMarks {
+export interface ChordRingShapes {
   /** The visible part of the ring. If a canvas draws it, the shapes cover only the current event. */
-  readonly scene: RingScene
-  readonly route: readonly RouteMark[]
-  readonly nodes: readonly NodeMark[]
-  readonly names: readonly NameMark[]
+  readonly scene: RingViewport
+  readonly route: readonly RouteHopShape[]
+  readonly nodes: readonly RingNodeShape[]
+  readonly names: readonly RingNodeLabel[]
   /** The node that is about to join. */
-  readonly newcomer?: NewcomerMark | undefined
-  readonly arcs: readonly ArcMark[]
-  readonly keys: readonly KeyMark[]
-  readonly keyTransfer?: Handover | undefined
-  readonly pointers: readonly PointerMark[]
+  readonly newcomer?: JoiningNodeShape | undefined
+  readonly arcs: readonly KeyRangeArc[]
+  readonly keys: readonly RingKeyShape[]
+  readonly keyTransfer?: RingKeyTransfer | undefined
+  readonly pointers: readonly RingPointerArrow[]
   /** An arrow has no label if there is no space for one. */
-  readonly fingers: readonly FingerMark[]
-  readonly messages: readonly MessageMark[]
+  readonly fingers: readonly FingerArrow[]
+  readonly messages: readonly ChordMessageShape[]
   /** The paths of the compared lookups. */
-  readonly paths?: readonly PathMark[]
+  readonly paths?: readonly LookupHopShape[]
 }
 
 /**
@@ -49,61 +62,68 @@ export interface RingMarks {
  * @param scene the visible part of the ring, if it is zoomed in.
  * @param hovered the node under the pointer.
  */
-export function ringMarks(
+export function layOutChordRing(
   frame: Frame<unknown>,
   focus: FrameFocus,
-  home: RingLayout,
+  baseLayout: RingLayout,
   selected: DhtId | undefined,
-  layers: Layers,
-  scene: RingScene = ringScene(groundOf(frame, focus), home),
+  layers: ChordLayers,
+  scene: RingViewport = computeRingViewport(buildRingSnapshot(frame, focus), baseLayout),
   hovered?: DhtId,
-): RingMarks {
+): ChordRingShapes {
   const world = frame as World<ChordState>
   const { layout } = scene
   const route = layers.route ? hopsOf(frame) : []
   const inFocus = new Set<DhtId>(focus.nodes as readonly DhtId[])
   const table = layers.fingers && selected !== undefined ? (world.state(selected)?.fingers ?? []) : []
   const onRoute = new Set<DhtId>(route.flatMap(({ from, to }) => [from as DhtId, to as DhtId]))
-  const nodes = nodeMarks(scene, selected, inFocus, new Set([...onRoute, ...ends(frame)]), table, hovered)
+  const nodes = layOutRingNodes(
+    scene,
+    selected,
+    inFocus,
+    new Set([...onRoute, ...messageEndpoints(frame)]),
+    table,
+    hovered,
+  )
   const radiusOf = new Map(nodes.map((node) => [node.id, node.radius]))
-  const seen = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
+  const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
   const fingers =
     layers.fingers === true && selected !== undefined
-      ? fingerMarks(world, focus, layout, selected, nodes, radiusOf)
+      ? layOutFingerArrows(world, focus, layout, selected, nodes, radiusOf)
       : []
-  const shown = fingersOnScreen(fingers, scene, seen)
-  const newcomer = newcomerOf(frame)
-  const messages = messageMarks(frame, scene, nodes, fingers, seen)
+  const shown = clipFingerArrows(fingers, scene, clip)
+  const newcomer = findNextJoiningNode(frame)
+  const messages = layOutChordMessages(frame, scene, nodes, fingers, clip)
   return {
     scene,
     nodes,
-    names: nameMarks(scene, nodes),
-    newcomer: newcomer === undefined ? undefined : newcomerMark(scene, newcomer),
-    arcs: layers.ownership ? arcMarks(scene, focus, selected) : [],
-    keys: layers.keys ? keyMarks(scene, soughtKey(focus)) : [],
-    keyTransfer: layers.keys ? handoverOf(frame as Frame<ChordState>) : undefined,
-    route: routeMarks(route, layout, radiusOf, seen),
-    pointers: pointerMarks(world, focus, scene, nodes, layers, radiusOf, seen),
-    fingers: clearOfMessages(shown, messages, nodes, layout.zoom),
+    names: layOutRingNodeLabels(scene, nodes),
+    newcomer: newcomer === undefined ? undefined : layOutJoiningNode(scene, newcomer),
+    arcs: layers.ownership ? layOutKeyRangeArcs(scene, focus, selected) : [],
+    keys: layers.keys ? layOutRingKeys(scene, findChordLookupTarget(focus)) : [],
+    keyTransfer: layers.keys ? findKeyTransfer(frame as Frame<ChordState>) : undefined,
+    route: layOutRouteHops(route, layout, radiusOf, clip),
+    pointers: layOutPointerArrows(world, focus, scene, nodes, layers, radiusOf, clip),
+    fingers: moveFingerLabelsOffMessages(shown, messages, nodes, layout.zoom),
     messages,
   }
 }
 
 /** Replaces the pointers with the numbered paths of the compared lookups. A lookup does not change any pointer. */
-export function withPaths(
-  marks: RingMarks,
-  comparison: Comparison,
+export function withLookupPaths(
+  shapes: ChordRingShapes,
+  comparison: LookupComparison,
   mode: ChordConfig['mode'],
-  shown: ShownPaths,
-): RingMarks {
-  const { layout } = marks.scene
-  const radii = new Map(marks.nodes.map(({ id, radius }) => [id, radius]))
+  shown: ShownLookupPaths,
+): ChordRingShapes {
+  const { layout } = shapes.scene
+  const radii = new Map(shapes.nodes.map(({ id, radius }) => [id, radius]))
   const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
-  return { ...marks, pointers: [], paths: pathMarks(comparison, layout, radiusOf, mode, shown) }
+  return { ...shapes, pointers: [], paths: layOutLookupPaths(comparison, layout, radiusOf, mode, shown) }
 }
 
 /** Returns the senders and receivers of the messages that are in flight or were just lost. */
-function ends(frame: Frame<unknown>): DhtId[] {
+function messageEndpoints(frame: Frame<unknown>): DhtId[] {
   return [...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from as DhtId, to as DhtId])
 }
 
@@ -112,13 +132,13 @@ function hopsOf(frame: Frame<unknown>): RouteHop[] {
 }
 
 /** The maximum distance of a click from a node's center, in pixels. */
-const REACH = 14
+const HIT_RADIUS = 14
 
 /**
  * Returns the node at a point of a ring that is drawn on a canvas. An active or selected node has priority over the
  * nearest node.
  */
-export function nodeAt({ nodes, scene }: RingMarks, at: Point): DhtId | undefined {
+export function hitTestRingNode({ nodes, scene }: ChordRingShapes, at: Point): DhtId | undefined {
   const hit = nodes.findLast((node) => (node.active || node.selected) && distance(at, node.at) <= node.radius)
-  return hit?.id ?? findNearestRingNode(scene.layout, scene.snapshot.ids, at, REACH)
+  return hit?.id ?? findNearestRingNode(scene.layout, scene.snapshot.ids, at, HIT_RADIUS)
 }

@@ -9,18 +9,18 @@ import { clockwiseAngle, RING_BAND_WIDTH, type RingLayout } from '../../../scene
 import { ringMessageCurve } from '../../../scene/ringPointers.ts'
 import type { RouteHop } from '../../../scene/route.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
-import { FINGER_LABEL, type FingerMark } from './fingerMarks.ts'
-import type { NodeMark } from './nodeMarks.ts'
-import type { RingScene, Seen } from './ringScene.ts'
+import { FINGER_LABEL_SIZE, type FingerArrow } from './fingerMarks.ts'
+import type { RingNodeShape } from './nodeMarks.ts'
+import type { CurveClipper, RingViewport } from './ringScene.ts'
 
 /** A message that is in flight or was just lost. */
-export interface MessageMark extends DrawnMessage {
+export interface ChordMessageShape extends DrawnMessage {
   readonly from: DhtId
   readonly to: DhtId
 }
 
 /** A hop that a lookup or join has already taken. */
-export interface RouteMark {
+export interface RouteHopShape {
   readonly name: string
   readonly curve: BezierCurve
 }
@@ -29,12 +29,12 @@ export interface RouteMark {
 const ROUTE_DEPTH = 0.4
 
 /** Lays out the hops of a route. A longer hop curves deeper into the ring. */
-export function routeMarks(
+export function layOutRouteHops(
   hops: readonly RouteHop[],
   layout: RingLayout,
   radiusOf: ReadonlyMap<DhtId, number>,
-  seen: Seen,
-): RouteMark[] {
+  clip: CurveClipper,
+): RouteHopShape[] {
   return hops.flatMap(({ from, to }, i) => {
     const radius = (id: Address) => radiusOf.get(id as DhtId) ?? 18
     // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
@@ -44,7 +44,7 @@ export function routeMarks(
         ((layout.unzoomedRadius ?? layout.radius) * (Math.PI / 8)),
     )
     const depth = ROUTE_DEPTH * short
-    const curve = seen(ringMessageCurve(layout, from as DhtId, to as DhtId, radius(from), radius(to), depth))
+    const curve = clip(ringMessageCurve(layout, from as DhtId, to as DhtId, radius(from), radius(to), depth))
     return curve === undefined ? [] : [{ name: `${i} ${from} ${to}`, curve }]
   })
 }
@@ -53,44 +53,50 @@ export function routeMarks(
  * The maximum width of a message capsule, relative to the ring's radius. A wider capsule would cover the nodes on both
  * sides.
  */
-const WIDEST = { betweenCircles: 1.1, betweenDots: 1.5 } as const
+const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
 
 /**
  * Returns the longest label that fits: with arguments, without them, or truncated. The message's menu shows the full
  * label.
  */
-function fitting(message: ChordMessage, { unzoomedRadius, radius, zoom }: RingLayout, widest: number): string {
-  const room = (widest * (unzoomedRadius ?? radius)) / zoom - MESSAGE_CAPSULE_SIZE.padding
-  const most = Math.max(4, Math.floor(room / MESSAGE_CAPSULE_SIZE.character))
+function fitMessageLabel(
+  message: ChordMessage,
+  { unzoomedRadius, radius, zoom }: RingLayout,
+  maxWidth: number,
+): string {
+  const availableWidth = (maxWidth * (unzoomedRadius ?? radius)) / zoom - MESSAGE_CAPSULE_SIZE.padding
+  const maxLength = Math.max(4, Math.floor(availableWidth / MESSAGE_CAPSULE_SIZE.character))
   const full = chordMessageLabel(message)
-  const words = full.length <= most ? full : shortChordMessageLabel(message)
-  return words.length <= most ? words : `${words.slice(0, most - 1).trimEnd()}…`
+  const text = full.length <= maxLength ? full : shortChordMessageLabel(message)
+  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1).trimEnd()}…`
 }
 
 /** Lays out the messages in flight, and places their capsules where they cover nothing. */
-export function messageMarks(
+export function layOutChordMessages(
   frame: Frame<unknown>,
-  { layout, area }: RingScene,
-  nodes: readonly NodeMark[],
-  fingers: readonly FingerMark[],
-  seen: Seen,
-): MessageMark[] {
+  { layout, area }: RingViewport,
+  nodes: readonly RingNodeShape[],
+  fingers: readonly FingerArrow[],
+  clip: CurveClipper,
+): ChordMessageShape[] {
   const radii = new Map(nodes.map((node) => [node.id, node.radius]))
   const shown = visibleMessages(frame).sort((a, b) => byMessageImportance(a.look, b.look))
-  const labelRadius = (FINGER_LABEL.height / 2) * layout.zoom
-  const widest = nodes.some((node) => node.hasLabelInside) ? WIDEST.betweenCircles : WIDEST.betweenDots
-  const words = shown.map(({ record }) => fitting(record.message as ChordMessage, layout, widest))
-  const widths = words.map(
+  const labelRadius = (FINGER_LABEL_SIZE.height / 2) * layout.zoom
+  const maxWidth = nodes.some((node) => node.hasLabelInside)
+    ? MAX_CAPSULE_WIDTH.betweenCircles
+    : MAX_CAPSULE_WIDTH.betweenDots
+  const text = shown.map(({ record }) => fitMessageLabel(record.message as ChordMessage, layout, maxWidth))
+  const widths = text.map(
     (text) => (text.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding) * layout.zoom,
   )
-  const places = placeCapsules(
+  const positions = placeCapsules(
     shown.map(({ record }, i) => {
       const [from, to] = [record.from as DhtId, record.to as DhtId]
       const [rFrom, rTo] = [radii.get(from) ?? 18, radii.get(to) ?? 18]
       return {
         curveAt: (depth) => {
           const curve = ringMessageCurve(layout, from, to, rFrom, rTo, depth)
-          return seen(curve) ?? curve
+          return clip(curve) ?? curve
         },
         width: widths[i] as number,
       }
@@ -106,15 +112,15 @@ export function messageMarks(
           : undefined,
     },
   )
-  const marks = shown.map(({ record, look }, i) => ({
+  const shapes = shown.map(({ record, look }, i) => ({
     ...look,
-    ...(places[i] as CapsulePlacement),
+    ...(positions[i] as CapsulePlacement),
     id: record.id,
-    label: words[i] as string,
+    label: text[i] as string,
     from: record.from as DhtId,
     to: record.to as DhtId,
     width: widths[i] as number,
   }))
   // Draw the most important message last, on top of the others.
-  return marks.reverse()
+  return shapes.reverse()
 }

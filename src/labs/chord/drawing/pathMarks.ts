@@ -5,11 +5,11 @@ import { curveToSvgPath, type Point, pointOnCurve } from '../../../scene/geometr
 import { clockwiseAngle, type RingLayout } from '../../../scene/ring.ts'
 import { layOutOuterHop } from '../../../scene/ringPaths.ts'
 import { fingerCurve, ringMessageCurve } from '../../../scene/ringPointers.ts'
-import type { ShownPaths } from '../pathLayers.ts'
-import type { Comparison } from '../picture/lookups.ts'
+import type { ShownLookupPaths } from '../pathLayers.ts'
+import type { LookupComparison } from '../picture/lookups.ts'
 
 /** A numbered hop of a lookup. */
-export interface PathMark {
+export interface LookupHopShape {
   readonly name: string
   readonly number: number
   readonly path: string
@@ -20,46 +20,46 @@ export interface PathMark {
 }
 
 /** Further hops are not drawn, because their numbers would cover the ring. */
-const MOST_HOPS = 24
+const MAX_DRAWN_HOPS = 24
 /** The position of the hop number on a long curve. It avoids the middle, where the finger's label is. */
-const OFF_MIDDLE = 0.34
+const NUMBER_POSITION = 0.34
 /** How deep into the ring the requests of a second iterative lookup curve. */
-const SECOND_DEPTH = 0.62
+const SECOND_LOOKUP_DEPTH = 0.62
 
 /** Lays out the paths of the compared lookups: the first inside the ring and the second outside. */
-export function pathMarks(
-  { lookups, from }: Comparison,
+export function layOutLookupPaths(
+  { lookups, from }: LookupComparison,
   layout: RingLayout,
   radiusOf: (id: DhtId) => number,
   mode: ChordConfig['mode'],
-  shown: ShownPaths,
-): PathMark[] {
-  return lookups.flatMap(({ path, operation, routing }, which) => {
-    if (lookups.length === 2 && shown !== 'both' && shown !== (['first', 'second'] as const)[which]) return []
-    const isFirst = which === 0 && lookups.length === 2
-    const side = isFirst || (which === 0 && routing === 'finger') ? 'inside' : 'outside'
-    return path.slice(1, MOST_HOPS + 1).map((to, i): PathMark => {
+  shown: ShownLookupPaths,
+): LookupHopShape[] {
+  return lookups.flatMap(({ path, operation, routing }, index) => {
+    if (lookups.length === 2 && shown !== 'both' && shown !== (['first', 'second'] as const)[index]) return []
+    const isFirst = index === 0 && lookups.length === 2
+    const side = isFirst || (index === 0 && routing === 'finger') ? 'inside' : 'outside'
+    return path.slice(1, MAX_DRAWN_HOPS + 1).map((to, i): LookupHopShape => {
       // In an iterative lookup, the starting node contacts each node itself.
       const start = mode === 'iterative' ? from : (path[i] as DhtId)
       const isInside = side === 'inside' || mode === 'iterative'
-      const rest = {
+      const common = {
         name: `${operation} ${i + 1}`,
         number: i + 1,
         routing,
       }
       const [rFrom, rTo] = [radiusOf(start), radiusOf(to)]
       if (!isInside) {
-        const { path: way, crest } = layOutOuterHop(layout, start, to, rFrom, rTo)
-        return { ...rest, side: 'outside', path: way, numberAt: crest }
+        const { path: arc, crest } = layOutOuterHop(layout, start, to, rFrom, rTo)
+        return { ...common, side: 'outside', path: arc, numberAt: crest }
       }
       const curve =
         side === 'inside'
           ? fingerCurve(layout, start, to, rFrom, rTo)
-          : ringMessageCurve(layout, start, to, rFrom, rTo, SECOND_DEPTH)
+          : ringMessageCurve(layout, start, to, rFrom, rTo, SECOND_LOOKUP_DEPTH)
       const span = clockwiseAngle(layout, start, to)
       const isShort = Math.min(span, 2 * Math.PI - span) < Math.PI / 3
-      const numberAt = pointOnCurve(curve, isShort ? 0.5 : OFF_MIDDLE)
-      return { ...rest, side: 'inside', path: curveToSvgPath(curve), numberAt }
+      const numberAt = pointOnCurve(curve, isShort ? 0.5 : NUMBER_POSITION)
+      return { ...common, side: 'inside', path: curveToSvgPath(curve), numberAt }
     })
   })
 }

@@ -1,18 +1,18 @@
 import { range } from 'd3-array'
 import { MESSAGE_CAPSULE_SIZE } from '../../../scene/capsules.ts'
 import { pointOnCurve } from '../../../scene/geometry.ts'
-import type { RingMarks } from './marks.ts'
+import type { ChordRingShapes } from './marks.ts'
 
 /** Half of the note's size, in pixels before zoom. */
-const HALF = { width: 72, height: 22 } as const
+const HALF_SIZE = { width: 72, height: 22 } as const
 /** The candidate positions of the note, in radii below the center of the ring. */
-const PLACES = [0, 0.3, -0.3] as const
+const CANDIDATE_OFFSETS = [0, 0.3, -0.3] as const
 
 /** Returns a y coordinate at which a note inside the ring covers no arrow or message, or undefined if there is none. */
-export function placeNote({ scene, pointers, route, fingers, messages }: RingMarks): number | undefined {
+export function placeRingNote({ scene, pointers, route, fingers, messages }: ChordRingShapes): number | undefined {
   const { centre, radius, zoom } = scene.layout
   const scale = Math.max(1, zoom)
-  if (radius < 1.4 * HALF.width * scale) return undefined
+  if (radius < 1.4 * HALF_SIZE.width * scale) return undefined
   const obstacles = [
     ...[...pointers, ...route, ...fingers, ...messages].flatMap(({ curve }) =>
       curve === undefined ? [] : range(0, 1, 0.05).map((t) => ({ ...pointOnCurve(curve, t), dx: 0, dy: 0 })),
@@ -23,10 +23,10 @@ export function placeNote({ scene, pointers, route, fingers, messages }: RingMar
       dy: (MESSAGE_CAPSULE_SIZE.height / 2) * zoom,
     })),
   ]
-  return PLACES.map((place) => centre.y + place * radius).find((middle) =>
+  return CANDIDATE_OFFSETS.map((offset) => centre.y + offset * radius).find((middle) =>
     obstacles.every(
       ({ x, y, dx, dy }) =>
-        Math.abs(x - centre.x) > HALF.width * scale + dx || Math.abs(y - middle) > HALF.height * scale + dy,
+        Math.abs(x - centre.x) > HALF_SIZE.width * scale + dx || Math.abs(y - middle) > HALF_SIZE.height * scale + dy,
     ),
   )
 }

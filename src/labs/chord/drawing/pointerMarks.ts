@@ -6,13 +6,13 @@ import { type BezierCurve, curveToSvgPath, distance } from '../../../scene/geome
 import { ringPointOf } from '../../../scene/ring.ts'
 import { isRingDense } from '../../../scene/ringNodes.ts'
 import { predecessorCurve, successorPointerPath } from '../../../scene/ringPointers.ts'
-import type { Layers } from '../layers.ts'
-import { swung } from './changeMarks.ts'
-import type { NodeMark } from './nodeMarks.ts'
-import type { RingScene, Seen } from './ringScene.ts'
+import type { ChordLayers } from '../layers.ts'
+import { interpolatePointerTarget } from './changeMarks.ts'
+import type { RingNodeShape } from './nodeMarks.ts'
+import type { CurveClipper, RingViewport } from './ringScene.ts'
 
 /** An arrow from a node to its successor or predecessor. */
-export interface PointerMark {
+export interface RingPointerArrow {
   readonly name: string
   readonly kind: 'successor' | 'predecessor'
   /**
@@ -29,34 +29,34 @@ export interface PointerMark {
 }
 
 /** On a dense ring, a shorter unchanged pointer would be only a blob, so it is not drawn. In pixels before zoom. */
-const SHORTEST_POINTER = 12
+const MIN_POINTER_LENGTH = 12
 
 /**
  * Lays out the pointers of the active and selected nodes, or of all nodes if that layer is on. A node that is its own
  * successor always shows its loop, so that a one-node ring is not mistaken for part of another ring.
  */
-export function pointerMarks(
+export function layOutPointerArrows(
   world: World<ChordState>,
   focus: FrameFocus,
-  { layout, usesCanvas, snapshot }: RingScene,
-  nodes: readonly NodeMark[],
-  layers: Layers,
+  { layout, usesCanvas, snapshot }: RingViewport,
+  nodes: readonly RingNodeShape[],
+  layers: ChordLayers,
   radiusOf: ReadonlyMap<DhtId, number>,
-  seen: Seen,
-): PointerMark[] {
-  const pointers: PointerMark[] = []
+  clip: CurveClipper,
+): RingPointerArrow[] {
+  const pointers: RingPointerArrow[] = []
   const dense = isRingDense(snapshot.ids.length)
   const radius = (id: DhtId) => radiusOf.get(id) ?? 18
-  const add = (kind: PointerMark['kind'], tone: PointerMark['tone'], from: DhtId, to: unknown) => {
+  const add = (kind: RingPointerArrow['kind'], tone: RingPointerArrow['tone'], from: DhtId, to: unknown) => {
     if (typeof to !== 'number' || (to === from && kind === 'predecessor')) return
     const length = distance(ringPointOf(layout, from), ringPointOf(layout, to))
-    if (dense && tone === 'plain' && to !== from && length < SHORTEST_POINTER * layout.zoom) return
+    if (dense && tone === 'plain' && to !== from && length < MIN_POINTER_LENGTH * layout.zoom) return
     const curve =
-      kind === 'predecessor' ? seen(predecessorCurve(layout, from, to, radius(from), radius(to))) : undefined
+      kind === 'predecessor' ? clip(predecessorCurve(layout, from, to, radius(from), radius(to))) : undefined
     if (kind === 'predecessor' && curve === undefined) return
     const swing = (t: number) => {
       const old = findFocusedChange(focus, from, kind)?.before as DhtId | null
-      const at = swung(layout, from, old ?? undefined, to, kind === 'successor', t)
+      const at = interpolatePointerTarget(layout, from, old ?? undefined, to, kind === 'successor', t)
       const ends = [layout, from, at, radius(from), radius(to)] as const
       return kind === 'successor' ? successorPointerPath(...ends) : curveToSvgPath(predecessorCurve(...ends))
     }

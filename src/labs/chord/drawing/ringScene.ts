@@ -11,7 +11,7 @@ import {
 } from '../../../scene/ringNodes.ts'
 import { nodeIndicesOnArcs, type RingArc, visibleRingArcs, zoomRingLayout } from '../../../scene/ringView.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import type { RingGround } from '../picture/ground.ts'
+import type { RingSnapshot } from '../picture/ground.ts'
 
 /**
  * With more nodes and keys than this in total, the static parts of the ring are drawn on a canvas instead of as SVG.
@@ -20,7 +20,7 @@ import type { RingGround } from '../picture/ground.ts'
  * keeps the display's frame rate for dozens of nodes and drops frames from a few hundred nodes. It needs about 100 ms
  * per frame with 1,024 nodes and twice that with 2,048. A canvas stays near the display's frame rate up to 4,096 nodes.
  */
-export const MOST_SVG = 500
+export const MAX_SVG_RING_ITEMS = 500
 
 /**
  * Shapes up to this many pixels outside the stage are still drawn, because their labels and arrowheads may reach into
@@ -29,8 +29,8 @@ export const MOST_SVG = 500
 const MARGIN = 40
 
 /** The ring as seen through the camera. It does not depend on the current event. */
-export interface RingScene {
-  readonly snapshot: RingGround
+export interface RingViewport {
+  readonly snapshot: RingSnapshot
   /** The ring's layout after the camera's zoom and pan. */
   readonly layout: RingLayout
   /**
@@ -50,46 +50,46 @@ export interface RingScene {
 }
 
 /** Returns the visible part of a curve, or undefined if none of it is visible. */
-export type Seen = (curve: BezierCurve) => BezierCurve | undefined
+export type CurveClipper = (curve: BezierCurve) => BezierCurve | undefined
 
 /** Computes the visible part of the ring on a stage of this `size`. Without a size, the whole ring is visible. */
-export function ringScene(
-  ground: RingGround,
+export function computeRingViewport(
+  snapshot: RingSnapshot,
   layout: RingLayout,
   camera: Camera = DEFAULT_CAMERA,
   size?: ElementSize,
-  painted = false,
-): RingScene {
-  const { ids } = ground
+  usesCanvas = false,
+): RingViewport {
+  const { ids } = snapshot
   const zoomed = zoomRingLayout(layout, camera)
   const box = size === undefined || zoomed === layout ? undefined : viewportBounds(size, MARGIN)
   const pieces = box === undefined ? [{ from: 0, to: layout.size }] : visibleRingArcs(zoomed, box)
   const visible = box === undefined ? ids.map((_, i) => i) : nodeIndicesOnArcs(pieces, ids, layout.size)
-  const named = namedOf(zoomed, ids, visible)
+  const named = findLabeledNodes(zoomed, ids, visible)
   return {
-    snapshot: ground,
+    snapshot,
     layout: zoomed,
-    area: box && areaOf(layout),
+    area: box && capsuleArea(layout),
     box,
     pieces,
     visible,
     labeled: named,
-    usesCanvas: painted,
+    usesCanvas,
   }
 }
 
-function namedOf(layout: RingLayout, ids: readonly number[], visible: readonly number[]): number[] {
+function findLabeledNodes(layout: RingLayout, ids: readonly number[], visible: readonly number[]): number[] {
   const isDotted = layout.lettered || isRingDense(ids.length)
   if (!isDotted || meanNodeSpacing(layout, ids.length) < MIN_LABELED_NODE_SPACING * layout.zoom) return []
-  const hasRoom = selectRingLabels(layout, ids)
-  const holds = (i: number) => idFitsInsideNode(layout, ringNodeRadius(layout, ids, i), ids.length)
-  return visible.filter((i) => hasRoom(i) && !holds(i))
+  const hasLabelSpace = selectRingLabels(layout, ids)
+  const fitsInside = (i: number) => idFitsInsideNode(layout, ringNodeRadius(layout, ids, i), ids.length)
+  return visible.filter((i) => hasLabelSpace(i) && !fitsInside(i))
 }
 
 /** The width of the empty margin around the unzoomed ring, in pixels before zoom. */
-const BESIDE = 40
+const FREE_MARGIN = 40
 
-function areaOf({ centre, radius, zoom }: RingLayout): PixelBounds {
-  const reach = radius + BESIDE * zoom
+function capsuleArea({ centre, radius, zoom }: RingLayout): PixelBounds {
+  const reach = radius + FREE_MARGIN * zoom
   return { left: centre.x - reach, top: 20, right: centre.x + reach, bottom: centre.y + reach }
 }

@@ -2,10 +2,10 @@ import type { PixelBounds } from '../../../scene/camera.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
 import { tickLabelExtent } from '../../../scene/ringDial.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import { ACTIONS_HEIGHT, MEDIUM } from './stageLayout.ts'
+import { MEDIUM_RING_STAGE_px, RING_ACTION_BAR_HEIGHT } from './stageLayout.ts'
 
 /** The space for the finger table or for compared lookups, in pixels. */
-export interface SidePanel extends ElementSize {
+export interface RingSidePanel extends ElementSize {
   /** The distance from the right edge of the stage. */
   readonly right: number
   /** The scale factor of the panel's content. */
@@ -24,7 +24,7 @@ const MAX_ENLARGEMENT = 1.3
 const NORMAL_STAGE = { width: 1000, height: 480 } as const
 /** Below the ring, a table of long identifiers wraps onto three lines. */
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140 } as const
-const MAX_SIZE_OF_ONE_LINE = 1024
+const MAX_RING_SIZE_FOR_ONE_LINE = 1024
 /** The space around the ring for finger intervals and their labels, in pixels before zoom. */
 const AROUND_RING = { x: 56, y: 56 } as const
 
@@ -32,13 +32,13 @@ const AROUND_RING = { x: 56, y: 56 } as const
  * Lays out the ring with a panel on its right, or below it on a phone in portrait. `bounds` is the ring's part of the
  * stage.
  */
-export function sidePanelLayout(
+export function layOutRingWithSidePanel(
   stage: ElementSize,
   size: number,
   zoom: number,
   presenting: boolean,
-): { readonly ring: RingLayout; readonly panel: SidePanel; readonly bounds: PixelBounds } {
-  const panel = panelIn(stage, size, zoom, presenting)
+): { readonly ring: RingLayout; readonly panel: RingSidePanel; readonly bounds: PixelBounds } {
+  const panel = layOutPanel(stage, size, zoom, presenting)
   const bounds = panel.isBelowRing
     ? { left: 0, top: 0, right: stage.width, bottom: stage.height - panel.height }
     : { left: 8, top: 0, right: stage.width - panel.right - panel.width - 8, bottom: panel.height }
@@ -49,12 +49,12 @@ export function sidePanelLayout(
   return { ring: { centre, radius, size, zoom, height: bounds.bottom }, panel, bounds }
 }
 
-function panelIn({ width, height }: ElementSize, size: number, zoom: number, presenting: boolean): SidePanel {
-  const isPhone = width < MEDIUM
+function layOutPanel({ width, height }: ElementSize, size: number, zoom: number, presenting: boolean): RingSidePanel {
+  const isPhone = width < MEDIUM_RING_STAGE_px
   if (isPhone && width < 1.7 * height)
     return {
       width: width - 24,
-      height: HEIGHT_BELOW_RING[size > MAX_SIZE_OF_ONE_LINE ? 'wrapped' : 'oneLine'],
+      height: HEIGHT_BELOW_RING[size > MAX_RING_SIZE_FOR_ONE_LINE ? 'wrapped' : 'oneLine'],
       right: 12,
       scale: 1,
       isBelowRing: true,
@@ -64,7 +64,7 @@ function panelIn({ width, height }: ElementSize, size: number, zoom: number, pre
   const scale = Math.max(MIN_SCALE, Math.min(wanted, (PANEL_SHARE * width) / PANEL_WIDTH.min))
   return {
     width: Math.min(PANEL_WIDTH.max * scale, Math.max(PANEL_WIDTH.min * scale, PANEL_SHARE * width)),
-    height: height - (presenting || isPhone ? 0 : ACTIONS_HEIGHT),
+    height: height - (presenting || isPhone ? 0 : RING_ACTION_BAR_HEIGHT),
     right: isPhone ? 8 : presenting && width > NORMAL_STAGE.width ? 64 : 28,
     scale,
     isBelowRing: false,

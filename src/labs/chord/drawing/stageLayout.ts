@@ -6,36 +6,37 @@ import type { ElementSize } from '../../../ui/useSize.ts'
  * From the wide breakpoint, the node cards have their full size. Below the medium breakpoint, they appear under the
  * ring.
  */
-export const WIDE = 860
-export const MEDIUM = 560
-const FULL_PANEL = 780
+export const WIDE_RING_STAGE_px = 860
+export const MEDIUM_RING_STAGE_px = 560
+const FULL_CARDS_PRESENTER_px = 780
 /**
  * Returns whether the cards beside the ring get their full width. Presenter mode needs less width, because it has no
  * action bar.
  */
-export const hasFullPanel = (width: number, presenting: boolean) => width >= (presenting ? FULL_PANEL : WIDE)
+export const hasFullWidthNodeCards = (width: number, presenting: boolean) =>
+  width >= (presenting ? FULL_CARDS_PRESENTER_px : WIDE_RING_STAGE_px)
 /**
  * The width of a card column including its gap to the ring, in pixels before zoom. `MARGIN` is the page's margin around
  * a wide stage.
  */
-const COLUMN = 212
+const CARD_COLUMN_WIDTH = 212
 const MARGIN = { left: 32, right: 64 } as const
 /** The height of two stacked cards and the text above them, in pixels before zoom. */
-const TWO_CARDS = 300
+const TWO_CARDS_HEIGHT = 300
 /** The space for pointers and labels around a ring between two card columns, in pixels before zoom. */
-const AROUND = 48
+const RING_MARGIN = 48
 /** Returns whether cards appear on both sides of the ring, which happens in presenter mode on a wide, short stage. */
-export function hasTwoColumns({ width, height }: ElementSize, zoom: number, presenting: boolean): boolean {
-  const between = width - MARGIN.left - MARGIN.right - 2 * COLUMN * zoom
-  return presenting && between >= height && height >= TWO_CARDS * zoom
+export function hasTwoCardColumns({ width, height }: ElementSize, zoom: number, presenting: boolean): boolean {
+  const between = width - MARGIN.left - MARGIN.right - 2 * CARD_COLUMN_WIDTH * zoom
+  return presenting && between >= height && height >= TWO_CARDS_HEIGHT * zoom
 }
 /** The height of the action bar with its margins, in pixels. */
-export const ACTIONS_HEIGHT = 62
+export const RING_ACTION_BAR_HEIGHT = 62
 /** The right edge of the cards, and the space for pointers on either side of the ring, in pixels before zoom. */
 const CARDS_RIGHT = { full: 236, long: 256, small: 180 } as const
 const BESIDE_RING = { left: 72, right: 54 } as const
 /** A larger ring has longer identifiers, which need wider cards. */
-export const MAX_SIZE_OF_PLAIN_CARDS = 10_000
+export const MAX_RING_SIZE_FOR_NARROW_CARDS = 10_000
 const SUMMARY = {
   minWidth: 264,
   maxWidth: 340,
@@ -45,13 +46,13 @@ const SUMMARY = {
   minRadius: 130,
 } as const
 
-const cardsRight = (size: number) => (size > MAX_SIZE_OF_PLAIN_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
+const cardsRight = (size: number) => (size > MAX_RING_SIZE_FOR_NARROW_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
 
 /** Returns the width of the summary card on the right of the ring, or undefined if the ring would become too small. */
-export function summaryWidth(stage: ElementSize, size: number): number | undefined {
-  if (stage.width < WIDE || stage.height < SUMMARY.minHeight) return undefined
+export function ringSummaryWidth(stage: ElementSize, size: number): number | undefined {
+  if (stage.width < WIDE_RING_STAGE_px || stage.height < SUMMARY.minHeight) return undefined
   const width = Math.min(SUMMARY.maxWidth, Math.max(SUMMARY.minWidth, Math.round(SUMMARY.share * stage.width)))
-  return stageLayout(stage, size, 1, false, width).radius >= SUMMARY.minRadius ? width : undefined
+  return layOutRingWithCards(stage, size, 1, false, width).radius >= SUMMARY.minRadius ? width : undefined
 }
 
 /**
@@ -59,7 +60,7 @@ export function summaryWidth(stage: ElementSize, size: number): number | undefin
  *
  * @param summary the width to keep free during the whole run, so that the ring does not move when the summary appears.
  */
-export function stageLayout(
+export function layOutRingWithCards(
   stage: ElementSize,
   size: number,
   zoom: number,
@@ -67,21 +68,21 @@ export function stageLayout(
   summary?: number,
 ): RingLayout {
   const { width, height } = stage
-  if (hasTwoColumns(stage, zoom, presenting)) {
+  if (hasTwoCardColumns(stage, zoom, presenting)) {
     const x = (MARGIN.left + width - MARGIN.right) / 2
-    return { centre: { x, y: height / 2 }, radius: height / 2 - AROUND * zoom, size, zoom, height }
+    return { centre: { x, y: height / 2 }, radius: height / 2 - RING_MARGIN * zoom, size, zoom, height }
   }
-  const narrow = width < MEDIUM
+  const narrow = width < MEDIUM_RING_STAGE_px
   const ticks = tickLabelExtent(size) * zoom
-  const cards = narrow ? 0 : (hasFullPanel(width, presenting) ? cardsRight(size) : CARDS_RIGHT.small) * zoom
+  const cards = narrow ? 0 : (hasFullWidthNodeCards(width, presenting) ? cardsRight(size) : CARDS_RIGHT.small) * zoom
   const margin = narrow ? 0 : summary === undefined ? 24 : summary + SUMMARY.margin
-  const left = cards + Math.max(ticks, narrow ? 56 : (width >= WIDE ? BESIDE_RING.left : 60) * zoom)
+  const left = cards + Math.max(ticks, narrow ? 56 : (width >= WIDE_RING_STAGE_px ? BESIDE_RING.left : 60) * zoom)
   const right = width - margin - Math.max(ticks, narrow ? 56 : BESIDE_RING.right * zoom)
   // Space for the pointers outside the ring, and for the labels of a large ring's nodes.
   const above = narrow ? 44 : (presenting ? 58 : 44) * zoom
-  const actions = narrow || presenting ? 0 : ACTIONS_HEIGHT
-  const named = size > 4096 ? 14 : 0
-  const below = actions + (narrow ? 38 + named : presenting ? 52 * zoom : 36)
+  const actions = narrow || presenting ? 0 : RING_ACTION_BAR_HEIGHT
+  const labelSpace = size > 4096 ? 14 : 0
+  const below = actions + (narrow ? 38 + labelSpace : presenting ? 52 * zoom : 36)
   const radius = Math.max(44, Math.min(height - above - below, right - left) / 2)
   const slack = Math.max(0, height - above - below - 2 * radius)
   return {
@@ -94,6 +95,6 @@ export function stageLayout(
 }
 
 /** Shrinks a ring, so that the machine letters around it fit in the same area. */
-export function withLetters(layout: RingLayout): RingLayout {
+export function withSpaceForLetters(layout: RingLayout): RingLayout {
   return { ...layout, radius: layout.radius - 16 * layout.zoom, lettered: true }
 }

@@ -4,24 +4,24 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FrameFocus } from '../../../scene/focus.ts'
 import { isRingDense } from '../../../scene/ringNodes.ts'
-import type { Layers } from '../layers.ts'
-import type { ShownPaths } from '../pathLayers.ts'
-import type { Comparison } from '../picture/lookups.ts'
-import { withRings } from './bestSuccessors.ts'
-import { type RingMarks, ringMarks, withPaths } from './marks.ts'
-import type { RingScene } from './ringScene.ts'
-import { withWrong } from './wrongPointers.ts'
+import type { ChordLayers } from '../layers.ts'
+import type { ShownLookupPaths } from '../pathLayers.ts'
+import type { LookupComparison } from '../picture/lookups.ts'
+import { withBestSuccessorArrows } from './bestSuccessors.ts'
+import { type ChordRingShapes, layOutChordRing, withLookupPaths } from './marks.ts'
+import type { RingViewport } from './ringScene.ts'
+import { withWrongSuccessorArrows } from './wrongPointers.ts'
 
 /** The inputs that determine which shapes the Chord stage draws. */
-export interface StageContent {
+export interface ChordStageContent {
   readonly frame: Frame<unknown>
   readonly scenario: Scenario
   readonly focus: FrameFocus
-  readonly layers: Layers
+  readonly layers: ChordLayers
   readonly selected: DhtId | undefined
   readonly hovered: DhtId | undefined
-  readonly comparison: Comparison | undefined
-  readonly shownPaths: ShownPaths
+  readonly comparison: LookupComparison | undefined
+  readonly shownPaths: ShownLookupPaths
   /** Whether the nodes form no ring, or more than one. */
   readonly broken: boolean
   /** Whether `focus` holds the changes of the whole run instead of one step. */
@@ -29,7 +29,7 @@ export interface StageContent {
   readonly hasFingerTable: boolean
 }
 
-export function stageMarks(scene: RingScene, content: StageContent): RingMarks {
+export function buildChordStageShapes(scene: RingViewport, content: ChordStageContent): ChordRingShapes {
   const { frame, scenario, focus, layers, selected, hovered, comparison, broken } = content
   const shown = {
     ...layers,
@@ -38,22 +38,22 @@ export function stageMarks(scene: RingScene, content: StageContent): RingMarks {
     pointers: layers.pointers || broken,
     fingers: content.hasFingerTable,
   }
-  const all = ringMarks(frame, focus, scene.layout, selected, shown, scene, hovered)
-  if (comparison) return withPaths(all, comparison, (scenario.config as ChordConfig).mode, content.shownPaths)
+  const all = layOutChordRing(frame, focus, scene.layout, selected, shown, scene, hovered)
+  if (comparison) return withLookupPaths(all, comparison, (scenario.config as ChordConfig).mode, content.shownPaths)
   // Unchanged pointers would cross the finger arrows and intervals.
-  const hidesUnchanged = content.hasFingerTable && !shown.pointers && hasFreeOutside(all)
+  const hidesUnchanged = content.hasFingerTable && !shown.pointers && isRingOutsideFree(all)
   const pointers = all.pointers.filter(
     ({ tone }) => !(tone === 'old' && content.showsWholeRun) && !(tone === 'plain' && hidesUnchanged),
   )
   // The hatched key range means that keys are moving now, so hide it in the overview of the whole run.
   const arcs = all.arcs.filter(({ tone }) => !(tone === 'moving' && content.showsWholeRun))
-  const calm = { ...all, pointers, arcs }
-  const marks = broken ? withRings(calm, frame) : calm
+  const filtered = { ...all, pointers, arcs }
+  const shapes = broken ? withBestSuccessorArrows(filtered, frame) : filtered
   const isMutated = scenario.without !== undefined || scenario.instead !== undefined
-  return isMutated && frame.next === undefined ? withWrong(marks, frame) : marks
+  return isMutated && frame.next === undefined ? withWrongSuccessorArrows(shapes, frame) : shapes
 }
 
 /** Returns whether the space around the ring is free of node labels and lookup paths. */
-export function hasFreeOutside({ scene: { snapshot, layout }, paths = [] }: RingMarks): boolean {
+export function isRingOutsideFree({ scene: { snapshot, layout }, paths = [] }: ChordRingShapes): boolean {
   return !isRingDense(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
 }

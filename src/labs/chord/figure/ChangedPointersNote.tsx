@@ -1,14 +1,14 @@
-import type { RingMarks } from '../drawing/marks.ts'
-import { placeNote } from '../drawing/placeNote.ts'
-import type { RunChanges } from '../picture/runChanges.ts'
+import type { ChordRingShapes } from '../drawing/marks.ts'
+import { placeRingNote } from '../drawing/placeNote.ts'
+import type { RunPointerChanges } from '../picture/runChanges.ts'
 import styles from './RingOverlay.module.css'
 
 /** Explains the highlight at the end of a run. It is left out if an arrow or a message would cover it. */
-export function ChangedPointersNote({ marks, changes, since }: { marks: RingMarks } & RunChanges) {
+export function ChangedPointersNote({ marks, changes, since }: { marks: ChordRingShapes } & RunPointerChanges) {
   const count = changes.length
   const { centre, zoom } = marks.scene.layout
   const scale = Math.max(1, zoom)
-  const y = placeNote(marks)
+  const y = placeRingNote(marks)
   if (y === undefined) return null
   return (
     <text className={styles.note} x={centre.x} y={y} fontSize={13.5 * scale} data-changed-pointers={count}>

@@ -1,11 +1,11 @@
 import { type SVGProps, useRef } from 'react'
 import { type RingLayout, ringPointOf } from '../../../scene/ring.ts'
 import { useChangeAnimation } from '../../../ui/useChanging.ts'
-import { type Handover, partWay } from '../drawing/changeMarks.ts'
+import { interpolateOnRing, type RingKeyTransfer } from '../drawing/changeMarks.ts'
 import styles from './RingFigure.module.css'
 
 /** A pointer that animates to its new target during the step that changes it. */
-export function SwingingPath({
+export function AnimatedPointerPath({
   swing,
   ...path
 }: SVGProps<SVGPathElement> & { swing: ((t: number) => string) | undefined }) {
@@ -18,17 +18,23 @@ export function SwingingPath({
 }
 
 /** The delay of the last key behind the first, as a fraction of the animation. */
-const LAG = 0.4
+const STAGGER = 0.4
 
 /** Slides the transferred keys along the ring, one after another, from the receiving node to their own positions. */
-export function SlidingKeys({ handover: { to, keys }, layout }: { handover: Handover; layout: RingLayout }) {
+export function AnimatedKeyTransfer({
+  handover: { to, keys },
+  layout,
+}: {
+  handover: RingKeyTransfer
+  layout: RingLayout
+}) {
   const element = useRef<SVGPathElement>(null)
-  const reach = 9 * layout.zoom
+  const half = 9 * layout.zoom
   useChangeAnimation((t) => {
     const diamonds = keys.map((key, i) => {
-      const own = Math.min(1, Math.max(0, (t - (LAG * i) / keys.length) / (1 - LAG)))
-      const { x, y } = ringPointOf(layout, partWay(layout, to, Number(key), own))
-      return `M${x} ${y - reach}l${reach} ${reach}l${-reach} ${reach}l${-reach} ${-reach}z`
+      const progress = Math.min(1, Math.max(0, (t - (STAGGER * i) / keys.length) / (1 - STAGGER)))
+      const { x, y } = ringPointOf(layout, interpolateOnRing(layout, to, Number(key), progress))
+      return `M${x} ${y - half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`
     })
     element.current?.setAttribute('d', t < 1 ? diamonds.join('') : '')
   })

@@ -2,9 +2,9 @@ import type { PointerEvent } from 'react'
 import type { PixelBounds } from '../../../scene/camera.ts'
 import { curveToSvgPath } from '../../../scene/geometry.ts'
 import { ringPointOf } from '../../../scene/ring.ts'
-import { INTERVAL_OFFSET, intervalLabels, intervalPath } from '../drawing/intervalMarks.ts'
-import type { RingMarks } from '../drawing/marks.ts'
-import { fingerGroups } from '../picture/fingers.ts'
+import { FINGER_INTERVAL_OFFSET, fingerIntervalPath, layOutIntervalLabels } from '../drawing/intervalMarks.ts'
+import type { ChordRingShapes } from '../drawing/marks.ts'
+import { groupFingersByTarget } from '../picture/fingers.ts'
 import type { FingerRange } from '../picture/fingerTable.ts'
 import styles from './FingerIntervals.module.css'
 import tones from './fingerHighlight.module.css'
@@ -20,7 +20,7 @@ export function FingerIntervals({
   isOutside,
 }: {
   view: FingerTableView
-  marks: RingMarks
+  marks: ChordRingShapes
   bounds: PixelBounds
   /**
    * Whether all intervals are drawn around the ring. Otherwise only the highlighted interval is drawn, inside the ring.
@@ -30,13 +30,13 @@ export function FingerIntervals({
   const { layout } = marks.scene
   const { zoom } = layout
   const { rows } = table
-  const offset = INTERVAL_OFFSET[isOutside ? 'outside' : 'inside'] * zoom
-  const litRows = highlight ? rows.slice(highlight.first, highlight.last + 1) : []
-  const [first, last] = [litRows[0], litRows.at(-1)]
+  const offset = FINGER_INTERVAL_OFFSET[isOutside ? 'outside' : 'inside'] * zoom
+  const highlightedRows = highlight ? rows.slice(highlight.first, highlight.last + 1) : []
+  const [first, last] = [highlightedRows[0], highlightedRows.at(-1)]
   const arrows = marks.fingers.filter(({ tone }) => tone !== 'old')
-  const litArrows = arrows.filter(({ to }) => litRows.some(({ after }) => after === to))
-  const groups = fingerGroups(rows)
-  const target = (range: FingerRange | undefined) => ({
+  const highlightedArrows = arrows.filter(({ to }) => highlightedRows.some(({ after }) => after === to))
+  const groups = groupFingersByTarget(rows)
+  const hoverProps = (range: FingerRange | undefined) => ({
     className: styles.target,
     strokeWidth: 14 * zoom,
     onPointerEnter: () => select(range),
@@ -46,37 +46,41 @@ export function FingerIntervals({
     <g className={highlight && tones[highlight.tone]} pointerEvents="none" strokeWidth={3 * zoom}>
       {isOutside &&
         rows.map(({ i, start, end }) => {
-          const d = intervalPath(layout, start, end, offset)
+          const d = fingerIntervalPath(layout, start, end, offset)
           const { x, y } = ringPointOf(layout, start, offset)
           return (
             <g key={i} data-finger-interval={i}>
               <path className={styles.interval} d={d} />
               <circle className={styles.start} cx={x} cy={y} r={3.4 * zoom} />
-              <path d={d} {...target({ first: i, last: i })} />
+              <path d={d} {...hoverProps({ first: i, last: i })} />
             </g>
           )
         })}
       {first && last && (
         <g data-lit-interval={`${first.start} ${last.end}`}>
-          <LitLine d={intervalPath(layout, first.start, last.end, offset)} zoom={zoom} />
-          {litRows.map(({ i, start }) => {
+          <HighlightedLine d={fingerIntervalPath(layout, first.start, last.end, offset)} zoom={zoom} />
+          {highlightedRows.map(({ i, start }) => {
             const { x, y } = ringPointOf(layout, start, offset)
-            const r = (litRows.length === 1 ? 6 : 4) * zoom
+            const r = (highlightedRows.length === 1 ? 6 : 4) * zoom
             return <circle key={i} className={styles.litStart} cx={x} cy={y} r={r} />
           })}
         </g>
       )}
       {highlight &&
-        litArrows.map(({ from, to, label, curve }) => (
+        highlightedArrows.map(({ from, to, label, curve }) => (
           <g key={`${to} ${label}`} data-lit-finger={`${from} ${to}`}>
-            <LitLine d={curveToSvgPath(curve)} zoom={zoom} arrowhead={ARROWHEADS[highlight.tone]} />
+            <HighlightedLine d={curveToSvgPath(curve)} zoom={zoom} arrowhead={ARROWHEADS[highlight.tone]} />
           </g>
         ))}
       {arrows.map(({ to, label, curve }) => (
-        <path key={`${to} ${label}`} d={curveToSvgPath(curve)} {...target(groups.find((group) => group.to === to))} />
+        <path
+          key={`${to} ${label}`}
+          d={curveToSvgPath(curve)}
+          {...hoverProps(groups.find((group) => group.to === to))}
+        />
       ))}
       {isOutside &&
-        intervalLabels(layout, rows, highlight, bounds).map(({ text, at, isHighlighted }) => (
+        layOutIntervalLabels(layout, rows, highlight, bounds).map(({ text, at, isHighlighted }) => (
           <text
             key={text}
             className={`${styles.label} ${isHighlighted ? styles.litLabel : ''}`}
@@ -92,7 +96,7 @@ export function FingerIntervals({
   )
 }
 
-function LitLine({ d, zoom, arrowhead }: { d: string; zoom: number; arrowhead?: string }) {
+function HighlightedLine({ d, zoom, arrowhead }: { d: string; zoom: number; arrowhead?: string }) {
   return (
     <>
       <path className={styles.halo} d={d} strokeWidth={13 * zoom} />

@@ -1,10 +1,10 @@
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { NodeChip } from '../../../ui/NodeId.tsx'
-import type { FingerColumn, FingerLine, FingerTableLayout } from '../drawing/fingerTableLayout.ts'
-import { TRIED_TEXT } from '../picture/decision.ts'
-import { isChanged, startText } from '../picture/fingers.ts'
-import { overlaps } from '../picture/fingerTable.ts'
+import type { FingerColumn, FingerTableLayout, FingerTableLine } from '../drawing/fingerTableLayout.ts'
+import { FINGER_CHECK_LABELS } from '../picture/decision.ts'
+import { formatFingerStart, isFingerChanged } from '../picture/fingers.ts'
+import { fingerRangesOverlap } from '../picture/fingerTable.ts'
 import styles from './FingerTable.module.css'
 import tones from './fingerHighlight.module.css'
 import type { FingerTableView } from './useFingerTable.ts'
@@ -24,11 +24,14 @@ export function FingerTable({
 }) {
   const { owner, rows, search } = table
   const bits = rows.length
-  const isLit = (line: FingerLine) => highlight !== undefined && overlaps(line, highlight)
+  const isHighlighted = (line: FingerTableLine) => highlight !== undefined && fingerRangesOverlap(line, highlight)
   const selectByKey = (event: KeyboardEvent) => {
     if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
     event.preventDefault()
-    const next = event.key === 'ArrowDown' ? lines.findLastIndex(isLit) + 1 : Math.max(0, lines.findIndex(isLit)) - 1
+    const next =
+      event.key === 'ArrowDown'
+        ? lines.findLastIndex(isHighlighted) + 1
+        : Math.max(0, lines.findIndex(isHighlighted)) - 1
     select(lines.at(next % lines.length))
   }
   const power = (
@@ -56,13 +59,13 @@ export function FingerTable({
     node: <>Node{hasSums && !search && <small>successor(start)</small>}</>,
     result: `In ${search?.interval}?`,
   }
-  const cell = (name: FingerColumn, line: FingerLine): ReactNode => {
+  const cell = (name: FingerColumn, line: FingerTableLine): ReactNode => {
     if (name === 'interval') return `[${line.start}, ${line.end})`
-    if (name === 'result') return TRIED_TEXT[line.result ?? 'untried']
+    if (name === 'result') return FINGER_CHECK_LABELS[line.result ?? 'untried']
     if (name === 'node') return <Entry line={line} frame={frame} isChip={rowHeight >= MIN_CHIP_ROW_HEIGHT} />
     return (
       <>
-        {hasSums && <span className={styles.sum}>{startText(owner, line.first, bits)} = </span>}
+        {hasSums && <span className={styles.sum}>{formatFingerStart(owner, line.first, bits)} = </span>}
         <b>{line.start}</b>
       </>
     )
@@ -99,7 +102,7 @@ export function FingerTable({
         {lines.map((line) => (
           <tr
             key={line.first}
-            aria-current={isLit(line) || undefined}
+            aria-current={isHighlighted(line) || undefined}
             onPointerMove={() => (highlight?.first !== line.first || highlight.last !== line.last) && select(line)}
             onPointerDown={() => select(line)}
             data-finger-row={line.first}
@@ -124,12 +127,12 @@ export function FingerTable({
   )
 }
 
-function Entry({ line, frame, isChip }: { line: FingerLine; frame: Frame<unknown>; isChip: boolean }) {
+function Entry({ line, frame, isChip }: { line: FingerTableLine; frame: Frame<unknown>; isChip: boolean }) {
   const { before, after } = line
   const isDown = after !== undefined && frame.status(after) !== 'up'
   return (
     <>
-      {isChanged(line) && (
+      {isFingerChanged(line) && (
         <span className={styles.before}>
           <s>{before ?? 'nil'}</s> <span aria-hidden="true">→</span>
           <span className="visually-hidden">changes to</span>{' '}

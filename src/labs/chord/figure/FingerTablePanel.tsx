@@ -5,9 +5,9 @@ import { CompareSideContext } from '../../../store/versus/side.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { StackLayerContext } from '../../../ui/inLayer.ts'
-import { fingerTableLayout, HEADING_HEIGHT, steadyFingerTableLayout } from '../drawing/fingerTableLayout.ts'
-import type { SidePanel } from '../drawing/sidePanelLayout.ts'
-import { tableCompletionStep } from '../picture/fingerTable.ts'
+import { FINGER_TABLE_HEADING_HEIGHT, layOutFingerTable, layOutFixedFingerTable } from '../drawing/fingerTableLayout.ts'
+import type { RingSidePanel } from '../drawing/sidePanelLayout.ts'
+import { findFingerTableCompletion } from '../picture/fingerTable.ts'
 import { FingerTable } from './FingerTable.tsx'
 import styles from './FingerTablePanel.module.css'
 import type { FingerTableView } from './useFingerTable.ts'
@@ -15,7 +15,7 @@ import type { FingerTableView } from './useFingerTable.ts'
 /** In pixels before scaling. */
 const FOOTER_HEIGHT = 48
 /** The explanation is left out if the rows would be shorter than this, or if it would need a third line. */
-const EXPLAINED = { rowHeight: 24, width: 400 } as const
+const MIN_SIZE_FOR_EXPLANATION = { rowHeight: 24, width: 400 } as const
 
 /** The finger table with its title. Below it is a notice, a shortcut to the complete table, or an explanation. */
 export function FingerTablePanel({
@@ -27,7 +27,7 @@ export function FingerTablePanel({
 }: {
   view: FingerTableView
   frame: Frame<unknown>
-  panel: SidePanel
+  panel: RingSidePanel
   notice: ReactNode
   /** Whether a later step will have a notice. Presenter mode reserves its space. */
   expectsNotice: boolean
@@ -36,21 +36,22 @@ export function FingerTablePanel({
   const presenting = useView((state) => state.presenting)
   const isOwnPage = use(CompareSideContext) === undefined && use(StackLayerContext) === undefined
   const completion =
-    isOwnPage && !presenting && frame.revealsFuture ? tableCompletionStep(frame, view.table) : undefined
+    isOwnPage && !presenting && frame.revealsFuture ? findFingerTableCompletion(frame, view.table) : undefined
   const space = { width: width / scale, height: height / scale }
   const isExplained =
     !presenting &&
-    space.width >= EXPLAINED.width &&
-    HEADING_HEIGHT + rows.length * EXPLAINED.rowHeight + FOOTER_HEIGHT <= space.height
+    space.width >= MIN_SIZE_FOR_EXPLANATION.width &&
+    FINGER_TABLE_HEADING_HEIGHT + rows.length * MIN_SIZE_FOR_EXPLANATION.rowHeight + FOOTER_HEIGHT <= space.height
   const explainsStale = stale.size > 0 && !presenting && !isBelowRing && !notice && completion === undefined
   const isSteady = presenting && !isBelowRing
   const hasFooter =
     (isSteady && expectsNotice) || explainsStale || Boolean(notice) || completion !== undefined || isExplained
-  const layout = (isSteady ? steadyFingerTableLayout : fingerTableLayout)(view.table, {
+  const layout = (isSteady ? layOutFixedFingerTable : layOutFingerTable)(view.table, {
     ...space,
     height: space.height - (hasFooter ? FOOTER_HEIGHT : 0),
   })
-  const steadyHeight = HEADING_HEIGHT + layout.lines.length * layout.rowHeight + (hasFooter ? FOOTER_HEIGHT : 0)
+  const steadyHeight =
+    FINGER_TABLE_HEADING_HEIGHT + layout.lines.length * layout.rowHeight + (hasFooter ? FOOTER_HEIGHT : 0)
   const explanation = search
     ? `Node ${owner} checks its fingers from the last row upward. It uses the first finger that lies in ${search.interval}.`
     : 'Each interval is twice as long as the previous one, so a lookup can skip far ahead. Click a node to see its table.'

@@ -3,26 +3,26 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeChip } from '../../../ui/NodeId.tsx'
-import { type ShownPaths, useShownPaths } from '../pathLayers.ts'
-import { type Comparison, lookupText, type ShownLookup } from '../picture/lookups.ts'
-import { HopsPlot } from './HopsPlot.tsx'
+import { type ShownLookupPaths, useShownLookupPaths } from '../pathLayers.ts'
+import { type ChordLookupProgress, formatLookupProgress, type LookupComparison } from '../picture/lookups.ts'
+import { MeanHopsPlot } from './HopsPlot.tsx'
 import styles from './LookupPanel.module.css'
 
 /** The number of nodes shown at the start and at the end of a long path. */
-const FIRST = 5
-const LAST = 2
+const HEAD_NODES = 5
+const TAIL_NODES = 2
 
 /**
  * Compares lookups of one key from one node: their paths, their hop counts, and the mean hop count for a ring of this
  * size.
  */
-export function LookupPanel({
+export function LookupComparisonPanel({
   comparison,
   frame,
   scenario,
   plot,
 }: {
-  comparison: Comparison
+  comparison: LookupComparison
   frame: Frame<unknown>
   scenario: Scenario
   /** The width of the plot of mean hops, in pixels before zoom. Undefined hides the plot. */
@@ -45,9 +45,9 @@ export function LookupPanel({
             <svg className={styles.line} viewBox="0 0 22 8" aria-hidden="true">
               <path className={styles[lookup.routing]} d="M0 4H22" />
             </svg>
-            {lookupText(lookup)}
+            {formatLookupProgress(lookup)}
           </p>
-          <Way path={lookup.path} />
+          <LookupPath path={lookup.path} />
         </div>
       ))}
       {mode === 'iterative' && (
@@ -55,15 +55,15 @@ export function LookupPanel({
           Iterative lookup: node {from} itself contacts each node on the path.
         </p>
       )}
-      {plot && <HopsPlot frame={frame} scenario={scenario} width={plot} />}
+      {plot && <MeanHopsPlot frame={frame} scenario={scenario} width={plot} />}
     </section>
   )
 }
 
-function PathSwitch({ lookups }: { lookups: readonly ShownLookup[] }) {
-  const [shown, show] = useShownPaths()
+function PathSwitch({ lookups }: { lookups: readonly ChordLookupProgress[] }) {
+  const [shown, show] = useShownLookupPaths()
   const differ = lookups[0]?.routing !== lookups[1]?.routing
-  const options: readonly (readonly [ShownPaths, string])[] = [
+  const options: readonly (readonly [ShownLookupPaths, string])[] = [
     ['first', differ ? 'Fingers' : 'First'],
     ['second', differ ? 'Successors' : 'Second'],
     ['both', 'Both'],
@@ -86,10 +86,10 @@ function PathSwitch({ lookups }: { lookups: readonly ShownLookup[] }) {
 }
 
 /** Lists the nodes on a lookup's path. The middle of a long path is left out. */
-function Way({ path }: { path: readonly DhtId[] }) {
-  const cut = path.length > FIRST + LAST + 1
-  const first = cut ? path.slice(0, FIRST) : path
-  const last = cut ? path.slice(-LAST) : []
+function LookupPath({ path }: { path: readonly DhtId[] }) {
+  const isTruncated = path.length > HEAD_NODES + TAIL_NODES + 1
+  const first = isTruncated ? path.slice(0, HEAD_NODES) : path
+  const last = isTruncated ? path.slice(-TAIL_NODES) : []
   return (
     <ol className={styles.way} aria-label={path.join(', ')}>
       {first.map((id, i) => (
@@ -98,9 +98,9 @@ function Way({ path }: { path: readonly DhtId[] }) {
           <NodeChip address={id} tone={i === 0 ? 'plain' : 'faint'} />
         </li>
       ))}
-      {cut && <li className={styles.more}>{path.length - FIRST - LAST} more</li>}
+      {isTruncated && <li className={styles.more}>{path.length - HEAD_NODES - TAIL_NODES} more</li>}
       {last.map((id, i) => (
-        <li key={path.length - LAST + i}>
+        <li key={path.length - TAIL_NODES + i}>
           <NodeChip address={id} tone="faint" />
         </li>
       ))}

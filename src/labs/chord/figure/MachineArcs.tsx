@@ -6,12 +6,12 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { formatSvgPoint } from '../../../scene/geometry.ts'
 import { ringBandPath } from '../../../scene/ring.ts'
-import { identityOf, letterMarks, letterOf } from '../drawing/machineMarks.ts'
-import type { RingMarks } from '../drawing/marks.ts'
+import { formatMachineLetter, layOutMachineLetters, machineColorIndex } from '../drawing/machineMarks.ts'
+import type { ChordRingShapes } from '../drawing/marks.ts'
 import styles from './MachineArcs.module.css'
 
 /** With more nodes, the machine letters are not drawn. */
-const MOST_LETTERS = 64
+const MAX_LETTERED_NODES = 64
 
 /** Fills each virtual node's key range with the color and pattern of its machine, and adds the machine's letter. */
 export function MachineArcs({
@@ -21,7 +21,7 @@ export function MachineArcs({
   scenario,
 }: {
   world: World<ChordState>
-  marks: RingMarks
+  marks: ChordRingShapes
   ids: readonly DhtId[]
   scenario: Scenario
 }) {
@@ -29,7 +29,7 @@ export function MachineArcs({
   if (machines.size === 0) return null
   const { layout } = marks.scene
   const { centre, zoom } = layout
-  const letters = ids.length <= MOST_LETTERS ? letterMarks(ids, machines, layout) : []
+  const letters = ids.length <= MAX_LETTERED_NODES ? layOutMachineLetters(ids, machines, layout) : []
   return (
     <g pointerEvents="none">
       <g transform={`translate(${centre.x} ${centre.y})`}>
@@ -37,7 +37,7 @@ export function MachineArcs({
           const machine = machines.get(id)
           const predecessor = world.state(id)?.predecessor ?? null
           if (machine === undefined || predecessor === null || world.status(id) !== 'up') return null
-          const identity = identityOf(machine)
+          const identity = machineColorIndex(machine)
           const fill = identity === 1 ? 'var(--cat-1)' : `url(#pattern-cat-${identity})`
           return (
             <path
@@ -45,7 +45,7 @@ export function MachineArcs({
               className={styles.machineArc}
               fill={fill}
               d={ringBandPath(layout, predecessor, id)}
-              data-machine-arc={`${letterOf(machine)} ${id}`}
+              data-machine-arc={`${formatMachineLetter(machine)} ${id}`}
             />
           )
         })}
@@ -57,13 +57,13 @@ export function MachineArcs({
         <text
           key={id}
           className={styles.letter}
-          fill={`var(--cat-${identityOf(machine)}-ink)`}
+          fill={`var(--cat-${machineColorIndex(machine)}-ink)`}
           x={at.x}
           y={at.y}
           dy="0.36em"
           fontSize={14 * zoom}
         >
-          {letterOf(machine)}
+          {formatMachineLetter(machine)}
         </text>
       ))}
     </g>

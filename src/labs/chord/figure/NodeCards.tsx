@@ -4,23 +4,23 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
 import { ValueDiff } from '../../../ui/Diff.tsx'
 import { NodeChip } from '../../../ui/NodeId.tsx'
-import { StoredKeys } from '../../dht/StoredKeys.tsx'
-import { MAX_SIZE_OF_PLAIN_CARDS } from '../drawing/stageLayout.ts'
-import { listText } from '../listText.ts'
-import type { CardPlaces } from '../picture/cards.ts'
-import type { Standing } from '../picture/ground.ts'
-import { successorLists } from '../picture/successorLists.ts'
-import { ownedWords, pointerText, toneOfStanding } from '../words.ts'
+import { StoredKeyList } from '../../dht/StoredKeys.tsx'
+import { MAX_RING_SIZE_FOR_NARROW_CARDS } from '../drawing/stageLayout.ts'
+import { formatIdList } from '../listText.ts'
+import type { NodeCardSlots } from '../picture/cards.ts'
+import type { RingNodeStatus } from '../picture/ground.ts'
+import { getSuccessorListChange } from '../picture/successorLists.ts'
+import { formatOwnedKeyRange, formatPointer, toneOfRingNodeStatus } from '../words.ts'
 import styles from './NodeCards.module.css'
 
 /** A card lists at most this many keys. With more, it shows the node's key range. */
 const MAX_LISTED_KEYS = 2
 
 /** The number of characters that a card has for the successor list, including its first entry. */
-const ROOM = 10
+const MAX_LIST_LENGTH = 10
 
 /** Shows a card for each node in the current event, with its successor and predecessor and their changes. */
-export function NodeCards({
+export function ChordNodeCards({
   slots,
   world,
   focus,
@@ -31,10 +31,10 @@ export function NodeCards({
   showsKeys,
   onSelect,
 }: {
-  slots: CardPlaces
+  slots: NodeCardSlots
   world: World<ChordState>
   focus: FrameFocus
-  statuses: ReadonlyMap<DhtId, Standing>
+  statuses: ReadonlyMap<DhtId, RingNodeStatus>
   selected: DhtId | undefined
   size: number
   /** Whether the stage is wide enough for full cards, with arrows and the key range. */
@@ -44,41 +44,43 @@ export function NodeCards({
   onSelect(id: DhtId): void
 }) {
   return (
-    <div className={`${styles.cards} ${full ? styles.full : ''} ${size > MAX_SIZE_OF_PLAIN_CARDS ? styles.long : ''}`}>
-      {slots.map((id, place) => {
+    <div
+      className={`${styles.cards} ${full ? styles.full : ''} ${size > MAX_RING_SIZE_FOR_NARROW_CARDS ? styles.long : ''}`}
+    >
+      {slots.map((id, slot) => {
         const state = id === undefined ? undefined : world.state(id)
-        if (id === undefined || state === undefined) return <Free key={`place ${place}`} />
-        const standing = statuses.get(id) ?? 'down'
+        if (id === undefined || state === undefined) return <EmptySlot key={`place ${slot}`} />
+        const status = statuses.get(id) ?? 'down'
         const chosen = id === selected
-        const keyCount = showsKeys && full && standing === 'member' ? Object.keys(state.keys).length : 0
+        const keyCount = showsKeys && full && status === 'member' ? Object.keys(state.keys).length : 0
         return (
           <button
             type="button"
             key={id}
-            className={`${styles.card} ${styles[standing]} ${chosen ? styles.selected : ''}`}
+            className={`${styles.card} ${styles[status]} ${chosen ? styles.selected : ''}`}
             aria-pressed={chosen}
             aria-label={`Node ${id}: successor ${state.successor ?? 'nil'}, predecessor ${state.predecessor ?? 'nil'}`}
             onClick={() => onSelect(id)}
             data-card={id}
           >
             <span className={styles.head}>
-              <NodeChip address={id} tone={toneOfStanding(standing)} selected={chosen} />
+              <NodeChip address={id} tone={toneOfRingNodeStatus(status)} selected={chosen} />
               {keyCount > 0 && keyCount <= MAX_LISTED_KEYS ? (
                 <small className={styles.keys}>
                   {keyCount === 1 ? 'key' : 'keys'}
-                  <StoredKeys id={id} keys={state.keys} formatTooltip={formatKeysLabel} focus={focus} />
+                  <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysLabel} focus={focus} />
                 </small>
               ) : (
-                <small className={standing === 'member' ? styles.owned : undefined}>
-                  {standing === 'member' && (
+                <small className={status === 'member' ? styles.owned : undefined}>
+                  {status === 'member' && (
                     <span className={styles.owns}>{state.predecessor === null ? 'key range ' : 'owns '}</span>
                   )}
-                  {standing === 'member' ? ownedWords(id, state, size) : standing}
+                  {status === 'member' ? formatOwnedKeyRange(id, state, size) : status}
                 </small>
               )}
             </span>
-            <Pointer kind="successor" name="succ" id={id} state={state} focus={focus} />
-            <Pointer kind="predecessor" name="pred" id={id} state={state} focus={focus} />
+            <PointerRow kind="successor" name="succ" id={id} state={state} focus={focus} />
+            <PointerRow kind="predecessor" name="pred" id={id} state={state} focus={focus} />
           </button>
         )
       })}
@@ -87,7 +89,7 @@ export function NodeCards({
 }
 
 /** An invisible placeholder that keeps the cards below it in position. */
-function Free() {
+function EmptySlot() {
   return (
     <span className={`${styles.card} ${styles.free}`} aria-hidden="true">
       <span className={styles.head} />
@@ -97,7 +99,7 @@ function Free() {
   )
 }
 
-function Pointer({
+function PointerRow({
   kind,
   name,
   id,
@@ -124,21 +126,21 @@ function Pointer({
       {change === undefined ? (
         <b>{state[kind] ?? 'nil'}</b>
       ) : (
-        <ValueDiff before={pointerText(change.before)} after={pointerText(change.after)} />
+        <ValueDiff before={formatPointer(change.before)} after={formatPointer(change.after)} />
       )}
-      {kind === 'successor' && <Backups id={id} state={state} focus={focus} />}
+      {kind === 'successor' && <FurtherSuccessors id={id} state={state} focus={focus} />}
     </span>
   )
 }
 
 /** The successor list after its first entry. It is highlighted if the event changes it. */
-function Backups({ id, state, focus }: { id: DhtId; state: ChordState; focus: FrameFocus }) {
-  const { before, after } = successorLists(id, state, focus)
+function FurtherSuccessors({ id, state, focus }: { id: DhtId; state: ChordState; focus: FrameFocus }) {
+  const { before, after } = getSuccessorListChange(id, state, focus)
   const [old, rest] = [before.slice(1), after.slice(1)]
   if (rest.length === 0) return null
   // An old and a new successor leave space for only two more digits.
   if (findFocusedChange(focus, id, 'successor') !== undefined && String(rest[0]).length > 2) return null
   const changed = rest.length !== old.length || rest.some((one, i) => one !== old[i])
-  const room = ROOM - String(after[0]).length
-  return <small className={`${styles.rest} ${changed ? styles.changed : ''}`}>{listText(rest, room)}</small>
+  const maxLength = MAX_LIST_LENGTH - String(after[0]).length
+  return <small className={`${styles.rest} ${changed ? styles.changed : ''}`}>{formatIdList(rest, maxLength)}</small>
 }

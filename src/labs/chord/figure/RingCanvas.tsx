@@ -1,9 +1,9 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import { readThemeColors, useCanvasRepaintKey } from '../../../ui/look.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import type { RingScene } from '../drawing/ringScene.ts'
-import type { Layers } from '../layers.ts'
-import { paintRing, RING_COLOURS } from './paintRing.ts'
+import type { RingViewport } from '../drawing/ringScene.ts'
+import type { ChordLayers } from '../layers.ts'
+import { paintRingOnCanvas, RING_COLOR_TOKENS } from './paintRing.ts'
 
 /** Draws the static parts of a large ring. It repaints when the viewport or the theme changes, not at every step. */
 export const RingCanvas = memo(function RingCanvas({
@@ -11,9 +11,9 @@ export const RingCanvas = memo(function RingCanvas({
   size: { width, height },
   layers: { keys, ownership, pointers },
 }: {
-  scene: RingScene
+  scene: RingViewport
   size: ElementSize
-  layers: Pick<Layers, 'keys' | 'ownership' | 'pointers'>
+  layers: Pick<ChordLayers, 'keys' | 'ownership' | 'pointers'>
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const look = useCanvasRepaintKey()
@@ -25,7 +25,7 @@ export const RingCanvas = memo(function RingCanvas({
     context.canvas.width = Math.round(width * ratio)
     context.canvas.height = Math.round(height * ratio)
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
-    paintRing(context, scene, { keys, ownership, pointers }, readThemeColors(RING_COLOURS))
+    paintRingOnCanvas(context, scene, { keys, ownership, pointers }, readThemeColors(RING_COLOR_TOKENS))
   }, [scene, width, height, keys, ownership, pointers, look])
   return <canvas ref={canvas} style={{ width, height }} data-nodes={scene.snapshot.ids.length} />
 })

@@ -3,14 +3,14 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { curveToSvgPath, type Point } from '../../../scene/geometry.ts'
 import { RING_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from '../../../scene/ring.ts'
 import { layOutRingTicks } from '../../../scene/ringDial.ts'
-import { FINGER_LABEL, type FingerMark, labelWidth } from '../drawing/fingerMarks.ts'
-import type { ArcMark, KeyMark } from '../drawing/groundMarks.ts'
-import type { RingMarks } from '../drawing/marks.ts'
-import type { RouteMark } from '../drawing/messageMarks.ts'
-import type { NameMark, NewcomerMark, NodeMark } from '../drawing/nodeMarks.ts'
-import type { PointerMark } from '../drawing/pointerMarks.ts'
-import type { RingScene } from '../drawing/ringScene.ts'
-import { SlidingKeys, SwingingPath } from './Changes.tsx'
+import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from '../drawing/fingerMarks.ts'
+import type { KeyRangeArc, RingKeyShape } from '../drawing/groundMarks.ts'
+import type { ChordRingShapes } from '../drawing/marks.ts'
+import type { RouteHopShape } from '../drawing/messageMarks.ts'
+import type { JoiningNodeShape, RingNodeLabel, RingNodeShape } from '../drawing/nodeMarks.ts'
+import type { RingPointerArrow } from '../drawing/pointerMarks.ts'
+import type { RingViewport } from '../drawing/ringScene.ts'
+import { AnimatedKeyTransfer, AnimatedPointerPath } from './Changes.tsx'
 import styles from './RingFigure.module.css'
 
 /**
@@ -24,7 +24,7 @@ export const RingFigure = memo(function RingFigure({
   beneath,
   above,
 }: {
-  marks: RingMarks
+  marks: ChordRingShapes
   /** The node that the user has selected. Only this node gets a double circle. */
   chosen?: DhtId | undefined
   /** Moves the dial's labels inside the ring, to leave the outside to finger intervals. */
@@ -41,7 +41,7 @@ export const RingFigure = memo(function RingFigure({
         scene={marks.scene}
         isInner={hasInnerDial}
         named={[
-          ...[...marks.nodes.filter(layout.lettered ? isAny : isNamed), ...marks.names].map(({ id }) => id),
+          ...[...marks.nodes.filter(layout.lettered ? isAny : hasLabel), ...marks.names].map(({ id }) => id),
           ...(marks.newcomer ? [marks.newcomer.id] : []),
           ...(marks.paths ?? [])
             .filter(({ side }) => side === 'outside')
@@ -56,7 +56,7 @@ export const RingFigure = memo(function RingFigure({
       <Route route={marks.route} zoom={layout.zoom} />
       <Pointers pointers={marks.pointers} zoom={layout.zoom} />
       {above}
-      {marks.keyTransfer && <SlidingKeys handover={marks.keyTransfer} layout={layout} />}
+      {marks.keyTransfer && <AnimatedKeyTransfer handover={marks.keyTransfer} layout={layout} />}
       <FingerLabels fingers={marks.fingers} zoom={layout.zoom} />
       <Names names={marks.names} zoom={layout.zoom} />
       {marks.newcomer && <Newcomer mark={marks.newcomer} zoom={layout.zoom} />}
@@ -66,10 +66,10 @@ export const RingFigure = memo(function RingFigure({
 })
 
 const isAny = () => true
-const isNamed = ({ hasLabelInside, labelAt }: NodeMark) => hasLabelInside || labelAt !== undefined
+const hasLabel = ({ hasLabelInside, labelAt }: RingNodeShape) => hasLabelInside || labelAt !== undefined
 
-const isOutside = ({ kind, tone }: PointerMark) => kind === 'successor' && tone !== 'background'
-const spanText = ({ from, to }: PointerMark) => `${from}-${to}`
+const isOutside = ({ kind, tone }: RingPointerArrow) => kind === 'successor' && tone !== 'background'
+const spanText = ({ from, to }: RingPointerArrow) => `${from}-${to}`
 
 /**
  * Draws the ticks and their labels. The labeled identifiers and the pointers are passed as strings, so that `memo` sees
@@ -81,7 +81,7 @@ const Dial = memo(function Dial({
   named,
   pointers,
 }: {
-  scene: RingScene
+  scene: RingViewport
   isInner: boolean
   named: string
   pointers: string
@@ -118,7 +118,7 @@ const ARC_TONE = {
   moving: styles.arcMoving,
 } as const
 
-const Arcs = memo(function Arcs({ arcs, layout }: { arcs: readonly ArcMark[]; layout: RingLayout }) {
+const Arcs = memo(function Arcs({ arcs, layout }: { arcs: readonly KeyRangeArc[]; layout: RingLayout }) {
   return (
     <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
       {arcs.map((arc) => (
@@ -128,13 +128,13 @@ const Arcs = memo(function Arcs({ arcs, layout }: { arcs: readonly ArcMark[]; la
   )
 })
 
-const Keys = memo(function Keys({ keys, layout }: { keys: readonly KeyMark[]; layout: RingLayout }) {
+const Keys = memo(function Keys({ keys, layout }: { keys: readonly RingKeyShape[]; layout: RingLayout }) {
   const half = (keys.length > 80 ? 3 : 6.4) * layout.zoom
   return (
     <g className={styles.keys}>
       {keys.map(({ key, at, isLookupTarget, isIdentifierOnly }) => {
         const reach = isLookupTarget ? half * 1.5 : half
-        if (isIdentifierOnly) return <Identifier key={key} id={key} at={at} reach={reach / 2} />
+        if (isIdentifierOnly) return <IdentifierCross key={key} id={key} at={at} reach={reach / 2} />
         return (
           <path
             key={key}
@@ -151,7 +151,7 @@ const Keys = memo(function Keys({ keys, layout }: { keys: readonly KeyMark[]; la
 })
 
 /** Draws a cross at a lookup target where no key is stored. */
-function Identifier({ id, at: { x, y }, reach }: { id: DhtId; at: Point; reach: number }) {
+function IdentifierCross({ id, at: { x, y }, reach }: { id: DhtId; at: Point; reach: number }) {
   const across = 2 * reach
   return (
     <path
@@ -172,25 +172,25 @@ const POINTER_TONE = {
   wrong: styles.pointerWrong,
 } as const
 
-const Pointers = memo(function Pointers({ pointers, zoom }: { pointers: readonly PointerMark[]; zoom: number }) {
+const Pointers = memo(function Pointers({ pointers, zoom }: { pointers: readonly RingPointerArrow[]; zoom: number }) {
   return (
     <g strokeWidth={2 * zoom}>
       {pointers.map((pointer) => (
-        <SwingingPath
+        <AnimatedPointerPath
           key={pointer.name}
           swing={pointer.swing}
           data-pointer={`${pointer.kind} ${pointer.from} ${pointer.to}`}
           data-tone={pointer.tone}
           className={`${styles.pointer} ${styles[pointer.kind]} ${POINTER_TONE[pointer.tone]}`}
           d={pointer.path ?? (pointer.curve && curveToSvgPath(pointer.curve))}
-          markerEnd={`url(#${headOf(pointer)})`}
+          markerEnd={`url(#${arrowheadOf(pointer)})`}
         />
       ))}
     </g>
   )
 })
 
-function headOf({ kind, tone }: PointerMark): string {
+function arrowheadOf({ kind, tone }: RingPointerArrow): string {
   if (tone === 'new') return kind === 'successor' ? 'head-changed' : 'head-new'
   if (tone === 'background') return 'head-pale'
   if (tone === 'old') return 'head-old'
@@ -201,7 +201,7 @@ function headOf({ kind, tone }: PointerMark): string {
 const FINGER_TONE = { plain: '', new: styles.pointerNew, old: styles.pointerOld } as const
 const FINGER_HEAD = { plain: 'head-finger', new: 'head-changed', old: 'head-old' } as const
 
-const Fingers = memo(function Fingers({ fingers, zoom }: { fingers: readonly FingerMark[]; zoom: number }) {
+const Fingers = memo(function Fingers({ fingers, zoom }: { fingers: readonly FingerArrow[]; zoom: number }) {
   return (
     <g strokeWidth={1.75 * zoom}>
       {fingers.map(({ from, to, label, curve, tone }) => (
@@ -218,19 +218,19 @@ const Fingers = memo(function Fingers({ fingers, zoom }: { fingers: readonly Fin
   )
 })
 
-const isLabelled = ({ label }: FingerMark) => label !== ''
+const hasFingerLabel = ({ label }: FingerArrow) => label !== ''
 
 /** Drawn on top of all pointers, so that no line crosses a label. */
-const FingerLabels = memo(function FingerLabels({ fingers, zoom }: { fingers: readonly FingerMark[]; zoom: number }) {
+const FingerLabels = memo(function FingerLabels({ fingers, zoom }: { fingers: readonly FingerArrow[]; zoom: number }) {
   return (
     <g fontSize={14 * zoom}>
-      {fingers.filter(isLabelled).map(({ label, labelAt }) => (
+      {fingers.filter(hasFingerLabel).map(({ label, labelAt }) => (
         <g key={label} transform={`translate(${labelAt.x} ${labelAt.y})`} className={styles.fingerLabel}>
           <rect
-            x={-labelWidth(label, zoom) / 2}
-            y={(-FINGER_LABEL.height * zoom) / 2}
-            width={labelWidth(label, zoom)}
-            height={FINGER_LABEL.height * zoom}
+            x={-fingerLabelWidth(label, zoom) / 2}
+            y={(-FINGER_LABEL_SIZE.height * zoom) / 2}
+            width={fingerLabelWidth(label, zoom)}
+            height={FINGER_LABEL_SIZE.height * zoom}
           />
           <text dy="0.36em">{label}</text>
         </g>
@@ -239,7 +239,7 @@ const FingerLabels = memo(function FingerLabels({ fingers, zoom }: { fingers: re
   )
 })
 
-const Route = memo(function Route({ route, zoom }: { route: readonly RouteMark[]; zoom: number }) {
+const Route = memo(function Route({ route, zoom }: { route: readonly RouteHopShape[]; zoom: number }) {
   return (
     <g>
       {route.map(({ name, curve }) => (
@@ -257,7 +257,7 @@ const Route = memo(function Route({ route, zoom }: { route: readonly RouteMark[]
 })
 
 /** Draws the labels beside the nodes that are not in the current event. */
-const Names = memo(function Names({ names, zoom }: { names: readonly NameMark[]; zoom: number }) {
+const Names = memo(function Names({ names, zoom }: { names: readonly RingNodeLabel[]; zoom: number }) {
   return (
     <g fontSize={15 * zoom}>
       {names.map(({ id, at }) => (
@@ -270,13 +270,13 @@ const Names = memo(function Names({ names, zoom }: { names: readonly NameMark[];
 })
 
 /** Returns the font size of an identifier inside its node's circle. */
-function nameSize(radius: number, zoom: number): number {
+function labelFontSize(radius: number, zoom: number): number {
   return Math.max(13 * Math.max(1, zoom), Math.min(17 * zoom, radius * 0.94))
 }
 
 /** A node that is about to join. It has no `data-node` attribute, because it cannot be selected yet. */
-function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: NewcomerMark; zoom: number }) {
-  const size = nameAt === at ? nameSize(radius, zoom) : 15 * zoom
+function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: JoiningNodeShape; zoom: number }) {
+  const size = nameAt === at ? labelFontSize(radius, zoom) : 15 * zoom
   return (
     <g className={styles.newcomer} data-newcomer={id}>
       <title>Node {id} has not joined the ring yet</title>
@@ -288,7 +288,7 @@ function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: NewcomerMa
   )
 }
 
-function Nodes({ nodes, chosen, zoom }: { nodes: readonly NodeMark[]; chosen: DhtId | undefined; zoom: number }) {
+function Nodes({ nodes, chosen, zoom }: { nodes: readonly RingNodeShape[]; chosen: DhtId | undefined; zoom: number }) {
   return (
     <g>
       {nodes.map((node) => (
@@ -299,10 +299,10 @@ function Nodes({ nodes, chosen, zoom }: { nodes: readonly NodeMark[]; chosen: Dh
 }
 
 const Node = memo(
-  function Node({ node, isChosen, zoom }: { node: NodeMark; isChosen: boolean; zoom: number }) {
+  function Node({ node, isChosen, zoom }: { node: RingNodeShape; isChosen: boolean; zoom: number }) {
     const { id, at, radius, labelAt, status, active, selected } = node
-    const labelled = node.hasLabelInside || labelAt !== undefined
-    const size = labelAt ? 15 * zoom : nameSize(radius, zoom)
+    const isLabeled = node.hasLabelInside || labelAt !== undefined
+    const size = labelAt ? 15 * zoom : labelFontSize(radius, zoom)
     return (
       <g
         className={`${styles.node} ${styles[status]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
@@ -320,7 +320,7 @@ const Node = memo(
             d={`M${-radius} ${-radius}L${radius} ${radius}M${radius} ${-radius}L${-radius} ${radius}`}
           />
         )}
-        {labelled && (
+        {isLabeled && (
           <text
             className={`${styles.nodeLabel} ${labelAt ? styles.beside : ''}`}
             x={labelAt ? labelAt.x - at.x : 0}

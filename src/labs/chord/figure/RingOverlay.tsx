@@ -4,10 +4,10 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { FrameFocus } from '../../../scene/focus.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
-import { type CopyMark, copyMarks } from '../drawing/copyMarks.ts'
-import type { RingMarks } from '../drawing/marks.ts'
-import type { PathMark } from '../drawing/pathMarks.ts'
-import { startMarkAt } from '../drawing/startMark.ts'
+import { layOutRingReplicas, type RingReplicaShape } from '../drawing/copyMarks.ts'
+import type { ChordRingShapes } from '../drawing/marks.ts'
+import type { LookupHopShape } from '../drawing/pathMarks.ts'
+import { layOutFingerStart } from '../drawing/startMark.ts'
 import styles from './RingOverlay.module.css'
 
 /**
@@ -23,7 +23,7 @@ export function RingOverlay({
 }: {
   frame: Frame<unknown>
   focus: FrameFocus
-  marks: RingMarks
+  marks: ChordRingShapes
   config: ChordConfig
   /** Whether keys are shown. */
   keys: boolean
@@ -35,17 +35,17 @@ export function RingOverlay({
   const { layout } = scene
   const ids = nodes.map(({ id }) => id)
   const covered = new Set(marks.keys.filter((key) => key.covered).map(({ key }) => key))
-  const copies = keys ? copyMarks(world, focus, layout, ids, config.replicas, covered) : []
+  const copies = keys ? layOutRingReplicas(world, focus, layout, ids, config.replicas, covered) : []
   return (
     <g pointerEvents="none">
-      <Paths paths={paths} zoom={layout.zoom} />
+      <LookupPaths paths={paths} zoom={layout.zoom} />
       {hasFingerStart && <FingerStart frame={frame} layout={layout} marks={marks} />}
-      <Copies copies={copies} zoom={layout.zoom} />
+      <Replicas copies={copies} zoom={layout.zoom} />
     </g>
   )
 }
 
-function Paths({ paths, zoom }: { paths: readonly PathMark[]; zoom: number }) {
+function LookupPaths({ paths, zoom }: { paths: readonly LookupHopShape[]; zoom: number }) {
   return (
     <g>
       {paths.map(({ name, side, routing, path }) => (
@@ -75,10 +75,10 @@ function Paths({ paths, zoom }: { paths: readonly PathMark[]; zoom: number }) {
   )
 }
 
-function FingerStart({ frame, layout, marks }: { frame: Frame<unknown>; layout: RingLayout; marks: RingMarks }) {
-  const mark = startMarkAt(frame, layout, marks)
-  if (mark === undefined) return null
-  const { node, i, start, at, label } = mark
+function FingerStart({ frame, layout, marks }: { frame: Frame<unknown>; layout: RingLayout; marks: ChordRingShapes }) {
+  const marker = layOutFingerStart(frame, layout, marks)
+  if (marker === undefined) return null
+  const { node, i, start, at, label } = marker
   return (
     <g className={styles.start} data-finger-start={start}>
       <circle cx={at.x} cy={at.y} r={5 * layout.zoom} strokeWidth={2.5 * layout.zoom} />
@@ -101,16 +101,16 @@ function FingerStart({ frame, layout, marks }: { frame: Frame<unknown>; layout: 
   )
 }
 
-const COPY_TONE = { plain: '', come: styles.come, gone: styles.gone } as const
+const REPLICA_TONE = { plain: '', come: styles.come, gone: styles.gone } as const
 
-function Copies({ copies, zoom }: { copies: readonly CopyMark[]; zoom: number }) {
+function Replicas({ copies, zoom }: { copies: readonly RingReplicaShape[]; zoom: number }) {
   const half = 5.5 * zoom
   return (
     <g>
       {copies.map(({ node, key, at, side, kind, tone }) => (
         <g
           key={`${node} ${key}`}
-          className={`${styles.copy} ${kind === 'own' ? styles.own : styles.replica} ${COPY_TONE[tone]}`}
+          className={`${styles.copy} ${kind === 'own' ? styles.own : styles.replica} ${REPLICA_TONE[tone]}`}
           transform={`translate(${at.x} ${at.y})`}
           data-copy={`${key} ${node}`}
           data-kind={kind}

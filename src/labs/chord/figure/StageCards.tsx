@@ -5,12 +5,12 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FrameFocus } from '../../../scene/focus.ts'
 import { useView } from '../../../store/view.ts'
-import { aroundRing, cardPlaces, IN_COLUMN } from '../picture/cards.ts'
-import { standingsOf } from '../picture/ground.ts'
-import { NodeCards } from './NodeCards.tsx'
+import { assignNodeCardSlots, SLOTS_IN_COLUMN, slotsAroundRing } from '../picture/cards.ts'
+import { getRingNodeStatuses } from '../picture/ground.ts'
+import { ChordNodeCards } from './NodeCards.tsx'
 
 /** The cards of the clicked node and of the nodes in `focus`. */
-export function StageCards({
+export function ChordStageCards({
   frame,
   focus,
   size,
@@ -28,18 +28,18 @@ export function StageCards({
 }) {
   const select = useView((view) => view.select)
   const clicked = useView((view) => view.selected) as DhtId | undefined
-  const places = useMemo(
-    () => cardPlaces(frame, clicked, hasTwoColumns ? aroundRing(size) : IN_COLUMN, focus),
+  const slots = useMemo(
+    () => assignNodeCardSlots(frame, clicked, hasTwoColumns ? slotsAroundRing(size) : SLOTS_IN_COLUMN, focus),
     [frame, clicked, hasTwoColumns, size, focus],
   )
   return (
-    <NodeCards
-      slots={places}
+    <ChordNodeCards
+      slots={slots}
       world={frame as World<ChordState>}
       focus={focus}
-      statuses={standingsOf(
+      statuses={getRingNodeStatuses(
         frame,
-        places.filter((id) => id !== undefined),
+        slots.filter((id) => id !== undefined),
       )}
       selected={clicked}
       size={size}

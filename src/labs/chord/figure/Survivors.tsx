@@ -3,15 +3,15 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordLookupStatistics } from '../../../protocols/chord/reach.ts'
 import { type ChordSettings, chordSettingsOf } from '../../../protocols/chord/settings.ts'
-import { reachAt } from '../picture/reach.ts'
-import { ringMembers, ringsWords } from '../picture/rings.ts'
+import { getLookupStatistics } from '../picture/reach.ts'
+import { formatRingCount, formatRingMembers } from '../picture/rings.ts'
 import styles from './Survivors.module.css'
 
 /** The largest fraction of failed nodes that the experiment accepts. */
-const MOST_FAILED = 0.95
+const MAX_FAILED_FRACTION = 0.95
 
 /** Shows how many nodes are down and what percentage of lookups still reach the correct node (CS162 slide 30). */
-export function Survivors({
+export function LookupSuccessNotice({
   frame,
   scenario,
   broken = false,
@@ -22,10 +22,10 @@ export function Survivors({
   broken?: boolean
 }) {
   const down = frame.addresses.filter((address) => frame.status(address) === 'crashed').length
-  return down === 0 ? null : <Share frame={frame} scenario={scenario} down={down} broken={broken} />
+  return down === 0 ? null : <SuccessRate frame={frame} scenario={scenario} down={down} broken={broken} />
 }
 
-function Share({
+function SuccessRate({
   frame,
   scenario,
   down,
@@ -36,7 +36,7 @@ function Share({
   down: number
   broken: boolean
 }) {
-  const reach = reachAt(frame, scenario)
+  const reach = getLookupStatistics(frame, scenario)
   const members = frame.addresses.filter((address) => frame.status(address) !== 'stopped').length
   const found = reach?.found ?? 0
   const settings = chordSettingsOf(scenario)
@@ -46,13 +46,13 @@ function Share({
         {down.toLocaleString('en')} of {members.toLocaleString('en')} nodes down
         {broken ? (
           <>
-            : <b className={styles.broken}>{ringsWords(frame)}</b> {ringMembers(frame)}
+            : <b className={styles.broken}>{formatRingCount(frame)}</b> {formatRingMembers(frame)}
           </>
         ) : (
           <>
             {'; '}
             <a
-              href={experimentAddress(scenario, members, down)}
+              href={experimentUrl(scenario, members, down)}
               title="Open an experiment that measures lookups in many rings with crashed nodes, using finger tables and timeouts"
             >
               run the experiment
@@ -60,41 +60,41 @@ function Share({
           </>
         )}
       </span>
-      <span title={`${wayText(reach)} (${howWords(settings)})`}>
-        <b>{shareText(found)}</b> of lookups would reach the owner
+      <span title={`${describeSuccessRateMethod(reach)} (${describeRoutingSettings(settings)})`}>
+        <b>{formatLookupSuccessRate(found)}</b> of lookups would reach the owner
       </span>
     </p>
   )
 }
 
-type How = Pick<ChordSettings, 'routing' | 'successors' | 'waits'>
+type RoutingSettings = Pick<ChordSettings, 'routing' | 'successors' | 'waits'>
 
 /** Describes the settings that affect the success rate, such as "successors only, successor list of 1, no timeouts". */
-export function howWords({ routing, successors, waits }: How): string {
-  const by = routing === 'finger' ? 'finger tables' : 'successors only'
-  return `${by}, successor list of ${successors}, ${waits ? 'with timeouts' : 'no timeouts'}`
+export function describeRoutingSettings({ routing, successors, waits }: RoutingSettings): string {
+  const routingText = routing === 'finger' ? 'finger tables' : 'successors only'
+  return `${routingText}, successor list of ${successors}, ${waits ? 'with timeouts' : 'no timeouts'}`
 }
 
 /** Returns the URL of the failure experiment with the same ring size and fraction of failed nodes. */
-function experimentAddress(scenario: Scenario, nodes: number, down: number): string {
+function experimentUrl(scenario: Scenario, nodes: number, down: number): string {
   const { successors } = scenario.config as ChordConfig
   const query = new URLSearchParams({
     nodes: String(Math.max(2, nodes)),
     successors: String(successors),
-    failed: String(Math.min(MOST_FAILED, Math.round((1000 * down) / nodes) / 1000)),
+    failed: String(Math.min(MAX_FAILED_FRACTION, Math.round((1000 * down) / nodes) / 1000)),
   })
   return `#/chord/experiments/failures/${query}`
 }
 
 /** Describes how the success rate was measured. */
-export function wayText(reach: Pick<ChordLookupStatistics, 'complete'> | undefined): string {
+export function describeSuccessRateMethod(reach: Pick<ChordLookupStatistics, 'complete'> | undefined): string {
   return reach?.complete
     ? 'Measured by simulating a lookup of every key from every live node'
     : 'Measured by simulating a sample of lookups from the live nodes'
 }
 
 /** Formats a fraction such as "97.3%". It never rounds to 100% or 0%. */
-export function shareText(share: number): string {
+export function formatLookupSuccessRate(share: number): string {
   if (share === 1) return '100%'
   const percent = Math.min(99.9, Math.max(share === 0 ? 0 : 0.1, 100 * share))
   return `${percent.toFixed(1)}%`

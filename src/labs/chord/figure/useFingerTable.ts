@@ -2,8 +2,13 @@ import { useMemo, useState } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { frameFocus } from '../../../scene/focus.ts'
-import { type FingerHighlight, type FingerRange, type FingerTableModel, fingerTableAt } from '../picture/fingerTable.ts'
-import { fingerTableOwner } from '../picture/fingerTableOwner.ts'
+import {
+  buildFingerTableModel,
+  type FingerHighlight,
+  type FingerRange,
+  type FingerTableModel,
+} from '../picture/fingerTable.ts'
+import { findFingerTableOwner } from '../picture/fingerTableOwner.ts'
 
 /** The state that the finger table shares with its intervals and arrows on the ring. */
 export interface FingerTableView {
@@ -21,8 +26,8 @@ export function useFingerTable(
 ): FingerTableView | undefined {
   const table = useMemo(() => {
     const focus = frameFocus(frame)
-    const owner = fingerTableOwner(frame, focus, clicked)
-    return owner === undefined ? undefined : fingerTableAt(frame, focus, owner, bits)
+    const owner = findFingerTableOwner(frame, focus, clicked)
+    return owner === undefined ? undefined : buildFingerTableModel(frame, focus, owner, bits)
   }, [frame, clicked, bits])
   const [selection, setSelection] = useState<{ table: FingerTableModel; range: FingerRange }>()
   if (table === undefined) return undefined

@@ -12,12 +12,12 @@ import { useView } from '../../../store/view.ts'
 import { useStableValue } from '../../../ui/useKept.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
 import { type SizedLayout, useStageCamera } from '../../../ui/useStageCamera.ts'
-import { MOST_SVG, type RingScene, ringScene } from '../drawing/ringScene.ts'
-import { groundOf, isSameGround, keysOf, type RingGround } from '../picture/ground.ts'
+import { computeRingViewport, MAX_SVG_RING_ITEMS, type RingViewport } from '../drawing/ringScene.ts'
+import { buildRingSnapshot, isSameRingSnapshot, listStoredRingKeys, type RingSnapshot } from '../picture/ground.ts'
 
-const EMPTY: RingGround = { ids: [], statuses: [], successors: [], predecessors: [], stores: [] }
+const EMPTY: RingSnapshot = { ids: [], statuses: [], successors: [], predecessors: [], stores: [] }
 
-interface Stage {
+interface ViewportInput {
   readonly frame: Frame<unknown> | undefined
   readonly focus: FrameFocus | undefined
   readonly selected: DhtId | undefined
@@ -30,43 +30,46 @@ interface Stage {
 }
 
 /** Returns the ring as seen through the camera. The viewport object keeps its identity while only the event changes. */
-export function useRingScene(
+export function useRingViewport(
   box: RefObject<HTMLDivElement | null>,
-  { frame, focus, selected, layout, size, keys, table }: Stage,
+  { frame, focus, selected, layout, size, keys, table }: ViewportInput,
 ): {
-  readonly scene: RingScene | undefined
+  readonly scene: RingViewport | undefined
   /** Whether the ring is dense enough to allow zooming and panning. */
   readonly movable: boolean
   readonly hovered: DhtId | undefined
   readonly hover: ((id: Address | undefined) => void) | undefined
 } {
   const subject = useSession((session) => session.opened?.source.builtIn ?? session.opened?.scenario.title)
-  const now = useMemo(() => (frame && focus ? groundOf(frame, focus) : EMPTY), [frame, focus])
-  const ground = useStableValue(now, isSameGround)
-  const marks = useMemo(() => ground.ids.length + (keys ? keysOf(ground).length : 0), [ground, keys])
-  const movable = isRingDense(ground.ids.length) && !table
-  const painted = marks > MOST_SVG
+  const now = useMemo(() => (frame && focus ? buildRingSnapshot(frame, focus) : EMPTY), [frame, focus])
+  const snapshot = useStableValue(now, isSameRingSnapshot)
+  const itemCount = useMemo(
+    () => snapshot.ids.length + (keys ? listStoredRingKeys(snapshot).length : 0),
+    [snapshot, keys],
+  )
+  const movable = isRingDense(snapshot.ids.length) && !table
+  const usesCanvas = itemCount > MAX_SVG_RING_ITEMS
   const camera = useStageCamera(box, {
     subject,
     size,
     layout,
-    maxZoom: movable && layout ? maxRingZoom(layout, ground.ids.length) : 1,
-    mapToLayout: carry,
+    maxZoom: movable && layout ? maxRingZoom(layout, snapshot.ids.length) : 1,
+    mapToLayout: carryCameraOver,
     constrain: keepRing,
     anchor: () =>
       layout && selected !== undefined ? { point: ringPointOf(layout, selected), place: layout.centre } : undefined,
     handlesDoubleClick: useCallback((event) => (event.target as Element).closest('[data-node]') !== null, []),
   })
   const scene = useMemo(
-    () => layout && size && ringScene(ground, layout, camera, size, painted),
-    [ground, layout, camera, size, painted],
+    () => layout && size && computeRingViewport(snapshot, layout, camera, size, usesCanvas),
+    [snapshot, layout, camera, size, usesCanvas],
   )
   const [hovered, setHovered] = useState<DhtId>()
   const hover = useCallback((id: Address | undefined) => setHovered(id as DhtId | undefined), [])
-  return { scene, movable, hovered: painted ? hovered : undefined, hover: painted ? hover : undefined }
+  return { scene, movable, hovered: usesCanvas ? hovered : undefined, hover: usesCanvas ? hover : undefined }
 }
 
-function carry(
+function carryCameraOver(
   camera: Parameters<typeof transferRingCamera>[0],
   before: SizedLayout<RingLayout>,
   after: SizedLayout<RingLayout>,
@@ -86,15 +89,15 @@ function framed({ layout, size }: SizedLayout<RingLayout>) {
  * Pans to a node that the user selects by keyboard, table or card. With "Follow the active node" on, also pans to the
  * active node.
  */
-export function useInSight(inEvent: DhtId | undefined, layout: RingLayout | undefined): void {
+export function useKeepRingNodeVisible(activeNode: DhtId | undefined, layout: RingLayout | undefined): void {
   const { controls, following } = useCamera()
   const frame = useSession((session) => session.opened?.frame)
   const chosen = useView((view) => view.selected) as DhtId | undefined
   // biome-ignore lint/correctness/useExhaustiveDependencies: each frame anew, wherever the user has looked since
   useLayoutEffect(() => {
-    if (following && inEvent !== undefined && layout !== undefined)
-      controls?.reveal(ringPointOf(layout, inEvent), layout.centre)
-  }, [controls, following, inEvent, layout, frame])
+    if (following && activeNode !== undefined && layout !== undefined)
+      controls?.reveal(ringPointOf(layout, activeNode), layout.centre)
+  }, [controls, following, activeNode, layout, frame])
   useLayoutEffect(() => {
     if (typeof chosen === 'number' && layout !== undefined) controls?.reveal(ringPointOf(layout, chosen), layout.centre)
   }, [controls, chosen, layout])

@@ -6,47 +6,52 @@ import { startDrag } from '../../../store/hand.ts'
 import { DragGhostRing, DragGhostTag } from '../../../ui/hands/Ghost.tsx'
 import type { DragBehavior } from '../../../ui/hands/hold.ts'
 import type { MenuItem } from '../../../ui/Menu.tsx'
-import type { RingMarks } from '../drawing/marks.ts'
-import { indexOf } from '../picture/ground.ts'
-import { keyMoves, moveActions, moveSentence } from './nodeMove.ts'
+import type { ChordRingShapes } from '../drawing/marks.ts'
+import { findRingNodeIndex } from '../picture/ground.ts'
+import { createNodeMoveActions, findKeyOwnerChanges, narrateNodeMove } from './nodeMove.ts'
 
 /** A node that is dragged further than this from the ring snaps back. In pixels before zoom. */
-const OFF_RING = 90
+const SNAP_BACK_DISTANCE = 90
 /** An arrow key moves a node by one identifier, or by this many pixels if one identifier is too small to see. */
-const LEAST_STEP = 4
+const MIN_STEP_px = 4
 /** Further keys are not marked. The narration still counts them. */
-const MOST_MARKED = 200
+const MAX_MARKED_KEYS = 200
 
 /** Describes dragging a member along the ring, with a preview of the keys that would move. */
-export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: DhtId): DragBehavior<DhtId> | undefined {
-  if (snapshot.statuses[indexOf(snapshot, id) ?? -1] !== 'member') return undefined
+export function createRingNodeDrag(
+  { scene: { snapshot, layout }, keys }: ChordRingShapes,
+  id: DhtId,
+): DragBehavior<DhtId> | undefined {
+  if (snapshot.statuses[findRingNodeIndex(snapshot, id) ?? -1] !== 'member') return undefined
   const { size, zoom, radius, centre } = layout
-  const step = Math.max(1, Math.floor((LEAST_STEP * size) / (2 * Math.PI * radius)))
+  const step = Math.max(1, Math.floor((MIN_STEP_px * size) / (2 * Math.PI * radius)))
   return {
     title: `Move node ${id} along the ring`,
     start: id,
     targetAt: ({ to }) =>
-      Math.abs(distance(to, centre) - radius) > OFF_RING * zoom ? id : Math.round(ringIdAtPoint(layout, to)) % size,
-    adjacentTarget: (place, side) => (place + side * step + size) % size,
-    preview(place) {
-      const tag = <DragGhostTag at={ringPointOf(layout, place)} text={String(place)} height={38} zoom={zoom} />
-      if (indexOf(snapshot, place) !== undefined) {
+      Math.abs(distance(to, centre) - radius) > SNAP_BACK_DISTANCE * zoom
+        ? id
+        : Math.round(ringIdAtPoint(layout, to)) % size,
+    adjacentTarget: (newId, direction) => (newId + direction * step + size) % size,
+    preview(newId) {
+      const tag = <DragGhostTag at={ringPointOf(layout, newId)} text={String(newId)} height={38} zoom={zoom} />
+      if (findRingNodeIndex(snapshot, newId) !== undefined) {
         const says =
-          place === id
+          newId === id
             ? say`Move node ${nodeSegment(id)} along the ring to see which keys would get a new owner.`
-            : say`Identifier ${place} is already taken by node ${nodeSegment(place)}. Two nodes cannot share an identifier.`
+            : say`Identifier ${newId} is already taken by node ${nodeSegment(newId)}. Two nodes cannot share an identifier.`
         return { description: says, actions: [], ghost: tag }
       }
-      const moves = keyMoves(snapshot, id, place)
+      const moves = findKeyOwnerChanges(snapshot, id, newId)
       return {
-        description: moveSentence(id, place, moves),
-        actions: moveActions(snapshot, id, place),
+        description: narrateNodeMove(id, newId, moves),
+        actions: createNodeMoveActions(snapshot, id, newId),
         ghost: (
           <>
-            {moves.slice(0, MOST_MARKED).map(({ key }) => (
+            {moves.slice(0, MAX_MARKED_KEYS).map(({ key }) => (
               <DragGhostRing
                 key={key}
-                at={keys.find((mark) => mark.key === key)?.at ?? ringPointOf(layout, key)}
+                at={keys.find((shape) => shape.key === key)?.at ?? ringPointOf(layout, key)}
                 width={24 * zoom}
                 zoom={zoom}
               />
@@ -60,8 +65,8 @@ export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: D
 }
 
 /** Returns the menu item that starts the same drag from a node's menu. */
-export function moveItems(marks: RingMarks | undefined, id: DhtId): MenuItem[] {
-  if (marks === undefined || nodeHold(marks, id) === undefined) return []
+export function getMoveNodeMenuItems(shapes: ChordRingShapes | undefined, id: DhtId): MenuItem[] {
+  if (shapes === undefined || createRingNodeDrag(shapes, id) === undefined) return []
   return [
     {
       label: 'Move along the ring',

@@ -5,7 +5,7 @@ import { useSession } from '../../../store/session.ts'
 import { CodePane } from '../../../ui/CodePane.tsx'
 
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
-export function ChordCode() {
+export function ChordCodePane() {
   const idleProcedure = useSession(({ opened }) => (opened?.cursor === 0 ? firstProcedure(opened) : undefined))
   return idleProcedure === undefined ? <CodePane /> : <CodePane idleProcedure={idleProcedure} />
 }

@@ -8,38 +8,38 @@ import { ValueDiff } from '../../../ui/Diff.tsx'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
 import { NodeChip } from '../../../ui/NodeId.tsx'
 import { useMediaQuery } from '../../../ui/timeline/useMedia.ts'
-import { NameList } from '../../dht/NameList.tsx'
-import { StoredKeys } from '../../dht/StoredKeys.tsx'
-import { ActionBar } from '../ActionBar.tsx'
-import { HopsPlot } from '../figure/HopsPlot.tsx'
-import { Survivors } from '../figure/Survivors.tsx'
-import { nodeButtons } from '../nodeActions.ts'
-import { standingsOf } from '../picture/ground.ts'
-import { shownComparison } from '../picture/lookups.ts'
-import { useInspectedNode } from '../useInspectedNode.ts'
-import { ownedWords, toneOfStanding } from '../words.ts'
-import { MachineBars } from './MachineBars.tsx'
-import { SuccessorList } from './SuccessorList.tsx'
+import { HashedNameList } from '../../dht/NameList.tsx'
+import { StoredKeyList } from '../../dht/StoredKeys.tsx'
+import { ChordActionBar } from '../ActionBar.tsx'
+import { MeanHopsPlot } from '../figure/HopsPlot.tsx'
+import { LookupSuccessNotice } from '../figure/Survivors.tsx'
+import { getChordNodeButtons } from '../nodeActions.ts'
+import { getRingNodeStatuses } from '../picture/ground.ts'
+import { findVisibleLookupComparison } from '../picture/lookups.ts'
+import { useInspectedChordNode } from '../useInspectedNode.ts'
+import { formatOwnedKeyRange, toneOfRingNodeStatus } from '../words.ts'
+import { KeysPerMachineChart } from './MachineBars.tsx'
+import { SuccessorListFields } from './SuccessorList.tsx'
 
 /** Shows the state of one node and, in a ring with virtual nodes, the number of keys per machine. */
 export function ChordInspector() {
   const opened = useSession((session) => session.opened)
   return (
     <>
-      {opened && <MachineBars world={opened.frame as World<ChordState>} scenario={opened.scenario} />}
+      {opened && <KeysPerMachineChart world={opened.frame as World<ChordState>} scenario={opened.scenario} />}
       <NodePane />
     </>
   )
 }
 
 /** At this width, the stage has no space for statistics of the whole ring. */
-const PHONE = '(max-width: 559px)'
+const PHONE_MEDIA_QUERY = '(max-width: 559px)'
 
 /** The state of one node, before and after the event. */
 function NodePane() {
   const opened = useSession((session) => session.opened)
-  const onPhone = useMediaQuery(PHONE)
-  const id = useInspectedNode()
+  const onPhone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const id = useInspectedChordNode()
   if (opened === undefined) return null
   const config = opened.scenario.config as ChordConfig
   const world = opened.frame as World<ChordState>
@@ -51,46 +51,48 @@ function NodePane() {
     return (
       <EmptyInspector
         hint="Click a node to see its state."
-        smallScreenActions={<ActionBar config={config} frame={opened.frame} selected={undefined} />}
+        smallScreenActions={<ChordActionBar config={config} frame={opened.frame} selected={undefined} />}
         fields={(config.successors > 1 ? 6 : 4) + Number(hasKeyRange)}
       />
     )
   }
   const focus = frameFocus(opened.frame)
-  const standing = standingsOf(opened.frame, [id]).get(id) ?? 'down'
+  const status = getRingNodeStatuses(opened.frame, [id]).get(id) ?? 'down'
   return (
     <NodeInspector
       address={id}
-      tone={toneOfStanding(standing)}
+      tone={toneOfRingNodeStatus(status)}
       title={`Node ${id}`}
-      actions={nodeButtons(id, world)}
-      smallScreenActions={<ActionBar config={config} frame={opened.frame} selected={id} />}
+      actions={getChordNodeButtons(id, world)}
+      smallScreenActions={<ChordActionBar config={config} frame={opened.frame} selected={id} />}
       below={
         onPhone && (
           <>
-            <Survivors frame={opened.frame} scenario={opened.scenario} />
-            {shownComparison(opened.frame, config) && <HopsPlot frame={opened.frame} scenario={opened.scenario} />}
+            <LookupSuccessNotice frame={opened.frame} scenario={opened.scenario} />
+            {findVisibleLookupComparison(opened.frame, config) && (
+              <MeanHopsPlot frame={opened.frame} scenario={opened.scenario} />
+            )}
           </>
         )
       }
     >
-      <NameList />
-      <Pointer name="predecessor" id={id} state={state} focus={focus} />
-      <Pointer name="successor" id={id} state={state} focus={focus} />
-      {config.successors > 1 && <SuccessorList id={id} state={state} focus={focus} />}
+      <HashedNameList />
+      <PointerField name="predecessor" id={id} state={state} focus={focus} />
+      <PointerField name="successor" id={id} state={state} focus={focus} />
+      {config.successors > 1 && <SuccessorListFields id={id} state={state} focus={focus} />}
       {hasKeyRange && (
         <InspectorField title="Key range" name="owns">
-          {ownedWords(id, state, 2 ** config.bits)}
+          {formatOwnedKeyRange(id, state, 2 ** config.bits)}
         </InspectorField>
       )}
       <InspectorField title="Stored keys" name="keys">
-        <StoredKeys id={id} keys={state.keys} formatTooltip={formatKeysLabel} focus={focus} />
+        <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysLabel} focus={focus} />
       </InspectorField>
     </NodeInspector>
   )
 }
 
-function Pointer({
+function PointerField({
   name,
   id,
   state,

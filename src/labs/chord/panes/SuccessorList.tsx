@@ -5,21 +5,21 @@ import { ValueDiff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
 import { InspectorField } from '../../../ui/Inspector.tsx'
 import { NodeChip } from '../../../ui/NodeId.tsx'
-import { countThatFits, listText } from '../listText.ts'
-import { concatenationAt } from '../picture/concatenation.ts'
-import { successorLists } from '../picture/successorLists.ts'
+import { countFittingEntries, formatIdList } from '../listText.ts'
+import { findSuccessorListSource } from '../picture/concatenation.ts'
+import { getSuccessorListChange } from '../picture/successorLists.ts'
 
 /** The pane's width for one list in pixels, and the length of each list in an old → new pair in characters. */
-const ROOM = 272
-const ROOM_OF_TEXT = 12
+const LIST_WIDTH_px = 272
+const MAX_DIFF_LENGTH = 12
 /** The width of "and 3 more". */
-const MORE = 80
+const OVERFLOW_WIDTH_px = 80
 
 /** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
-export function SuccessorList({ id, state, focus }: { id: DhtId; state: ChordState; focus: FrameFocus }) {
-  const { before, after, changed } = successorLists(id, state, focus)
-  const pieces = concatenationAt(focus, id, after)
-  const shown = countThatFits(after.map(widthOf), ROOM, MORE)
+export function SuccessorListFields({ id, state, focus }: { id: DhtId; state: ChordState; focus: FrameFocus }) {
+  const { before, after, changed } = getSuccessorListChange(id, state, focus)
+  const pieces = findSuccessorListSource(focus, id, after)
+  const shown = countFittingEntries(after.map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)
   return (
     <>
       <InspectorField
@@ -29,7 +29,7 @@ export function SuccessorList({ id, state, focus }: { id: DhtId; state: ChordSta
         hint={`Successor list: ${after.join(', ') || 'empty'}`}
       >
         {changed ? (
-          <ValueDiff before={listText(before, ROOM_OF_TEXT)} after={listText(after, ROOM_OF_TEXT)} />
+          <ValueDiff before={formatIdList(before, MAX_DIFF_LENGTH)} after={formatIdList(after, MAX_DIFF_LENGTH)} />
         ) : (
           <>
             {after.slice(0, shown).map((one, i) => (
@@ -46,7 +46,7 @@ export function SuccessorList({ id, state, focus }: { id: DhtId; state: ChordSta
           <span className={pane.none}>–</span>
         ) : (
           <>
-            <b>{pieces.own.join(', ')}</b> + <b>{listText(pieces.list, ROOM_OF_TEXT)}</b>{' '}
+            <b>{pieces.own.join(', ')}</b> + <b>{formatIdList(pieces.list, MAX_DIFF_LENGTH)}</b>{' '}
             <small className={pane.none}>(node {pieces.from}’s list)</small>
           </>
         )}
@@ -56,6 +56,6 @@ export function SuccessorList({ id, state, focus }: { id: DhtId; state: ChordSta
 }
 
 /** Returns the width of a node's chip and the gap after it, in pixels. */
-function widthOf(id: DhtId): number {
+function chipWidth(id: DhtId): number {
   return 8 + Math.max(23, 9 + 8.2 * String(id).length)
 }

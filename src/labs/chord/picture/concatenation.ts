@@ -7,7 +7,7 @@ import type { FrameFocus } from '../../../scene/focus.ts'
  * The parts from which a node builds its new successor list: nodes that it already has pointers to, and the list in a
  * reply.
  */
-export interface Concatenation {
+export interface SuccessorListSource {
   readonly own: readonly DhtId[]
   readonly from: DhtId
   readonly list: readonly DhtId[]
@@ -19,16 +19,20 @@ export interface Concatenation {
  *
  * @param after the node's successor list after the step.
  */
-export function concatenationAt(focus: FrameFocus, id: DhtId, after: readonly DhtId[]): Concatenation | undefined {
+export function findSuccessorListSource(
+  focus: FrameFocus,
+  id: DhtId,
+  after: readonly DhtId[],
+): SuccessorListSource | undefined {
   const step = focus.lastStep
-  const list = step && listIn(step)
+  const list = step && receivedSuccessors(step)
   if (step === undefined || list === undefined || step.node !== id) return undefined
   const from = step.from as DhtId
   const head = after[0]
   return { own: head === undefined || head === from ? [from] : [head, from], from, list }
 }
 
-function listIn({ kind, input }: Step<unknown>): readonly DhtId[] | undefined {
+function receivedSuccessors({ kind, input }: Step<unknown>): readonly DhtId[] | undefined {
   if (kind !== 'message') return undefined
   const message = input as ChordMessage
   if (message.kind !== 'predecessor' && message.kind !== 'successors') return undefined

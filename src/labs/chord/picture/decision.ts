@@ -4,21 +4,21 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FingerRow } from './fingers.ts'
 
 /** The result of checking one finger in `closest_preceding_node`. */
-export type Tried = 'yes' | 'no' | 'dead' | 'untried'
+export type FingerCheckResult = 'yes' | 'no' | 'dead' | 'untried'
 
 /** A node's search for the next hop in the last step, reconstructed from the step's notes. */
-export interface Decision {
+export interface FingerSearch {
   /** The interval in which a finger must lie, such as "(80, 42)". */
   readonly interval: string
   /** The result for each distinct node that was checked, starting with the furthest finger. */
-  readonly tries: ReadonlyMap<DhtId, Exclude<Tried, 'untried'>>
+  readonly tries: ReadonlyMap<DhtId, Exclude<FingerCheckResult, 'untried'>>
 }
 
 /** Returns the search that the node performed in the frame's last step, or undefined if it performed none. */
-export function decisionAt(frame: Frame<unknown>, id: DhtId): Decision | undefined {
+export function findFingerSearch(frame: Frame<unknown>, id: DhtId): FingerSearch | undefined {
   const { last } = frame
   if (last?.node !== id) return undefined
-  const tries = new Map<DhtId, Exclude<Tried, 'untried'>>()
+  const tries = new Map<DhtId, Exclude<FingerCheckResult, 'untried'>>()
   let interval: string | undefined
   for (const { candidate, outcome } of last.notes as readonly FingerNote[]) {
     if (candidate === undefined) continue
@@ -29,19 +29,22 @@ export function decisionAt(frame: Frame<unknown>, id: DhtId): Decision | undefin
 }
 
 /** Returns the result for each finger. The search starts at the last finger and stops at the first match. */
-export function triedOf(rows: readonly FingerRow[], { tries }: Decision): Map<number, Tried> {
-  const found = new Map<number, Tried>()
+export function getFingerCheckResults(
+  rows: readonly FingerRow[],
+  { tries }: FingerSearch,
+): Map<number, FingerCheckResult> {
+  const found = new Map<number, FingerCheckResult>()
   let stopped = false
   for (const { i, after: finger } of rows.toSorted((a, b) => b.i - a.i)) {
     // Use the finger's new value, because the step changed the table before searching it.
-    const tried: Tried | undefined = stopped || finger === undefined ? undefined : tries.get(finger)
+    const tried: FingerCheckResult | undefined = stopped || finger === undefined ? undefined : tries.get(finger)
     found.set(i, tried ?? 'untried')
     stopped ||= tried === 'yes'
   }
   return found
 }
 
-export const TRIED_TEXT: Readonly<Record<Tried, string>> = {
+export const FINGER_CHECK_LABELS: Readonly<Record<FingerCheckResult, string>> = {
   yes: 'yes, chosen',
   no: 'no',
   dead: 'no reply',

@@ -3,9 +3,9 @@ import type { FingerNote } from '../../../protocols/chord/fingerNote.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { FrameFocus } from '../../../scene/focus.ts'
-import { joinedNodes } from './contacts.ts'
-import { decisionAt, type Tried, triedOf } from './decision.ts'
-import { type FingerRow, fingerRows, isChanged } from './fingers.ts'
+import { listJoinedChordNodes } from './contacts.ts'
+import { type FingerCheckResult, findFingerSearch, getFingerCheckResults } from './decision.ts'
+import { buildFingerRows, type FingerRow, isFingerChanged } from './fingers.ts'
 
 /** Consecutive fingers, by index. Both ends are included. */
 export interface FingerRange {
@@ -29,18 +29,23 @@ export interface FingerTableModel {
   /** The fingers that point to a live node, but no longer to the first node at or after their start. */
   readonly stale: ReadonlySet<number>
   /** Present if the node searches the table at this step: the interval, and the result for each finger. */
-  readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, Tried> } | undefined
+  readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, FingerCheckResult> } | undefined
   /** The fingers that this step is about. */
   readonly highlight: FingerHighlight | undefined
 }
 
-export function fingerTableAt(frame: Frame<unknown>, focus: FrameFocus, owner: DhtId, bits: number): FingerTableModel {
+export function buildFingerTableModel(
+  frame: Frame<unknown>,
+  focus: FrameFocus,
+  owner: DhtId,
+  bits: number,
+): FingerTableModel {
   const fingers = (frame.state(owner) as ChordState | undefined)?.fingers ?? []
-  const rows = fingerRows(owner, { fingers }, focus, bits)
+  const rows = buildFingerRows(owner, { fingers }, focus, bits)
   // A step that fills the table also searches it, to look up the next finger. The new entries matter more.
-  const decision = rows.some(isChanged) ? undefined : decisionAt(frame, owner)
-  const search = decision && { interval: decision.interval, results: triedOf(rows, decision) }
-  const joined = joinedNodes(frame)
+  const decision = rows.some(isFingerChanged) ? undefined : findFingerSearch(frame, owner)
+  const search = decision && { interval: decision.interval, results: getFingerCheckResults(rows, decision) }
+  const joined = listJoinedChordNodes(frame)
   const isStale = ({ start, after }: FingerRow) =>
     after !== undefined && frame.status(after) === 'up' && after !== findKeyOwner(start, joined)
   const stale = new Set(rows.filter(isStale).map(({ i }) => i))
@@ -48,18 +53,18 @@ export function fingerTableAt(frame: Frame<unknown>, focus: FrameFocus, owner: D
   const used =
     notes.findLast(({ line }) => line === 'fix.ask')?.fingerIndex ??
     rows.find(({ i }) => search?.results.get(i) === 'yes')?.i
-  const [first, last] = [rows.findIndex(isChanged), rows.findLastIndex(isChanged)]
+  const [first, last] = [rows.findIndex(isFingerChanged), rows.findLastIndex(isFingerChanged)]
   if (first >= 0) return { owner, rows, stale, search, highlight: { first, last, tone: 'changed' } }
   const highlight = used === undefined ? undefined : ({ first: used, last: used, tone: 'used' } as const)
   return { owner, rows, stale, search, highlight }
 }
 
-export const overlaps = (a: FingerRange, b: FingerRange): boolean => a.first <= b.last && b.first <= a.last
+export const fingerRangesOverlap = (a: FingerRange, b: FingerRange): boolean => a.first <= b.last && b.first <= a.last
 
 const MAX_STEPS_AHEAD = 5000
 
 /** Returns the later step at which a node's incomplete finger table becomes complete, if there is one. */
-export function tableCompletionStep(
+export function findFingerTableCompletion(
   { recording, cursor }: Frame<unknown>,
   { owner, rows }: FingerTableModel,
 ): number | undefined {

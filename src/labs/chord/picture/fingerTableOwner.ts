@@ -13,7 +13,7 @@ const MAX_STEPS_BACK = 256
  * Returns the node whose finger table is shown: the clicked node, or else the node that uses its table at this step.
  * Between such steps, the table stays with the node that started the latest join or lookup.
  */
-export function fingerTableOwner(
+export function findFingerTableOwner(
   frame: Frame<unknown>,
   focus: FrameFocus,
   clicked: DhtId | undefined,

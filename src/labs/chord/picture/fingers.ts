@@ -18,7 +18,7 @@ export interface FingerRow {
 }
 
 /** Returns a node's finger table at a frame, finger 0 first (slide 29; Stoica et al. 2003, table I). */
-export function fingerRows(
+export function buildFingerRows(
   id: DhtId,
   state: Pick<ChordState, 'fingers'>,
   focus: FrameFocus,
@@ -47,7 +47,7 @@ export interface FingerGroup {
 }
 
 /** Groups consecutive fingers with the same target, and skips fingers that are not set. */
-export function fingerGroups(rows: readonly FingerRow[]): FingerGroup[] {
+export function groupFingersByTarget(rows: readonly FingerRow[]): FingerGroup[] {
   const groups: FingerGroup[] = []
   for (const { i, before, after } of rows) {
     if (after === undefined) continue
@@ -60,21 +60,21 @@ export function fingerGroups(rows: readonly FingerRow[]): FingerGroup[] {
 }
 
 /** Returns the distinct nodes that fingers pointed to before the event but no longer do. */
-export function replacedFingers(rows: readonly FingerRow[]): DhtId[] {
+export function findReplacedFingerTargets(rows: readonly FingerRow[]): DhtId[] {
   const still = new Set(rows.map(({ after }) => after))
   const old = rows.flatMap(({ before, after }) => (before === undefined || before === after ? [] : [before]))
   return [...new Set(old)].filter((id) => !still.has(id))
 }
 
 /** Formats a group's indexes, such as "i = 5" or "i = 0 to 4". */
-export function groupText({ first, last }: FingerGroup): string {
+export function formatFingerGroup({ first, last }: FingerGroup): string {
   return first === last ? `i = ${first}` : `i = ${first} to ${last}`
 }
 
 /** Formats the calculation of a finger's start: "80 + 16", or "144 mod 128" if the sum wraps around. */
-export function startText(id: DhtId, i: number, bits: number): string {
+export function formatFingerStart(id: DhtId, i: number, bits: number): string {
   const sum = id + 2 ** i
   return sum < 2 ** bits ? `${id} + ${2 ** i}` : `${sum} mod ${2 ** bits}`
 }
 
-export const isChanged = ({ before, after }: Pick<FingerRow, 'before' | 'after'>): boolean => before !== after
+export const isFingerChanged = ({ before, after }: Pick<FingerRow, 'before' | 'after'>): boolean => before !== after

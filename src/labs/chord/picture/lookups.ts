@@ -14,11 +14,11 @@ import type {
 import type { DhtLookupResult } from '../../../protocols/dht/answers.ts'
 import { countLookupHops, formatHopCount, lookupPathToOwner } from '../../../protocols/dht/answers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { MOST_SVG } from '../drawing/ringScene.ts'
-import { type WrongAnswer, wrongAnswerOf } from './wrongAnswer.ts'
+import { MAX_SVG_RING_ITEMS } from '../drawing/ringScene.ts'
+import { findWrongLookupResult, type WrongLookupResult } from './wrongAnswer.ts'
 
 /** The progress of a lookup at a frame. */
-export interface ShownLookup {
+export interface ChordLookupProgress {
   readonly operation: OperationId
   readonly routing: ChordRouting
   /** The nodes visited so far, beginning with the starting node. A finished lookup ends with the owner. */
@@ -27,17 +27,17 @@ export interface ShownLookup {
   /** `failed` means that no node was left to try. */
   readonly state: 'pending' | 'found' | 'failed'
   /** Set if the lookup ended at a node that does not own the key. */
-  readonly wrong?: WrongAnswer | undefined
+  readonly wrong?: WrongLookupResult | undefined
   /** Distinguishes this lookup from an earlier one with the same routing, such as "again, after node 20 crashed". */
   readonly repeatNote?: string
 }
 
 /** Lookups of the same key from the same node. The frame's event belongs to one of them. */
-export interface Comparison {
+export interface LookupComparison {
   readonly key: DhtId
   readonly from: DhtId
   /** At most two lookups. A lookup with fingers comes before a lookup with successors only. */
-  readonly lookups: readonly ShownLookup[]
+  readonly lookups: readonly ChordLookupProgress[]
 }
 
 /**
@@ -45,15 +45,15 @@ export interface Comparison {
  * other routing method. Returns undefined if there is no other lookup and the current lookup does not specify its
  * routing.
  */
-export function comparisonAt(frame: Frame<unknown>, config: ChordConfig): Comparison | undefined {
-  const current = operationOf(frame)
+export function findLookupComparison(frame: Frame<unknown>, config: ChordConfig): LookupComparison | undefined {
+  const current = findCurrentOperation(frame)
   const operations = frame.operations.filter(({ description }) => (description as ChordOperation).do === 'lookup')
   const event = operations.find(({ id }) => id === current)
   if (event === undefined) return undefined
   const { key, from } = event.description as ChordOperation
   const same = operations.filter(({ description }) => {
-    const asked = description as ChordOperation
-    return asked.key === key && asked.from === from
+    const request = description as ChordOperation
+    return request.key === key && request.from === from
   })
   const routingOf = ({ description }: UserOperation) => (description as ChordOperation).routing ?? config.routing
   const others = same.filter((one) => one !== event)
@@ -63,15 +63,15 @@ export function comparisonAt(frame: Frame<unknown>, config: ChordConfig): Compar
   const lookups = both
     .sort((a, b) => Number(routingOf(a) !== 'finger') - Number(routingOf(b) !== 'finger') || a.id - b.id)
     .map((one, i, [first]) => {
-      const shown = shownLookup(frame, one, routingOf(one))
+      const shown = getLookupProgress(frame, one, routingOf(one))
       const isAgain = i === 1 && first !== undefined && routingOf(first) === shown.routing
-      return isAgain ? { ...shown, repeatNote: againWords(frame, first, one) } : shown
+      return isAgain ? { ...shown, repeatNote: describeRepeat(frame, first, one) } : shown
     })
   return { key, from, lookups }
 }
 
 /** Describes a repeated lookup by the nodes that crashed since the first lookup. */
-function againWords(frame: Frame<unknown>, first: UserOperation, second: UserOperation): string {
+function describeRepeat(frame: Frame<unknown>, first: UserOperation, second: UserOperation): string {
   const crashed = new Set<DhtId>()
   for (let at = frame.cursor; at > 0; at--) {
     const step = frame.recording.step(at)
@@ -88,32 +88,32 @@ function againWords(frame: Frame<unknown>, first: UserOperation, second: UserOpe
  * Returns the comparison to show. Rings that are large enough for a canvas get none, because the numbered paths would
  * overlap.
  */
-export function shownComparison(frame: Frame<unknown>, config: ChordConfig): Comparison | undefined {
-  return frame.addresses.length > MOST_SVG ? undefined : comparisonAt(frame, config)
+export function findVisibleLookupComparison(frame: Frame<unknown>, config: ChordConfig): LookupComparison | undefined {
+  return frame.addresses.length > MAX_SVG_RING_ITEMS ? undefined : findLookupComparison(frame, config)
 }
 
 /**
  * The maximum length of the cause chain to follow. Each message of a lookup causes the next message and its
  * acknowledgment.
  */
-const MOST_CAUSES = 64
+const MAX_CAUSE_DEPTH = 64
 
 /** Returns the wrong result of the lookup that the last step belongs to. Later, unrelated steps do not show it. */
-export function wrongAnswerAt(frame: Frame<unknown>): WrongAnswer | undefined {
-  const id = operationBehind(frame, frame.last)
+export function findCurrentWrongLookup(frame: Frame<unknown>): WrongLookupResult | undefined {
+  const id = findCausingOperation(frame, frame.last)
   const operation = frame.operations.find((one) => one.id === id)
-  return operation && wrongAnswerOf(frame, operation)
+  return operation && findWrongLookupResult(frame, operation)
 }
 
 /** Returns the operation that the last step belongs to, or else the operation of the next step. */
-function operationOf(frame: Frame<unknown>): OperationId | undefined {
-  return operationBehind(frame, frame.last) ?? queryOf(frame.next)?.operation
+function findCurrentOperation(frame: Frame<unknown>): OperationId | undefined {
+  return findCausingOperation(frame, frame.last) ?? queryOf(frame.next)?.operation
 }
 
 /** Returns the operation that a step belongs to, following the chain of causes if necessary. */
-function operationBehind(frame: Frame<unknown>, last: Step<unknown> | undefined): OperationId | undefined {
+function findCausingOperation(frame: Frame<unknown>, last: Step<unknown> | undefined): OperationId | undefined {
   let step = last
-  for (let i = 0; step !== undefined && i < MOST_CAUSES; i++) {
+  for (let i = 0; step !== undefined && i < MAX_CAUSE_DEPTH; i++) {
     const { kind, node, time_us, input, causedBy } = step
     // A command with a key starts an operation. A maintenance command does not.
     if (kind === 'command' && 'key' in (input as ChordCommand))
@@ -135,12 +135,16 @@ function queryIn(message: ChordMessage): ChordQuery | undefined {
   return 'query' in message ? message.query : undefined
 }
 
-function shownLookup(frame: Frame<unknown>, operation: UserOperation, routing: ChordRouting): ShownLookup {
+function getLookupProgress(
+  frame: Frame<unknown>,
+  operation: UserOperation,
+  routing: ChordRouting,
+): ChordLookupProgress {
   const { id } = operation
   const answer = operation.result as DhtLookupResult | undefined
   if (answer !== undefined && answer.owner !== null) {
     const path = lookupPathToOwner(answer.owner, answer.path)
-    const wrong = wrongAnswerOf(frame, operation)
+    const wrong = findWrongLookupResult(frame, operation)
     return { operation: id, routing, path, hops: countLookupHops(answer.owner, answer), state: 'found', wrong }
   }
   const path = answer?.path ?? pathSoFar(frame, operation)
@@ -152,13 +156,13 @@ function shownLookup(frame: Frame<unknown>, operation: UserOperation, routing: C
  */
 function pathSoFar(frame: Frame<unknown>, { id, node }: UserOperation): readonly DhtId[] {
   let longest: readonly DhtId[] = [node as DhtId]
-  const take = (query: ChordQuery | undefined) => {
+  const consider = (query: ChordQuery | undefined) => {
     if (query?.operation === id && query.path.length > longest.length) longest = query.path
   }
-  for (const { message } of frame.inFlight) take(queryIn(message as ChordMessage))
-  take(queryOf(frame.last))
+  for (const { message } of frame.inFlight) consider(queryIn(message as ChordMessage))
+  consider(queryOf(frame.last))
   if (longest.length > 1) return longest
-  for (const address of frame.addresses) waitingAt(frame, address as DhtId).forEach(take)
+  for (const address of frame.addresses) waitingAt(frame, address as DhtId).forEach(consider)
   return longest
 }
 
@@ -171,11 +175,11 @@ function waitingAt(frame: Frame<unknown>, address: DhtId): readonly ChordQuery[]
  * Formats a lookup's progress, such as "Fingers: 3 hops", "Successors only: 2 hops so far" or "Fingers: 1 hop, wrong
  * result (node 38 owns key 30)".
  */
-export function lookupText({ routing, hops, state, wrong, repeatNote }: ShownLookup): string {
-  const by = routing === 'finger' ? 'Fingers' : 'Successors only'
-  const how = repeatNote === undefined ? by : `${by} ${repeatNote}`
-  if (state === 'failed') return `${how}: failed after ${formatHopCount(hops)}`
+export function formatLookupProgress({ routing, hops, state, wrong, repeatNote }: ChordLookupProgress): string {
+  const routingText = routing === 'finger' ? 'Fingers' : 'Successors only'
+  const label = repeatNote === undefined ? routingText : `${routingText} ${repeatNote}`
+  if (state === 'failed') return `${label}: failed after ${formatHopCount(hops)}`
   if (wrong !== undefined)
-    return `${how}: ${formatHopCount(hops)}, wrong result (node ${wrong.owner} owns key ${wrong.key})`
-  return `${how}: ${formatHopCount(hops)}${state === 'found' ? '' : ' so far'}`
+    return `${label}: ${formatHopCount(hops)}, wrong result (node ${wrong.owner} owns key ${wrong.key})`
+  return `${label}: ${formatHopCount(hops)}${state === 'found' ? '' : ' so far'}`
 }

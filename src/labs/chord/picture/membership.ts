@@ -3,7 +3,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 
 /** A step at which a node becomes a member or stops being one. */
-interface Turn {
+interface MembershipChange {
   readonly step: number
   readonly member: boolean
 }
@@ -11,46 +11,46 @@ interface Turn {
 /** The membership changes in the part of a recording that has been scanned so far. */
 interface Memberships {
   scannedSteps: number
-  readonly changes: Map<DhtId, Turn[]>
+  readonly changes: Map<DhtId, MembershipChange[]>
 }
 
-const found = new WeakMap<FrameSource<unknown>, Memberships>()
+const cache = new WeakMap<FrameSource<unknown>, Memberships>()
 
 /**
  * Returns whether a node is a member of the ring. A node becomes a member once it has both neighbors, and stays a
  * member if it later loses its predecessor. The current state alone cannot distinguish that case from a joining node,
  * so this function scans the history.
  */
-export function isMember({ recording, cursor }: Frame<unknown>, id: DhtId): boolean {
-  return turnBefore(membershipsOf(recording, cursor), id, cursor) ?? wasMember(recording, id)
+export function isRingMember({ recording, cursor }: Frame<unknown>, id: DhtId): boolean {
+  return membershipAt(membershipsOf(recording, cursor), id, cursor) ?? wasInitialMember(recording, id)
 }
 
 function membershipsOf(recording: FrameSource<unknown>, cursor: number): Memberships {
-  const memberships = found.get(recording) ?? { scannedSteps: 0, changes: new Map<DhtId, Turn[]>() }
-  found.set(recording, memberships)
+  const memberships = cache.get(recording) ?? { scannedSteps: 0, changes: new Map<DhtId, MembershipChange[]>() }
+  cache.set(recording, memberships)
   const { changes } = memberships
   while (memberships.scannedSteps < cursor) {
     const step = recording.step(++memberships.scannedSteps)
     if (step?.after === undefined || step.node === null) continue
     const id = step.node as DhtId
-    const before = changes.get(id)?.at(-1)?.member ?? wasMember(recording, id)
+    const before = changes.get(id)?.at(-1)?.member ?? wasInitialMember(recording, id)
     const { successor, predecessor } = step.after as ChordState
-    const knowsBoth = successor === id || (successor !== null && predecessor !== null)
-    const member = knowsBoth || (before && successor !== null)
+    const hasBothNeighbors = successor === id || (successor !== null && predecessor !== null)
+    const member = hasBothNeighbors || (before && successor !== null)
     if (member === before) continue
-    const own = changes.get(id) ?? []
-    own.push({ step: step.index, member })
-    changes.set(id, own)
+    const nodeChanges = changes.get(id) ?? []
+    nodeChanges.push({ step: step.index, member })
+    changes.set(id, nodeChanges)
   }
   return memberships
 }
 
-function turnBefore({ changes }: Memberships, id: DhtId, cursor: number): boolean | undefined {
+function membershipAt({ changes }: Memberships, id: DhtId, cursor: number): boolean | undefined {
   return changes.get(id)?.findLast(({ step }) => step <= cursor)?.member
 }
 
 /** The nodes of the initial ring are members. */
-function wasMember(recording: FrameSource<unknown>, id: DhtId): boolean {
+function wasInitialMember(recording: FrameSource<unknown>, id: DhtId): boolean {
   const state = recording.stateAt(id, 0) as ChordState | undefined
   return state !== undefined && state.successor !== null
 }

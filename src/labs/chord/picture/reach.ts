@@ -6,21 +6,22 @@ import { type ChordLookupStatistics, measureChordLookups } from '../../../protoc
 import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
 
 /** Cached per frame, because several components show the same statistics. */
-const reaches = new WeakMap<Frame<unknown>, Map<ChordRouting, ChordLookupStatistics | undefined>>()
+const cache = new WeakMap<Frame<unknown>, Map<ChordRouting, ChordLookupStatistics | undefined>>()
 
 /**
  * Returns the success rate and hop counts of lookups in a frame's ring, using the given routing method or else the
  * scenario's.
  */
-export function reachAt(
+export function getLookupStatistics(
   frame: Frame<unknown>,
   scenario: Scenario,
   routing?: ChordRouting,
 ): ChordLookupStatistics | undefined {
   const settings = chordSettingsOf(scenario)
-  const by = routing ?? settings.routing
-  const known = reaches.get(frame) ?? new Map<ChordRouting, ChordLookupStatistics | undefined>()
-  reaches.set(frame, known)
-  if (!known.has(by)) known.set(by, measureChordLookups(frame as World<ChordState>, { ...settings, routing: by }))
-  return known.get(by)
+  const method = routing ?? settings.routing
+  const byRouting = cache.get(frame) ?? new Map<ChordRouting, ChordLookupStatistics | undefined>()
+  cache.set(frame, byRouting)
+  if (!byRouting.has(method))
+    byRouting.set(method, measureChordLookups(frame as World<ChordState>, { ...settings, routing: method }))
+  return byRouting.get(method)
 }

@@ -7,7 +7,7 @@ import { isRingDense } from '../../../scene/ringNodes.ts'
 const POINTERS = ['successor', 'predecessor'] as const
 
 /** The pointers that are highlighted at the end of a run. */
-export interface RunChanges {
+export interface RunPointerChanges {
   /**
    * The baseline for the changes. After a crash, the baseline is the crash, because the repair may restore the initial
    * pointers.
@@ -17,7 +17,7 @@ export interface RunChanges {
 }
 
 /** Returns undefined if no pointer of a live node has changed, or if the ring is too dense to draw all changes. */
-export function runChangesAt(frame: Frame<unknown>): RunChanges | undefined {
+export function findRunPointerChanges(frame: Frame<unknown>): RunPointerChanges | undefined {
   if (isRingDense(frame.addresses.length)) return undefined
   const { recording } = frame
   let baseline = frame.cursor

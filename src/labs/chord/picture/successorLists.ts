@@ -7,7 +7,7 @@ import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
  * Returns a node's successor list before and after the event, nearest first. The two lists are equal if the event does
  * not change it.
  */
-export function successorLists(
+export function getSuccessorListChange(
   id: DhtId,
   state: ChordState,
   focus: FrameFocus,

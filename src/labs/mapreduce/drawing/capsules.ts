@@ -7,53 +7,59 @@ import { formatKeyValuePair, formatNounCount } from '../../../protocols/mapreduc
 import { type BezierCurve, pointOnCurve } from '../../../scene/geometry.ts'
 import { byMessageImportance, type MessageAppearance, visibleMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
-import type { JobPicture } from '../picture/picture.ts'
-import { valuesIn } from '../picture/trail.ts'
-import { curveOf, type Surroundings } from './curves.ts'
-import { cut } from './fit.ts'
-import { type Box, boxIn, type JobLayout } from './layout.ts'
-import { partitionRows, wordsOfPartition } from './partitions.ts'
-import { capsuleText, wayOf } from './places.ts'
+import type { JobViewModel } from '../picture/picture.ts'
+import { findValuesForKey } from '../picture/trail.ts'
+import { type JobMessageAnchors, jobMessageCurve } from './curves.ts'
+import { truncateToCharCount } from './fit.ts'
+import { type FigureRect, type JobLayout, jobCellBox } from './layout.ts'
+import { layOutPartitionPairs, layOutPartitionRows } from './partitions.ts'
+import { findJobMessagePath, shortJobMessageLabel } from './places.ts'
 
 /** The height of a message capsule, the width of one character and the padding, in pixels before zoom. */
 const CAPSULE = { height: 28, character: 9.05, padding: 22 } as const
 /** A longer label does not fit between the columns. */
-const MOST_CHARACTERS = 16
+const MAX_LABEL_LENGTH = 16
 /** If more messages than this are in flight, only the current message and the next message keep their labels. */
-const MOST_WORDS = 10
+const MAX_LABELED_MESSAGES = 10
 
 /**
  * Lays out the messages in flight. Each capsule is placed so that it covers no other capsule and no node, if possible.
  */
-export function capsulesOf(
+export function layOutJobMessages(
   frame: Frame<unknown>,
-  picture: JobPicture,
-  around: Surroundings,
+  viewModel: JobViewModel,
+  anchors: JobMessageAnchors,
   followed?: FollowedWord,
 ): DrawnMessage[] {
   // Sort by importance, because capsules that are placed earlier get better positions.
   const order = visibleMessages(frame)
-    .filter(({ record }) => around.layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece')
+    .filter(({ record }) => anchors.layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece')
     .sort((a, b) => byMessageImportance(a.look, b.look))
-  const crowded = order.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MOST_WORDS
-  const drawn = order.map(({ record, look: usual }, i): Unplaced => {
+  const crowded =
+    order.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MAX_LABELED_MESSAGES
+  const drawn = order.map(({ record, look: defaultLook }, i): UnplacedCapsule => {
     const message = record.message as MapReduceMessage
-    const own = followed && pieceWith(message, followed.word)
-    const look = followed?.isNarrated && own === undefined ? { ...usual, tone: 'waiting' as const } : usual
-    const keepsWords = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
-    const small = !keepsWords && (crowded || around.layout.scale === 'tiles' || isHeartbeat(message))
-    const words = cut(own ?? wordsOf(message), MOST_CHARACTERS)
+    const own = followed && labelForFollowedWord(message, followed.word)
+    const look = followed?.isNarrated && own === undefined ? { ...defaultLook, tone: 'waiting' as const } : defaultLook
+    const keepsLabel = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
+    const small = !keepsLabel && (crowded || anchors.layout.scale === 'tiles' || isHeartbeat(message))
+    const words = truncateToCharCount(own ?? capsuleLabel(message), MAX_LABEL_LENGTH)
     return {
       id: record.id,
       look,
-      curve: curveOf(wayOf({ from: record.from, to: record.to, message }, picture), around),
+      curve: jobMessageCurve(findJobMessagePath({ from: record.from, to: record.to, message }, viewModel), anchors),
       words,
       keys: own === undefined ? keysIn(message) : [...new Set([followed?.word ?? '', ...keysIn(message)])],
       small,
       width: small ? 11 : words.length * CAPSULE.character + CAPSULE.padding,
     }
   })
-  const rests = placeCapsules(drawn, around, written(picture, around.layout), besideShuffle(picture, around.layout))
+  const positions = placeCapsules(
+    drawn,
+    anchors,
+    boxesWithText(viewModel, anchors.layout),
+    textBesideShuffle(viewModel, anchors.layout),
+  )
   return drawn
     .map(({ id, look, curve, words, keys, small, width }, i) => ({
       ...look,
@@ -61,14 +67,14 @@ export function capsulesOf(
       label: words,
       words: keys,
       curve,
-      rest: rests[i] as number,
-      width: width * around.layout.zoom,
+      rest: positions[i] as number,
+      width: width * anchors.layout.zoom,
       small,
     }))
     .reverse() // The most important message is drawn last, on top of the others.
 }
 
-interface Unplaced {
+interface UnplacedCapsule {
   readonly id: MessageId
   readonly look: MessageAppearance
   readonly curve: BezierCurve
@@ -92,46 +98,47 @@ function keysIn(message: MapReduceMessage): readonly string[] {
  * Returns the followed word with its values in a shuffle message, or undefined if the message does not contain the
  * word.
  */
-function pieceWith(message: MapReduceMessage, word: string): string | undefined {
+function labelForFollowedWord(message: MapReduceMessage, word: string): string | undefined {
   if (message.kind !== 'piece' || message.piece === null) return undefined
-  const values = valuesIn(message.piece.data, encodeUtf8(word))
+  const values = findValuesForKey(message.piece.data, encodeUtf8(word))
   return values.length === 0 ? undefined : `${word} ${values.map(displayPairValue).join(', ')}`
 }
 
 /** Returns the label of a message. A shuffle message lists its pairs if they fit, and otherwise gives their number. */
-function wordsOf(message: MapReduceMessage): string {
-  if (message.kind !== 'piece' || message.piece === null) return capsuleText(message, mapReduceMessageLabel(message))
+function capsuleLabel(message: MapReduceMessage): string {
+  if (message.kind !== 'piece' || message.piece === null)
+    return shortJobMessageLabel(message, mapReduceMessageLabel(message))
   if (message.piece.records > 3) return `${message.piece.records.toLocaleString('en')} pairs`
   const words = parsePairs(message.piece.data).map(([word, value]) =>
     formatKeyValuePair(decodeUtf8(word), displayPairValue(value)),
   )
   const all = words.join(', ')
-  return all.length <= MOST_CHARACTERS ? all : formatNounCount(message.piece.records, 'pair')
+  return all.length <= MAX_LABEL_LENGTH ? all : formatNounCount(message.piece.records, 'pair')
 }
 
 /** Returns the boxes that contain text. A capsule should avoid covering them. */
-function written({ splits, maps, reduces }: JobPicture, layout: JobLayout): Box[] {
+function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayout): FigureRect[] {
   const boxes = [
-    ...splits.map(({ index }) => boxIn(layout, 'split', index)),
-    ...maps.map(({ index }) => boxIn(layout, 'map', index)),
-    ...maps.map(({ index, partitions }) => partitions && boxIn(layout, 'partition', index)),
-    ...reduces.map(({ index }) => boxIn(layout, 'reduce', index)),
+    ...splits.map(({ index }) => jobCellBox(layout, 'split', index)),
+    ...maps.map(({ index }) => jobCellBox(layout, 'map', index)),
+    ...maps.map(({ index, partitions }) => partitions && jobCellBox(layout, 'partition', index)),
+    ...reduces.map(({ index }) => jobCellBox(layout, 'reduce', index)),
   ]
   return boxes.filter((box) => box !== undefined)
 }
 
 /** Returns the areas of the text on both sides of the shuffle gap, which is narrower than a capsule. */
-function besideShuffle({ maps, reduces }: JobPicture, layout: JobLayout): Box[] {
+function textBesideShuffle({ maps, reduces }: JobViewModel, layout: JobLayout): FigureRect[] {
   const height = layout.fontSizes.mono
   const pairs = maps.flatMap((map) =>
-    partitionRows(map, layout).flatMap((row) => {
+    layOutPartitionRows(map, layout).flatMap((row) => {
       const partition = map.partitions?.[row.reducer]
-      return partition === undefined ? [] : wordsOfPartition(partition, row, layout)
+      return partition === undefined ? [] : layOutPartitionPairs(partition, row, layout)
     }),
   )
   return [
     ...pairs.map(({ x, y, width }) => ({ x, y: y - height, width, height })),
-    ...reduces.flatMap(({ index }) => boxIn(layout, 'reduce', index) ?? []),
+    ...reduces.flatMap(({ index }) => jobCellBox(layout, 'reduce', index) ?? []),
   ]
 }
 
@@ -142,35 +149,35 @@ export interface FollowedWord {
 }
 
 /** The positions that a capsule may take, as fractions of its path, best first. */
-const RESTS = [
+const CANDIDATE_POSITIONS = [
   0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.22, 0.78, 0.14, 0.86, 0.1, 0.9, 0.3, 0.7, 0.38, 0.62, 0.46,
   0.54,
 ]
 
 function placeCapsules(
-  drawn: readonly Unplaced[],
-  { layout, chips, titles }: Surroundings,
-  words: readonly Box[],
-  data: readonly Box[],
+  drawn: readonly UnplacedCapsule[],
+  { layout, chips, titles }: JobMessageAnchors,
+  words: readonly FigureRect[],
+  data: readonly FigureRect[],
 ): number[] {
-  const taken: Box[] = []
+  const taken: FigureRect[] = []
   const fixed = [...chips.values()]
   return drawn.map(({ curve, small, width }) => {
     const [w, h] = [width * layout.zoom, (small ? 11 : CAPSULE.height) * layout.zoom]
-    const boxAt = (t: number): Box => {
+    const boxAt = (t: number): FigureRect => {
       const { x, y } = pointOnCurve(curve, t)
       return { x: x - w / 2, y: y - h / 2, width: w, height: h }
     }
     let best = { rest: 0.5, cost: Number.POSITIVE_INFINITY }
-    for (const rest of RESTS) {
+    for (const rest of CANDIDATE_POSITIONS) {
       const box = boxAt(rest)
       const cost =
-        10 * taken.reduce((sum, other) => sum + overlap(box, other), 0) +
-        fixed.reduce((sum, other) => sum + overlap(box, other), 0) +
-        5 * titles.reduce((sum, other) => sum + overlap(box, other), 0) +
-        4 * data.reduce((sum, other) => sum + overlap(box, other), 0) +
-        0.3 * words.reduce((sum, other) => sum + overlap(box, other), 0) +
-        outside(box, layout.size.width)
+        10 * taken.reduce((sum, other) => sum + overlapArea(box, other), 0) +
+        fixed.reduce((sum, other) => sum + overlapArea(box, other), 0) +
+        5 * titles.reduce((sum, other) => sum + overlapArea(box, other), 0) +
+        4 * data.reduce((sum, other) => sum + overlapArea(box, other), 0) +
+        0.3 * words.reduce((sum, other) => sum + overlapArea(box, other), 0) +
+        areaOutsideStage(box, layout.size.width)
       if (cost < best.cost) best = { rest, cost }
       if (cost === 0) break
     }
@@ -180,7 +187,7 @@ function placeCapsules(
 }
 
 /** Returns the area in which two boxes overlap, including a small margin around them. */
-function overlap(a: Box, b: Box): number {
+function overlapArea(a: FigureRect, b: FigureRect): number {
   const space = 3
   const wide = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) + space
   const high = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) + space
@@ -188,6 +195,6 @@ function overlap(a: Box, b: Box): number {
 }
 
 /** Returns the area of a box that lies beyond the left or right edge of the stage. */
-function outside({ x, width, height }: Box, stage: number): number {
+function areaOutsideStage({ x, width, height }: FigureRect, stage: number): number {
   return (Math.max(0, 4 - x) + Math.max(0, x + width - stage + 4)) * height
 }

@@ -1,22 +1,22 @@
 /** The columns that hold boxes. The shuffle lies between the partitions and the reducers. */
-export type Column = 'split' | 'map' | 'partition' | 'reduce' | 'output'
+export type JobColumn = 'split' | 'map' | 'partition' | 'reduce' | 'output'
 
-export const COLUMNS: readonly Column[] = ['split', 'map', 'partition', 'reduce', 'output']
+export const JOB_COLUMNS: readonly JobColumn[] = ['split', 'map', 'partition', 'reduce', 'output']
 
 /** The relative width of each column, and of the gap after it. */
-export type Widths = Readonly<Record<Column, { readonly width: number; readonly gap: number }>>
+export type JobColumnWidths = Readonly<Record<JobColumn, { readonly width: number; readonly gap: number }>>
 
 /** The kind of data in a job: words and counts, a list of pairs, or the results of custom functions. */
-export type Content = 'words' | 'pairs' | 'custom'
+export type JobContentKind = 'words' | 'pairs' | 'custom'
 
 /** Each set of widths for a wide stage adds up to this total, at which 13 px text fits. */
-export const BASE_WIDTH = 784
+export const BASE_JOB_WIDTH_PX = 784
 
 function widths(
   [split, map, partition, reduce, output]: readonly [number, number, number, number, number],
   shuffle: number,
   gap = 10,
-): Widths {
+): JobColumnWidths {
   return {
     split: { width: split, gap },
     map: { width: map, gap },
@@ -27,9 +27,9 @@ function widths(
 }
 
 /** The widths for a stage that is too small to show the pairs that map emits. */
-export const COMPACT_WIDTHS = widths([130, 124, 200, 220, 120], 116, 20)
+export const COMPACT_COLUMN_WIDTHS = widths([130, 124, 200, 220, 120], 116, 20)
 
-const WIDTHS: Readonly<Record<Content, Widths>> = {
+const WIDTHS: Readonly<Record<JobContentKind, JobColumnWidths>> = {
   words: widths([84, 194, 182, 156, 78], 60),
   pairs: widths([64, 186, 162, 184, 74], 84),
   custom: widths([108, 156, 136, 172, 126], 56),
@@ -38,5 +38,5 @@ const WIDTHS: Readonly<Record<Content, Widths>> = {
 /** The split column is wider when each split lists the workers that store it. */
 const WORDS_WITH_NODES = widths([106, 190, 164, 156, 78], 60)
 
-export const widthsFor = (content: Content, hasNodes: boolean): Widths =>
+export const columnWidthsFor = (content: JobContentKind, hasNodes: boolean): JobColumnWidths =>
   content === 'words' && hasNodes ? WORDS_WITH_NODES : WIDTHS[content]

@@ -1,39 +1,40 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { BezierCurve, Point } from '../../../scene/geometry.ts'
-import { type Box, boxIn, type JobLayout } from './layout.ts'
-import type { Place, Way } from './places.ts'
-import type { ChipPlace } from './strip.ts'
+import { type FigureRect, type JobLayout, jobCellBox } from './layout.ts'
+import type { JobEndpoint, JobMessagePath } from './places.ts'
+import type { NodeChipBox } from './strip.ts'
 
 /** The positions of the elements that messages travel between. */
-export interface Surroundings {
+export interface JobMessageAnchors {
   readonly layout: JobLayout
-  readonly chips: ReadonlyMap<Address, ChipPlace>
+  readonly chips: ReadonlyMap<Address, NodeChipBox>
   /** The row of a map task's output for one reducer. */
-  readonly partition: (map: number, reducer: number) => Box | undefined
+  readonly partition: (map: number, reducer: number) => FigureRect | undefined
   /** The boxes of the column headings. */
-  readonly titles: readonly Box[]
+  readonly titles: readonly FigureRect[]
   /** The box of a replica, while the input is being written. */
-  readonly replica: (split: number, worker: string) => Box | undefined
+  readonly replica: (split: number, worker: string) => FigureRect | undefined
   /** The box of a task's tile, if the job is drawn as tiles. */
-  readonly tile: (kind: 'map' | 'reduce', index: number) => Box | undefined
+  readonly tile: (kind: 'map' | 'reduce', index: number) => FigureRect | undefined
 }
 
 /** The gap between the tip of an arrow and its target. */
-const SHORT = 5
+const ARROW_GAP_PX = 5
 /** The horizontal distance between a box and a curve that comes down to it from the nodes, in pixels before zoom. */
-const BESIDE = 64
+const SIDE_OFFSET_PX = 64
 /** The horizontal distance from the box at which that curve passes between two column headings. */
-const BETWEEN = 6
+const HEADING_OFFSET_PX = 6
 
 /** Returns the curve of a message between its two endpoints. */
-export function curveOf({ from, to }: Way, around: Surroundings): BezierCurve {
-  if (from.at === 'node' && to.at === 'node') return overStrip(from.address, to.address, around)
-  if (from.at === 'node') return fromStrip(from.address, to, around)
-  if (to.at === 'node') return reversed(fromStrip(to.address, from, around))
-  const [a, b] = [boxOf(from, around), boxOf(to, around)]
-  if (from.at === 'partition') return shuffleCurve(a, entry(to, from, b, around), around.layout.zoom)
-  if (to.at === 'partition') return reversed(shuffleCurve(b, entry(from, to, a, around), around.layout.zoom))
-  return acrossGap(a, b, around.layout)
+export function jobMessageCurve({ from, to }: JobMessagePath, anchors: JobMessageAnchors): BezierCurve {
+  if (from.at === 'node' && to.at === 'node') return curveBetweenNodes(from.address, to.address, anchors)
+  if (from.at === 'node') return curveFromNode(from.address, to, anchors)
+  if (to.at === 'node') return reversed(curveFromNode(to.address, from, anchors))
+  const [a, b] = [endpointBox(from, anchors), endpointBox(to, anchors)]
+  if (from.at === 'partition') return shuffleCurve(a, shuffleEndPoint(to, from, b, anchors), anchors.layout.zoom)
+  if (to.at === 'partition')
+    return reversed(shuffleCurve(b, shuffleEndPoint(from, to, a, anchors), anchors.layout.zoom))
+  return curveAcrossGap(a, b, anchors.layout)
 }
 
 function reversed({ from, control, control2, to }: BezierCurve): BezierCurve {
@@ -42,25 +43,25 @@ function reversed({ from, control, control2, to }: BezierCurve): BezierCurve {
     : { from: to, control: control2, control2: control, to: from }
 }
 
-const middle = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
+const middle = ({ x, y, width, height }: FigureRect): Point => ({ x: x + width / 2, y: y + height / 2 })
 
 /** Returns the box of an endpoint. Falls back to the top left corner of the columns if the endpoint is not drawn. */
-export function boxOf(place: Place, around: Surroundings): Box {
-  const { layout } = around
-  const fallback: Box = { x: layout.margin, y: layout.top, width: 0, height: 0 }
-  switch (place.at) {
+export function endpointBox(endpoint: JobEndpoint, anchors: JobMessageAnchors): FigureRect {
+  const { layout } = anchors
+  const fallback: FigureRect = { x: layout.margin, y: layout.top, width: 0, height: 0 }
+  switch (endpoint.at) {
     case 'node':
-      return around.chips.get(place.address) ?? fallback
+      return anchors.chips.get(endpoint.address) ?? fallback
     case 'split':
     case 'map':
-      return boxIn(layout, place.at, place.index) ?? around.tile('map', place.index) ?? fallback
+      return jobCellBox(layout, endpoint.at, endpoint.index) ?? anchors.tile('map', endpoint.index) ?? fallback
     case 'replica':
-      return around.replica(place.split, place.worker) ?? around.chips.get(place.worker) ?? fallback
+      return anchors.replica(endpoint.split, endpoint.worker) ?? anchors.chips.get(endpoint.worker) ?? fallback
     case 'partition':
-      return around.partition(place.map, place.reducer) ?? around.tile('map', place.map) ?? fallback
+      return anchors.partition(endpoint.map, endpoint.reducer) ?? anchors.tile('map', endpoint.map) ?? fallback
     case 'reduce':
     case 'output':
-      return boxIn(layout, place.at, place.index) ?? around.tile('reduce', place.index) ?? fallback
+      return jobCellBox(layout, endpoint.at, endpoint.index) ?? anchors.tile('reduce', endpoint.index) ?? fallback
     case 'backup':
       return layout.backup
   }
@@ -70,7 +71,7 @@ export function boxOf(place: Place, around: Surroundings): Box {
  * Returns the curve between two nodes. It is straight between neighbors, and otherwise passes under the nodes in
  * between.
  */
-function overStrip(from: Address, to: Address, { chips, layout }: Surroundings): BezierCurve {
+function curveBetweenNodes(from: Address, to: Address, { chips, layout }: JobMessageAnchors): BezierCurve {
   const [a, b] = [chips.get(from), chips.get(to)]
   if (a === undefined || b === undefined) return straight({ x: 0, y: 0 }, { x: 0, y: 0 })
   const right = b.x > a.x
@@ -79,7 +80,7 @@ function overStrip(from: Address, to: Address, { chips, layout }: Surroundings):
   )
   if (!passed && a !== b && a.y === b.y) {
     const start = { x: right ? a.x + a.width : a.x, y: middle(a).y }
-    const end = { x: right ? b.x - SHORT : b.x + b.width + SHORT, y: middle(b).y }
+    const end = { x: right ? b.x - ARROW_GAP_PX : b.x + b.width + ARROW_GAP_PX, y: middle(b).y }
     return straight(start, end)
   }
   const [start, end] = [middle(a), middle(b)]
@@ -92,7 +93,7 @@ function overStrip(from: Address, to: Address, { chips, layout }: Surroundings):
     from: { x: start.x - aside, y: a.y + a.height },
     control: { x: start.x + (end.x - start.x) * 0.25 - aside, y: deep },
     control2: { x: start.x + (end.x - start.x) * 0.75 + aside, y: deep },
-    to: { x: end.x + aside, y: b.y + b.height + SHORT },
+    to: { x: end.x + aside, y: b.y + b.height + ARROW_GAP_PX },
   }
 }
 
@@ -104,28 +105,28 @@ function straight(from: Point, to: Point): BezierCurve {
  * Returns a curve from a node, down a gap between the columns, to the side of a box near its top. It enters a reducer
  * from the left.
  */
-function fromStrip(address: Address, place: Place, around: Surroundings): BezierCurve {
-  const { layout, chips } = around
+function curveFromNode(address: Address, endpoint: JobEndpoint, anchors: JobMessageAnchors): BezierCurve {
+  const { layout, chips } = anchors
   const chip = chips.get(address)
-  const box = boxOf(place, around)
+  const box = endpointBox(endpoint, anchors)
   const start = chip === undefined ? { x: layout.margin, y: 0 } : { x: middle(chip).x, y: chip.y + chip.height }
-  if (place.at === 'node' || layout.scale === 'tiles') {
-    const end = { x: middle(box).x, y: box.y - SHORT }
+  if (endpoint.at === 'node' || layout.scale === 'tiles') {
+    const end = { x: middle(box).x, y: box.y - ARROW_GAP_PX }
     return { from: start, control: { x: end.x, y: layout.corridorY }, to: end }
   }
   // The arrow between two replicas is at half their height, so this curve ends higher. A replica is also narrower than
   // its column heading.
-  const isReplica = place.at === 'replica'
+  const isReplica = endpoint.at === 'replica'
   const y = box.y + Math.min(box.height / (isReplica ? 4 : 2), 32 * layout.zoom)
-  const fromLeft = (place.at === 'reduce' || place.at === 'backup') && layout.part !== 'output'
+  const fromLeft = (endpoint.at === 'reduce' || endpoint.at === 'backup') && layout.part !== 'output'
   // The curve comes down far enough from the box that a capsule does not cover the box.
-  const aside = BESIDE * layout.zoom
+  const aside = SIDE_OFFSET_PX * layout.zoom
   const gap = fromLeft ? box.x - aside : box.x + box.width + aside
-  const end = { x: fromLeft ? box.x - SHORT : box.x + box.width + SHORT, y }
+  const end = { x: fromLeft ? box.x - ARROW_GAP_PX : box.x + box.width + ARROW_GAP_PX, y }
   const ys = [start.y, layout.corridorY + 4, layout.corridorY, end.y] as const
   const edge = fromLeft ? box.x : box.x + box.width
-  const between = edge + (fromLeft ? -1 : isReplica ? 2 : 1) * BETWEEN * layout.zoom
-  const x = controlFor(between, layout.titleY - 5 * layout.zoom, [start.x, gap, end.x], ys)
+  const between = edge + (fromLeft ? -1 : isReplica ? 2 : 1) * HEADING_OFFSET_PX * layout.zoom
+  const x = firstControlX(between, layout.titleY - 5 * layout.zoom, [start.x, gap, end.x], ys)
   const { margin, size } = layout
   return {
     from: start,
@@ -142,7 +143,7 @@ function fromStrip(address: Address, place: Place, around: Surroundings): Bezier
  * @param xs the x coordinates of the start, the second control point and the end.
  * @param ys the y coordinates of all four points.
  */
-function controlFor(
+function firstControlX(
   x: number,
   y: number,
   [start, control2, end]: readonly [number, number, number],
@@ -164,26 +165,26 @@ function cubic(t: number, a: number, b: number, c: number, d: number): number {
 }
 
 /** Returns a straight line across the gap between two neighboring boxes in a row. */
-function acrossGap(a: Box, b: Box, layout: JobLayout): BezierCurve {
+function curveAcrossGap(a: FigureRect, b: FigureRect, layout: JobLayout): BezierCurve {
   const right = b.x > a.x
   const low = Math.min(a.y + a.height, b.y + b.height) - Math.min(20 * layout.zoom, a.height / 2)
   const sameRow = Math.abs(middle(a).y - middle(b).y) < 2
-  const y = (box: Box) => (sameRow && a.height > 40 ? low : middle(box).y)
+  const y = (box: FigureRect) => (sameRow && a.height > 40 ? low : middle(box).y)
   return straight(
     { x: right ? a.x + a.width : a.x, y: y(a) },
-    { x: right ? b.x - SHORT : b.x + b.width + SHORT, y: y(b) },
+    { x: right ? b.x - ARROW_GAP_PX : b.x + b.width + ARROW_GAP_PX, y: y(b) },
   )
 }
 
 /** Returns the curve from a partition to its reducer. The curve is horizontal at both ends. */
-export function shuffleCurve(from: Box, to: Point, zoom: number): BezierCurve {
+export function shuffleCurve(from: FigureRect, to: Point, zoom: number): BezierCurve {
   const start = { x: from.x + from.width, y: middle(from).y }
   const reach = (to.x - start.x) * 0.5
   return {
     from: start,
     control: { x: start.x + reach, y: start.y },
     control2: { x: to.x - reach, y: to.y },
-    to: { x: to.x - SHORT * zoom, y: to.y },
+    to: { x: to.x - ARROW_GAP_PX * zoom, y: to.y },
   }
 }
 
@@ -191,14 +192,19 @@ export function shuffleCurve(from: Box, to: Point, zoom: number): BezierCurve {
  * Returns the point on a reducer's left edge where a map task's data arrives. The points lie below the title, in the
  * order of the map tasks.
  */
-export function hookOf(box: Box, map: number, maps: number, zoom: number): Point {
+export function reducerEntryPoint(box: FigureRect, map: number, maps: number, zoom: number): Point {
   const above = Math.min(30 * zoom, box.height * 0.3)
-  const room = box.height - above - Math.min(14 * zoom, box.height * 0.15)
-  return { x: box.x, y: box.y + above + room * ((map + 0.5) / maps) }
+  const availableHeight = box.height - above - Math.min(14 * zoom, box.height * 0.15)
+  return { x: box.x, y: box.y + above + availableHeight * ((map + 0.5) / maps) }
 }
 
-function entry(reduce: Place, partition: Place, box: Box, { layout }: Surroundings): Point {
+function shuffleEndPoint(
+  reduce: JobEndpoint,
+  partition: JobEndpoint,
+  box: FigureRect,
+  { layout }: JobMessageAnchors,
+): Point {
   const isTile = layout.scale === 'tiles'
   if (isTile || partition.at !== 'partition' || reduce.at !== 'reduce') return { x: box.x, y: middle(box).y }
-  return hookOf(box, partition.map, layout.rows.length, layout.zoom)
+  return reducerEntryPoint(box, partition.map, layout.rows.length, layout.zoom)
 }

@@ -8,20 +8,20 @@ import {
 } from '../../../protocols/mapreduce/state.ts'
 import type { FrameFocus } from '../../../scene/focus.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
-import { phaseOf } from '../picture/phase.ts'
-import { type JobPicture, workersIn } from '../picture/picture.ts'
-import { capsulesOf, type FollowedWord } from './capsules.ts'
-import type { Surroundings } from './curves.ts'
-import { type Box, boxIn, type JobLayout } from './layout.ts'
-import { partitionRow } from './partitions.ts'
-import { type Place, wayOf } from './places.ts'
-import { type ShuffleMark, shuffleMarks } from './shuffle.ts'
-import { type ChipPlace, placeChips } from './strip.ts'
-import { type Tiles, tilesOf } from './tiles.ts'
-import { type Title, titlesOf } from './titles.ts'
+import { currentJobPhase } from '../picture/phase.ts'
+import { type JobViewModel, listWorkerNames } from '../picture/picture.ts'
+import { type FollowedWord, layOutJobMessages } from './capsules.ts'
+import type { JobMessageAnchors } from './curves.ts'
+import { type FigureRect, type JobLayout, jobCellBox } from './layout.ts'
+import { findPartitionRowBox } from './partitions.ts'
+import { findJobMessagePath, type JobEndpoint } from './places.ts'
+import { layOutShuffleLines, type ShuffleLineShape } from './shuffle.ts'
+import { layOutNodeChips, type NodeChipBox } from './strip.ts'
+import { type JobTiles, layOutJobTiles } from './tiles.ts'
+import { type JobColumnHeading, layOutColumnHeadings } from './titles.ts'
 
 /** A node in the row above the columns. */
-export interface ChipMark extends ChipPlace {
+export interface JobNodeChip extends NodeChipBox {
   readonly status: 'up' | 'down'
   /** The slowdown factor. 1 means normal speed. */
   readonly slow: number
@@ -30,45 +30,45 @@ export interface ChipMark extends ChipPlace {
 }
 
 /** A replica of an input block, drawn while the input is being written. */
-export interface ReplicaMark extends Box {
+export interface InputReplicaShape extends FigureRect {
   readonly split: number
   readonly worker: string
   readonly stored: boolean
 }
 
 /** Everything that the job figure draws for one frame. */
-export interface JobDrawing {
-  readonly viewModel: JobPicture
+export interface JobFrameLayout {
+  readonly viewModel: JobViewModel
   readonly layout: JobLayout
-  readonly chips: readonly ChipMark[]
+  readonly chips: readonly JobNodeChip[]
   /** The column headings. */
-  readonly titles: readonly Title[]
-  readonly replicas: readonly ReplicaMark[]
-  readonly shuffle: readonly ShuffleMark[]
+  readonly titles: readonly JobColumnHeading[]
+  readonly replicas: readonly InputReplicaShape[]
+  readonly shuffle: readonly ShuffleLineShape[]
   /** Undefined if the tasks are drawn as boxes. */
-  readonly tiles: Tiles | undefined
+  readonly tiles: JobTiles | undefined
   /** The elements that the current event involves, keyed by `jobEndpointKey`. */
   readonly active: ReadonlySet<string>
   readonly messages: readonly DrawnMessage[]
 }
 
 /** Positions the contents of one frame within the job's column layout. */
-export function drawJob(
+export function layOutJobFrame(
   frame: Frame<unknown>,
   focus: FrameFocus,
-  picture: JobPicture,
+  viewModel: JobViewModel,
   layout: JobLayout,
   selected: Address | undefined,
   combiner = false,
   followed?: FollowedWord,
-): JobDrawing {
+): JobFrameLayout {
   const world = frame as Frame<MapReduceState>
   const services = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER].filter(
     (address) => world.status(address) !== undefined,
   )
-  const places = layout.hasNodes ? placeChips(layout, services, workersIn(world)) : []
+  const chipPositions = layout.hasNodes ? layOutNodeChips(layout, services, listWorkerNames(world)) : []
   const inFocus = new Set(focus.nodes)
-  const chips = places.map((place): ChipMark => {
+  const chips = chipPositions.map((place): JobNodeChip => {
     const state = world.state(place.address)
     return {
       ...place,
@@ -78,38 +78,38 @@ export function drawJob(
       selected: place.address === selected,
     }
   })
-  const replicas = replicaMarks(picture, layout)
-  const tiles = layout.scale === 'tiles' ? tilesOf(picture, layout) : undefined
-  const titles = titlesOf(layout, combiner, replicas.length > 0, phaseOf(picture, frame.last))
-  const around: Surroundings = {
+  const replicas = layOutReplicas(viewModel, layout)
+  const tiles = layout.scale === 'tiles' ? layOutJobTiles(viewModel, layout) : undefined
+  const titles = layOutColumnHeadings(layout, combiner, replicas.length > 0, currentJobPhase(viewModel, frame.last))
+  const anchors: JobMessageAnchors = {
     layout,
-    chips: new Map(places.map((place) => [place.address, place])),
-    partition: (map, reducer) => partitionRow(picture.maps[map], reducer, layout),
+    chips: new Map(chipPositions.map((place) => [place.address, place])),
+    partition: (map, reducer) => findPartitionRowBox(viewModel.maps[map], reducer, layout),
     titles,
-    replica: (split, worker) => replicas.find((mark) => mark.split === split && mark.worker === worker),
+    replica: (split, worker) => replicas.find((replica) => replica.split === split && replica.worker === worker),
     tile: (kind, index) => tiles?.[kind === 'map' ? 'maps' : 'reduces'].boxOf(index),
   }
   return {
-    viewModel: picture,
+    viewModel,
     layout,
     chips,
     titles,
     replicas,
-    shuffle: shuffleMarks(picture, layout),
+    shuffle: layOutShuffleLines(viewModel, layout),
     tiles,
-    active: activePlaces(focus, picture),
-    messages: capsulesOf(frame, picture, around, followed),
+    active: activeEndpoints(focus, viewModel),
+    messages: layOutJobMessages(frame, viewModel, anchors, followed),
   }
 }
 
 /**
  * Places the replicas of each block in a row to the right of its split, with enough space for capsules between them.
  */
-function replicaMarks({ pipelines }: JobPicture, layout: JobLayout): ReplicaMark[] {
+function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputReplicaShape[] {
   const { columns, zoom, fontSizes } = layout
   const end = Math.min(columns.reduce.x - 24 * zoom, layout.size.width - layout.margin)
   return pipelines.flatMap(({ split, replicas }) => {
-    const row = boxIn(layout, 'map', split)
+    const row = jobCellBox(layout, 'map', split)
     if (row === undefined) return []
     const longest = Math.max(...replicas.map(({ worker }) => worker.length))
     const width = Math.max(40 * zoom, (longest * 0.6 + 1.6) * fontSizes.text)
@@ -128,7 +128,7 @@ function replicaMarks({ pipelines }: JobPicture, layout: JobLayout): ReplicaMark
 }
 
 /** Returns a string that identifies an endpoint, for use in sets. */
-export function placeName(place: Place): string {
+export function jobEndpointKey(place: JobEndpoint): string {
   switch (place.at) {
     case 'node':
       return `node ${place.address}`
@@ -146,15 +146,15 @@ export function placeName(place: Place): string {
 /**
  * Returns the keys of the elements to highlight: the endpoints of the delivered message, or the task whose timer fired.
  */
-function activePlaces(focus: FrameFocus, picture: JobPicture): Set<string> {
+function activeEndpoints(focus: FrameFocus, viewModel: JobViewModel): Set<string> {
   const step = focus.lastStep
   const active = new Set<string>()
   if (step?.kind === 'message' && step.from !== null && step.node !== null) {
-    const message = step.input as Parameters<typeof wayOf>[0]['message']
-    const { from, to } = wayOf({ from: step.from, to: step.node, message }, picture)
+    const message = step.input as Parameters<typeof findJobMessagePath>[0]['message']
+    const { from, to } = findJobMessagePath({ from: step.from, to: step.node, message }, viewModel)
     // Highlight the receiver. In the shuffle, also highlight the sending map task.
-    active.add(placeName(to))
-    if (to.at === 'reduce') active.add(placeName(from))
+    active.add(jobEndpointKey(to))
+    if (to.at === 'reduce') active.add(jobEndpointKey(from))
   } else if (step?.kind === 'timer') {
     const timer = step.input as { attempt?: unknown }
     if (typeof timer.attempt === 'string') {

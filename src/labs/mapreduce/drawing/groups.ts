@@ -1,9 +1,9 @@
-import { type ReduceRow, valuesOfRow } from '../picture/reduces.ts'
-import { cut, fitValues } from './fit.ts'
-import { columnsOf } from './flow.ts'
+import { type ReducerKeyGroup, valuesInReduceOrder } from '../picture/reduces.ts'
+import { formatValuesToFit, truncateToCharCount } from './fit.ts'
+import { widthInColumns } from './flow.ts'
 
 /** The rows of a reducer as text, such as `"rose"` and `→ [1, 3] → 4`. */
-export interface Groups {
+export interface KeyGroupTexts {
   readonly texts: readonly { readonly key: string; readonly values: string }[]
   /** The column at which the values of every row start. */
   readonly valuesAt: number
@@ -17,29 +17,29 @@ const MAX_LIST_SHARE = 0.6
  * Formats rows for lines of `maxColumns` characters. If a row does not fit, the result of reduce is dropped before any
  * value is.
  */
-export function formatGroups(rows: readonly ReduceRow[], wide: number): Groups {
-  const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(columnsOf))
-  const lists = rows.map((row) => formatValues(row, wide))
+export function formatKeyGroups(rows: readonly ReducerKeyGroup[], maxColumns: number): KeyGroupTexts {
+  const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(widthInColumns))
+  const lists = rows.map((row) => formatValues(row, maxColumns))
   const keyWidth = Math.min(
     widest(rows.map(({ word }) => `"${word}"`)),
-    wide - GAP - Math.min(widest(lists), wide * MAX_LIST_SHARE),
+    maxColumns - GAP - Math.min(widest(lists), maxColumns * MAX_LIST_SHARE),
   )
-  const keyLength = Math.max(2, Math.floor(keyWidth - columnsOf('""') + 0.01))
+  const keyLength = Math.max(2, Math.floor(keyWidth - widthInColumns('""') + 0.01))
   const valuesAt = keyWidth + GAP
   return {
     valuesAt,
     texts: rows.map((row) => ({
-      key: `"${cut(row.word, keyLength)}"`,
-      values: formatValues(row, wide - valuesAt),
+      key: `"${truncateToCharCount(row.word, keyLength)}"`,
+      values: formatValues(row, maxColumns - valuesAt),
     })),
   }
 }
 
-function formatValues(row: ReduceRow, wide: number): string {
-  const values = valuesOfRow(row)
+function formatValues(row: ReducerKeyGroup, maxColumns: number): string {
+  const values = valuesInReduceOrder(row)
   if (values.length === 0) return ''
   const list = `→ [${values.join(', ')}]`
   const candidates = row.sum === undefined ? [list] : [`${list} → ${row.sum}`, list]
-  const fitting = candidates.find((text) => columnsOf(text) <= wide + 0.01)
-  return fitting ?? `→ [${fitValues(values, Math.floor(wide - columnsOf('→ []')))}]`
+  const fitting = candidates.find((text) => widthInColumns(text) <= maxColumns + 0.01)
+  return fitting ?? `→ [${formatValuesToFit(values, Math.floor(maxColumns - widthInColumns('→ []')))}]`
 }

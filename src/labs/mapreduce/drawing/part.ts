@@ -1,30 +1,30 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
-import { parseAttempt } from '../picture/attempts.ts'
-import type { Part } from './layout.ts'
+import { tryParseAttemptId } from '../picture/attempts.ts'
+import type { JobSection } from './layout.ts'
 
 /** How many steps to search backward. In a large cluster, many heartbeats can lie between two relevant steps. */
-const FURTHEST = 500
+const MAX_LOOKBACK_STEPS = 500
 
 /**
  * Returns the section of columns in which the current event happens, for a narrow stage to show. If the event involves
  * only nodes, such as a heartbeat, the most recent event within the columns decides.
  */
-export function partOf(frame: Frame<unknown>): Part {
-  for (let index = frame.cursor; index > 0 && index > frame.cursor - FURTHEST; index--) {
-    const found = partOfStep(frame.recording.step(index) as Step<unknown>)
+export function findCurrentJobSection(frame: Frame<unknown>): JobSection {
+  for (let index = frame.cursor; index > 0 && index > frame.cursor - MAX_LOOKBACK_STEPS; index--) {
+    const found = sectionOfStep(frame.recording.step(index) as Step<unknown>)
     if (found !== undefined) return found
   }
   return 'map'
 }
 
-function partOfStep({ kind, input }: Step<unknown>): Part | undefined {
-  if (kind === 'message') return partOfMessage(input as MapReduceMessage)
-  return kind === 'timer' ? partOfTimer(input as MapReduceTimer) : undefined
+function sectionOfStep({ kind, input }: Step<unknown>): JobSection | undefined {
+  if (kind === 'message') return sectionOfMessage(input as MapReduceMessage)
+  return kind === 'timer' ? sectionOfTimer(input as MapReduceTimer) : undefined
 }
 
-function partOfMessage(message: MapReduceMessage): Part | undefined {
+function sectionOfMessage(message: MapReduceMessage): JobSection | undefined {
   switch (message.kind) {
     case 'assignMap':
     case 'mapDone':
@@ -43,30 +43,30 @@ function partOfMessage(message: MapReduceMessage): Part | undefined {
       return 'output'
     case 'attemptFailed':
     case 'kill':
-      return partOfAttempt(message.attempt)
+      return sectionOfAttempt(message.attempt)
     case 'write':
     case 'stored':
     case 'allocate':
     case 'allocated':
     case 'complete':
     case 'completed':
-      return parseAttempt(message.writer) === undefined ? 'map' : 'output'
+      return tryParseAttemptId(message.writer) === undefined ? 'map' : 'output'
     case 'locate':
     case 'located':
     case 'read':
     case 'data':
-      return parseAttempt(message.reader) === undefined ? undefined : 'map'
+      return tryParseAttemptId(message.reader) === undefined ? undefined : 'map'
     default:
       return undefined
   }
 }
 
-function partOfTimer(timer: MapReduceTimer): Part | undefined {
+function sectionOfTimer(timer: MapReduceTimer): JobSection | undefined {
   if (timer.kind === 'noPiece') return 'shuffle'
   if (timer.kind !== 'mapped' && timer.kind !== 'worked') return undefined
-  return parseAttempt(timer.attempt)?.kind === 'map' ? 'map' : 'output'
+  return tryParseAttemptId(timer.attempt)?.kind === 'map' ? 'map' : 'output'
 }
 
-function partOfAttempt(id: string): Part {
-  return parseAttempt(id)?.kind === 'map' ? 'map' : 'shuffle'
+function sectionOfAttempt(id: string): JobSection {
+  return tryParseAttemptId(id)?.kind === 'map' ? 'map' : 'shuffle'
 }

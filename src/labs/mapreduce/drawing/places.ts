@@ -2,12 +2,12 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { formatBlockOrdinal } from '../../../protocols/mapreduce/hdfs/nthBlock.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { parseAttempt } from '../picture/attempts.ts'
-import type { JobPicture } from '../picture/picture.ts'
-import { blockName } from '../picture/splits.ts'
+import { tryParseAttemptId } from '../picture/attempts.ts'
+import type { JobViewModel } from '../picture/picture.ts'
+import { fileBlockKey } from '../picture/splits.ts'
 
 /** An element of the job figure at which a message can start or end. */
-export type Place =
+export type JobEndpoint =
   | { readonly at: 'node'; readonly address: Address }
   | { readonly at: 'split'; readonly index: number }
   /** A replica of a split's block, drawn while the input is being written. */
@@ -19,12 +19,12 @@ export type Place =
   | { readonly at: 'output'; readonly index: number }
 
 /** The two endpoints of a message in the job figure. */
-export interface Way {
-  readonly from: Place
-  readonly to: Place
+export interface JobMessagePath {
+  readonly from: JobEndpoint
+  readonly to: JobEndpoint
 }
 
-interface Sent {
+interface SentMessage {
   readonly from: Address
   readonly to: Address
   readonly message: MapReduceMessage
@@ -34,59 +34,59 @@ interface Sent {
  * Returns the endpoints of a message. They are the tasks, splits or partitions that the message concerns, if the
  * columns show them. Otherwise they are the sending and receiving nodes.
  */
-export function wayOf({ from, to, message }: Sent, picture: JobPicture): Way {
-  const nodes: Way = { from: { at: 'node', address: from }, to: { at: 'node', address: to } }
-  const master: Place = { at: 'node', address: MAPREDUCE_MASTER }
-  const namenode: Place = { at: 'node', address: NAMENODE }
+export function findJobMessagePath({ from, to, message }: SentMessage, viewModel: JobViewModel): JobMessagePath {
+  const nodes: JobMessagePath = { from: { at: 'node', address: from }, to: { at: 'node', address: to } }
+  const master: JobEndpoint = { at: 'node', address: MAPREDUCE_MASTER }
+  const namenode: JobEndpoint = { at: 'node', address: NAMENODE }
   switch (message.kind) {
     case 'assignMap':
       return { from: master, to: { at: 'map', index: message.task } }
     case 'assignReduce':
-      return { from: master, to: attempt(`r${message.task}.${message.attempt}`, to, picture) }
+      return { from: master, to: attemptEndpoint(`r${message.task}.${message.attempt}`, to, viewModel) }
     case 'outputs':
     case 'kill':
-      return { from: master, to: attempt(message.attempt, to, picture) }
+      return { from: master, to: attemptEndpoint(message.attempt, to, viewModel) }
     case 'mapDone':
       return { from: { at: 'map', index: message.task }, to: master }
     case 'reduceDone':
-      return { from: attempt(`r${message.task}.${message.attempt}`, from, picture), to: master }
+      return { from: attemptEndpoint(`r${message.task}.${message.attempt}`, from, viewModel), to: master }
     case 'attemptFailed':
-      return { from: attempt(message.attempt, from, picture), to: master }
+      return { from: attemptEndpoint(message.attempt, from, viewModel), to: master }
     case 'copied':
-      return { from: attempt(message.attempt, from, picture), to: master }
+      return { from: attemptEndpoint(message.attempt, from, viewModel), to: master }
     case 'fetchFailed':
-      return { from: attempt(message.reducer, from, picture), to: master }
+      return { from: attemptEndpoint(message.reducer, from, viewModel), to: master }
     case 'fetch':
-      return { from: attempt(message.reducer, from, picture), to: partition(message) }
+      return { from: attemptEndpoint(message.reducer, from, viewModel), to: partitionEndpoint(message) }
     case 'piece':
-      return { from: partition(message), to: attempt(message.reducer, to, picture) }
+      return { from: partitionEndpoint(message), to: attemptEndpoint(message.reducer, to, viewModel) }
     case 'allocate':
     case 'complete':
-      return { from: attempt(message.writer, from, picture), to: namenode }
+      return { from: attemptEndpoint(message.writer, from, viewModel), to: namenode }
     case 'allocated':
     case 'completed':
-      return { from: namenode, to: attempt(message.writer, to, picture) }
+      return { from: namenode, to: attemptEndpoint(message.writer, to, viewModel) }
     case 'locate':
-      return { from: attempt(message.reader, from, picture), to: namenode }
+      return { from: attemptEndpoint(message.reader, from, viewModel), to: namenode }
     case 'located':
-      return { from: namenode, to: attempt(message.reader, to, picture) }
+      return { from: namenode, to: attemptEndpoint(message.reader, to, viewModel) }
     case 'read':
-      return { from: attempt(message.reader, from, picture), to: readFrom(message.reader, to) }
+      return { from: attemptEndpoint(message.reader, from, viewModel), to: readSourceEndpoint(message.reader, to) }
     case 'data':
-      return { from: readFrom(message.reader, from), to: attempt(message.reader, to, picture) }
+      return { from: readSourceEndpoint(message.reader, from), to: attemptEndpoint(message.reader, to, viewModel) }
     case 'write': {
       const ends = { from: message.at - 1, to: message.at }
-      const target = writing(message.writer, message.file, message.index, picture)
+      const target = targetOfWrite(message.writer, message.file, message.index, viewModel)
       return {
-        from: alongPipeline(ends.from, from, message.writer, target, picture),
-        to: alongPipeline(ends.to, to, message.writer, target, picture),
+        from: pipelineEndpoint(ends.from, from, message.writer, target, viewModel),
+        to: pipelineEndpoint(ends.to, to, message.writer, target, viewModel),
       }
     }
     case 'stored': {
-      const target = stored(message.writer, message.block, picture)
+      const target = targetOfAck(message.writer, message.block, viewModel)
       return {
-        from: alongPipeline(message.at + 1, from, message.writer, target, picture),
-        to: alongPipeline(message.at, to, message.writer, target, picture),
+        from: pipelineEndpoint(message.at + 1, from, message.writer, target, viewModel),
+        to: pipelineEndpoint(message.at, to, message.writer, target, viewModel),
       }
     }
     default:
@@ -95,52 +95,58 @@ export function wayOf({ from, to, message }: Sent, picture: JobPicture): Way {
 }
 
 /** Returns the box of a task attempt, or the node itself if the reader or writer is not an attempt. */
-function attempt(id: string, node: Address, picture: JobPicture): Place {
-  const name = parseAttempt(id)
+function attemptEndpoint(id: string, node: Address, viewModel: JobViewModel): JobEndpoint {
+  const name = tryParseAttemptId(id)
   if (name === undefined) return { at: 'node', address: node }
   if (name.kind === 'map') return { at: 'map', index: name.task }
-  if (picture.reduces[name.task]?.backup?.id === id) return { at: 'backup', reducer: name.task }
+  if (viewModel.reduces[name.task]?.backup?.id === id) return { at: 'backup', reducer: name.task }
   return { at: 'reduce', index: name.task }
 }
 
-function partition(message: Extract<MapReduceMessage, { kind: 'fetch' | 'piece' }>): Place {
-  return { at: 'partition', map: message.map, reducer: parseAttempt(message.reducer)?.task ?? 0 }
+function partitionEndpoint(message: Extract<MapReduceMessage, { kind: 'fetch' | 'piece' }>): JobEndpoint {
+  return { at: 'partition', map: message.map, reducer: tryParseAttemptId(message.reducer)?.task ?? 0 }
 }
 
-function readFrom(reader: string, node: Address): Place {
-  const name = parseAttempt(reader)
+function readSourceEndpoint(reader: string, node: Address): JobEndpoint {
+  const name = tryParseAttemptId(reader)
   return name?.kind === 'map' ? { at: 'split', index: name.task } : { at: 'node', address: node }
 }
 
 /** The data being written: the input block at the start of a split, or a reducer's output. */
-type Target = { readonly split: number } | { readonly output: number } | undefined
+type WriteTarget = { readonly split: number } | { readonly output: number } | undefined
 
-function writing(writer: string, file: string, index: number, picture: JobPicture): Target {
-  const name = parseAttempt(writer)
+function targetOfWrite(writer: string, file: string, index: number, viewModel: JobViewModel): WriteTarget {
+  const name = tryParseAttemptId(writer)
   if (name !== undefined) return { output: name.task }
-  const wanted = blockName(file, index)
-  const found = picture.pipelines.find(({ name: block }) => block === wanted)
+  const wanted = fileBlockKey(file, index)
+  const found = viewModel.pipelines.find(({ name: block }) => block === wanted)
   return found && { split: found.split }
 }
 
 /** An acknowledgment has only the block's ID, not its file and index. */
-function stored(writer: string, block: string, picture: JobPicture): Target {
-  const name = parseAttempt(writer)
+function targetOfAck(writer: string, block: string, viewModel: JobViewModel): WriteTarget {
+  const name = tryParseAttemptId(writer)
   if (name !== undefined) return { output: name.task }
-  const found = picture.pipelines.find(({ id }) => id === block)
+  const found = viewModel.pipelines.find(({ id }) => id === block)
   return found && { split: found.split }
 }
 
 /** Returns the endpoint at position `at` in a write pipeline. Position 0 is the writer, and the datanodes follow. */
-function alongPipeline(at: number, node: Address, writer: string, target: Target, picture: JobPicture): Place {
-  if (at === 0) return attempt(writer, node, picture)
+function pipelineEndpoint(
+  at: number,
+  node: Address,
+  writer: string,
+  target: WriteTarget,
+  viewModel: JobViewModel,
+): JobEndpoint {
+  if (at === 0) return attemptEndpoint(writer, node, viewModel)
   if (target === undefined) return { at: 'node', address: node }
   if ('split' in target) return { at: 'replica', split: target.split, worker: String(node) }
   return at === 1 ? { at: 'output', index: target.output } : { at: 'node', address: node }
 }
 
 /** Returns a label that is short enough for a message capsule. `fallback` is the protocol's own label. */
-export function capsuleText(message: MapReduceMessage, fallback: string): string {
+export function shortJobMessageLabel(message: MapReduceMessage, fallback: string): string {
   switch (message.kind) {
     case 'allocate':
     case 'locate':

@@ -1,15 +1,15 @@
 import type { BezierCurve, Point } from '../../../scene/geometry.ts'
-import type { JobPicture } from '../picture/picture.ts'
-import type { PieceStanding, ReducePicture } from '../picture/reduces.ts'
-import { hookOf, shuffleCurve } from './curves.ts'
-import { boxIn, type JobLayout } from './layout.ts'
-import { partitionRow } from './partitions.ts'
+import type { JobViewModel } from '../picture/picture.ts'
+import type { PartitionFetchStatus, ReduceTaskViewModel } from '../picture/reduces.ts'
+import { reducerEntryPoint, shuffleCurve } from './curves.ts'
+import { type JobLayout, jobCellBox } from './layout.ts'
+import { findPartitionRowBox } from './partitions.ts'
 
 /** The line from one partition of a map task's output to its reducer. */
-export interface ShuffleMark {
+export interface ShuffleLineShape {
   readonly map: number
   readonly reducer: number
-  readonly status: Exclude<PieceStanding, 'none'>
+  readonly status: Exclude<PartitionFetchStatus, 'none'>
   readonly curve: BezierCurve
   /** The point where the line ends at the reducer. */
   readonly entryPoint: Point
@@ -18,23 +18,23 @@ export interface ShuffleMark {
 }
 
 /** Returns one line for each partition that is not empty. Returns no lines if tasks are drawn as tiles. */
-export function shuffleMarks({ maps, reduces }: JobPicture, layout: JobLayout): ShuffleMark[] {
+export function layOutShuffleLines({ maps, reduces }: JobViewModel, layout: JobLayout): ShuffleLineShape[] {
   if (layout.scale === 'tiles') return []
   return reduces.flatMap((reduce) => {
-    const box = boxIn(layout, 'reduce', reduce.index)
+    const box = jobCellBox(layout, 'reduce', reduce.index)
     if (box === undefined) return []
-    return reduce.pieces.flatMap((standing, map): ShuffleMark[] => {
-      const row = partitionRow(maps[map], reduce.index, layout)
-      if (standing === 'none' || row === undefined) return []
-      const hook = hookOf(box, map, maps.length, layout.zoom)
+    return reduce.pieces.flatMap((status, map): ShuffleLineShape[] => {
+      const row = findPartitionRowBox(maps[map], reduce.index, layout)
+      if (status === 'none' || row === undefined) return []
+      const entryPoint = reducerEntryPoint(box, map, maps.length, layout.zoom)
       const records = maps[map]?.partitions?.[reduce.index]?.records ?? 1
       return [
         {
           map,
           reducer: reduce.index,
-          status: standing,
-          curve: shuffleCurve(startBox(layout, row, reduce, reduces.length), hook, layout.zoom),
-          entryPoint: hook,
+          status,
+          curve: shuffleCurve(startBox(layout, row, reduce, reduces.length), entryPoint, layout.zoom),
+          entryPoint,
           width: (1.1 + 1.2 * Math.min(2.2, Math.log2(records + 1))) * Math.min(1, layout.zoom),
         },
       ]
@@ -46,7 +46,7 @@ export function shuffleMarks({ maps, reduces }: JobPicture, layout: JobLayout): 
 function startBox(
   layout: JobLayout,
   row: { x: number; y: number; width: number; height: number },
-  { index }: ReducePicture,
+  { index }: ReduceTaskViewModel,
   reducers: number,
 ) {
   if (layout.detailed.maps) return row

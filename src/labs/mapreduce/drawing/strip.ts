@@ -1,7 +1,7 @@
-import type { Box, JobLayout } from './layout.ts'
+import type { FigureRect, JobLayout } from './layout.ts'
 
 /** The position of a node in the row above the columns. */
-export interface ChipPlace extends Box {
+export interface NodeChipBox extends FigureRect {
   readonly address: string
   /** Undefined if the chip is too small for a name. */
   readonly label: string | undefined
@@ -10,17 +10,21 @@ export interface ChipPlace extends Box {
 const CHARACTER = 8
 const PADDING = 20
 /** Names are 14 px times the zoom, and never smaller than 13 px. */
-export const nameSize = (zoom: number) => Math.max(13, 14 * zoom)
+export const nodeChipFontSize = (zoom: number) => Math.max(13, 14 * zoom)
 const widthOfName = (letters: number, zoom: number, padding = PADDING) =>
-  (letters * CHARACTER * nameSize(zoom)) / 14 + padding * zoom
+  (letters * CHARACTER * nodeChipFontSize(zoom)) / 14 + padding * zoom
 /** A chip without a name is a square of at most this size. */
-const SQUARE = 14
+const MAX_SQUARE_PX = 14
 
 /**
  * Places the client, namenode and master on the left and the workers on the right. A narrow stage uses two lines. If
  * the workers' names do not fit, the workers become squares in as many rows as needed.
  */
-export function placeChips(layout: JobLayout, services: readonly string[], workers: readonly string[]): ChipPlace[] {
+export function layOutNodeChips(
+  layout: JobLayout,
+  services: readonly string[],
+  workers: readonly string[],
+): NodeChipBox[] {
   const { zoom, margin, right, nodeRow } = layout
   const widthOf = (name: string) => widthOfName(name.length, zoom)
   const inTwo = nodeRow.lines === 2
@@ -31,19 +35,24 @@ export function placeChips(layout: JobLayout, services: readonly string[], worke
     const end = margin + Math.max((right - margin) * share, Math.min(needed, right - margin))
     const x = inTwo ? margin : end + 12 * zoom
     const y = inTwo ? nodeRow.y + nodeRow.height + 5 : nodeRow.y
-    const box: Box = { x, y, width: Math.max(0, right - x), height: nodeRow.height }
-    return { end, box, chips: named(workers, box, inTwo, zoom) }
+    const box: FigureRect = { x, y, width: Math.max(0, right - x), height: nodeRow.height }
+    return { end, box, chips: layOutNamedChips(workers, box, inTwo, zoom) }
   })
   const found = halves.find(({ chips }) => chips !== undefined) ?? (halves.at(-1) as (typeof halves)[number])
-  const placed = spread(services, margin, found.end, widthOf, inTwo ? 'edges' : 'start')
+  const placed = spreadNames(services, margin, found.end, widthOf, inTwo ? 'edges' : 'start')
   return [
     ...placed.map((place) => ({ ...place, y: nodeRow.y, height: nodeRow.height })),
-    ...(found.chips ?? squares(workers, found.box)),
+    ...(found.chips ?? layOutSquares(workers, found.box)),
   ]
 }
 
 /** Returns equally wide chips with names, with full padding if possible. Returns undefined if they do not fit. */
-function named(workers: readonly string[], box: Box, fromLeft: boolean, zoom: number): ChipPlace[] | undefined {
+function layOutNamedChips(
+  workers: readonly string[],
+  box: FigureRect,
+  fromLeft: boolean,
+  zoom: number,
+): NodeChipBox[] | undefined {
   const longest = Math.max(0, ...workers.map((name) => name.length))
   for (const padding of [PADDING, 8]) {
     const width = widthOfName(longest, zoom, padding)
@@ -62,7 +71,7 @@ function named(workers: readonly string[], box: Box, fromLeft: boolean, zoom: nu
 }
 
 /** Distributes names along a line, either from its start with an equal gap after each name, or from edge to edge. */
-function spread(
+function spreadNames(
   names: readonly string[],
   from: number,
   to: number,
@@ -81,8 +90,8 @@ function spread(
 }
 
 /** Returns the largest squares that all fit into the box. */
-function squares(names: readonly string[], box: Box): ChipPlace[] {
-  let side = SQUARE
+function layOutSquares(names: readonly string[], box: FigureRect): NodeChipBox[] {
+  let side = MAX_SQUARE_PX
   const inRow = () => Math.max(1, Math.floor((box.width + 2) / (side + 2)))
   while (side > 4 && Math.ceil(names.length / inRow()) * (side + 2) > box.height + 2) side--
   const columns = inRow()

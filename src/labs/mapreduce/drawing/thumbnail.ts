@@ -1,30 +1,30 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import type { BezierCurve } from '../../../scene/geometry.ts'
-import { parseAttempt } from '../picture/attempts.ts'
-import type { JobPicture } from '../picture/picture.ts'
-import type { PieceStanding } from '../picture/reduces.ts'
-import { hookOf, shuffleCurve } from './curves.ts'
-import type { Box } from './layout.ts'
+import { tryParseAttemptId } from '../picture/attempts.ts'
+import type { JobViewModel } from '../picture/picture.ts'
+import type { PartitionFetchStatus } from '../picture/reduces.ts'
+import { reducerEntryPoint, shuffleCurve } from './curves.ts'
+import type { FigureRect } from './layout.ts'
 
 /** The line from a partition to its reducer in the thumbnail. */
-export interface SmallPiece {
+export interface ThumbnailShuffleLine {
   readonly map: number
   readonly reducer: number
-  readonly status: Exclude<PieceStanding, 'none'>
+  readonly status: Exclude<PartitionFetchStatus, 'none'>
   /** Whether this partition is the next message to arrive. */
   readonly isNext: boolean
   readonly curve: BezierCurve
 }
 
 /** The positions of a job's boxes in the thumbnail, which has no text. */
-export interface SmallJob {
-  readonly splits: readonly Box[]
-  readonly maps: readonly Box[]
-  readonly partitions: readonly Box[]
-  readonly reduces: readonly Box[]
-  readonly outputs: readonly Box[]
-  readonly pieces: readonly SmallPiece[]
+export interface JobThumbnailLayout {
+  readonly splits: readonly FigureRect[]
+  readonly maps: readonly FigureRect[]
+  readonly partitions: readonly FigureRect[]
+  readonly reduces: readonly FigureRect[]
+  readonly outputs: readonly FigureRect[]
+  readonly pieces: readonly ThumbnailShuffleLine[]
   /** The reducer that receives the next message. */
   readonly active: number | undefined
 }
@@ -39,9 +39,14 @@ const COLUMNS = {
 } as const
 const UNITS = 400
 
-export function smallJob(picture: JobPicture, frame: Frame<unknown>, width: number, height: number): SmallJob {
+export function layOutJobThumbnail(
+  viewModel: JobViewModel,
+  frame: Frame<unknown>,
+  width: number,
+  height: number,
+): JobThumbnailLayout {
   const unit = width / UNITS
-  const column = (name: keyof typeof COLUMNS, count: number, gap: number): Box[] => {
+  const column = (name: keyof typeof COLUMNS, count: number, gap: number): FigureRect[] => {
     const [x, wide] = COLUMNS[name]
     const pitch = (height - 4) / Math.max(1, count)
     return Array.from({ length: count }, (_, i) => ({
@@ -51,11 +56,11 @@ export function smallJob(picture: JobPicture, frame: Frame<unknown>, width: numb
       height: pitch * (1 - gap),
     }))
   }
-  const { maps, reduces } = picture
+  const { maps, reduces } = viewModel
   const partitions = column('partition', maps.length, 0.2)
   const reducers = column('reduce', reduces.length, 0.2)
   const next = frame.next?.kind === 'message' ? (frame.next.input as MapReduceMessage) : undefined
-  const flying = next?.kind === 'piece' ? { map: next.map, to: parseAttempt(next.reducer)?.task } : undefined
+  const flying = next?.kind === 'piece' ? { map: next.map, to: tryParseAttemptId(next.reducer)?.task } : undefined
   return {
     splits: column('split', maps.length, 0.2),
     maps: column('map', maps.length, 0.2),
@@ -63,18 +68,18 @@ export function smallJob(picture: JobPicture, frame: Frame<unknown>, width: numb
     reduces: reducers,
     outputs: column('output', reduces.length, 0.2),
     pieces: reduces.flatMap(({ index, pieces }) =>
-      pieces.flatMap((standing, map): SmallPiece[] => {
+      pieces.flatMap((status, map): ThumbnailShuffleLine[] => {
         const [from, to] = [partitions[map], reducers[index]]
-        if (standing === 'none' || from === undefined || to === undefined) return []
+        if (status === 'none' || from === undefined || to === undefined) return []
         const part = from.height / reduces.length
         const start = { ...from, y: from.y + index * part, height: part }
         return [
           {
             map,
             reducer: index,
-            status: standing,
+            status,
             isNext: flying?.map === map && flying.to === index,
-            curve: shuffleCurve(start, hookOf(to, map, maps.length, unit), 0),
+            curve: shuffleCurve(start, reducerEntryPoint(to, map, maps.length, unit), 0),
           },
         ]
       }),

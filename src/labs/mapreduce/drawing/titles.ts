@@ -1,22 +1,22 @@
 import type { CursorTense } from '../../../scene/spaceTime.ts'
-import { PHASES, type Phase } from '../picture/phase.ts'
-import type { Box, JobLayout, Span } from './layout.ts'
+import { JOB_DISPLAY_PHASES, type JobDisplayPhase } from '../picture/phase.ts'
+import type { FigureRect, HorizontalExtent, JobLayout } from './layout.ts'
 
 /** The heading of a column. The box encloses its text. */
-export interface Title extends Box {
+export interface JobColumnHeading extends FigureRect {
   readonly name: string
   /** The extent of the arrow-shaped band behind the text. */
-  readonly band: Span
+  readonly band: HorizontalExtent
   readonly tense: CursorTense
 }
 
 /** Returns the font size in pixels. */
-export function titleSize({ zoom, fontSizes }: Pick<JobLayout, 'zoom' | 'fontSizes'>): number {
+export function columnHeadingFontSize({ zoom, fontSizes }: Pick<JobLayout, 'zoom' | 'fontSizes'>): number {
   return Math.max(13, Math.min(15 * zoom, fontSizes.text * 1.05))
 }
 
 /** A name, the first phase that it covers, and its left edge. */
-type Heading = readonly [name: string, phase: Phase, x: number]
+type Heading = readonly [name: string, phase: JobDisplayPhase, x: number]
 
 function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): readonly Heading[] {
   const { columns, margin, scale, part, usesTextRows, zoom } = layout
@@ -43,24 +43,31 @@ function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): r
 }
 
 /** Lays out the column headings. While the input is being written, its replicas replace the map tasks. */
-export function titlesOf(layout: JobLayout, combiner: boolean, isWriting: boolean, now: Phase): Title[] {
+export function layOutColumnHeadings(
+  layout: JobLayout,
+  combiner: boolean,
+  isWriting: boolean,
+  now: JobDisplayPhase,
+): JobColumnHeading[] {
   const { columns, titleY, zoom, right, usesTextRows } = layout
-  const letter = titleSize(layout)
+  const fontSize = columnHeadingFontSize(layout)
   const headings = headingsOf(layout, combiner, isWriting)
-  const current = headings.findLastIndex(([, phase]) => PHASES.indexOf(phase) <= PHASES.indexOf(now))
+  const current = headings.findLastIndex(
+    ([, phase]) => JOB_DISPLAY_PHASES.indexOf(phase) <= JOB_DISPLAY_PHASES.indexOf(now),
+  )
   const end = usesTextRows ? right : columns.output.x + columns.output.width
   return headings.map(([name, , x], i) => {
     const next = headings[i + 1]?.[2]
     const band = { x, width: (next === undefined ? end : next + 3 * zoom) - x }
-    const width = name.length * letter * 0.52
+    const width = name.length * fontSize * 0.52
     return {
       name,
       band,
       tense: i < current ? 'past' : i === current ? 'now' : 'future',
       x: x + (band.width - width) / 2,
-      y: titleY - letter * 0.75,
+      y: titleY - fontSize * 0.75,
       width,
-      height: letter,
+      height: fontSize,
     }
   })
 }

@@ -1,16 +1,16 @@
-import { cutUi } from '../drawing/fit.ts'
+import { truncateUiText } from '../drawing/fit.ts'
 import type { JobLayout } from '../drawing/layout.ts'
-import type { ReducePicture } from '../picture/reduces.ts'
+import type { ReduceTaskViewModel } from '../picture/reduces.ts'
 import styles from './boxes.module.css'
 import ink from './ink.module.css'
 
 /** Draws the backup attempts of slow reducers below the reducer column. */
-export function Backups({
+export function ReducerBackups({
   reduces,
   layout,
   active,
 }: {
-  reduces: readonly ReducePicture[]
+  reduces: readonly ReduceTaskViewModel[]
   layout: JobLayout
   active: ReadonlySet<string>
 }) {
@@ -18,7 +18,7 @@ export function Backups({
   const [first, ...others] = running
   if (first?.backup === undefined) return null
   const { x, y, width, height } = layout.backup
-  const words =
+  const label =
     others.length > 0
       ? `Backups of ${running.length} reducers`
       : `Reducer ${first.index} backup on ${first.backup.worker}`
@@ -38,7 +38,7 @@ export function Backups({
         textAnchor="middle"
         fontSize={layout.fontSizes.text}
       >
-        {cutUi(words, width - 12, layout.fontSizes.text)}
+        {truncateUiText(label, width - 12, layout.fontSizes.text)}
       </text>
     </g>
   )

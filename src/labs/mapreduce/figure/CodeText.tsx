@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
-import { kerningOf } from '../drawing/flow.ts'
+import { punctuationKerning } from '../drawing/flow.ts'
 import ink from './ink.module.css'
 
 /** Monospaced text with narrow punctuation. `children` may color the same characters as `text`. */
-export function CodeText({
+export function MonospaceText({
   text,
   x,
   y,
@@ -20,14 +20,14 @@ export function CodeText({
   children?: ReactNode
 }) {
   return (
-    <text className={className} x={x} y={y} dx={kerningOf(text, size)} fontSize={size}>
+    <text className={className} x={x} y={y} dx={punctuationKerning(text, size)} fontSize={size}>
       {children}
     </text>
   )
 }
 
 /** The characters of `formatKeyValuePair`, with the key and the value in their own colors. */
-export function PairSpans({ pair: [key, value] }: { pair: KeyValuePair }) {
+export function KeyValuePairSpans({ pair: [key, value] }: { pair: KeyValuePair }) {
   return (
     <>
       {'("'}

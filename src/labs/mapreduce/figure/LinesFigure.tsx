@@ -1,11 +1,11 @@
 import { useView } from '../../../store/view.ts'
-import type { JobDrawing } from '../drawing/drawing.ts'
-import { wordsInLine } from '../drawing/words.ts'
+import type { JobFrameLayout } from '../drawing/drawing.ts'
+import { layOutTaskTextRow } from '../drawing/words.ts'
 import ink from './ink.module.css'
-import { Words } from './Words.tsx'
+import { FollowableWords } from './Words.tsx'
 
 /** Draws a small job on a phone, with one row of text for each task in the visible section. */
-export function LinesFigure({ drawing: { tiles, layout, viewModel } }: { drawing: JobDrawing }) {
+export function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobFrameLayout }) {
   const follow = useView((view) => view.followWord)
   const { part, fontSizes } = layout
   const [grid, tasks, letter] =
@@ -22,7 +22,11 @@ export function LinesFigure({ drawing: { tiles, layout, viewModel } }: { drawing
               {letter}
               {index}
             </text>
-            <Words words={wordsInLine(viewModel, index, box, layout)} tone={ink.data ?? ''} size={fontSizes.mono} />
+            <FollowableWords
+              words={layOutTaskTextRow(viewModel, index, box, layout)}
+              tone={ink.data ?? ''}
+              size={fontSizes.mono}
+            />
           </g>
         )
       })}

@@ -1,24 +1,24 @@
 import { estimateTextWidth } from '../../../scene/fitText.ts'
-import { cutUi, uiFits } from '../drawing/fit.ts'
-import type { Box, JobLayout } from '../drawing/layout.ts'
-import { headOf, padOf, wordsOfMap } from '../drawing/words.ts'
-import type { MapPicture } from '../picture/maps.ts'
-import { counted } from '../words.ts'
+import { truncateUiText, uiCharsThatFit } from '../drawing/fit.ts'
+import type { FigureRect, JobLayout } from '../drawing/layout.ts'
+import { boxPadding, boxTitleBaseline, layOutEmittedPairs } from '../drawing/words.ts'
+import type { MapTaskViewModel } from '../picture/maps.ts'
+import { formatCountWithUnit } from '../words.ts'
 import styles from './boxes.module.css'
 import ink from './ink.module.css'
-import { Lines } from './Lines.tsx'
-import { Arrow } from './shapes.tsx'
-import { Words } from './Words.tsx'
+import { WrappedBoxText } from './Lines.tsx'
+import { ColumnArrow } from './shapes.tsx'
+import { FollowableWords } from './Words.tsx'
 
 /** Draws a map task with its worker and its progress. */
-export function MapBox({
+export function MapTaskBox({
   map,
   box,
   layout,
   active,
 }: {
-  map: MapPicture
-  box: Box
+  map: MapTaskViewModel
+  box: FigureRect
   layout: JobLayout
   active: boolean
 }) {
@@ -26,19 +26,25 @@ export function MapBox({
   const { status, again, byBackup, backup, worker } = map
   const redone = again || byBackup || backup !== undefined || (map.lost.length > 0 && status !== 'done')
   const look = status === 'planned' || status === 'waiting' ? styles.pale : redone ? styles.again : ''
-  const pad = padOf(box, layout)
-  const lines = linesOf(map)
+  const pad = boxPadding(box, layout)
+  const lines = statusLinesOf(map)
   if (layout.withPairs)
     return (
-      <WideBox map={map} lines={lines} box={box} layout={layout} look={`${look} ${active ? styles.activeBox : ''}`} />
+      <MapTaskBoxWithPairs
+        map={map}
+        lines={lines}
+        box={box}
+        layout={layout}
+        look={`${look} ${active ? styles.activeBox : ''}`}
+      />
     )
-  const roomFor = Math.max(1, Math.floor((box.height - 8 * zoom) / (fontSizes.text * 1.25)))
-  const shown = lines.slice(0, Math.max(0, roomFor - 1))
+  const maxLines = Math.max(1, Math.floor((box.height - 8 * zoom) / (fontSizes.text * 1.25)))
+  const shown = lines.slice(0, Math.max(0, maxLines - 1))
   const idSize = fontSizes.text
-  const lead = Math.min(25 * zoom, (box.height - idSize - 12 * zoom) / Math.max(1, shown.length))
+  const lineHeight = Math.min(25 * zoom, (box.height - idSize - 12 * zoom) / Math.max(1, shown.length))
   const inline = shown.length === 0 && worker !== undefined && status !== 'waiting'
   const fullName = `Map task ${map.index}`
-  const fits = fullName.length + (inline ? worker.length + 1 : 0) <= uiFits(box.width - 2 * pad, idSize)
+  const fits = fullName.length + (inline ? worker.length + 1 : 0) <= uiCharsThatFit(box.width - 2 * pad, idSize)
   const first =
     shown.length === 0 ? box.y + box.height / 2 + idSize * 0.36 : box.y + Math.min(30 * zoom, idSize + 7 * zoom)
   const middle = box.y + box.height / 2
@@ -66,32 +72,37 @@ export function MapBox({
         )}
       </text>
       {shown.map(({ text, tone }, i) => (
-        <text key={i} className={ink[tone]} x={box.x + pad} y={first + lead * (i + 1)} fontSize={fontSizes.text}>
-          {cutUi(text, box.width - pad, fontSizes.text)}
+        <text key={i} className={ink[tone]} x={box.x + pad} y={first + lineHeight * (i + 1)} fontSize={fontSizes.text}>
+          {truncateUiText(text, box.width - pad, fontSizes.text)}
         </text>
       ))}
-      <Arrow from={box.x + box.width + 1} to={columns.partition.x - 4} y={middle} pale={map.partitions === undefined} />
+      <ColumnArrow
+        from={box.x + box.width + 1}
+        to={columns.partition.x - 4}
+        y={middle}
+        pale={map.partitions === undefined}
+      />
     </g>
   )
 }
 
 /** Draws a map task with the pairs that it emits, aligned with the lines of its split. */
-function WideBox({
+function MapTaskBoxWithPairs({
   map,
   lines,
   box,
   layout,
   look,
 }: {
-  map: MapPicture
-  lines: readonly Line[]
-  box: Box
+  map: MapTaskViewModel
+  lines: readonly StatusLine[]
+  box: FigureRect
   layout: JobLayout
   look: string
 }) {
   const { fontSizes, zoom } = layout
   const { index, status, worker, lineOf } = map
-  const [pad, head] = [padOf(box, layout), headOf(box, layout)]
+  const [pad, head] = [boxPadding(box, layout), boxTitleBaseline(box, layout)]
   const [first, second] = lines
   const isPale = status === 'planned' || status === 'waiting'
   const fits = (...texts: readonly (string | undefined)[]) =>
@@ -119,11 +130,17 @@ function WideBox({
           {second.text}
         </text>
       )}
-      <Words words={wordsOfMap(map, layout)} tone={ink.data ?? ''} size={fontSizes.mono} />
+      <FollowableWords words={layOutEmittedPairs(map, layout)} tone={ink.data ?? ''} size={fontSizes.mono} />
       {lineOf !== undefined && (
-        <Lines text={`Map task ${lineOf} reads this text.`} box={box} from={head} pad={pad} fontSizes={fontSizes} />
+        <WrappedBoxText
+          text={`Map task ${lineOf} reads this text.`}
+          box={box}
+          from={head}
+          pad={pad}
+          fontSizes={fontSizes}
+        />
       )}
-      <Arrow
+      <ColumnArrow
         from={box.x + box.width}
         to={layout.columns.partition.x - 2}
         y={box.y + box.height / 2}
@@ -133,15 +150,25 @@ function WideBox({
   )
 }
 
-interface Line {
+interface StatusLine {
   readonly text: string
   readonly tone: 'plain' | 'faint' | 'struck' | 'greenInk'
 }
 
 /** Returns the status lines of a task, most important first. */
-function linesOf({ status, worker, down, lost, again, backup, byBackup, activity, pairs }: MapPicture): Line[] {
+function statusLinesOf({
+  status,
+  worker,
+  down,
+  lost,
+  again,
+  backup,
+  byBackup,
+  activity,
+  pairs,
+}: MapTaskViewModel): StatusLine[] {
   if (status === 'planned') return []
-  const lines: Line[] = []
+  const lines: StatusLine[] = []
   if (down) {
     lines.push({ text: `${worker} ✕`, tone: 'struck' })
     return status === 'done' ? [...lines, { text: 'lost', tone: 'faint' }] : lines
@@ -154,6 +181,6 @@ function linesOf({ status, worker, down, lost, again, backup, byBackup, activity
   if (byBackup) lines.push({ text: 'backup', tone: 'greenInk' })
   else if (backup !== undefined) lines.push({ text: `backup ${backup}`, tone: 'greenInk' })
   else if (activity !== undefined && pairs === undefined) lines.push({ text: activity, tone: 'plain' })
-  else if (pairs !== undefined) lines.push({ text: counted(pairs, 'pair'), tone: 'plain' })
+  else if (pairs !== undefined) lines.push({ text: formatCountWithUnit(pairs, 'pair'), tone: 'plain' })
   return lines
 }

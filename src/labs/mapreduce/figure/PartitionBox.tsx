@@ -1,22 +1,22 @@
 import { useContext } from 'react'
-import type { Box, JobLayout } from '../drawing/layout.ts'
-import { indentOf, partitionRows, wordsOfPartition } from '../drawing/partitions.ts'
-import type { MapPicture, PartitionPicture } from '../picture/maps.ts'
+import type { FigureRect, JobLayout } from '../drawing/layout.ts'
+import { layOutPartitionPairs, layOutPartitionRows, partitionIndent } from '../drawing/partitions.ts'
+import type { MapPartitionViewModel, MapTaskViewModel } from '../picture/maps.ts'
 import styles from './boxes.module.css'
 import ink from './ink.module.css'
-import { Swatch } from './shapes.tsx'
-import { Followed, Words } from './Words.tsx'
+import { ReducerSwatch } from './shapes.tsx'
+import { FollowableWords, FollowedWordContext } from './Words.tsx'
 
 /** Draws the output that a map task writes to its worker's disk, with one row of pairs for each reducer. */
-export function PartitionBox({
+export function MapOutputBox({
   map,
   box,
   layout,
   active,
   reducers,
 }: {
-  map: MapPicture
-  box: Box
+  map: MapTaskViewModel
+  box: FigureRect
   layout: JobLayout
   active: ReadonlySet<string>
   reducers: number
@@ -39,47 +39,59 @@ export function PartitionBox({
       />
       {partitions !== undefined &&
         (detailed.maps ? (
-          <Rows map={map} layout={layout} active={active} />
+          <PartitionRows map={map} layout={layout} active={active} />
         ) : (
-          <Counts partitions={partitions} box={box} layout={layout} reducers={reducers} />
+          <PartitionCounts partitions={partitions} box={box} layout={layout} reducers={reducers} />
         ))}
     </g>
   )
 }
 
-function Rows({ map, layout, active }: { map: MapPicture; layout: JobLayout; active: ReadonlySet<string> }) {
-  const followed = useContext(Followed)
+function PartitionRows({
+  map,
+  layout,
+  active,
+}: {
+  map: MapTaskViewModel
+  layout: JobLayout
+  active: ReadonlySet<string>
+}) {
+  const followed = useContext(FollowedWordContext)
   const { mono } = layout.fontSizes
   const side = mono * 0.9
-  return partitionRows(map, layout).map((row) => {
+  return layOutPartitionRows(map, layout).map((row) => {
     const { reducer, lines, x, y, width, height } = row
-    const partition = map.partitions?.[reducer] as PartitionPicture
+    const partition = map.partitions?.[reducer] as MapPartitionViewModel
     return (
       <g key={reducer} data-partition={`${map.index} ${reducer}`}>
         {active.has(`partition ${map.index} ${reducer}`) && (
           <rect className={styles.activeRow} x={x + 3} y={y} width={width - 6} height={height} rx={4} />
         )}
-        <Swatch
+        <ReducerSwatch
           reducer={reducer}
-          x={x + (indentOf(layout) - side) / 2}
+          x={x + (partitionIndent(layout) - side) / 2}
           y={y + (height / lines - side) / 2}
           side={side}
         />
-        <Words words={wordsOfPartition(partition, row, layout, followed)} tone={ink.data ?? ''} size={mono} />
+        <FollowableWords
+          words={layOutPartitionPairs(partition, row, layout, followed)}
+          tone={ink.data ?? ''}
+          size={mono}
+        />
       </g>
     )
   })
 }
 
 /** The compact form for a small box: one swatch per reducer, with the number of pairs if it fits. */
-function Counts({
+function PartitionCounts({
   partitions,
   box,
   layout,
   reducers,
 }: {
-  partitions: readonly PartitionPicture[]
-  box: Box
+  partitions: readonly MapPartitionViewModel[]
+  box: FigureRect
   layout: JobLayout
   reducers: number
 }) {
@@ -95,7 +107,7 @@ function Counts({
     const fits = text.length * fontSizes.text * 0.58 <= (beside ? cell - side - 6 : cell)
     return (
       <g key={reducer}>
-        <Swatch
+        <ReducerSwatch
           reducer={reducer}
           x={beside ? x : x + (cell - side) / 2}
           y={under ? middle - side - 1 : middle - side / 2}

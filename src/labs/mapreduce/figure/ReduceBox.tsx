@@ -1,23 +1,23 @@
 import { estimateTextWidth } from '../../../scene/fitText.ts'
-import type { Box, JobLayout } from '../drawing/layout.ts'
-import { headOf, padOf } from '../drawing/words.ts'
-import type { ReducePicture } from '../picture/reduces.ts'
-import { counted } from '../words.ts'
+import type { FigureRect, JobLayout } from '../drawing/layout.ts'
+import { boxPadding, boxTitleBaseline } from '../drawing/words.ts'
+import type { ReduceTaskViewModel } from '../picture/reduces.ts'
+import { formatCountWithUnit } from '../words.ts'
 import styles from './boxes.module.css'
 import ink from './ink.module.css'
-import { Lines } from './Lines.tsx'
-import { ReduceRows } from './ReduceRows.tsx'
-import { Arrow, Swatch } from './shapes.tsx'
+import { WrappedBoxText } from './Lines.tsx'
+import { ReducerKeyRows } from './ReduceRows.tsx'
+import { ColumnArrow, ReducerSwatch } from './shapes.tsx'
 
 /** Draws a reduce task with its key range, and each key with its values and result. */
-export function ReduceBox({
+export function ReduceTaskBox({
   reduce,
   box,
   layout,
   active,
 }: {
-  reduce: ReducePicture
-  box: Box
+  reduce: ReduceTaskViewModel
+  box: FigureRect
   layout: JobLayout
   active: boolean
 }) {
@@ -25,17 +25,17 @@ export function ReduceBox({
   const { status: standing, again, byBackup, lost, worker, down } = reduce
   const redone = again || byBackup || (lost.length > 0 && standing === 'waiting')
   const look = standing === 'planned' || standing === 'waiting' ? styles.pale : redone ? styles.again : ''
-  const pad = padOf(box, layout)
+  const pad = boxPadding(box, layout)
   const side = Math.min(fontSizes.text, box.height * 0.4)
-  const head = headOf(box, layout)
+  const head = boxTitleBaseline(box, layout)
   const pale = look === styles.pale
   // A finished reducer's output is in HDFS, so it survives a crash of the worker.
   const isLost = down && standing !== 'done'
   const titleX = box.x + pad + side + 5 * zoom
   const right = box.x + box.width - pad
   const title = `Reducer ${reduce.index}`
-  const status = isLost ? `${worker} ✕` : statusOf(reduce, layout.hasNodes)
-  const spare = right - titleX - estimateTextWidth(`${title} ${status}`.trim(), fontSizes.text)
+  const workerLabel = isLost ? `${worker} ✕` : formatWorkerLabel(reduce, layout.hasNodes)
+  const spare = right - titleX - estimateTextWidth(`${title} ${workerLabel}`.trim(), fontSizes.text)
   return (
     <g
       className={`${styles.task} ${look} ${active ? styles.activeBox : ''}`}
@@ -51,11 +51,11 @@ export function ReduceBox({
         height={box.height}
         rx={Math.min(10 * zoom, box.height / 4)}
       />
-      <Swatch reducer={reduce.index} x={box.x + pad} y={head - side * 0.86} side={side} empty={pale} />
+      <ReducerSwatch reducer={reduce.index} x={box.x + pad} y={head - side * 0.86} side={side} empty={pale} />
       <text x={titleX} y={head} fontSize={fontSizes.text}>
         <tspan className={pale ? ink.faint : ink.strong}>{title}</tspan>
         <tspan className={isLost ? ink.struck : redone ? ink.greenInk : ink.plain} dx={5}>
-          {status}
+          {workerLabel}
         </tspan>
       </text>
       {estimateTextWidth(reduce.keys, fontSizes.text) * 0.9 <= spare && (
@@ -64,11 +64,11 @@ export function ReduceBox({
         </text>
       )}
       {detailed.reduces ? (
-        <ReduceRows reduce={reduce} layout={layout} />
+        <ReducerKeyRows reduce={reduce} layout={layout} />
       ) : (
-        <Lines text={summaryOf(reduce)} box={box} from={head} pad={pad} fontSizes={fontSizes} />
+        <WrappedBoxText text={summaryOf(reduce)} box={box} from={head} pad={pad} fontSizes={fontSizes} />
       )}
-      <Arrow
+      <ColumnArrow
         from={box.x + box.width}
         to={columns.output.x - 2}
         y={box.y + box.height / 2}
@@ -82,20 +82,20 @@ export function ReduceBox({
  * Returns the label for the reducer's worker. If the row of nodes is hidden, the worker is named only after a failure
  * or a backup.
  */
-function statusOf({ worker, lost, byBackup }: ReducePicture, hasNodes: boolean): string {
+function formatWorkerLabel({ worker, lost, byBackup }: ReduceTaskViewModel, hasNodes: boolean): string {
   if (worker === undefined) return lost.length > 0 ? `${lost.at(-1)} ✕` : ''
   if (lost.length > 0 || byBackup) return `now ${worker}`
   return hasNodes ? worker : ''
 }
 
 /** Returns the text for a small box: the fetch progress at first, and later the words with their counts. */
-function summaryOf({ status, pieces, rows }: ReducePicture): string {
+function summaryOf({ status, pieces, rows }: ReduceTaskViewModel): string {
   if (status === 'planned' || status === 'waiting') return ''
   if (status === 'copying') {
     const wanted = pieces.filter((piece) => piece !== 'none').length
     return `fetched ${pieces.filter((piece) => piece === 'here').length} of ${wanted}`
   }
   const sums = rows.filter(({ sum }) => sum !== undefined)
-  if (sums.length === 0 || sums.length > 12) return counted(rows.length, 'word')
+  if (sums.length === 0 || sums.length > 12) return formatCountWithUnit(rows.length, 'word')
   return sums.map(({ word, sum }) => `${word}\u00a0${sum}`).join(', ')
 }

@@ -1,23 +1,23 @@
 import { useContext } from 'react'
-import { monoWidth } from '../drawing/fit.ts'
-import { formatGroups } from '../drawing/groups.ts'
+import { monoTextWidth } from '../drawing/fit.ts'
+import { formatKeyGroups } from '../drawing/groups.ts'
 import type { JobLayout } from '../drawing/layout.ts'
-import { rowsOfReduce } from '../drawing/rows.ts'
-import type { ReducePicture } from '../picture/reduces.ts'
-import { CodeText } from './CodeText.tsx'
+import { layOutReducerRows } from '../drawing/rows.ts'
+import type { ReduceTaskViewModel } from '../picture/reduces.ts'
+import { MonospaceText } from './CodeText.tsx'
 import ink from './ink.module.css'
-import { MoreKeys } from './MoreKeys.tsx'
-import { Featured, Followable, Followed, litRow } from './Words.tsx'
+import { MoreKeysLabel } from './MoreKeys.tsx'
+import { FeaturedKeyContext, FollowedWordContext, FollowWordTarget, rowHighlightBox } from './Words.tsx'
 
 /** The input of a reducer as key → [values], followed by the result once reduce has run. */
-export function ReduceRows({ reduce, layout }: { reduce: ReducePicture; layout: JobLayout }) {
-  const followed = useContext(Followed)
-  const featured = useContext(Featured)
-  const placed = rowsOfReduce(reduce, layout, followed ?? featured)
+export function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layout: JobLayout }) {
+  const followed = useContext(FollowedWordContext)
+  const featured = useContext(FeaturedKeyContext)
+  const placed = layOutReducerRows(reduce, layout, followed ?? featured)
   if (placed === undefined) return null
   const { mono } = layout.fontSizes
-  const cell = monoWidth('0', mono)
-  const groups = formatGroups(
+  const cell = monoTextWidth('0', mono)
+  const groups = formatKeyGroups(
     placed.rows.map(({ row }) => row),
     (placed.rows[0]?.width ?? 0) / cell,
   )
@@ -28,9 +28,9 @@ export function ReduceRows({ reduce, layout }: { reduce: ReducePicture; layout: 
         const { key = '', values = '' } = groups.texts[i] ?? {}
         const isFresh = row.fresh.length > 0
         const isHighlighted = values !== '' && (featured === undefined ? isFresh : row.word === featured)
-        const area = litRow(place, mono)
+        const area = rowHighlightBox(place, mono)
         return (
-          <Followable key={i} keys={[row.word]} highlightBox={area}>
+          <FollowWordTarget key={i} keys={[row.word]} highlightBox={area}>
             <g data-word={row.word} data-fresh={isFresh || undefined}>
               {isHighlighted && followed === undefined && (
                 <>
@@ -38,13 +38,13 @@ export function ReduceRows({ reduce, layout }: { reduce: ReducePicture; layout: 
                   <path className={ink.highlightLine} d={`M${area.x} ${area.y + area.height}h${area.width}`} />
                 </>
               )}
-              <CodeText text={key} className={values === '' ? ink.faintMono : ink.data} x={x} y={y} size={mono} />
-              <CodeText text={values} className={ink.count} x={x + groups.valuesAt * cell} y={y} size={mono} />
+              <MonospaceText text={key} className={values === '' ? ink.faintMono : ink.data} x={x} y={y} size={mono} />
+              <MonospaceText text={values} className={ink.count} x={x + groups.valuesAt * cell} y={y} size={mono} />
             </g>
-          </Followable>
+          </FollowWordTarget>
         )
       })}
-      <MoreKeys rows={placed} layout={layout} />
+      <MoreKeysLabel rows={placed} layout={layout} />
     </>
   )
 }

@@ -1,16 +1,16 @@
-import type { ReplicaMark } from '../drawing/drawing.ts'
+import type { InputReplicaShape } from '../drawing/drawing.ts'
 import type { JobLayout } from '../drawing/layout.ts'
 import styles from './boxes.module.css'
 import ink from './ink.module.css'
-import { Arrow, CutCorner } from './shapes.tsx'
+import { ColumnArrow, DocumentShape } from './shapes.tsx'
 
 /** Draws the datanodes of each block's write pipeline in order. A replica becomes solid once it is stored. */
-export function Replicas({
+export function InputReplicas({
   marks,
   layout,
   look,
 }: {
-  marks: readonly ReplicaMark[]
+  marks: readonly InputReplicaShape[]
   layout: JobLayout
   /** Returns the CSS class for the replicas of a split's block while a word is followed. */
   look: (split: number) => string | undefined
@@ -18,8 +18,8 @@ export function Replicas({
   const { fontSizes, zoom } = layout
   return (
     <g>
-      {marks.map((mark, i) => {
-        const { split, worker, stored, x, y, width, height } = mark
+      {marks.map((replica, i) => {
+        const { split, worker, stored, x, y, width, height } = replica
         const before = marks[i - 1]
         return (
           <g
@@ -30,9 +30,9 @@ export function Replicas({
             data-stored={stored}
           >
             {before?.split === split && (
-              <Arrow from={before.x + before.width + 2} to={x - 4} y={y + height / 2} pale={!stored} />
+              <ColumnArrow from={before.x + before.width + 2} to={x - 4} y={y + height / 2} pale={!stored} />
             )}
-            <CutCorner box={mark} zoom={zoom * 0.7} className={stored ? '' : styles.pale} />
+            <DocumentShape box={replica} zoom={zoom * 0.7} className={stored ? '' : styles.pale} />
             <text
               className={stored ? ink.strong : ink.faint}
               x={x + width / 2}

@@ -1,13 +1,19 @@
 import { memo } from 'react'
 import { curveToSvgPath } from '../../../scene/geometry.ts'
 import { categoryStyleOf } from '../../../scene/identity.ts'
-import type { ShuffleMark } from '../drawing/shuffle.ts'
+import type { ShuffleLineShape } from '../drawing/shuffle.ts'
 import styles from './Shuffle.module.css'
 
 const TONES = { here: styles.here, asked: styles.asked, coming: styles.coming } as const
 
 /** Draws the lines from the partitions to their reducers. The line of a fetched partition has its reducer's color. */
-export const Shuffle = memo(function Shuffle({ marks, zoom }: { marks: readonly ShuffleMark[]; zoom: number }) {
+export const ShuffleLines = memo(function Shuffle({
+  marks,
+  zoom,
+}: {
+  marks: readonly ShuffleLineShape[]
+  zoom: number
+}) {
   return (
     <g className={styles.shuffle}>
       {marks.map(({ map, reducer, status, curve, entryPoint, width }) => (

@@ -1,11 +1,11 @@
 import { memo } from 'react'
-import type { ChipMark } from '../drawing/drawing.ts'
+import type { JobNodeChip } from '../drawing/drawing.ts'
 import type { JobLayout } from '../drawing/layout.ts'
-import { nameSize } from '../drawing/strip.ts'
+import { nodeChipFontSize } from '../drawing/strip.ts'
 import styles from './Strip.module.css'
 
 /** Draws the client, the namenode, the master and the workers. Each worker is both a tasktracker and a datanode. */
-export const Strip = memo(function Strip({ chips, layout }: { chips: readonly ChipMark[]; layout: JobLayout }) {
+export const JobNodeRow = memo(function Strip({ chips, layout }: { chips: readonly JobNodeChip[]; layout: JobLayout }) {
   return (
     <g>
       {chips.map((chip) => (
@@ -15,7 +15,7 @@ export const Strip = memo(function Strip({ chips, layout }: { chips: readonly Ch
   )
 })
 
-function Chip({ chip, zoom }: { chip: ChipMark; zoom: number }) {
+function Chip({ chip, zoom }: { chip: JobNodeChip; zoom: number }) {
   const { address, label, x, y, width, height, status, slow, active, selected } = chip
   const look = [styles.chip, styles[status], active && styles.active, selected && styles.selected]
   const round = Math.min(8 * zoom, height / 3)
@@ -39,7 +39,7 @@ function Chip({ chip, zoom }: { chip: ChipMark; zoom: number }) {
         />
       )}
       {label !== undefined && (
-        <text className={styles.chipLabel} x={width / 2} y={height / 2} dy="0.35em" fontSize={nameSize(zoom)}>
+        <text className={styles.chipLabel} x={width / 2} y={height / 2} dy="0.35em" fontSize={nodeChipFontSize(zoom)}>
           {label}
         </text>
       )}

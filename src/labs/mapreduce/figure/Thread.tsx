@@ -1,8 +1,8 @@
-import type { Thread } from '../drawing/thread.ts'
+import type { FollowedWordPath } from '../drawing/thread.ts'
 import styles from './Words.module.css'
 
 /** Draws the path of the followed word. The line is thicker for a higher count. */
-export function ThreadLines({ path }: { path: Thread }) {
+export function WordPathLines({ path }: { path: FollowedWordPath }) {
   return path.segments.map(({ name, line, width, isTraveled }) => (
     <path
       key={name}

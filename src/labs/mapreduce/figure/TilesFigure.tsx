@@ -1,11 +1,11 @@
-import type { JobDrawing } from '../drawing/drawing.ts'
-import type { TileGrid } from '../drawing/tiles.ts'
+import type { JobFrameLayout } from '../drawing/drawing.ts'
+import type { TaskTileGrid } from '../drawing/tiles.ts'
 import ink from './ink.module.css'
-import { identityFill } from './shapes.tsx'
+import { reducerFill } from './shapes.tsx'
 import styles from './TilesFigure.module.css'
 
 /** Draws a job that has too many tasks for boxes, with one tile per task and the number of tasks in each state. */
-export function TilesFigure({ drawing: { tiles, layout, viewModel } }: { drawing: JobDrawing }) {
+export function TaskTiles({ drawing: { tiles, layout, viewModel } }: { drawing: JobFrameLayout }) {
   if (tiles === undefined) return null
   const { maps, reduces, copied } = tiles
   const y = layout.top + 12 * layout.zoom
@@ -17,13 +17,13 @@ export function TilesFigure({ drawing: { tiles, layout, viewModel } }: { drawing
   return (
     <g fontSize={size}>
       <text className={ink.plain} x={maps.area.x} y={y}>
-        {wordsOf(maps)}
+        {formatProgress(maps)}
       </text>
       <text className={ink.plain} x={reduces.area.x} y={y}>
-        {wordsOf(reduces)}
+        {formatProgress(reduces)}
       </text>
       <Grid grid={maps} />
-      <Names grid={maps} count={viewModel.maps.length} letter="m" />
+      <TileLabels grid={maps} count={viewModel.maps.length} letter="m" />
       <g data-tiles="reduce">
         {copied.map((share, i) => {
           const box = reduces.boxOf(i)
@@ -32,7 +32,7 @@ export function TilesFigure({ drawing: { tiles, layout, viewModel } }: { drawing
           return (
             <rect
               key={i}
-              fill={identityFill(i)}
+              fill={reducerFill(i)}
               x={box.x}
               y={box.y + box.height - height}
               width={box.width}
@@ -41,7 +41,7 @@ export function TilesFigure({ drawing: { tiles, layout, viewModel } }: { drawing
           )
         })}
         <Grid grid={reduces} outline />
-        <Names grid={reduces} count={viewModel.reduces.length} letter="r" />
+        <TileLabels grid={reduces} count={viewModel.reduces.length} letter="r" />
       </g>
       {fetched > 0 && (
         <text
@@ -60,7 +60,7 @@ export function TilesFigure({ drawing: { tiles, layout, viewModel } }: { drawing
   )
 }
 
-function Grid({ grid, outline = false }: { grid: TileGrid; outline?: boolean }) {
+function Grid({ grid, outline = false }: { grid: TaskTileGrid; outline?: boolean }) {
   return (
     <g className={outline ? styles.outlines : styles.tiles}>
       {(['waiting', 'running', 'again', 'done'] as const).map(
@@ -74,7 +74,7 @@ function Grid({ grid, outline = false }: { grid: TileGrid; outline?: boolean }) 
 }
 
 /** Draws the task names if the tiles are large enough. */
-function Names({ grid, count, letter }: { grid: TileGrid; count: number; letter: string }) {
+function TileLabels({ grid, count, letter }: { grid: TaskTileGrid; count: number; letter: string }) {
   if (grid.side < 34) return null
   return Array.from({ length: count }, (_, i) => {
     const box = grid.boxOf(i)
@@ -97,7 +97,7 @@ function Names({ grid, count, letter }: { grid: TileGrid; count: number; letter:
 }
 
 /** Returns a text such as "412 of 2,000 done, 12 running, 3 rerunning". */
-function wordsOf({ counts }: TileGrid): string {
+function formatProgress({ counts }: TaskTileGrid): string {
   const total = counts.waiting + counts.running + counts.again + counts.done
   const number = (count: number) => count.toLocaleString('en')
   const parts = [`${number(counts.done)} of ${number(total)} done`]

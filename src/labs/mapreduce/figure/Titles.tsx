@@ -1,14 +1,20 @@
 import { memo } from 'react'
 import type { JobLayout } from '../drawing/layout.ts'
-import { type Title, titleSize } from '../drawing/titles.ts'
+import { columnHeadingFontSize, type JobColumnHeading } from '../drawing/titles.ts'
 import styles from './Titles.module.css'
 
 /** The phases as column headings. The current phase is highlighted. */
-export const Titles = memo(function Titles({ layout, titles }: { layout: JobLayout; titles: readonly Title[] }) {
+export const JobPhaseHeadings = memo(function Titles({
+  layout,
+  titles,
+}: {
+  layout: JobLayout
+  titles: readonly JobColumnHeading[]
+}) {
   const { y, height } = layout.headings
   const tip = height / 4
   return (
-    <g fontSize={titleSize(layout)}>
+    <g fontSize={columnHeadingFontSize(layout)}>
       {titles.map(({ name, x, width, band, tense }, i) => {
         // A narrow stage shows only some of the columns.
         if (x < 0 || x + width > layout.size.width) return null

@@ -1,9 +1,9 @@
 import { categoryFill, categoryStyleOf } from '../../../scene/identity.ts'
-import type { Box } from '../drawing/layout.ts'
+import type { FigureRect } from '../drawing/layout.ts'
 import styles from './boxes.module.css'
 
 /** A rectangle with a folded corner, used for a block or a file. */
-export function CutCorner({ box, zoom, className = '' }: { box: Box; zoom: number; className?: string }) {
+export function DocumentShape({ box, zoom, className = '' }: { box: FigureRect; zoom: number; className?: string }) {
   const { x, y, width, height } = box
   const fold = Math.min(10 * zoom, height / 3)
   return (
@@ -15,14 +15,14 @@ export function CutCorner({ box, zoom, className = '' }: { box: Box; zoom: numbe
 }
 
 /** Returns the fill color or pattern that identifies a reducer. */
-export function identityFill(reducer: number): string {
+export function reducerFill(reducer: number): string {
   return categoryFill(categoryStyleOf(reducer))
 }
 
 /**
  * A square in a reducer's pattern: solid, striped or dotted. It is only an outline if there is no data for the reducer.
  */
-export function Swatch({
+export function ReducerSwatch({
   reducer,
   x,
   y,
@@ -43,13 +43,13 @@ export function Swatch({
       width={side}
       height={side}
       rx={side / 5}
-      fill={empty ? 'none' : identityFill(reducer)}
+      fill={empty ? 'none' : reducerFill(reducer)}
     />
   )
 }
 
 /** The arrow from one column to the next. */
-export function Arrow({ from, to, y, pale = false }: { from: number; to: number; y: number; pale?: boolean }) {
+export function ColumnArrow({ from, to, y, pale = false }: { from: number; to: number; y: number; pale?: boolean }) {
   if (to - from < 7) return null
   return (
     <path

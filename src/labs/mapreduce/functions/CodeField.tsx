@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
-import type { openEditor } from './codeEditor.ts'
+import type { createJavaScriptEditor } from './codeEditor.ts'
 
 /** An editor field for one JavaScript function. Its content is replaced when the `text` prop changes from outside. */
-export function CodeField({
+export function JavaScriptField({
   label,
   text,
   open,
@@ -10,11 +10,11 @@ export function CodeField({
 }: {
   label: string
   text: string
-  open: typeof openEditor
+  open: typeof createJavaScriptEditor
   onChange(text: string): void
 }) {
   const host = useRef<HTMLDivElement>(null)
-  const editor = useRef<ReturnType<typeof openEditor>>(undefined)
+  const editor = useRef<ReturnType<typeof createJavaScriptEditor>>(undefined)
   const first = useEffectEvent(() => text)
   const changed = useEffectEvent(onChange)
 
@@ -25,12 +25,12 @@ export function CodeField({
     editor.current = view
     // Outside the shadow root, key events do not appear to come from a text field, so the page would treat them as
     // shortcuts.
-    const keep = (event: KeyboardEvent) => {
+    const stopShortcuts = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') event.stopPropagation()
     }
-    element.addEventListener('keydown', keep)
+    element.addEventListener('keydown', stopShortcuts)
     return () => {
-      element.removeEventListener('keydown', keep)
+      element.removeEventListener('keydown', stopShortcuts)
       view.destroy()
     }
   }, [open, label])

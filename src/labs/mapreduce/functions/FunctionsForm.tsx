@@ -19,29 +19,29 @@ import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { downloadFile } from '../../../ui/download.ts'
 import menu from '../Menus.module.css'
-import { CodeField } from './CodeField.tsx'
-import { openEditor } from './codeEditor.ts'
+import { JavaScriptField } from './CodeField.tsx'
+import { createJavaScriptEditor } from './codeEditor.ts'
 import styles from './FunctionsForm.module.css'
-import { type Draft, useDraft } from './useDraft.ts'
+import { type JobFunctionsDraft, useFunctionsDraft } from './useDraft.ts'
 
 const NAMES = ['map', 'combine', 'reduce'] as const
 
-const isSameDraft = (a: Draft, b: Draft) => NAMES.every((name) => a[name] === b[name])
+const isSameDraft = (a: JobFunctionsDraft, b: JobFunctionsDraft) => NAMES.every((name) => a[name] === b[name])
 
 /**
  * A form for editing the job's functions, with example jobs to start from. Edits affect the run only after the user
  * submits them.
  */
-export function FunctionsForm({ onDone }: { onDone(): void }) {
+export function JobFunctionsForm({ onDone }: { onDone(): void }) {
   const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
-  const how = config !== undefined && mapInputModeOf(config) === 'pairs' ? 'pairs' : 'words'
-  const running: Draft =
+  const inputKind = config !== undefined && mapInputModeOf(config) === 'pairs' ? 'pairs' : 'words'
+  const running: JobFunctionsDraft =
     config === undefined || config.job === 'wordcount'
-      ? exampleJobFunctions(EXAMPLE_JOBS[0] as (typeof EXAMPLE_JOBS)[0], how)
+      ? exampleJobFunctions(EXAMPLE_JOBS[0] as (typeof EXAMPLE_JOBS)[0], inputKind)
       : { combine: '', ...config.job }
-  const { draft, replaced, update, forget } = useDraft(config?.job ?? 'wordcount', running)
+  const { draft, replaced, update, forget } = useFunctionsDraft(config?.job ?? 'wordcount', running)
   const [combiner, setCombiner] = useState(config?.combiner ?? false)
-  const [faults, setFaults] = useState<readonly string[]>([])
+  const [errors, setErrors] = useState<readonly string[]>([])
   if (config === undefined) return null
 
   const edit = (job: MapReduceConfig['job']) => {
@@ -57,19 +57,23 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
     try {
       await loadSandbox(() => performance.now())
     } catch {
-      return setFaults(['The JavaScript interpreter could not be loaded. Check your connection and try again.'])
+      return setErrors(['The JavaScript interpreter could not be loaded. Check your connection and try again.'])
     }
-    const found = faultsOf(job)
-    setFaults(found)
+    const found = validateFunctions(job)
+    setErrors(found)
     if (found.length > 0) return
     forget()
     edit(job)
   }
-  const ready = EXAMPLE_JOBS.find((one) => isSameDraft(exampleJobFunctions(one, how), draft))
+  const ready = EXAMPLE_JOBS.find((one) => isSameDraft(exampleJobFunctions(one, inputKind), draft))
   const choose = (id: string) => {
     const chosen = EXAMPLE_JOBS.find((one) => one.id === id)
     if (chosen === undefined) update(() => ({ draft: replaced ?? draft }))
-    else update(() => ({ draft: exampleJobFunctions(chosen, how), replaced: ready === undefined ? draft : replaced }))
+    else
+      update(() => ({
+        draft: exampleJobFunctions(chosen, inputKind),
+        replaced: ready === undefined ? draft : replaced,
+      }))
   }
 
   return (
@@ -88,12 +92,12 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
       {NAMES.map((name) => (
         <div key={name} className={styles.field}>
           <span>
-            <b>{name}</b> {TAKES[how][name]}
+            <b>{name}</b> {SIGNATURES[inputKind][name]}
           </span>
-          <CodeField
+          <JavaScriptField
             label={name}
             text={draft[name]}
-            open={openEditor}
+            open={createJavaScriptEditor}
             onChange={(text) => update((old) => ({ ...old, draft: { ...old.draft, [name]: text } }))}
           />
         </div>
@@ -102,10 +106,10 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
         <input type="checkbox" checked={combiner} onChange={({ target }) => setCombiner(target.checked)} />
         Use a combiner
       </label>
-      {faults.length > 0 && (
+      {errors.length > 0 && (
         <ul className={styles.faults} role="alert">
-          {faults.map((fault) => (
-            <li key={fault}>{fault}</li>
+          {errors.map((error) => (
+            <li key={error}>{error}</li>
           ))}
         </ul>
       )}
@@ -114,7 +118,10 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
           Run these functions
         </Button>
         {config.job !== 'wordcount' && <Button onClick={() => edit('wordcount')}>Use the built-in job</Button>}
-        <Button onClick={takeAway} title="Download this job as scripts for Hadoop Streaming or for a local shell">
+        <Button
+          onClick={downloadHadoopBundle}
+          title="Download this job as scripts for Hadoop Streaming or for a local shell"
+        >
           Download for Hadoop
         </Button>
       </div>
@@ -126,7 +133,7 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
 }
 
 /** Downloads the current job as one ZIP file. */
-function takeAway(): void {
+function downloadHadoopBundle(): void {
   const scenario = getRunBeingEdited()?.scenario
   if (scenario === undefined) return
   const { texts, input } = createStreamingBundle(scenario)
@@ -138,20 +145,20 @@ function takeAway(): void {
   downloadFile('hadoop-job.zip', 'application/zip', zipSync(files))
 }
 
-const FOLD = {
+const FOLD_SIGNATURES = {
   combine: '(key, values) → value, for each map task',
   reduce: '(key, values) → value',
 } as const
-const TAKES = {
-  words: { map: '(file, line) → [[key, value], …]', ...FOLD },
-  pairs: { map: '(key, value) → [[key, value], …]', ...FOLD },
+const SIGNATURES = {
+  words: { map: '(file, line) → [[key, value], …]', ...FOLD_SIGNATURES },
+  pairs: { map: '(key, value) → [[key, value], …]', ...FOLD_SIGNATURES },
 } as const
 
 /**
  * Evaluates the functions without input, and returns an error for each source that cannot be parsed or is not a
  * function.
  */
-function faultsOf(job: UserJobFunctions): string[] {
+function validateFunctions(job: UserJobFunctions): string[] {
   return NAMES.flatMap((name: JobFunctionName) => {
     const source = job[name]
     if (source === undefined) return []

@@ -4,10 +4,10 @@ import { CloseMoreActionsContext } from '../../../ui/MoreActions.tsx'
 import { Popup } from '../../../ui/Popup.tsx'
 
 // Loaded on demand, because the editor is larger than the rest of the lab.
-const FunctionsForm = lazy(async () => ({ default: (await import('./FunctionsForm.tsx')).FunctionsForm }))
+const FunctionsForm = lazy(async () => ({ default: (await import('./FunctionsForm.tsx')).JobFunctionsForm }))
 
 /** A popup for choosing map, combine and reduce, either from an example job or as the user's own code. */
-export function FunctionsMenu() {
+export function JobFunctionsMenu() {
   const [open, setOpen] = useState(false)
   const closeMoreActions = use(CloseMoreActionsContext)
   const close = () => {

@@ -4,7 +4,7 @@ import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } fr
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 
-const look = EditorView.theme({
+const editorTheme = EditorView.theme({
   '&': { border: '1px solid var(--line-2)', borderRadius: 'var(--r2)', background: 'var(--paper)' },
   '&.cm-focused': { outline: '2px solid var(--ink)', outlineOffset: '1px' },
   '.cm-scroller': { font: '400 14px / 1.5 var(--font-code)' },
@@ -13,7 +13,7 @@ const look = EditorView.theme({
   '&.cm-focused .cm-matchingBracket': { background: 'var(--line)' },
 })
 
-const words = HighlightStyle.define([
+const syntaxColors = HighlightStyle.define([
   { tag: tags.comment, color: 'var(--ink-3)', fontStyle: 'italic' },
   { tag: [tags.keyword, tags.definitionKeyword, tags.controlKeyword], fontWeight: '700' },
   { tag: [tags.string, tags.regexp, tags.number, tags.bool], color: 'var(--key-ink)' },
@@ -24,7 +24,7 @@ const words = HighlightStyle.define([
  * adopted style sheets. Elsewhere it writes a style element, which the Content Security Policy forbids. Tab moves the
  * focus out of the editor, as in any other field.
  */
-export function openEditor(
+export function createJavaScriptEditor(
   host: HTMLElement,
   label: string,
   text: string,
@@ -41,13 +41,13 @@ export function openEditor(
       indentOnInput(),
       bracketMatching(),
       javascript(),
-      syntaxHighlighting(words),
+      syntaxHighlighting(syntaxColors),
       keymap.of([...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ 'aria-label': label }),
       EditorView.updateListener.of((update) => {
         if (update.docChanged) onChange(update.state.doc.toString())
       }),
-      look,
+      editorTheme,
     ],
   })
 }

@@ -3,12 +3,12 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { UserJobFunctions } from '../../../protocols/mapreduce/state.ts'
 
 /** The contents of the three editors. */
-export type Draft = Required<UserJobFunctions>
+export type JobFunctionsDraft = Required<UserJobFunctions>
 
 interface DraftState {
-  readonly draft: Draft
+  readonly draft: JobFunctionsDraft
   /** The user's own functions, which an example has replaced in the editors. */
-  readonly replaced?: Draft | undefined
+  readonly replaced?: JobFunctionsDraft | undefined
 }
 
 /**
@@ -18,7 +18,7 @@ interface DraftState {
 const drafts = new Map<string, DraftState>()
 
 /** The state of the form for a job's functions. Call `forget` when the draft has become part of the scenario. */
-export function useDraft(job: MapReduceConfig['job'], initial: Draft) {
+export function useFunctionsDraft(job: MapReduceConfig['job'], initial: JobFunctionsDraft) {
   const [key] = useState(() => JSON.stringify(job))
   const [state, setState] = useState<DraftState>(() => drafts.get(key) ?? { draft: initial })
   const update = (change: (old: DraftState) => DraftState) => {

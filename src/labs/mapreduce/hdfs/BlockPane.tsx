@@ -9,32 +9,32 @@ import { ValueDiff } from '../../../ui/Diff.tsx'
 import shared from '../../../ui/Inspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
 import { NodeChip } from '../../../ui/NodeId.tsx'
-import { counted } from '../words.ts'
+import { formatCountWithUnit } from '../words.ts'
 import styles from './BlockPane.module.css'
-import { BlockWhy } from './BlockWhy.tsx'
-import { menuOf } from './menu.ts'
-import { type BlockPicture, type HdfsPicture, hdfsPictureOf } from './picture/picture.ts'
-import { reasonsOfCopies } from './picture/reasons.ts'
-import { datanodeWords } from './words.ts'
+import { PlacementExplanation } from './BlockWhy.tsx'
+import { hdfsMenuItems } from './menu.ts'
+import { buildHdfsViewModel, type HdfsBlockViewModel, type HdfsViewModel } from './picture/picture.ts'
+import { explainReplicaLocations } from './picture/reasons.ts'
+import { describeHdfsNode } from './words.ts'
 
 /**
  * Shows the replicas of the selected block, or of the block in the current event, and explains where its next replica
  * goes. If a node is selected, shows that node instead.
  */
-export function BlockPane() {
+export function HdfsBlockPane() {
   const opened = useSession((session) => session.opened)
   const chosen = useView((view) => view.selected)
   if (opened === undefined) return null
   const world = opened.frame as World<MapReduceState>
   const config = opened.scenario.config as MapReduceConfig
-  const picture = hdfsPictureOf(opened.frame, config)
-  const blocks = picture.files.flatMap((file) => file.blocks)
-  const onDisks = (id: unknown) =>
-    picture.racks.flatMap(({ datanodes }) =>
+  const viewModel = buildHdfsViewModel(opened.frame, config)
+  const blocks = viewModel.files.flatMap((file) => file.blocks)
+  const datanodesStoring = (id: unknown) =>
+    viewModel.racks.flatMap(({ datanodes }) =>
       datanodes.filter((one) => one.blocks.some((block) => block.id === id)).map(({ name }) => name),
     )
-  const id = [chosen, picture.block, picture.lacking[0]?.block].find(
-    (one) => blocks.some((block) => block.id === one) || onDisks(one).length > 0,
+  const id = [chosen, viewModel.block, viewModel.lacking[0]?.block].find(
+    (one) => blocks.some((block) => block.id === one) || datanodesStoring(one).length > 0,
   )
   const block = blocks.find((one) => one.id === id)
   if (chosen !== undefined && world.status(chosen) !== undefined) {
@@ -42,8 +42,8 @@ export function BlockPane() {
       <NodeInspector
         address={chosen}
         tone={world.status(chosen) === 'up' ? 'plain' : 'down'}
-        statusText={datanodeWords(String(chosen), world, picture)}
-        actions={menuOf(String(chosen), world, picture)}
+        statusText={describeHdfsNode(String(chosen), world, viewModel)}
+        actions={hdfsMenuItems(String(chosen), world, viewModel)}
       />
     )
   }
@@ -53,13 +53,13 @@ export function BlockPane() {
         <p className={shared.hint}>
           {id === undefined
             ? 'Select a block to see where its replicas are and why they were placed there.'
-            : `${id} belongs to no file. It stays on ${onDisks(id).join(', ')} until garbage collection deletes it.`}
+            : `${id} belongs to no file. It stays on ${datanodesStoring(id).join(', ')} until garbage collection deletes it.`}
         </p>
       ) : (
-        <Block
+        <BlockDetails
           block={block}
-          reasons={reasonsOfCopies(opened.frame, block.id, config)}
-          picture={picture}
+          reasons={explainReplicaLocations(opened.frame, block.id, config)}
+          picture={viewModel}
           namenode={world.state(NAMENODE) as NamenodeState}
         />
       )}
@@ -69,16 +69,16 @@ export function BlockPane() {
 
 const TONES = { live: 'plain', dead: 'down', coming: 'joining' } as const
 
-function Block({
+function BlockDetails({
   block,
   reasons,
   picture,
   namenode,
 }: {
-  block: BlockPicture
+  block: HdfsBlockViewModel
   /** The reason why each datanode was chosen for a replica, by datanode name. */
   reasons: ReadonlyMap<string, string>
-  picture: HdfsPicture
+  picture: HdfsViewModel
   namenode: NamenodeState
 }) {
   const { id, file, bytes, locations } = block
@@ -95,7 +95,7 @@ function Block({
         <h2>Block {id}</h2>
         <span>
           {file}
-          {bytes !== undefined && `, ${counted(bytes, 'byte')}`}
+          {bytes !== undefined && `, ${formatCountWithUnit(bytes, 'byte')}`}
         </span>
       </header>
       <dl className={shared.fields}>
@@ -125,7 +125,7 @@ function Block({
           </InspectorField>
         )}
       </dl>
-      <BlockWhy block={id} picture={picture} namenode={namenode} />
+      <PlacementExplanation block={id} picture={picture} namenode={namenode} />
     </>
   )
 }

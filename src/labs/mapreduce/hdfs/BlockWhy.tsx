@@ -2,24 +2,30 @@ import { formatBlockMoveReason } from '../../../protocols/mapreduce/hdfs/reasonT
 import type { NamenodeState } from '../../../protocols/mapreduce/hdfs/state.ts'
 import { NodeChip, type NodeChipStyle } from '../../../ui/NodeId.tsx'
 import styles from './BlockPane.module.css'
-import type { HdfsPicture } from './picture/picture.ts'
-import { type CandidateStatus, formatStatus, type Reason, reasonsFor, sentenceOf } from './picture/reasons.ts'
+import type { HdfsViewModel } from './picture/picture.ts'
+import {
+  evaluatePlacementCandidates,
+  explainPlacementRule,
+  formatCandidateStatus,
+  type PlacementCandidate,
+  type PlacementCandidateStatus,
+} from './picture/reasons.ts'
 
 /** With more datanodes than this, the list groups them by status. */
-const MOST_SINGLE = 12
+const MAX_UNGROUPED_DATANODES = 12
 
 /** Explains why a datanode was chosen for the next replica of a block, or why no datanode can be chosen yet. */
-export function BlockWhy({
+export function PlacementExplanation({
   block,
   picture,
   namenode,
 }: {
   block: string
-  picture: HdfsPicture
+  picture: HdfsViewModel
   namenode: NamenodeState
 }) {
   const move = namenode.balancing?.moves.find((one) => one.block === block && one.phase === 'copying')
-  if (move !== undefined) return <Why to={move.to}>{formatBlockMoveReason(move)}.</Why>
+  if (move !== undefined) return <TargetReason to={move.to}>{formatBlockMoveReason(move)}.</TargetReason>
   const lack = picture.lacking.find((one) => one.block === block)
   if (lack === undefined) return null
   if (lack.copy === null) {
@@ -31,16 +37,20 @@ export function BlockWhy({
       </p>
     )
   }
-  const reasons = reasonsFor(namenode, lack)
+  const reasons = evaluatePlacementCandidates(namenode, lack)
   return (
     <>
-      <Why to={lack.copy.to}>{sentenceOf(lack.copy.reason)}</Why>
-      {reasons.length > MOST_SINGLE ? <Groups reasons={reasons} /> : <Singles reasons={reasons} />}
+      <TargetReason to={lack.copy.to}>{explainPlacementRule(lack.copy.reason)}</TargetReason>
+      {reasons.length > MAX_UNGROUPED_DATANODES ? (
+        <GroupedCandidates reasons={reasons} />
+      ) : (
+        <CandidateList reasons={reasons} />
+      )}
     </>
   )
 }
 
-function Why({ to, children }: { to: string; children: React.ReactNode }) {
+function TargetReason({ to, children }: { to: string; children: React.ReactNode }) {
   return (
     <p className={styles.why} data-target={to}>
       <b>Why {to}?</b> {children}
@@ -48,7 +58,7 @@ function Why({ to, children }: { to: string; children: React.ReactNode }) {
   )
 }
 
-function Singles({ reasons }: { reasons: readonly Reason[] }) {
+function CandidateList({ reasons }: { reasons: readonly PlacementCandidate[] }) {
   return (
     <ul className={styles.reasons} aria-label="Datanodes">
       {reasons.map((reason) => (
@@ -58,22 +68,22 @@ function Singles({ reasons }: { reasons: readonly Reason[] }) {
           className={reason.status === 'chosen' ? styles.chosen : ''}
         >
           <NodeChip address={reason.datanode} tone={toneOf(reason.status)} />
-          <span>{formatStatus(reason)}</span>
+          <span>{formatCandidateStatus(reason)}</span>
         </li>
       ))}
     </ul>
   )
 }
 
-const groupOf = ({ status, rack }: Reason) => (status === 'wrongRack' ? `${status} ${rack}` : status)
+const groupOf = ({ status, rack }: PlacementCandidate) => (status === 'wrongRack' ? `${status} ${rack}` : status)
 
-function Groups({ reasons }: { reasons: readonly Reason[] }) {
+function GroupedCandidates({ reasons }: { reasons: readonly PlacementCandidate[] }) {
   const groups = new Map(reasons.filter(({ status }) => status !== 'chosen').map((reason) => [groupOf(reason), reason]))
   return (
     <dl className={styles.groups}>
       {[...groups].map(([group, member]) => (
         <div key={group}>
-          <dt>{formatStatus(member)}</dt>
+          <dt>{formatCandidateStatus(member)}</dt>
           <dd>
             {reasons
               .filter((reason) => groupOf(reason) === group)
@@ -86,6 +96,6 @@ function Groups({ reasons }: { reasons: readonly Reason[] }) {
   )
 }
 
-function toneOf(status: CandidateStatus): NodeChipStyle {
+function toneOf(status: PlacementCandidateStatus): NodeChipStyle {
   return status === 'dead' ? 'down' : status === 'chosen' || status === 'eligible' ? 'plain' : 'faint'
 }

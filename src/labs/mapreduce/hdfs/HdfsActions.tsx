@@ -12,21 +12,21 @@ import { PhoneViewMenu } from '../../../ui/LayerSwitches.tsx'
 import { MoreActionsMenu } from '../../../ui/MoreActions.tsx'
 import { useExclusiveOpen } from '../../../ui/useOneOpen.ts'
 import styles from '../ActionBar.module.css'
-import { useStageLayers } from '../layers.ts'
-import { workersIn } from '../picture/picture.ts'
+import { useMapReduceLayers } from '../layers.ts'
+import { listWorkerNames } from '../picture/picture.ts'
 
 /** The buttons under the HDFS figure, for file operations and for crashing or recovering datanodes. */
-export function HdfsActions({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
-  const { layers } = useStageLayers()
+export function HdfsActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
+  const { layers } = useMapReduceLayers()
   const control = useExclusiveOpen()
-  const datanodes = workersIn(world)
+  const datanodes = listWorkerNames(world)
   const up = datanodes.filter((name) => world.status(name) === 'up')
   const down = datanodes.filter((name) => world.status(name) !== 'up')
   const namenode = world.state(NAMENODE)
   const files = namenode?.role === 'namenode' ? allHdfsFileNames(namenode) : []
   const users = [MAPREDUCE_CLIENT, ...datanodes].filter((name) => world.status(name) === 'up')
   const initial = (among: readonly string[]) => among.find((name) => name === selected) ?? (among[0] as string)
-  const who = {
+  const clientField = {
     name: 'client',
     label: 'Client',
     kind: 'choice',
@@ -48,8 +48,8 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
         {...control('write')}
         label="Write a file"
         fields={[
-          who,
-          { name: 'file', label: 'New file', kind: 'text', initial: newName(files) },
+          clientField,
+          { name: 'file', label: 'New file', kind: 'text', initial: unusedFileName(files) },
           { name: 'bytes', label: 'Bytes', kind: 'integer', min: 1, max: 8_000_000, initial: '128' },
         ]}
         onSubmit={({ client, file, bytes }) => performAction({ do: 'write', client, file, bytes: Number(bytes) })}
@@ -59,7 +59,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
           {...control('read')}
           label="Read a file"
           fields={[
-            who,
+            clientField,
             file,
             { name: 'offset', label: 'Offset', kind: 'integer', min: 0, max: 80_000_000, initial: '0' },
             { name: 'length', label: 'Bytes', kind: 'integer', min: 1, max: 80_000_000, initial: '32' },
@@ -85,7 +85,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
                 {...control('append')}
                 label="Append a record"
                 fields={[
-                  who,
+                  clientField,
                   file,
                   { name: 'bytes', label: 'Bytes', kind: 'integer', min: 1, max: 8_000_000, initial: '16' },
                 ]}
@@ -96,7 +96,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
               <ActionForm
                 {...control('delete')}
                 label="Delete a file"
-                fields={[who, file]}
+                fields={[clientField, file]}
                 onSubmit={({ client, file }) => performAction({ do: 'delete', client, file })}
               />
               {canRebalance && <Button onClick={() => performAction({ do: 'rebalance' })}>Rebalance</Button>}
@@ -118,7 +118,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
 }
 
 /** Returns "notes.txt", or "notes2.txt" and so on if that name is taken. */
-function newName(files: readonly string[]): string {
+function unusedFileName(files: readonly string[]): string {
   for (let i = 1; ; i++) {
     const name = `notes${i === 1 ? '' : i}.txt`
     if (!files.includes(name)) return name

@@ -2,34 +2,34 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { editScenario } from '../../../store/editScenario.ts'
 import { NumberStepper } from '../../../ui/Stepper.tsx'
-import { fewestWorkers, withWorkers } from '../sizes.ts'
-import { inRacks, racksOf } from './racks.ts'
+import { minWorkerCount, withWorkerCount } from '../sizes.ts'
+import { listRackNames, withRackCount } from './racks.ts'
 
-const MOST_COPIES = 10
+const MAX_REPLICAS = 10
 
 /** The parameter controls for an HDFS-only scenario. Every change reruns the scenario immediately. */
 export function HdfsParameters({ scenario }: { scenario: Scenario }) {
   const config = scenario.config as MapReduceConfig
   const datanodes = workerConfigsOf(config).length
-  const racks = racksOf(config).length
-  const edit = (what: string, change: (config: MapReduceConfig) => MapReduceConfig) =>
-    editScenario(what, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
+  const racks = listRackNames(config).length
+  const edit = (settingName: string, change: (config: MapReduceConfig) => MapReduceConfig) =>
+    editScenario(settingName, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
   return (
     <>
       <NumberStepper
         label="Nodes"
         title="Number of datanodes"
         value={datanodes}
-        min={Math.max(racks, fewestWorkers(scenario))}
+        min={Math.max(racks, minWorkerCount(scenario))}
         max={MAPREDUCE_LIMITS.workers}
-        onChange={(count) => edit('datanodes', (old) => inRacks(withWorkers(old, count), racks))}
+        onChange={(count) => edit('datanodes', (old) => withRackCount(withWorkerCount(old, count), racks))}
       />
       <NumberStepper
         label="Replicas"
         title="Replication factor: the number of datanodes that store each block"
         value={config.replication}
         min={1}
-        max={MOST_COPIES}
+        max={MAX_REPLICAS}
         onChange={(replication) => edit('copies', (old) => ({ ...old, replication }))}
       />
       <NumberStepper
@@ -38,7 +38,7 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
         value={racks}
         min={1}
         max={datanodes}
-        onChange={(count) => edit('racks', (old) => inRacks(old, count))}
+        onChange={(count) => edit('racks', (old) => withRackCount(old, count))}
       />
     </>
   )

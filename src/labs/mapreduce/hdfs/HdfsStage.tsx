@@ -8,16 +8,16 @@ import { StageFigure } from '../../../ui/Figure.tsx'
 import { useFigureZoom } from '../../../ui/figureZoom.ts'
 import { useLayerVisibility } from '../../../ui/useLayers.ts'
 import { useElementSize } from '../../../ui/useSize.ts'
-import { ActionBar } from '../ActionBar.tsx'
-import { useStageLayers } from '../layers.ts'
-import { drawHdfs } from './drawing/drawing.ts'
-import { layOut } from './drawing/layout.ts'
+import { JobActionBar } from '../ActionBar.tsx'
+import { useMapReduceLayers } from '../layers.ts'
+import { layOutHdfsFrame } from './drawing/drawing.ts'
+import { layOutHdfs } from './drawing/layout.ts'
 import { HdfsFigure } from './figure/HdfsFigure.tsx'
-import { HdfsActions } from './HdfsActions.tsx'
+import { HdfsActionBar } from './HdfsActions.tsx'
 import { HdfsTable } from './HdfsTable.tsx'
-import { menuOf } from './menu.ts'
-import { hdfsPictureOf } from './picture/picture.ts'
-import { seatingOf } from './picture/seating.ts'
+import { hdfsMenuItems } from './menu.ts'
+import { buildHdfsViewModel } from './picture/picture.ts'
+import { reserveBlockSlots } from './picture/seating.ts'
 
 /** The HDFS stage. It shows the namenode's metadata above the racks and their datanodes. */
 export function HdfsStage({ opened }: { opened: OpenRun }) {
@@ -25,33 +25,35 @@ export function HdfsStage({ opened }: { opened: OpenRun }) {
   const config = scenario.config as MapReduceConfig
   const presenting = useView((view) => view.presenting)
   const chosen = useView((view) => view.selected)
-  const viewMenu = useStageLayers().layers
+  const viewMenu = useMapReduceLayers().layers
   const layers = useLayerVisibility(viewMenu)
   const hasJob = config.input !== undefined
-  const Actions = hasJob ? ActionBar : HdfsActions
+  const Actions = hasJob ? JobActionBar : HdfsActionBar
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const zoom = useFigureZoom()
-  const picture = useMemo(() => hdfsPictureOf(frame, config), [frame, config])
+  const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
   const blocks = useMemo(
     () => [
-      ...new Set(picture.racks.flatMap(({ datanodes }) => datanodes.flatMap((one) => one.blocks.map(({ id }) => id)))),
+      ...new Set(
+        viewModel.racks.flatMap(({ datanodes }) => datanodes.flatMap((one) => one.blocks.map(({ id }) => id))),
+      ),
     ],
-    [picture],
+    [viewModel],
   )
   // Presenter mode reserves a slot for every block, so that nothing jumps between steps. Otherwise the current blocks
   // use all the space.
-  const seating = useMemo(
-    () => (presenting && !isRecording ? seatingOf(recording, config) : undefined),
+  const slots = useMemo(
+    () => (presenting && !isRecording ? reserveBlockSlots(recording, config) : undefined),
     [presenting, isRecording, recording, config],
   )
-  const drawing = useMemo(() => {
+  const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
-    const block = blocks.find((id) => id === chosen) ?? picture.block
-    return drawHdfs(frame, picture, layOut(size, zoom, picture.racks, presenting), layers, block, seating)
-  }, [frame, picture, blocks, chosen, size, zoom, presenting, layers, seating])
+    const block = blocks.find((id) => id === chosen) ?? viewModel.block
+    return layOutHdfsFrame(frame, viewModel, layOutHdfs(size, zoom, viewModel.racks, presenting), layers, block, slots)
+  }, [frame, viewModel, blocks, chosen, size, zoom, presenting, layers, slots])
   const world = frame as World<MapReduceState>
-  const datanodes = picture.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))
+  const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))
   return (
     <StageFigure
       box={box}
@@ -60,19 +62,19 @@ export function HdfsStage({ opened }: { opened: OpenRun }) {
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       selected={chosen}
       menuTitle={String}
-      menuOf={(id) => menuOf(String(id), world, picture)}
+      menuOf={(id) => hdfsMenuItems(String(id), world, viewModel)}
       staticLayer={
-        drawing && (
+        frameLayout && (
           <HdfsFigure
-            drawing={drawing}
+            drawing={frameLayout}
             selected={chosen}
             down={[MAPREDUCE_CLIENT, NAMENODE].filter((address) => frame.status(address) !== 'up')}
           />
         )
       }
-      messages={drawing?.messages ?? []}
+      messages={frameLayout?.messages ?? []}
       zoom={zoom}
-      tableView={layers.table && <HdfsTable picture={picture} />}
+      tableView={layers.table && <HdfsTable picture={viewModel} />}
       layers={viewMenu}
       showActionsOnPhone={!hasJob}
       actions={<Actions world={world} selected={chosen} />}

@@ -1,12 +1,12 @@
 import { formatBlockOrdinal } from '../../../protocols/mapreduce/hdfs/nthBlock.ts'
 import { DataTable, TableView } from '../../../ui/TwinTable.tsx'
-import type { BlockPicture, HdfsPicture } from './picture/picture.ts'
+import type { HdfsBlockViewModel, HdfsViewModel } from './picture/picture.ts'
 
 /** Nobody reads a longer table. The figure still counts the remaining blocks. */
-const MOST_ROWS = 200
+const MAX_ROWS = 200
 
 /** The table view of HDFS. It lists the block locations, the re-replication queue and the blocks on each datanode. */
-export function HdfsTable({ picture }: { picture: HdfsPicture }) {
+export function HdfsTable({ picture }: { picture: HdfsViewModel }) {
   const { files, lacking, racks } = picture
   const blocks = files.flatMap((file) => file.blocks.map((block) => ({ block, file })))
   return (
@@ -15,8 +15,8 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
         caption={<>Namenode metadata</>}
         titles={['Block', 'File', 'Live replicas', 'On dead datanodes', 'In transfer to', 'Re-replication queue']}
       >
-        {blocks.slice(0, MOST_ROWS).map(({ block, file: { isOpen, leaseHolder } }) => {
-          const place = lacking.findIndex((lack) => lack.block === block.id)
+        {blocks.slice(0, MAX_ROWS).map(({ block, file: { isOpen, leaseHolder } }) => {
+          const queueIndex = lacking.findIndex((lack) => lack.block === block.id)
           return (
             <tr key={block.id} data-row={block.id}>
               <th scope="row">{block.id}</th>
@@ -25,10 +25,10 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
                 {isOpen && ', being written'}
                 {leaseHolder !== undefined && `, leased to ${leaseHolder}`}
               </td>
-              <td>{on(block, 'live')}</td>
-              <td>{on(block, 'dead')}</td>
-              <td>{on(block, 'coming')}</td>
-              <td>{place < 0 ? '' : `position ${place + 1}`}</td>
+              <td>{formatDatanodesWith(block, 'live')}</td>
+              <td>{formatDatanodesWith(block, 'dead')}</td>
+              <td>{formatDatanodesWith(block, 'coming')}</td>
+              <td>{queueIndex < 0 ? '' : `position ${queueIndex + 1}`}</td>
             </tr>
           )
         })}
@@ -56,6 +56,6 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
 
 const listed = (names: readonly string[]) => names.join(', ')
 
-function on({ locations }: BlockPicture, wanted: string): string {
+function formatDatanodesWith({ locations }: HdfsBlockViewModel, wanted: string): string {
   return listed(locations.flatMap(({ datanode, status }) => (status === wanted ? [datanode] : [])))
 }

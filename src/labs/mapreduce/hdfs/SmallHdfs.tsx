@@ -8,8 +8,8 @@ import type { PixelRect, Point } from '../../../scene/geometry.ts'
 import { visibleMessages } from '../../../scene/messages.ts'
 import small from '../JobThumbnail.module.css'
 import styles from './figure/figure.module.css'
-import { Sheet } from './figure/Sheet.tsx'
-import { hdfsPictureOf } from './picture/picture.ts'
+import { HdfsBlockIcon } from './figure/Sheet.tsx'
+import { buildHdfsViewModel } from './picture/picture.ts'
 
 const GAP = 6
 /** The width and maximum height of a block, and the gap after it. */
@@ -19,10 +19,10 @@ const BLOCK = { width: 19, most: 22, gap: 4 } as const
  * The position of a message's dot, as a fraction of its line. It lies before the datanodes, which cover the rest of the
  * line.
  */
-const DOT_AT = 0.35
+const DOT_POSITION = 0.35
 
 /** A thumbnail of HDFS without text: the client and the namenode, above racks of datanodes with their blocks. */
-export function SmallHdfs({
+export function HdfsPreview({
   frame,
   config,
   width,
@@ -33,7 +33,7 @@ export function SmallHdfs({
   width: number
   height: number
 }) {
-  const picture = useMemo(() => hdfsPictureOf(frame, config), [frame, config])
+  const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
   const head = { y: 2, height: 0.2 * height }
   const namenode = { ...head, x: 0.24 * width, width: 0.76 * width - 2 }
   const boxes = new Map<Address, PixelRect>([
@@ -41,15 +41,15 @@ export function SmallHdfs({
     [NAMENODE, namenode],
   ])
   const top = 0.42 * height
-  const pitch = (width - 4 + GAP) / picture.racks.length
-  const racks = picture.racks.map(({ name }, i) => ({
+  const pitch = (width - 4 + GAP) / viewModel.racks.length
+  const racks = viewModel.racks.map(({ name }, i) => ({
     name,
     x: 2 + i * pitch,
     y: top,
     width: pitch - GAP,
     height: height - top - 2,
   }))
-  picture.racks.forEach(({ datanodes }, i) => {
+  viewModel.racks.forEach(({ datanodes }, i) => {
     const rack = racks[i] as PixelRect
     const each = (rack.height - GAP) / datanodes.length
     datanodes.forEach(({ name }, k) => {
@@ -61,25 +61,25 @@ export function SmallHdfs({
       })
     })
   })
-  const datanodes = picture.racks.flatMap((rack) => rack.datanodes)
-  const ways = visibleMessages(frame).flatMap(({ record, look }) => {
+  const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes)
+  const messageLines = visibleMessages(frame).flatMap(({ record, look }) => {
     const [from, to] = [boxes.get(record.from), boxes.get(record.to)]
     const isRoutine = (record.message as MapReduceMessage).kind === 'heartbeat'
     if (from === undefined || to === undefined || isRoutine || look.tone === 'waiting') return []
-    return [{ id: record.id, ...between(from, to) }]
+    return [{ id: record.id, ...lineBetween(from, to) }]
   })
   return (
     <g>
       {racks.map(({ name, ...box }) => (
         <rect key={name} className={styles.rack} {...box} rx={8} />
       ))}
-      {ways.map(({ id, start, end }) => (
+      {messageLines.map(({ id, start, end }) => (
         <path key={id} className={`${small.way} ${small.next}`} d={`M${start.x} ${start.y}L${end.x} ${end.y}`} />
       ))}
       {[...boxes].map(([address, box]) => (
         <g
           key={address}
-          className={`${styles.card} ${frame.status(address) === 'up' ? '' : styles.down} ${picture.active.has(address) ? styles.active : ''}`}
+          className={`${styles.card} ${frame.status(address) === 'up' ? '' : styles.down} ${viewModel.active.has(address) ? styles.active : ''}`}
         >
           <rect className={styles.frame} {...box} rx={6} />
         </g>
@@ -89,7 +89,7 @@ export function SmallHdfs({
         const step = Math.min(BLOCK.width + BLOCK.gap, (box.width - GAP) / blocks.length)
         const side = Math.min(BLOCK.most, box.height - GAP)
         return blocks.map(({ id, status }, i) => (
-          <Sheet
+          <HdfsBlockIcon
             key={`${name} ${id}`}
             box={{
               x: box.x + GAP + i * step,
@@ -97,16 +97,16 @@ export function SmallHdfs({
               width: step - BLOCK.gap,
               height: side,
             }}
-            look={status === 'stored' ? (id === picture.block ? 'chosen' : 'plain') : status}
+            look={status === 'stored' ? (id === viewModel.block ? 'chosen' : 'plain') : status}
           />
         ))
       })}
-      {ways.map(({ id, start, end }) => (
+      {messageLines.map(({ id, start, end }) => (
         <circle
           key={id}
           className={small.message}
-          cx={start.x + DOT_AT * (end.x - start.x)}
-          cy={start.y + DOT_AT * (end.y - start.y)}
+          cx={start.x + DOT_POSITION * (end.x - start.x)}
+          cy={start.y + DOT_POSITION * (end.y - start.y)}
           r={6}
         />
       ))}
@@ -117,7 +117,7 @@ export function SmallHdfs({
 /**
  * Returns the line between the edges of two boxes. It starts at the upper box, or at the left box if they are level.
  */
-function between(a: PixelRect, b: PixelRect): { readonly start: Point; readonly end: Point } {
+function lineBetween(a: PixelRect, b: PixelRect): { readonly start: Point; readonly end: Point } {
   const middle = ({ x, width }: PixelRect) => x + width / 2
   if (a.y === b.y) {
     const [left, right] = a.x < b.x ? [a, b] : [b, a]

@@ -1,25 +1,25 @@
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { builtInNameOf, type OpenRun } from '../../../store/opened.ts'
-import type { Destination, Lessons } from '../../lesson.ts'
-import { topicOf } from '../../topics.ts'
-import { changeConfig, scenarioLink, tryScenario } from '../lessonLinks.ts'
+import type { LabLessons, LessonLink } from '../../lesson.ts'
+import { findTopic } from '../../topics.ts'
+import { mapReduceScenarioLink, rerunWithConfigButton, suggestMapReduceScenario } from '../lessonLinks.ts'
 
 const LECTURE = 'Lecture 2'
-const OTHER_DHTS: Destination = { title: 'Other DHTs', path: '/overlays/compare' }
-const LOSE_A_BLOCK = tryScenario(
+const OTHER_DHTS: LessonLink = { title: 'Other DHTs', path: '/overlays/compare' }
+const LOSE_A_BLOCK = suggestMapReduceScenario(
   'Can you crash datanodes so that a block is lost?',
   'Start the challenge',
   'challenge-lost-block',
 )
 
 /** The fallback for a run that has no job or is based on an HDFS lesson. */
-export function hdfsFallback(opened: OpenRun): Lessons['fallback'] | undefined {
+export function hdfsFallbackLesson(opened: OpenRun): LabLessons['fallback'] | undefined {
   const { lab, config } = opened.scenario
-  const isHdfs = (config as MapReduceConfig).input === undefined || topicOf(lab, builtInNameOf(opened))?.id === 'hdfs'
+  const isHdfs = (config as MapReduceConfig).input === undefined || findTopic(lab, builtInNameOf(opened))?.id === 'hdfs'
   return isHdfs ? { suggestion: LOSE_A_BLOCK, next: OTHER_DHTS } : undefined
 }
 
-export const hdfsLessons: Lessons['byScenario'] = {
+export const hdfsLessons: LabLessons['byScenario'] = {
   'mapreduce-hdfs-write': {
     subject: 'Writing a file',
     source: LECTURE,
@@ -27,9 +27,9 @@ export const hdfsLessons: Lessons['byScenario'] = {
       'HDFS stores each block on three datanodes in two racks. The namenode only chooses the datanodes; the data flows through them in a pipeline.',
     suggestion: {
       question: 'With only two replicas, does each block still survive a rack failure?',
-      ...changeConfig('Use two replicas', 'replicas', { replication: 2 }),
+      ...rerunWithConfigButton('Use two replicas', 'replicas', { replication: 2 }),
     },
-    next: scenarioLink('hdfs-read', 'HDFS: reading a file'),
+    next: mapReduceScenarioLink('hdfs-read', 'HDFS: reading a file'),
   },
   'mapreduce-hdfs-read': {
     subject: 'Reading a file',
@@ -38,9 +38,9 @@ export const hdfsLessons: Lessons['byScenario'] = {
       'A client asks the namenode where a block is, then reads the data directly from a datanode. If that datanode is down, the client tries the next replica.',
     suggestion: {
       question: 'What happens to the last read if each block has only one replica?',
-      ...changeConfig('Use one replica', 'replicas', { replication: 1 }),
+      ...rerunWithConfigButton('Use one replica', 'replicas', { replication: 1 }),
     },
-    next: scenarioLink('hdfs-silent', 'HDFS: two datanodes crash'),
+    next: mapReduceScenarioLink('hdfs-silent', 'HDFS: two datanodes crash'),
   },
   'mapreduce-hdfs-silent': {
     subject: 'Re-replication',
@@ -48,7 +48,7 @@ export const hdfsLessons: Lessons['byScenario'] = {
     summary:
       'The namenode detects a crash by missing heartbeats. It then has the surviving replicas copied, starting with the block that has the fewest.',
     suggestion: LOSE_A_BLOCK,
-    next: scenarioLink('hdfs-cluster', 'A MapReduce job on HDFS'),
+    next: mapReduceScenarioLink('hdfs-cluster', 'A MapReduce job on HDFS'),
   },
   'mapreduce-hdfs-cluster': {
     subject: 'A Hadoop cluster',
@@ -57,9 +57,9 @@ export const hdfsLessons: Lessons['byScenario'] = {
       'Every machine runs both a tasktracker and a datanode. The jobtracker starts each map task where its block is stored, so the input is read locally.',
     suggestion: {
       question: 'With one replica of each block, can every map task still read locally?',
-      ...changeConfig('Use one replica', 'replicas', { replication: 1 }),
+      ...rerunWithConfigButton('Use one replica', 'replicas', { replication: 1 }),
     },
-    next: scenarioLink('hdfs-append', 'HDFS: record append'),
+    next: mapReduceScenarioLink('hdfs-append', 'HDFS: record append'),
   },
   'mapreduce-hdfs-append': {
     subject: 'Record append',
@@ -68,9 +68,9 @@ export const hdfsLessons: Lessons['byScenario'] = {
       'The primary replica decides where each record goes. After a failure the client retries, so a record is stored at least once and may appear twice.',
     suggestion: {
       question: 'With two replicas, w4 is not involved. Is there still a duplicate?',
-      ...changeConfig('Use two replicas', 'replicas', { replication: 2 }),
+      ...rerunWithConfigButton('Use two replicas', 'replicas', { replication: 2 }),
     },
-    next: scenarioLink('hdfs-rebalance', 'HDFS: rebalancing'),
+    next: mapReduceScenarioLink('hdfs-rebalance', 'HDFS: rebalancing'),
   },
   'mapreduce-hdfs-rebalance': {
     subject: 'Rebalancing',
@@ -79,7 +79,7 @@ export const hdfsLessons: Lessons['byScenario'] = {
       'Rebalancing moves replicas from full datanodes to empty ones. Each replica is copied before it is deleted, so no block is ever short of replicas.',
     suggestion: {
       question: 'How many blocks move to w5 if each block has only two replicas?',
-      ...changeConfig('Use two replicas', 'replicas', { replication: 2 }),
+      ...rerunWithConfigButton('Use two replicas', 'replicas', { replication: 2 }),
     },
     next: OTHER_DHTS,
   },

@@ -2,12 +2,12 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/perform.ts'
 import type { MenuItem } from '../../../ui/Menu.tsx'
-import { nodeActions } from '../nodeActions.ts'
-import type { HdfsPicture } from './picture/picture.ts'
+import { mapReduceNodeActions } from '../nodeActions.ts'
+import type { HdfsViewModel } from './picture/picture.ts'
 
 /** Returns the actions that are available for a node or a block now. */
-export function menuOf(id: string, world: World<MapReduceState>, { files }: HdfsPicture): MenuItem[] {
-  if (world.status(id) !== undefined) return nodeActions(id, world, { hasJob: false })
+export function hdfsMenuItems(id: string, world: World<MapReduceState>, { files }: HdfsViewModel): MenuItem[] {
+  if (world.status(id) !== undefined) return mapReduceNodeActions(id, world, { hasJob: false })
   const file = files.find(({ blocks }) => blocks.some((block) => block.id === id))
   const index = file?.blocks.findIndex((block) => block.id === id) ?? 0
   const length = file?.blocks[index]?.bytes

@@ -1,14 +1,14 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { counted, nodeWords } from '../words.ts'
-import type { HdfsPicture } from './picture/picture.ts'
+import { describeMapReduceNode, formatCountWithUnit } from '../words.ts'
+import type { HdfsViewModel } from './picture/picture.ts'
 
 /** Returns a one-line summary of a node for the HDFS view. */
-export function datanodeWords(node: string, world: World<MapReduceState>, { racks }: HdfsPicture): string {
+export function describeHdfsNode(node: string, world: World<MapReduceState>, { racks }: HdfsViewModel): string {
   const datanode = racks.flatMap(({ datanodes }) => datanodes).find(({ name }) => name === node)
-  if (datanode === undefined) return nodeWords(world, node)
+  if (datanode === undefined) return describeMapReduceNode(world, node)
   const { blocks, used, disk, missed, silent_s } = datanode
-  const stored = counted(blocks.filter(({ status }) => status !== 'coming').length, 'block')
+  const stored = formatCountWithUnit(blocks.filter(({ status }) => status !== 'coming').length, 'block')
   const fill = disk === undefined ? '' : `, ${used.toLocaleString('en')} of ${disk.toLocaleString('en')} bytes used`
   return `${stored}${fill}${missed > 0 ? `; no heartbeat for ${silent_s} s` : ''}`
 }

@@ -7,20 +7,20 @@ import { mapReduceClusterOf } from '../../../protocols/mapreduce/world.ts'
 import { editScenario } from '../../../store/editScenario.ts'
 import type { OpenRun } from '../../../store/opened.ts'
 import { StackLayerContext } from '../../../ui/inLayer.ts'
-import { jobOf } from '../picture/picture.ts'
-import { type Amount, type ShuffledBytes, shuffledBytes } from '../picture/shuffledBytes.ts'
+import { findMasterJob } from '../picture/picture.ts'
+import { measureShuffleVolume, type ShuffleAmount, type ShuffleVolume } from '../picture/shuffledBytes.ts'
 import styles from './BytesShuffled.module.css'
-import { Counters } from './Counters.tsx'
+import { JobCountersPopup } from './Counters.tsx'
 
 /**
  * Compares the bytes that the shuffle sends with and without the combiner. It also has the button for Hadoop's
  * counters.
  */
-export function BytesShuffled({ opened }: { opened: OpenRun }) {
+export function ShuffleBytesChart({ opened }: { opened: OpenRun }) {
   const world = opened.frame as World<MapReduceState>
   const config = opened.scenario.config as MapReduceConfig
-  const job = jobOf(world)
-  const bytes = shuffledBytes(world, job, config.combiner)
+  const job = findMasterJob(world)
+  const bytes = measureShuffleVolume(world, job, config.combiner)
   return (
     <>
       <header className={styles.head}>
@@ -32,8 +32,8 @@ export function BytesShuffled({ opened }: { opened: OpenRun }) {
         <Bar name="without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
       </div>
       <p className={styles.note}>
-        <span>{findCombinerMismatch(mapReduceClusterOf(world))?.reason ?? noteOf(bytes)}</span>
-        <Counters job={job} />
+        <span>{findCombinerMismatch(mapReduceClusterOf(world))?.reason ?? describeCombinerEffect(bytes)}</span>
+        <JobCountersPopup job={job} />
       </p>
     </>
   )
@@ -74,12 +74,12 @@ function Bar({
   counted,
 }: {
   name: 'with' | 'without'
-  amount: Amount
-  bytes: ShuffledBytes
+  amount: ShuffleAmount
+  bytes: ShuffleVolume
   counted: boolean
 }) {
-  const most = Math.max(1, bytes.with.bytes, bytes.without.bytes)
-  const share = (value: number) => `${Math.min(100, (value / most) * 100)}%`
+  const maxBytes = Math.max(1, bytes.with.bytes, bytes.without.bytes)
+  const share = (value: number) => `${Math.min(100, (value / maxBytes) * 100)}%`
   return (
     <>
       <span>{name === 'with' ? 'With' : 'Without'}</span>
@@ -97,7 +97,7 @@ function Bar({
 }
 
 /** Returns a note such as "The combiner merges 25 pairs into 13." */
-function noteOf({ with: combined, without, combiner, fetched }: ShuffledBytes): string {
+function describeCombinerEffect({ with: combined, without, combiner, fetched }: ShuffleVolume): string {
   if (without.pairs === 0) return 'No map task has finished yet.'
   const number = (value: number) => value.toLocaleString('en')
   const counted = combiner ? combined : without

@@ -6,7 +6,7 @@ import styles from './Counters.module.css'
 /**
  * The counters have the same names and values as in Hadoop, except for `SHUFFLED_BYTES`, which Hadoop does not have.
  */
-const MEANINGS: Readonly<Record<string, string>> = {
+const COUNTER_DESCRIPTIONS: Readonly<Record<string, string>> = {
   MAP_INPUT_RECORDS: 'Lines read by map tasks',
   MAP_OUTPUT_RECORDS: 'Pairs emitted by map tasks',
   MAP_OUTPUT_BYTES: 'Bytes emitted by map tasks',
@@ -26,7 +26,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
 }
 
 /** A popup that lists the job's counters with their values and descriptions. */
-export function Counters({ job }: { job: MapReduceJob | null }) {
+export function JobCountersPopup({ job }: { job: MapReduceJob | null }) {
   const values = hadoopJobCounters(job)
   return (
     <Popup
@@ -42,7 +42,7 @@ export function Counters({ job }: { job: MapReduceJob | null }) {
       <table>
         <caption className="visually-hidden">Job counters and their meanings</caption>
         <tbody>
-          {Object.entries(MEANINGS).map(([name, meaning]) => (
+          {Object.entries(COUNTER_DESCRIPTIONS).map(([name, meaning]) => (
             <tr key={name} data-counter={name}>
               <th scope="row">{name}</th>
               <td>{values[name]?.toLocaleString('en')}</td>

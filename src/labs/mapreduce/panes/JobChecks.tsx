@@ -2,13 +2,18 @@ import { useView } from '../../../store/view.ts'
 import { InvariantsPane } from '../../../ui/Checks.tsx'
 
 /** The invariants that concern only HDFS. */
-const OF_HDFS = ['BlocksReplicated', 'NoDataThroughNamenode', 'ReadsReturnWhatWasWritten', 'AppendedAtLeastOnce']
+const HDFS_INVARIANTS = [
+  'BlocksReplicated',
+  'NoDataThroughNamenode',
+  'ReadsReturnWhatWasWritten',
+  'AppendedAtLeastOnce',
+]
 
 /** These invariants never apply to a job, because a job does not append records. */
-const OF_HDFS_ALONE = ['AppendedAtLeastOnce']
+const APPEND_INVARIANTS = ['AppendedAtLeastOnce']
 
 /** Lists the invariants of a job. While a word is followed, only the invariants about counts are shown. */
-export function JobChecks() {
+export function JobInvariants() {
   const following = useView((view) => view.followedWord !== undefined)
-  return <InvariantsPane hidden={following ? OF_HDFS : OF_HDFS_ALONE} />
+  return <InvariantsPane hidden={following ? HDFS_INVARIANTS : APPEND_INVARIANTS} />
 }

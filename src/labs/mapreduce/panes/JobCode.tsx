@@ -7,7 +7,7 @@ import { useNodeChipStyle } from '../../../ui/useNodeTone.ts'
 const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.emit']
 
 /** The pseudocode. In key steps it stops at the line of combine or reduce, which the headline is about. */
-export function JobCode() {
+export function JobCodePane() {
   const opened = useSession((session) => session.opened)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   const toneOf = useNodeChipStyle()

@@ -8,16 +8,16 @@ import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
 import shared from '../../../ui/Inspector.module.css'
 import { NodeInspector } from '../../../ui/Inspector.tsx'
-import { ActionBar } from '../ActionBar.tsx'
-import { nodeActions } from '../nodeActions.ts'
-import { detailsOf } from '../picture/details.ts'
-import { type Phase, phaseOf } from '../picture/phase.ts'
-import { type JobPicture, pictureOf, shapeOf, workersIn } from '../picture/picture.ts'
-import { nodeWords } from '../words.ts'
-import { BytesShuffled } from './BytesShuffled.tsx'
+import { JobActionBar } from '../ActionBar.tsx'
+import { mapReduceNodeActions } from '../nodeActions.ts'
+import { buildPhaseDetails } from '../picture/details.ts'
+import { currentJobPhase, type JobDisplayPhase } from '../picture/phase.ts'
+import { buildJobViewModel, countJobTasks, type JobViewModel, listWorkerNames } from '../picture/picture.ts'
+import { describeMapReduceNode } from '../words.ts'
+import { ShuffleBytesChart } from './BytesShuffled.tsx'
 import styles from './JobPane.module.css'
-import { TaskDetails } from './TaskDetails.tsx'
-import { Workers } from './Workers.tsx'
+import { TaskDetailsList } from './TaskDetails.tsx'
+import { WorkerStatusTable } from './Workers.tsx'
 
 type Section = 'task' | 'workers' | 'bytes'
 
@@ -25,7 +25,7 @@ type Section = 'task' | 'workers' | 'bytes'
 const MAX_DETAILED_TASKS = 20
 
 /** The state that matters in the current phase: one task's data, the workers, or the bytes shuffled. */
-export function JobPane() {
+export function JobStatePane() {
   const opened = useSession((session) => session.opened)
   return opened && <Sections key={opened.scenario.title} opened={opened} />
 }
@@ -39,10 +39,10 @@ function Sections({ opened }: { opened: OpenRun }) {
   const config = opened.scenario.config as MapReduceConfig
   const { details, suggested } = useMemo(() => {
     const state = frame as World<MapReduceState>
-    const { maps, reducers } = shapeOf(state, config)
-    const picture = pictureOf(frame, frameFocus(frame), config, maps + reducers <= MAX_DETAILED_TASKS)
-    const phase = phaseOf(picture, frame.last)
-    return { details: detailsOf(picture, phase, frame.last), suggested: sectionFor(phase, picture, state) }
+    const { maps, reducers } = countJobTasks(state, config)
+    const viewModel = buildJobViewModel(frame, frameFocus(frame), config, maps + reducers <= MAX_DETAILED_TASKS)
+    const phase = currentJobPhase(viewModel, frame.last)
+    return { details: buildPhaseDetails(viewModel, phase, frame.last), suggested: sectionFor(phase, viewModel, state) }
   }, [frame, config])
   const section = chosen ?? suggested
   const titles: readonly (readonly [Section, string])[] = [
@@ -60,28 +60,28 @@ function Sections({ opened }: { opened: OpenRun }) {
             </button>
           ))}
         </div>
-        {section === 'task' && <TaskDetails details={details} />}
-        {section === 'workers' && <Workers opened={opened} />}
-        {section === 'bytes' && <BytesShuffled opened={opened} />}
+        {section === 'task' && <TaskDetailsList details={details} />}
+        {section === 'workers' && <WorkerStatusTable opened={opened} />}
+        {section === 'bytes' && <ShuffleBytesChart opened={opened} />}
         <div className={shared.narrow}>
-          <ActionBar world={world} selected={selected} />
+          <JobActionBar world={world} selected={selected} />
         </div>
       </section>
       {selected !== undefined && world.state(selected) !== undefined && (
         <NodeInspector
           address={selected}
           tone={world.status(selected) === 'up' ? 'plain' : 'down'}
-          statusText={nodeWords(world, String(selected))}
-          actions={nodeActions(String(selected), world)}
+          statusText={describeMapReduceNode(world, String(selected))}
+          actions={mapReduceNodeActions(String(selected), world)}
         />
       )}
     </div>
   )
 }
 
-function sectionFor(phase: Phase, { maps, reduces }: JobPicture, world: World<MapReduceState>): Section {
+function sectionFor(phase: JobDisplayPhase, { maps, reduces }: JobViewModel, world: World<MapReduceState>): Section {
   if (phase === 'output') return 'bytes'
-  const hasTroubledWorker = workersIn(world).some((worker) => {
+  const hasTroubledWorker = listWorkerNames(world).some((worker) => {
     const state = world.state(worker)
     return world.status(worker) !== 'up' || (state?.role === 'worker' && state.slow > 1)
   })

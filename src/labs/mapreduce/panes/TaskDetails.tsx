@@ -1,8 +1,8 @@
-import type { Details } from '../picture/details.ts'
+import type { JobPhaseDetails } from '../picture/details.ts'
 import styles from './TaskDetails.module.css'
 
 /** The input splits, the output of one map task, or the input of one reducer. */
-export function TaskDetails({ details: { note, rows } }: { details: Details }) {
+export function TaskDetailsList({ details: { note, rows } }: { details: JobPhaseDetails }) {
   return (
     <>
       <p className={styles.note}>{note}</p>

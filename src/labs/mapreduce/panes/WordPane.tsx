@@ -10,33 +10,33 @@ import { useView } from '../../../store/view.ts'
 import { askWhy } from '../../../store/why.ts'
 import { Button } from '../../../ui/Button.tsx'
 import shared from '../../../ui/Inspector.module.css'
-import { journeyOf } from '../picture/journey.ts'
-import { keysOf } from '../picture/keys.ts'
-import { useTrail } from '../useTrail.ts'
+import { summarizeWordByPhase } from '../picture/journey.ts'
+import { outputPairsByCount } from '../picture/keys.ts'
+import { useWordEvents } from '../useTrail.ts'
 import styles from './WordPane.module.css'
 
 /** The number of words shown before the user asks for more. */
-const OFFERED = 9
-const MOST_OFFERED = 60
+const INITIAL_SUGGESTIONS = 9
+const MAX_SUGGESTIONS = 60
 
 /** Shows what happened to the followed word in each phase, with buttons that jump to the steps that affect it. */
-export function WordPane() {
+export function FollowWordPane() {
   const opened = useSession((session) => session.opened)
   const word = useView((view) => view.followedWord)
-  const trail = useTrail()
-  const words = useWords()
+  const events = useWordEvents()
+  const words = useOutputWords()
   if (opened === undefined) return null
   const { shape } = mapReduceSettingsOf(opened.scenario.config as MapReduceConfig)
   const { cursor } = opened
-  const isMissing = trail.length === 0 && words.length > 0 && !words.some(([key]) => key === word)
-  const now = trail.filter(({ step }) => step === cursor).map(({ kind }) => kind)
-  const before = trail.findLast(({ step }) => step < cursor)?.step
-  const next = trail.find(({ step }) => step > cursor)?.step
+  const isMissing = events.length === 0 && words.length > 0 && !words.some(([key]) => key === word)
+  const now = events.filter(({ step }) => step === cursor).map(({ kind }) => kind)
+  const before = events.findLast(({ step }) => step < cursor)?.step
+  const next = events.find(({ step }) => step > cursor)?.step
   const goTo = (step: number | undefined) => step !== undefined && usePlayer.getState().seek(step)
   return (
     <section className={`${shared.pane} ${styles.pane}`} data-following={word !== undefined} aria-label="Follow a word">
       <header className={styles.head}>
-        <Finder key={word} />
+        <WordSearchField key={word} />
         {word !== undefined && (
           <div className={styles.steps}>
             <Button aria-label={`Why does “${word}” go to its reducer?`} onClick={() => askWhy({ word })}>
@@ -58,7 +58,7 @@ export function WordPane() {
       {word !== undefined && isMissing && <p className={styles.missing}>This word is not in the text.</p>}
       {word !== undefined && !isMissing && (
         <ul className={styles.way}>
-          {journeyOf(word, trail, shape).map(({ kind, count, label, detail }) => (
+          {summarizeWordByPhase(word, events, shape).map(({ kind, count, label, detail }) => (
             <li key={kind} data-stage={kind} data-now={now.some((one) => one === kind) || undefined}>
               <b>{count?.toLocaleString('en') ?? '–'}</b>
               <span>{label}</span>
@@ -67,26 +67,26 @@ export function WordPane() {
           ))}
         </ul>
       )}
-      <Others />
+      <SuggestedWords />
     </section>
   )
 }
 
 /** The search field and the suggested words, for choosing a word to follow. */
-export function WordSearch() {
+export function FollowWordPicker() {
   return (
     <div className={styles.search}>
-      <Finder />
-      <Others />
+      <WordSearchField />
+      <SuggestedWords />
     </div>
   )
 }
 
 /** A field that shows the followed word and searches for another word. */
-function Finder() {
+function WordSearchField() {
   const word = useView((view) => view.followedWord)
   const follow = useView((view) => view.followWord)
-  const words = useWords()
+  const words = useOutputWords()
   const [text, setText] = useState(word ?? '')
   const find = (event: FormEvent) => {
     event.preventDefault()
@@ -109,7 +109,7 @@ function Finder() {
         onChange={(event) => setText(event.target.value)}
       />
       <datalist id="words-of-job">
-        {words.slice(0, MOST_OFFERED).map(([key]) => (
+        {words.slice(0, MAX_SUGGESTIONS).map(([key]) => (
           <option key={key} value={key} />
         ))}
       </datalist>
@@ -125,14 +125,14 @@ function Finder() {
 const startsWith = (key: string, text: string) => key.toLowerCase().startsWith(text.toLowerCase())
 
 /** Lists words to follow, most frequent first. */
-function Others() {
+function SuggestedWords() {
   const word = useView((view) => view.followedWord)
   const follow = useView((view) => view.followWord)
   const predicting = useView((view) => view.predicting)
-  const words = useWords()
+  const words = useOutputWords()
   const [all, setAll] = useState(false)
   if (words.length === 0) return null
-  const shown = words.slice(0, all ? MOST_OFFERED : OFFERED)
+  const shown = words.slice(0, all ? MAX_SUGGESTIONS : INITIAL_SUGGESTIONS)
   const more = words.length - shown.length
   return (
     <div className={styles.others}>
@@ -160,11 +160,11 @@ function Others() {
 }
 
 /** Returns the words in the job's output at the last recorded step. */
-function useWords() {
+function useOutputWords() {
   const opened = useSession((session) => session.opened)
   const { recording, length = 0, scenario } = opened ?? {}
   return useMemo(() => {
     if (recording === undefined || scenario === undefined) return []
-    return keysOf(recording.frame(length) as World<MapReduceState>, scenario.config as MapReduceConfig)
+    return outputPairsByCount(recording.frame(length) as World<MapReduceState>, scenario.config as MapReduceConfig)
   }, [recording, length, scenario])
 }

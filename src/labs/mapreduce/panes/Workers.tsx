@@ -4,23 +4,23 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { OpenRun } from '../../../store/opened.ts'
 import { useView } from '../../../store/view.ts'
-import { workersIn } from '../picture/picture.ts'
-import { beatLine, heartbeatsOf } from '../timeline/heartbeats.ts'
-import { seconds, workerWords } from '../words.ts'
+import { listWorkerNames } from '../picture/picture.ts'
+import { findRecentHeartbeats, heartbeatSvgPath } from '../timeline/heartbeats.ts'
+import { describeWorkerActivity, formatSecondsOneDecimal } from '../words.ts'
 import styles from './Workers.module.css'
 
 /** The number of heartbeats that fit on the line. */
-const BEATS = 5
+const SHOWN_HEARTBEATS = 5
 const LINE_WIDTH = 84
 
 /** The task of each worker, and the heartbeats that the master has received from it. */
-export function Workers({ opened }: { opened: OpenRun }) {
+export function WorkerStatusTable({ opened }: { opened: OpenRun }) {
   const world = opened.frame as World<MapReduceState>
   const { heartbeat_s } = opened.scenario.config as MapReduceConfig
   const selected = useView((view) => view.selected)
   const select = useView((view) => view.select)
-  const workers = useMemo(() => workersIn(world), [world])
-  const window_us = BEATS * heartbeat_s * 1e6
+  const workers = useMemo(() => listWorkerNames(world), [world])
+  const window_us = SHOWN_HEARTBEATS * heartbeat_s * 1e6
   return (
     // A long list scrolls. The box is focusable so that it can be scrolled with the keyboard.
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
@@ -36,9 +36,9 @@ export function Workers({ opened }: { opened: OpenRun }) {
         </thead>
         <tbody>
           {workers.map((worker) => {
-            const words = workerWords(world, worker)
-            const failed = words.status === 'failed'
-            const heard = heartbeatsOf(opened.recording, opened.cursor, worker, world.now_us, window_us)
+            const activity = describeWorkerActivity(world, worker)
+            const failed = activity.status === 'failed'
+            const heartbeats = findRecentHeartbeats(opened.recording, opened.cursor, worker, world.now_us, window_us)
             return (
               <tr key={worker} className={failed ? styles.failed : ''} data-worker={worker}>
                 <th scope="row">
@@ -46,16 +46,18 @@ export function Workers({ opened }: { opened: OpenRun }) {
                     {worker}
                   </button>
                 </th>
-                <td className={styles.doing} title={words.text}>
-                  {words.text}
+                <td className={styles.doing} title={activity.text}>
+                  {activity.text}
                 </td>
                 <td>
                   <svg width={LINE_WIDTH} height="22" viewBox={`0 0 ${LINE_WIDTH} 22`} aria-hidden="true">
-                    <path d={beatLine(heard.times, world.now_us, window_us, LINE_WIDTH)} />
+                    <path d={heartbeatSvgPath(heartbeats.times, world.now_us, window_us, LINE_WIDTH)} />
                     {failed && <path d={`M${LINE_WIDTH - 10} 6l8 12m0 -12l-8 12`} />}
                   </svg>
                 </td>
-                <td className={styles.ago}>{heard.ago_us === undefined ? '–' : seconds(heard.ago_us)}</td>
+                <td className={styles.ago}>
+                  {heartbeats.ago_us === undefined ? '–' : formatSecondsOneDecimal(heartbeats.ago_us)}
+                </td>
               </tr>
             )
           })}

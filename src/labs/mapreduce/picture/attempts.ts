@@ -9,24 +9,24 @@ import type {
 } from '../../../protocols/mapreduce/state.ts'
 
 /** The parts of an attempt ID. For example, `m2.1` is the second attempt of map task 2. */
-export interface AttemptName {
+export interface ParsedAttemptId {
   readonly kind: MapReduceTaskKind
   readonly task: number
   readonly attempt: number
 }
 
 /** Parses an attempt ID. Returns undefined for any other text, such as the name of another writer. */
-export function parseAttempt(id: string): AttemptName | undefined {
+export function tryParseAttemptId(id: string): ParsedAttemptId | undefined {
   const match = /^([mr])(\d+)\.(\d+)$/.exec(id)
   if (match === null) return undefined
   return { kind: match[1] === 'm' ? 'map' : 'reduce', task: Number(match[2]), attempt: Number(match[3]) }
 }
 
-export const hasEnded = ({ phase }: MapAttempt | ReduceAttempt): boolean =>
+export const hasAttemptEnded = ({ phase }: MapAttempt | ReduceAttempt): boolean =>
   phase === 'done' || phase === 'failed' || phase === 'killed'
 
 /** The status of a task, derived from the master's records of its attempts. */
-export interface TaskStanding {
+export interface TaskAttemptSummary {
   /** The attempt whose output was accepted, or else the first running attempt. Undefined if there is neither. */
   readonly main: AttemptRecord | undefined
   /** The backup attempt that runs in addition to a slow attempt. */
@@ -38,10 +38,15 @@ export interface TaskStanding {
 }
 
 /** @param acceptedAttempt the number of the attempt whose output was accepted, if any. */
-export function standingOf(attempts: readonly AttemptRecord[], counting: number | undefined): TaskStanding {
+export function summarizeAttempts(
+  attempts: readonly AttemptRecord[],
+  acceptedAttempt: number | undefined,
+): TaskAttemptSummary {
   const running = attempts.filter((attempt) => attempt.state === 'running')
   const main =
-    attempts.find(({ attempt }) => attempt === counting) ?? running.find((attempt) => !attempt.backup) ?? running[0]
+    attempts.find(({ attempt }) => attempt === acceptedAttempt) ??
+    running.find((attempt) => !attempt.backup) ??
+    running[0]
   const lost = attempts.filter(({ state }) => state === 'lost' || state === 'failed').map(({ worker }) => worker)
   return {
     main,
@@ -54,13 +59,17 @@ export function standingOf(attempts: readonly AttemptRecord[], counting: number 
 /**
  * Returns a worker's state for a map attempt. Undefined if the attempt has not started or the worker no longer has it.
  */
-export function mapAttempt(world: World<MapReduceState>, worker: string, id: TaskAttemptId): MapAttempt | undefined {
+export function findMapAttempt(
+  world: World<MapReduceState>,
+  worker: string,
+  id: TaskAttemptId,
+): MapAttempt | undefined {
   const state = world.state(worker)
   return state?.role === 'worker' ? state.maps[id] : undefined
 }
 
 /** Returns a worker's state for a reduce attempt. */
-export function reduceAttempt(
+export function findReduceAttempt(
   world: World<MapReduceState>,
   worker: string,
   id: TaskAttemptId,

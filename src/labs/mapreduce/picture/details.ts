@@ -1,11 +1,11 @@
 import type { Step } from '../../../engine/record/step.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/words.ts'
-import { counted } from '../words.ts'
-import type { MapPicture, PartitionPicture } from './maps.ts'
-import type { Phase } from './phase.ts'
-import type { JobPicture } from './picture.ts'
-import type { ReducePicture } from './reduces.ts'
-import { whereText } from './splits.ts'
+import { formatCountWithUnit } from '../words.ts'
+import type { MapPartitionViewModel, MapTaskViewModel } from './maps.ts'
+import type { JobDisplayPhase } from './phase.ts'
+import type { JobViewModel } from './picture.ts'
+import type { ReduceTaskViewModel } from './reduces.ts'
+import { formatSplitLocation } from './splits.ts'
 
 interface DetailRow {
   readonly name: string
@@ -14,7 +14,7 @@ interface DetailRow {
 }
 
 /** A short table about the current phase. */
-export interface Details {
+export interface JobPhaseDetails {
   readonly title: string
   readonly note: string
   readonly rows: readonly DetailRow[]
@@ -24,25 +24,29 @@ const MAX_ROWS = 5
 const MAX_LISTED_PAIRS = 3
 
 /** Describes the input splits before the job starts, and afterward the task that the last step concerns. */
-export function detailsOf(picture: JobPicture, phase: Phase, last: Step<unknown> | undefined): Details {
-  const { splits, maps, reduces } = picture
+export function buildPhaseDetails(
+  viewModel: JobViewModel,
+  phase: JobDisplayPhase,
+  last: Step<unknown> | undefined,
+): JobPhaseDetails {
+  const { splits, maps, reduces } = viewModel
   const isMapping = phase === 'map' || phase === 'combine'
   const map = isMapping ? taskOfStep(maps, last) : undefined
   const reduce = isMapping || phase === 'input' ? undefined : taskOfStep(reduces, last)
-  if (map !== undefined) return mapDetails(map, picture)
+  if (map !== undefined) return mapDetails(map, viewModel)
   if (reduce !== undefined) return reduceDetails(reduce, maps)
   return {
     title: 'Input splits',
     note: 'Each split is the input of one map task.',
-    rows: shortened(splits, (split) => ({
+    rows: toLimitedRows(splits, (split) => ({
       name: `Split ${split.index}`,
-      text: `${counted(split.length, 'byte')}, ${whereText(split)}`,
+      text: `${formatCountWithUnit(split.length, 'byte')}, ${formatSplitLocation(split)}`,
     })),
   }
 }
 
 /** Returns the task on the worker that received or sent the step's message. Unfinished tasks are preferred. */
-function taskOfStep<T extends MapPicture | ReducePicture>(
+function taskOfStep<T extends MapTaskViewModel | ReduceTaskViewModel>(
   tasks: readonly T[],
   last: Step<unknown> | undefined,
 ): T | undefined {
@@ -53,23 +57,29 @@ function taskOfStep<T extends MapPicture | ReducePicture>(
   return involved.find(isUnfinished) ?? involved[0] ?? tasks.find(isUnfinished) ?? tasks[0]
 }
 
-function mapDetails({ index, worker, pairs, partitions }: MapPicture, { reduces }: JobPicture): Details {
-  const emitted = pairs === undefined ? '' : ` It has emitted ${counted(pairs, 'pair')}.`
+function mapDetails(
+  { index, worker, pairs, partitions }: MapTaskViewModel,
+  { reduces }: JobViewModel,
+): JobPhaseDetails {
+  const emitted = pairs === undefined ? '' : ` It has emitted ${formatCountWithUnit(pairs, 'pair')}.`
   return {
     title: `Map task ${index}`,
     note: `${formatWorker(worker)}${emitted}`,
-    rows: shortened(reduces, ({ index: reducer }) => ({
+    rows: toLimitedRows(reduces, ({ index: reducer }) => ({
       name: `For reducer ${reducer}`,
       ...(partitions?.[reducer] ? formatPartition(partitions[reducer]) : { text: 'not written yet' }),
     })),
   }
 }
 
-function reduceDetails({ index, worker, keys, pieces }: ReducePicture, maps: readonly MapPicture[]): Details {
+function reduceDetails(
+  { index, worker, keys, pieces }: ReduceTaskViewModel,
+  maps: readonly MapTaskViewModel[],
+): JobPhaseDetails {
   return {
     title: `Reducer ${index}`,
     note: `${formatWorker(worker)} Keys: ${keys}.`,
-    rows: shortened(maps, (map) => {
+    rows: toLimitedRows(maps, (map) => {
       const partition = map.partitions?.[index]
       const name = `From map task ${map.index}`
       const isHere = pieces[map.index] === 'here'
@@ -85,13 +95,13 @@ function reduceDetails({ index, worker, keys, pieces }: ReducePicture, maps: rea
 const formatWorker = (worker: string | undefined) =>
   worker === undefined ? 'Waiting for a worker.' : `Assigned to worker ${worker}.`
 
-function formatPartition({ pairs, records }: PartitionPicture): Omit<DetailRow, 'name'> {
+function formatPartition({ pairs, records }: MapPartitionViewModel): Omit<DetailRow, 'name'> {
   if (records === 0) return { text: 'no pairs' }
-  if (records > Math.min(pairs.length, MAX_LISTED_PAIRS)) return { text: counted(records, 'pair') }
+  if (records > Math.min(pairs.length, MAX_LISTED_PAIRS)) return { text: formatCountWithUnit(records, 'pair') }
   return { text: pairs.map(([key, value]) => formatKeyValuePair(key, value)).join(' '), isData: true }
 }
 
-function shortened<T>(items: readonly T[], toRow: (item: T) => DetailRow): DetailRow[] {
+function toLimitedRows<T>(items: readonly T[], toRow: (item: T) => DetailRow): DetailRow[] {
   if (items.length <= MAX_ROWS) return items.map(toRow)
   const shown = items.slice(0, MAX_ROWS - 1)
   return [...shown.map(toRow), { name: `… ${items.length - shown.length} more`, text: '' }]

@@ -13,7 +13,7 @@ import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/text.
 import { type JobPipeline, mapEachRecord, wordCountMap } from '../../../protocols/mapreduce/wordCount.ts'
 
 /** The pairs that map emits, limited to the lines that the figure can show. */
-export interface Emission {
+export interface EmittedPairs {
   /** The pairs for each input line, with the keys decoded to text. */
   readonly lines: readonly (readonly KeyValuePair[])[]
   /** The total number of pairs. Undefined if the split has more lines than are shown. */
@@ -22,33 +22,33 @@ export interface Emission {
 
 type Functions = Pick<JobPipeline, 'own' | 'map'>
 
-const known = new WeakMap<FileRead, Emission>()
+const emissionCache = new WeakMap<FileRead, EmittedPairs>()
 
 /**
  * Returns the pairs that an attempt has emitted, or undefined if it has not emitted yet. No node stores them, so they
  * are recomputed from the attempt's input.
  */
-export function emissionOf(attempt: MapAttempt | undefined, functions: Functions): Emission | undefined {
+export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: Functions): EmittedPairs | undefined {
   if (attempt?.phase !== 'writing' && attempt?.phase !== 'done') return undefined
-  let emission = known.get(attempt.read)
+  let emission = emissionCache.get(attempt.read)
   if (emission === undefined) {
     const records = readSplitRecords(attempt.split, attempt.read.data, functions.map)
-    const pairs = pairsOf(records.slice(0, PREVIEW_LINES.drawn), attempt, functions)
+    const pairs = runMap(records.slice(0, PREVIEW_LINES.drawn), attempt, functions)
     emission = {
       lines: pairs.map((line) => line.map(([key, value]) => [decodeUtf8(key), displayPairValue(value)])),
       count: records.length > PREVIEW_LINES.drawn ? undefined : pairs.flat().length,
     }
-    known.set(attempt.read, emission)
+    emissionCache.set(attempt.read, emission)
   }
   return emission
 }
 
 /** Returns the values that an attempt has emitted for a key. */
-export function valuesEmitted({ split, read }: MapAttempt, key: ByteString, functions: Functions): PairValue[] {
+export function emittedValuesForKey({ split, read }: MapAttempt, key: ByteString, functions: Functions): PairValue[] {
   const records = readSplitRecords(split, read.data, functions.map)
   // A custom map function can emit any key for any line, so the lines cannot be filtered first.
-  const wanted = functions.own === undefined ? records.flatMap(partsWith(key, functions.map)) : records
-  return pairsOf(wanted, { split }, functions)
+  const wanted = functions.own === undefined ? records.flatMap(partsContainingKey(key, functions.map)) : records
+  return runMap(wanted, { split }, functions)
     .flat()
     .filter(([emitted]) => emitted === key)
     .map(([, value]) => displayPairValue(value))
@@ -58,12 +58,12 @@ export function valuesEmitted({ split, read }: MapAttempt, key: ByteString, func
  * Returns a filter for the parts of a line that may contain the key. Running map again on a whole large text would take
  * seconds.
  */
-function partsWith(key: ByteString, how: MapInputMode): (record: ByteString) => ByteString[] {
-  if (how !== 'plainWords') return (record) => (record.includes(key) ? [record] : [])
+function partsContainingKey(key: ByteString, mapFunction: MapInputMode): (record: ByteString) => ByteString[] {
+  if (mapFunction !== 'plainWords') return (record) => (record.includes(key) ? [record] : [])
   const word = decodeUtf8(key)
   // The lowercase form of Σ depends on the next character, so a substring test is unreliable for such words.
-  const isAnywhere = /[σς]/.test(word)
-  const mayHave = (part: ByteString) => isAnywhere || decodeUtf8(part).toLowerCase().includes(word)
+  const skipsPrefilter = /[σς]/.test(word)
+  const mayHave = (part: ByteString) => skipsPrefilter || decodeUtf8(part).toLowerCase().includes(word)
   return (record) =>
     mayHave(record)
       ? wordCountMap(record, 'words')
@@ -73,7 +73,7 @@ function partsWith(key: ByteString, how: MapInputMode): (record: ByteString) => 
 }
 
 /** Runs map on the records. Returns no pairs if a custom function fails, because the task itself reports that error. */
-function pairsOf(
+function runMap(
   records: readonly ByteString[],
   { split }: Pick<MapAttempt, 'split'>,
   functions: Functions,

@@ -1,10 +1,10 @@
 import type { JobPipeline } from '../../../protocols/mapreduce/wordCount.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/words.ts'
-import type { Touch, TouchKind } from './trail.ts'
+import type { WordEvent, WordEventKind } from './trail.ts'
 
 /** A summary of the followed word in one phase of the job. */
-export interface Stage {
-  readonly kind: TouchKind | 'text'
+export interface WordPhaseSummary {
+  readonly kind: WordEventKind | 'text'
   /** The number of occurrences, pairs or lines. Undefined while there are none. */
   readonly count: number | undefined
   /** The noun for the count, such as "pairs emitted". */
@@ -14,29 +14,35 @@ export interface Stage {
 }
 
 /** Returns the counts for a word in each phase, from its occurrences in the text to its line in the output. */
-export function journeyOf(
+export function summarizeWordByPhase(
   word: string,
-  touches: readonly Touch[],
+  events: readonly WordEvent[],
   { own, map, combiner }: JobPipeline,
-): readonly Stage[] {
-  const emitted = latest(touches, 'map')
-  const left = latest(touches, 'combine')
-  const shuffled = latest(touches, 'shuffle')
-  const [written] = latest(touches, 'output')
-  const stage = (kind: Stage['kind'], count: number, one: string, places: string, many = `${one}s`): Stage => ({
+): readonly WordPhaseSummary[] {
+  const emitted = latestPerMapTask(events, 'map')
+  const left = latestPerMapTask(events, 'combine')
+  const shuffled = latestPerMapTask(events, 'shuffle')
+  const [written] = latestPerMapTask(events, 'output')
+  const stage = (
+    kind: WordPhaseSummary['kind'],
+    count: number,
+    one: string,
+    detail: string,
+    many = `${one}s`,
+  ): WordPhaseSummary => ({
     kind,
     count: count === 0 ? undefined : count,
     label: count === 1 ? one : many,
-    detail: count === 0 ? 'not yet' : places,
+    detail: count === 0 ? 'not yet' : detail,
   })
-  const pairs = (found: readonly Touch[]) => found.reduce((sum, { values }) => sum + values.length, 0)
+  const pairs = (found: readonly WordEvent[]) => found.reduce((sum, { values }) => sum + values.length, 0)
   const times = pairs(emitted)
-  const bytes = shuffled.reduce((sum, touch) => sum + touch.bytes, 0)
-  const perMap = listed(
-    emitted.map((touch) => `${inWords(touch.values.length)} in task ${touch.map}`),
+  const bytes = shuffled.reduce((sum, event) => sum + event.bytes, 0)
+  const perMap = formatShortList(
+    emitted.map((event) => `${spellOutCount(event.values.length)} in task ${event.map}`),
     ', ',
   )
-  const inSplits = emitted.map((touch) => String(touch.map))
+  const inSplits = emitted.map((event) => String(event.map))
   const text =
     map === 'pairs'
       ? stage('text', times, 'pair in the input', splits(inSplits), 'pairs in the input')
@@ -48,7 +54,7 @@ export function journeyOf(
     ...first,
     stage('map', times, 'pair emitted', perMap, 'pairs emitted'),
     combiner
-      ? stage('combine', pairs(left), 'combined pair', listed(left.map(valuesText)), 'combined pairs')
+      ? stage('combine', pairs(left), 'combined pair', formatShortList(left.map(valuesText)), 'combined pairs')
       : stage('combine', pairs(left), 'pair on local disk', perMap, 'pairs on local disks'),
     stage(
       'shuffle',
@@ -69,27 +75,27 @@ export function journeyOf(
 }
 
 /** Estimates the bytes that the shuffle would send for this word without a combiner. */
-function uncombinedBytes(shuffled: readonly Touch[], times: number): number {
+function uncombinedBytes(shuffled: readonly WordEvent[], times: number): number {
   const [first] = shuffled
   return first === undefined ? 0 : (first.bytes / first.values.length) * times
 }
 
 /** Returns the last event of a kind for each map task, so that a re-executed task counts only once. */
-function latest(touches: readonly Touch[], kind: TouchKind): readonly Touch[] {
-  const found = new Map(touches.filter((touch) => touch.kind === kind).map((touch) => [touch.map, touch]))
+function latestPerMapTask(events: readonly WordEvent[], kind: WordEventKind): readonly WordEvent[] {
+  const found = new Map(events.filter((event) => event.kind === kind).map((event) => [event.map, event]))
   return [...found.values()].sort((a, b) => (a.map ?? 0) - (b.map ?? 0))
 }
 
-const valuesText = ({ values }: Touch) => values.join(' and ')
+const valuesText = ({ values }: WordEvent) => values.join(' and ')
 
-const splits = (indexes: readonly string[]) => `split${indexes.length === 1 ? '' : 's'} ${listed(indexes)}`
+const splits = (indexes: readonly string[]) => `split${indexes.length === 1 ? '' : 's'} ${formatShortList(indexes)}`
 
 /** Formats a list such as "3 and 1" or "1, 2 and 4 more". */
-function listed(names: readonly string[], and = ' and '): string {
+function formatShortList(names: readonly string[], and = ' and '): string {
   if (names.length > 3) return `${names.slice(0, 2).join(', ')} and ${names.length - 2} more`
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')}${and}${names.at(-1)}`
 }
 
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 
-export const inWords = (count: number) => NUMBERS[count] ?? count.toLocaleString('en')
+export const spellOutCount = (count: number) => NUMBERS[count] ?? count.toLocaleString('en')

@@ -11,12 +11,12 @@ import {
 } from '../../../protocols/mapreduce/state.ts'
 import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/text.ts'
 import type { JobPipeline } from '../../../protocols/mapreduce/wordCount.ts'
-import { mapAttempt, standingOf } from './attempts.ts'
-import { type Emission, emissionOf } from './emission.ts'
-import type { SplitPicture } from './splits.ts'
+import { findMapAttempt, summarizeAttempts } from './attempts.ts'
+import { computeEmittedPairs, type EmittedPairs } from './emission.ts'
+import type { InputSplitViewModel } from './splits.ts'
 
 /** The part of a map task's output that goes to one reducer. */
-export interface PartitionPicture {
+export interface MapPartitionViewModel {
   readonly records: number
   readonly bytes: number
   /** The first pairs, with the keys decoded to text. */
@@ -26,9 +26,9 @@ export interface PartitionPicture {
 }
 
 /** A map task as the figure shows it. */
-export interface MapPicture {
+export interface MapTaskViewModel {
   readonly index: number
-  /** `planned` means that the job has not started yet. `done` means that the output can be fetched. */
+  /** `plannedMapTask` means that the job has not started yet. `done` means that the output can be fetched. */
   readonly status: 'planned' | 'waiting' | 'running' | 'done'
   /** The worker that runs or ran the task. */
   readonly worker: string | undefined
@@ -43,7 +43,7 @@ export interface MapPicture {
   readonly byBackup: boolean
   readonly activity: 'starting' | 'reading' | 'mapping' | 'writing' | undefined
   /** The pairs that map emitted. Undefined if it has not emitted yet, or if pairs are not drawn. */
-  readonly emission: Emission | undefined
+  readonly emission: EmittedPairs | undefined
   /** The number of pairs that map emitted, before the combiner. */
   readonly pairs: number | undefined
   /**
@@ -52,28 +52,28 @@ export interface MapPicture {
    */
   readonly lineOf: number | undefined
   /** One partition per reducer. Undefined while there is no output. */
-  readonly partitions: readonly PartitionPicture[] | undefined
+  readonly partitions: readonly MapPartitionViewModel[] | undefined
 }
 
 /** The figure never has space for more pairs per partition. */
-const SHOWN_PAIRS = 12
+const MAX_SHOWN_PAIRS = 12
 
 /** Returns the job's map tasks. Before the job starts, returns one planned task per split. */
-export function mapPictures(
+export function buildMapTaskViewModels(
   world: World<MapReduceState>,
   job: MapReduceJob | null,
-  splits: readonly SplitPicture[],
+  splits: readonly InputSplitViewModel[],
   /** The job's functions. Pass undefined to skip computing the pairs. */
   functions: JobPipeline | undefined,
-): MapPicture[] {
-  if (job === null || job.maps.length === 0) return splits.map(({ index }) => planned(index))
+): MapTaskViewModel[] {
+  if (job === null || job.maps.length === 0) return splits.map(({ index }) => plannedMapTask(index))
   return job.maps.map((task, index) => {
-    const map = mapPicture(world, task, index, functions)
+    const map = buildMapTask(world, task, index, functions)
     return map.pairs === 0 ? { ...map, lineOf: splits[index]?.lineOf } : map
   })
 }
 
-function planned(index: number): MapPicture {
+function plannedMapTask(index: number): MapTaskViewModel {
   return {
     index,
     status: 'planned',
@@ -91,38 +91,38 @@ function planned(index: number): MapPicture {
   }
 }
 
-function mapPicture(
+function buildMapTask(
   world: World<MapReduceState>,
   task: MapTask,
   index: number,
   functions: JobPipeline | undefined,
-): MapPicture {
-  const { main, backup, lost, again } = standingOf(task.attempts, task.output?.attempt)
-  const attempt = main && mapAttempt(world, main.worker, formatAttemptId('map', index, main.attempt))
+): MapTaskViewModel {
+  const { main, backup, lost, again } = summarizeAttempts(task.attempts, task.output?.attempt)
+  const attempt = main && findMapAttempt(world, main.worker, formatAttemptId('map', index, main.attempt))
   const isUp = world.status(main?.worker ?? '') === 'up'
-  const emission = functions && isUp ? emissionOf(attempt, functions) : undefined
+  const emission = functions && isUp ? computeEmittedPairs(attempt, functions) : undefined
   const hasOutput = attempt?.phase === 'done' && isUp
-  const standing = main === undefined ? 'waiting' : hasOutput || task.output !== null ? 'done' : 'running'
+  const status = main === undefined ? 'waiting' : hasOutput || task.output !== null ? 'done' : 'running'
   return {
     index,
-    status: standing,
+    status,
     worker: main?.worker,
     down: main !== undefined && world.status(main.worker) !== 'up',
     lost,
     again,
     backup: backup?.worker,
     byBackup: main?.backup === true,
-    activity: standing !== 'running' ? undefined : doingOf(attempt?.phase),
+    activity: status !== 'running' ? undefined : activityOf(attempt?.phase),
     emission,
     pairs: hasOutput ? attempt.report?.outputRecords : emission?.count,
     lineOf: undefined,
     partitions: hasOutput
-      ? attempt.output.map((partition) => partitionPicture(partition, functions !== undefined))
+      ? attempt.output.map((partition) => buildPartition(partition, functions !== undefined))
       : undefined,
   }
 }
 
-function doingOf(phase: string | undefined): MapPicture['activity'] {
+function activityOf(phase: string | undefined): MapTaskViewModel['activity'] {
   return phase === 'reading'
     ? 'reading'
     : phase === 'mapping'
@@ -134,12 +134,12 @@ function doingOf(phase: string | undefined): MapPicture['activity'] {
 
 const shownPairs = new WeakMap<MapOutputPartition, readonly KeyValuePair[]>()
 
-function partitionPicture(partition: MapOutputPartition, withPairs: boolean): PartitionPicture {
+function buildPartition(partition: MapOutputPartition, withPairs: boolean): MapPartitionViewModel {
   const { records, bytes, data } = partition
   if (!withPairs) return { records, bytes, pairs: [], data }
   let pairs = shownPairs.get(partition)
   if (pairs === undefined) {
-    pairs = parsePairs(firstLines(partition.data, SHOWN_PAIRS)).map(([key, value]) => [
+    pairs = parsePairs(firstLines(partition.data, MAX_SHOWN_PAIRS)).map(([key, value]) => [
       decodeUtf8(key),
       displayPairValue(value),
     ])

@@ -8,10 +8,10 @@ import {
   outputFileName,
 } from '../../../protocols/mapreduce/state.ts'
 import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/text.ts'
-import { contentOf } from './splits.ts'
+import { readFromLiveReplicas } from './splits.ts'
 
 /** A file that a reducer writes to HDFS. */
-export interface OutputPicture {
+export interface OutputFileViewModel {
   readonly index: number
   /** `gone` means that a block of the file has no replica on a live datanode. */
   readonly status: 'none' | 'writing' | 'stored' | 'gone'
@@ -19,11 +19,11 @@ export interface OutputPicture {
 }
 
 /** Returns the output files. `writing` says for each reducer whether it is writing its file now. */
-export function outputPictures(
+export function buildOutputFileViewModels(
   world: World<MapReduceState>,
   writing: readonly boolean[],
   withPairs: boolean,
-): OutputPicture[] {
+): OutputFileViewModel[] {
   const namenode = world.state(NAMENODE)
   const files = namenode?.role === 'namenode' ? namenode.files : {}
   return writing.map((isWriting, index) => {
@@ -32,23 +32,23 @@ export function outputPictures(
       return { index, status: isWriting ? 'writing' : 'none', pairs: [] }
     }
     if (!withPairs) return { index, status: 'stored', pairs: [] }
-    const content = contentOf(world, name)
+    const content = readFromLiveReplicas(world, name)
     if (content === undefined) return { index, status: 'gone', pairs: [] }
     return { index, status: 'stored', pairs: pairsOf(content, reduceReportOf(world, index)?.stringLines) }
   })
 }
 
 /** Recently parsed files are cached, because every frame shows the same files. */
-const known = new Map<ByteString, readonly KeyValuePair[]>()
-const MOST_KNOWN = 64
+const parsedFileCache = new Map<ByteString, readonly KeyValuePair[]>()
+const MAX_CACHED_FILES = 64
 
 function pairsOf(content: ByteString, stringLines: string | undefined): readonly KeyValuePair[] {
   const id = stringLines === undefined ? content : content + stringLines
-  let pairs = known.get(id)
+  let pairs = parsedFileCache.get(id)
   if (pairs === undefined) {
     pairs = parseOutputFile(content, stringLines).map(([word, count]) => [decodeUtf8(word), displayPairValue(count)])
-    if (known.size >= MOST_KNOWN) known.clear()
-    known.set(id, pairs)
+    if (parsedFileCache.size >= MAX_CACHED_FILES) parsedFileCache.clear()
+    parsedFileCache.set(id, pairs)
   }
   return pairs
 }

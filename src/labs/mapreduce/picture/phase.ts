@@ -1,12 +1,12 @@
 import type { Step } from '../../../engine/record/step.ts'
-import type { JobPicture } from './picture.ts'
+import type { JobViewModel } from './picture.ts'
 
 /** The phases of a job, in order. */
-export const PHASES = ['input', 'map', 'combine', 'shuffle', 'reduce', 'output'] as const
-export type Phase = (typeof PHASES)[number]
+export const JOB_DISPLAY_PHASES = ['input', 'map', 'combine', 'shuffle', 'reduce', 'output'] as const
+export type JobDisplayPhase = (typeof JOB_DISPLAY_PHASES)[number]
 
 /** Returns the phase that a job is in. Tasks overlap, so the last step decides between map and combine. */
-export function phaseOf({ maps, reduces }: JobPicture, last: Step<unknown> | undefined): Phase {
+export function currentJobPhase({ maps, reduces }: JobViewModel, last: Step<unknown> | undefined): JobDisplayPhase {
   if (maps.every(({ status }) => status === 'planned')) return 'input'
   if (reduces.every(({ status }) => status === 'done')) return 'output'
   if (reduces.some(({ status }) => status === 'writing' || status === 'done')) return 'reduce'

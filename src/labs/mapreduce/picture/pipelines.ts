@@ -1,10 +1,10 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { type MapReduceClientState, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { blockName, type SplitPicture } from './splits.ts'
+import { fileBlockKey, type InputSplitViewModel } from './splits.ts'
 
 /** The datanodes that an input block passes through. They are drawn beside the first split in that block. */
-export interface Pipeline {
+export interface InputWritePipeline {
   /** The index of the split. */
   readonly split: number
   /** The block's ID in HDFS, and its key made of file and index (see `fileBlockKey`). */
@@ -14,23 +14,23 @@ export interface Pipeline {
 }
 
 /** Returns the pipelines that are known so far: those of the stored input blocks and of the block being written. */
-export function pipelinesOf(
+export function findInputPipelines(
   world: World<MapReduceState>,
   client: MapReduceClientState,
-  splits: readonly SplitPicture[],
+  splits: readonly InputSplitViewModel[],
   { block_bytes }: Pick<MapReduceConfig, 'block_bytes'>,
-): Pipeline[] {
+): InputWritePipeline[] {
   const splitOf = new Map<string, number>()
   for (const { file, offset, index } of splits) {
-    const name = blockName(file, Math.floor(offset / block_bytes))
+    const name = fileBlockKey(file, Math.floor(offset / block_bytes))
     if (!splitOf.has(name)) splitOf.set(name, index)
   }
-  const found: Pipeline[] = []
+  const found: InputWritePipeline[] = []
   const add = (file: string, index: number, id: string, workers: readonly string[]) => {
-    const name = blockName(file, index)
+    const name = fileBlockKey(file, index)
     const split = splitOf.get(name)
     if (split === undefined || workers.length === 0) return
-    const { hosts } = splits[split] as SplitPicture
+    const { hosts } = splits[split] as InputSplitViewModel
     const replicas = workers.map((worker) => ({ worker, stored: hosts.includes(worker) }))
     found.push({ split, id, name, replicas })
   }

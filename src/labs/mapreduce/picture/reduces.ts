@@ -19,11 +19,11 @@ import {
 } from '../../../protocols/mapreduce/state.ts'
 import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/text.ts'
 import type { FrameFocus } from '../../../scene/focus.ts'
-import { reduceAttempt, standingOf } from './attempts.ts'
-import type { MapPicture } from './maps.ts'
+import { findReduceAttempt, summarizeAttempts } from './attempts.ts'
+import type { MapTaskViewModel } from './maps.ts'
 
 /** One key at its reducer, with its values. */
-export interface ReduceRow {
+export interface ReducerKeyGroup {
   readonly word: string
   /** The values that arrived in earlier steps. Empty if the word has not arrived yet. */
   readonly values: readonly PairValue[]
@@ -37,15 +37,15 @@ export interface ReduceRow {
  * Returns the values of a row in the order in which reduce gets them. The simulator fixes that order to make runs
  * repeatable.
  */
-export function valuesOfRow({ values, fresh, sum }: ReduceRow): readonly PairValue[] {
+export function valuesInReduceOrder({ values, fresh, sum }: ReducerKeyGroup): readonly PairValue[] {
   return sum === undefined ? [...values, ...fresh].sort(comparePairValues) : values
 }
 
 /** How far a reducer has got with fetching one map task's partition. */
-export type PieceStanding = 'here' | 'asked' | 'coming' | 'none'
+export type PartitionFetchStatus = 'here' | 'asked' | 'coming' | 'none'
 
 /** A reduce task as the figure shows it. */
-export interface ReducePicture {
+export interface ReduceTaskViewModel {
   readonly index: number
   readonly status: 'planned' | 'waiting' | 'copying' | 'sorting' | 'writing' | 'done'
   readonly worker: string | undefined
@@ -58,34 +58,34 @@ export interface ReducePicture {
   readonly byBackup: boolean
   /** A description of the reducer's keys: "a to i", "a–i, others", or "hash mod 3". */
   readonly keys: string
-  readonly rows: readonly ReduceRow[]
+  readonly rows: readonly ReducerKeyGroup[]
   /** The fetch status for each map task. */
-  readonly pieces: readonly PieceStanding[]
+  readonly pieces: readonly PartitionFetchStatus[]
   /** Whether any data arrived in the current step. */
   readonly brought: boolean
 }
 
 /** Returns the job's reduce tasks, or the planned tasks before the job starts. */
-export function reducePictures(
+export function buildReduceTaskViewModels(
   world: World<MapReduceState>,
   job: MapReduceJob | null,
-  maps: readonly MapPicture[],
+  maps: readonly MapTaskViewModel[],
   config: Pick<MapReduceConfig, 'reducers' | 'partitioner'>,
   focus: FrameFocus,
   withRows: boolean,
-): ReducePicture[] {
+): ReduceTaskViewModel[] {
   const tasks: readonly (ReduceTask | undefined)[] =
     job !== null && job.reduces.length > 0 ? job.reduces : Array.from({ length: config.reducers }, () => undefined)
   const client = world.state(MAPREDUCE_CLIENT)
-  const others = client?.role === 'client' && config.partitioner === 'firstLetter' && hasOthers(client)
+  const others = client?.role === 'client' && config.partitioner === 'firstLetter' && hasNonLetterKeys(client)
   return tasks.map((task, index) => {
-    const keys = keysOf(index, config, others)
-    if (task === undefined) return { ...EMPTY, index, keys, pieces: maps.map(() => 'none') }
-    return reducePicture(world, task, index, keys, maps, focus, withRows)
+    const keys = describeReducerKeys(index, config, others)
+    if (task === undefined) return { ...PLANNED_TASK, index, keys, pieces: maps.map(() => 'none') }
+    return buildReduceTask(world, task, index, keys, maps, focus, withRows)
   })
 }
 
-const EMPTY = {
+const PLANNED_TASK = {
   status: 'planned',
   worker: undefined,
   down: false,
@@ -98,7 +98,7 @@ const EMPTY = {
 } as const
 
 /** Describes briefly which keys a reducer gets. `others` says whether some keys do not start with a letter. */
-export function keysOf(
+export function describeReducerKeys(
   reducer: number,
   { partitioner, reducers }: Pick<MapReduceConfig, 'reducers' | 'partitioner'>,
   others = false,
@@ -113,11 +113,11 @@ export function keysOf(
   return reducers === 1 ? 'all keys' : `hash mod ${reducers}`
 }
 
-const othersIn = new WeakMap<readonly JobInputFile[], boolean>()
+const nonLetterKeyCache = new WeakMap<readonly JobInputFile[], boolean>()
 
 /** Whether the input has keys that do not start with a letter. The result is cached for each input. */
-function hasOthers({ input, map }: MapReduceClientState): boolean {
-  let found = othersIn.get(input)
+function hasNonLetterKeys({ input, map }: MapReduceClientState): boolean {
+  let found = nonLetterKeyCache.get(input)
   if (found === undefined) {
     // A word starts after whitespace. The key of a pair starts at the beginning of its line.
     const starts = map === 'words' ? /[^ \t\n\r\f]+/g : /^[^\t\n]+/gm
@@ -125,28 +125,28 @@ function hasOthers({ input, map }: MapReduceClientState): boolean {
       for (const [key] of data.matchAll(starts)) if (firstLetterIndex(key) === undefined) return true
       return false
     })
-    othersIn.set(input, found)
+    nonLetterKeyCache.set(input, found)
   }
   return found
 }
 
-function reducePicture(
+function buildReduceTask(
   world: World<MapReduceState>,
   task: ReduceTask,
   index: number,
   keys: string,
-  maps: readonly MapPicture[],
+  maps: readonly MapTaskViewModel[],
   focus: FrameFocus,
   withRows: boolean,
-): ReducePicture {
-  const { main, backup, lost, again } = standingOf(task.attempts, task.winner?.attempt)
+): ReduceTaskViewModel {
+  const { main, backup, lost, again } = summarizeAttempts(task.attempts, task.winner?.attempt)
   const id = main && formatAttemptId('reduce', index, main.attempt)
-  const attempt = main && reduceAttempt(world, main.worker, formatAttemptId('reduce', index, main.attempt))
+  const attempt = main && findReduceAttempt(world, main.worker, formatAttemptId('reduce', index, main.attempt))
   const fresh = id === undefined ? [] : freshPieces(focus, id)
-  const rows = withRows ? rowsOf(attempt, fresh, wordsToCome(maps, index)) : []
+  const rows = withRows ? rowsOf(attempt, fresh, expectedWords(maps, index)) : []
   return {
     index,
-    status: task.winner !== null ? 'done' : standingNow(main !== undefined, attempt),
+    status: task.winner !== null ? 'done' : unfinishedStatus(main !== undefined, attempt),
     worker: main?.worker,
     down: main !== undefined && world.status(main.worker) !== 'up',
     lost,
@@ -155,12 +155,12 @@ function reducePicture(
     byBackup: main?.backup === true,
     keys,
     rows,
-    pieces: piecesOf(attempt, maps, index),
+    pieces: fetchStatusesOf(attempt, maps, index),
     brought: fresh.length > 0,
   }
 }
 
-function standingNow(begun: boolean, attempt: ReduceAttempt | undefined): ReducePicture['status'] {
+function unfinishedStatus(begun: boolean, attempt: ReduceAttempt | undefined): ReduceTaskViewModel['status'] {
   if (!begun) return 'waiting'
   switch (attempt?.phase) {
     case 'sorting':
@@ -172,7 +172,11 @@ function standingNow(begun: boolean, attempt: ReduceAttempt | undefined): Reduce
   }
 }
 
-function piecesOf(attempt: ReduceAttempt | undefined, maps: readonly MapPicture[], reducer: number): PieceStanding[] {
+function fetchStatusesOf(
+  attempt: ReduceAttempt | undefined,
+  maps: readonly MapTaskViewModel[],
+  reducer: number,
+): PartitionFetchStatus[] {
   const copied = new Set(attempt?.copied)
   return maps.map(({ index, partitions }) => {
     const records = partitions?.[reducer]?.records
@@ -210,7 +214,7 @@ function pairsOf(piece: { readonly data: ByteString }): readonly KeyValuePair[] 
 }
 
 /** Returns the words for one reducer in the finished map outputs, limited to the pairs that the figure shows. */
-function wordsToCome(maps: readonly MapPicture[], reducer: number): string[] {
+function expectedWords(maps: readonly MapTaskViewModel[], reducer: number): string[] {
   return maps.flatMap(({ partitions }) => partitions?.[reducer]?.pairs.map(([word]) => word) ?? [])
 }
 
@@ -221,7 +225,7 @@ function rowsOf(
   attempt: ReduceAttempt | undefined,
   fresh: readonly FetchedPartition[],
   toCome: readonly string[],
-): ReduceRow[] {
+): ReducerKeyGroup[] {
   if (attempt?.grouped != null) return sortedRows(attempt.grouped, attempt.output)
   const values = new Map<ByteString, PairValue[]>()
   const freshOf = new Map<ByteString, PairValue[]>()
@@ -231,7 +235,7 @@ function rowsOf(
   for (const piece of fresh) for (const pair of pairsOf(piece)) append(freshOf, pair)
   const words = new Set([...values.keys(), ...freshOf.keys()])
   const known = new Set([...words].map(decodeUtf8))
-  const rows: [ByteString, ReduceRow][] = [...words].map((word) => [
+  const rows: [ByteString, ReducerKeyGroup][] = [...words].map((word) => [
     word,
     { word: decodeUtf8(word), values: values.get(word) ?? [], fresh: freshOf.get(word) ?? [], sum: undefined },
   ])
@@ -247,7 +251,7 @@ function append(values: Map<ByteString, PairValue[]>, [key, value]: KeyValuePair
   else known.push(value)
 }
 
-function sortedRows(grouped: ByteString, output: ByteString | null): ReduceRow[] {
+function sortedRows(grouped: ByteString, output: ByteString | null): ReducerKeyGroup[] {
   const sums = new Map(output === null ? [] : pairsOf({ data: output }))
   return parseKeyGroups(grouped).map(([word, values]) => ({
     word: decodeUtf8(word),

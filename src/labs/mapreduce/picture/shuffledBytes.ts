@@ -6,32 +6,32 @@ import {
   type MapReduceJob,
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
-import { mapAttempt } from './attempts.ts'
+import { findMapAttempt } from './attempts.ts'
 
 /** The size of the finished map tasks' output, with and without the combiner. */
-export interface ShuffledBytes {
+export interface ShuffleVolume {
   /** The bytes and pairs with the combiner, and without it. */
-  readonly with: Amount
-  readonly without: Amount
+  readonly with: ShuffleAmount
+  readonly without: ShuffleAmount
   /** Whether the combiner is on. The amount for the other setting is derived from the map tasks' reports or output. */
   readonly combiner: boolean
   /** The bytes that the reducers have fetched so far. */
   readonly fetched: number
 }
 
-export interface Amount {
+export interface ShuffleAmount {
   readonly bytes: number
   readonly pairs: number
 }
 
 /** Adds up the output sizes that the finished map tasks have reported. */
-export function shuffledBytes(
+export function measureShuffleVolume(
   world: World<MapReduceState>,
   job: MapReduceJob | null,
   combiner: boolean,
-): ShuffledBytes {
-  let combined: Amount = { bytes: 0, pairs: 0 }
-  let emitted: Amount = { bytes: 0, pairs: 0 }
+): ShuffleVolume {
+  let combined: ShuffleAmount = { bytes: 0, pairs: 0 }
+  let emitted: ShuffleAmount = { bytes: 0, pairs: 0 }
   job?.maps.forEach((task, index) => {
     const { report, output } = task
     if (report === null) return
@@ -39,26 +39,26 @@ export function shuffledBytes(
     if (combiner)
       combined = report.partitions.reduce((all, { bytes, records }) => sum(all, { bytes, pairs: records }), combined)
     else if (output !== null) {
-      const attempt = mapAttempt(world, output.worker, formatAttemptId('map', index, output.attempt))
-      combined = (attempt?.output ?? []).map(distinctKeys).reduce(sum, combined)
+      const attempt = findMapAttempt(world, output.worker, formatAttemptId('map', index, output.attempt))
+      combined = (attempt?.output ?? []).map(estimateCombinedSize).reduce(sum, combined)
     }
   })
   return { with: combined, without: emitted, combiner, fetched: fetchedBytes(world, job) }
 }
 
-function sum(a: Amount, b: Amount): Amount {
+function sum(a: ShuffleAmount, b: ShuffleAmount): ShuffleAmount {
   return { bytes: a.bytes + b.bytes, pairs: a.pairs + b.pairs }
 }
 
-const known = new WeakMap<MapOutputPartition, Amount>()
+const combinedSizeCache = new WeakMap<MapOutputPartition, ShuffleAmount>()
 
 /** Estimates the size of a partition after a combiner, which would leave one pair per key. */
-function distinctKeys(partition: MapOutputPartition): Amount {
-  let amount = known.get(partition)
+function estimateCombinedSize(partition: MapOutputPartition): ShuffleAmount {
+  let amount = combinedSizeCache.get(partition)
   if (amount === undefined) {
     const pairs = [...new Map(parsePairs(partition.data)).entries()]
     amount = { bytes: pairs.reduce((all, pair) => all + pairPayloadBytes(pair), 0), pairs: pairs.length }
-    known.set(partition, amount)
+    combinedSizeCache.set(partition, amount)
   }
   return amount
 }

@@ -14,7 +14,7 @@ import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { decodeUtf8 } from '../../../protocols/mapreduce/text.ts'
 
 /** The part of a file that one map task reads, and where it is currently stored. */
-export interface SplitPicture {
+export interface InputSplitViewModel {
   readonly index: number
   readonly file: string
   readonly offset: number
@@ -32,19 +32,19 @@ export interface SplitPicture {
 }
 
 /** The figure never has space for more of a split's text. */
-const SHOWN_BYTES = 600
+const MAX_SHOWN_BYTES = 600
 
 /** A split without the block locations that the namenode adds. */
-export type Range = Pick<InputSplit, 'file' | 'offset' | 'length'>
+export type InputSplitRange = Pick<InputSplit, 'file' | 'offset' | 'length'>
 
 /**
  * Returns the splits that a job will create. Each file is divided into parts of `split_bytes`, which defaults to the
  * block size.
  */
-export function plannedSplits(
+export function planInputSplits(
   input: readonly JobInputFile[],
   config: Pick<MapReduceConfig, 'split_bytes' | 'block_bytes'>,
-): Range[] {
+): InputSplitRange[] {
   const size = config.split_bytes ?? config.block_bytes
   return input.flatMap(({ name, data }) =>
     inputSplitRanges(data.length, size).map((range) => ({ file: name, ...range })),
@@ -52,20 +52,20 @@ export function plannedSplits(
 }
 
 /** Returns the job's splits, or the planned splits before the job starts. */
-export function splitPictures(
+export function buildSplitViewModels(
   world: World<MapReduceState>,
   input: readonly JobInputFile[],
   job: MapReduceJob | null,
   config: MapReduceConfig,
   withText: boolean,
-): SplitPicture[] {
-  const ranges: readonly Range[] =
-    job !== null && job.maps.length > 0 ? job.maps.map((task) => task.split) : plannedSplits(input, config)
+): InputSplitViewModel[] {
+  const ranges: readonly InputSplitRange[] =
+    job !== null && job.maps.length > 0 ? job.maps.map((task) => task.split) : planInputSplits(input, config)
   const [hosts, lostHosts] = [hostsOfBlocks(world, true), hostsOfBlocks(world, false)]
   const dataOf = new Map(input.map(({ name, data }) => [name, data]))
   return ranges.map(({ file, offset, length }, index) => {
     const data = withText ? (dataOf.get(file) ?? '') : ''
-    const block = blockName(file, Math.floor(offset / config.block_bytes))
+    const block = fileBlockKey(file, Math.floor(offset / config.block_bytes))
     return {
       index,
       file,
@@ -73,19 +73,19 @@ export function splitPictures(
       length,
       hosts: hosts.get(block) ?? [],
       lostHosts: lostHosts.get(block) ?? [],
-      lineOf: lineOf(data, ranges, index),
+      lineOf: findReadingSplit(data, ranges, index),
       text: textOf(data, rangeReadBySplit({ offset, length }, data)),
     }
   })
 }
 
 /** Returns a phrase such as "on w1, w2", or says that the split is lost or not stored yet. */
-export function whereText(split: Pick<SplitPicture, 'hosts' | 'lostHosts'>): string {
-  return split.hosts.length > 0 ? `on ${formatHosts(split)}` : formatHosts(split)
+export function formatSplitLocation(split: Pick<InputSplitViewModel, 'hosts' | 'lostHosts'>): string {
+  return split.hosts.length > 0 ? `on ${formatSplitHosts(split)}` : formatSplitHosts(split)
 }
 
 /** Formats the workers that store a split, for a table cell. */
-export function formatHosts({ hosts, lostHosts }: Pick<SplitPicture, 'hosts' | 'lostHosts'>): string {
+export function formatSplitHosts({ hosts, lostHosts }: Pick<InputSplitViewModel, 'hosts' | 'lostHosts'>): string {
   if (hosts.length > 0) return hosts.join(', ')
   return lostHosts.length > 0 ? `lost: ${lostHosts.join(', ')}` : 'not stored'
 }
@@ -94,8 +94,8 @@ export function formatHosts({ hosts, lostHosts }: Pick<SplitPicture, 'hosts' | '
  * Returns the earlier split that reads this split's text, if no line starts here. A line belongs to the split in which
  * it starts, or at whose end it starts (see `readSplitRecords`).
  */
-function lineOf(data: string, ranges: readonly Range[], index: number): number | undefined {
-  const { file, offset, length } = ranges[index] as Range
+function findReadingSplit(data: string, ranges: readonly InputSplitRange[], index: number): number | undefined {
+  const { file, offset, length } = ranges[index] as InputSplitRange
   if (offset === 0 || data === '') return undefined
   const next = firstRecordOffset(offset, data, offset)
   if (next <= offset + length && next < data.length) return undefined
@@ -105,7 +105,7 @@ function lineOf(data: string, ranges: readonly Range[], index: number): number |
 }
 
 /** Returns a string key for block number `index` of a file. */
-export function blockName(file: string, index: number): string {
+export function fileBlockKey(file: string, index: number): string {
   return `${file} ${index}`
 }
 
@@ -119,7 +119,7 @@ function hostsOfBlocks(world: World<MapReduceState>, areUp: boolean): Map<string
     const state = world.state(address)
     if (state?.role !== 'worker' || (world.status(address) === 'up') !== areUp) continue
     for (const { file, index } of Object.values(state.blocks)) {
-      const name = blockName(file, index)
+      const name = fileBlockKey(file, index)
       const known = hosts.get(name)
       if (known === undefined) hosts.set(name, [String(address)])
       else if (!known.includes(String(address))) known.push(String(address))
@@ -132,8 +132,8 @@ function hostsOfBlocks(world: World<MapReduceState>, areUp: boolean): Map<string
  * Returns the text of a byte range, limited to what the figure can show. The range starts at a character boundary, but
  * its end may need to be moved to one.
  */
-function textOf(data: string, { offset, length }: Pick<Range, 'offset' | 'length'>): string {
-  const end = letterFrom(data, offset + Math.min(length, SHOWN_BYTES))
+function textOf(data: string, { offset, length }: Pick<InputSplitRange, 'offset' | 'length'>): string {
+  const end = nextCharacterStart(data, offset + Math.min(length, MAX_SHOWN_BYTES))
   // A tab separates the key of a pair from its value. The figure shows a space instead.
   return splitLines(decodeUtf8(data.slice(offset, end)))
     .join('\n')
@@ -141,14 +141,14 @@ function textOf(data: string, { offset, length }: Pick<Range, 'offset' | 'length
 }
 
 /** Returns the first UTF-8 character boundary at or after `offset`, by skipping continuation bytes (10xxxxxx). */
-function letterFrom(data: string, place: number): number {
-  let at = place
+function nextCharacterStart(data: string, offset: number): number {
+  let at = offset
   while ((data.charCodeAt(at) & 0xc0) === 0x80) at++
   return at
 }
 
 /** Returns the content of a complete HDFS file, read from live datanodes. Undefined if a block has no live replica. */
-export function contentOf(world: World<MapReduceState>, file: string): string | undefined {
+export function readFromLiveReplicas(world: World<MapReduceState>, file: string): string | undefined {
   const namenode = world.state(NAMENODE)
   const blocks = namenode?.role === 'namenode' ? namenode.files[file] : undefined
   if (blocks === undefined) return undefined

@@ -1,19 +1,26 @@
 import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { PairValue } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair, formatTruncatedList } from '../../../protocols/mapreduce/words.ts'
-import { inWords } from './journey.ts'
-import type { Touch } from './trail.ts'
+import { spellOutCount } from './journey.ts'
+import type { WordEvent } from './trail.ts'
 
 /**
  * Returns the narration for a step that affects the followed word, such as "Map task 0 on worker w1 emits ("rose", 1)
  * twice."
  */
-export function sentenceOf(touch: Touch, word: string, trail: readonly Touch[], combiner: boolean): Sentence {
-  const { address, kind, map, reducer, values } = touch
-  const own = pairsInWords(word, values)
-  const before = trail.filter(({ step }) => step <= touch.step)
+export function describeWordEvent(
+  event: WordEvent,
+  word: string,
+  events: readonly WordEvent[],
+  combiner: boolean,
+): Sentence {
+  const { address, kind, map, reducer, values } = event
+  const own = formatPairCounts(word, values)
+  const before = events.filter(({ step }) => step <= event.step)
   const parts = new Map(
-    before.flatMap((one) => (one.kind === 'shuffle' ? [[one.map, `${few(one.values)} from map task ${one.map}`]] : [])),
+    before.flatMap((one) =>
+      one.kind === 'shuffle' ? [[one.map, `${formatFirstValues(one.values)} from map task ${one.map}`]] : [],
+    ),
   )
   const sum = formatTruncatedList([...parts.values()], 4)
   switch (kind) {
@@ -36,17 +43,17 @@ export function sentenceOf(touch: Touch, word: string, trail: readonly Touch[], 
   }
 }
 
-const SHOWN = 6
+const MAX_SHOWN_VALUES = 6
 
-const few = (values: readonly PairValue[]) =>
-  `${values.slice(0, SHOWN).join(', ')}${values.length > SHOWN ? `, … (${values.length} values)` : ''}`
+const formatFirstValues = (values: readonly PairValue[]) =>
+  `${values.slice(0, MAX_SHOWN_VALUES).join(', ')}${values.length > MAX_SHOWN_VALUES ? `, … (${values.length} values)` : ''}`
 
 /** Returns a text such as `("rose", 1) three times` or `("c", 3) and ("c", 6)`. */
-function pairsInWords(word: string, values: readonly PairValue[]): string {
+function formatPairCounts(word: string, values: readonly PairValue[]): string {
   const counts = new Map<PairValue, number>()
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1)
-  const pairs = [...counts].map(([value, count]) => `${formatKeyValuePair(word, value)}${timesInWords(count)}`)
+  const pairs = [...counts].map(([value, count]) => `${formatKeyValuePair(word, value)}${formatTimes(count)}`)
   return formatTruncatedList(pairs, 4)
 }
 
-const timesInWords = (count: number) => (count === 1 ? '' : count === 2 ? ' twice' : ` ${inWords(count)} times`)
+const formatTimes = (count: number) => (count === 1 ? '' : count === 2 ? ' twice' : ` ${spellOutCount(count)} times`)

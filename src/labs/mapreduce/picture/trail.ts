@@ -12,15 +12,15 @@ import {
 } from '../../../protocols/mapreduce/state.ts'
 import { displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/text.ts'
 import type { JobPipeline } from '../../../protocols/mapreduce/wordCount.ts'
-import { valuesEmitted } from './emission.ts'
+import { emittedValuesForKey } from './emission.ts'
 
 /** The phase in which a step processes a word. */
-export type TouchKind = 'map' | 'combine' | 'shuffle' | 'reduce' | 'output'
+export type WordEventKind = 'map' | 'combine' | 'shuffle' | 'reduce' | 'output'
 
 /** A step that affects the followed word. */
-export interface Touch {
+export interface WordEvent {
   readonly step: number
-  readonly kind: TouchKind
+  readonly kind: WordEventKind
   /** The timeline lane on which the event is marked. An output event is marked on the reducer's worker. */
   readonly address: Address
   /** The map task that produced the pairs. */
@@ -32,46 +32,46 @@ export interface Touch {
   readonly bytes: number
 }
 
-interface Reading {
+interface ScanProgress {
   read: number
-  readonly touches: Touch[]
+  readonly touches: WordEvent[]
 }
 
-const readings = new WeakMap<Recording<unknown>, Map<string, Reading>>()
+const scanCache = new WeakMap<Recording<unknown>, Map<string, ScanProgress>>()
 
 /**
  * Returns the steps that affect a word, in order, among the first `length` steps of a run. The run can still grow, so
  * each call scans only the new steps.
  */
-export function trailOf(
+export function findWordEvents(
   recording: Recording<unknown>,
   length: number,
   word: string,
   shape: JobPipeline,
-): readonly Touch[] {
-  const ofWords = readings.get(recording) ?? new Map<string, Reading>()
-  readings.set(recording, ofWords)
-  const reading = ofWords.get(word) ?? { read: 0, touches: [] }
-  ofWords.set(word, reading)
+): readonly WordEvent[] {
+  const scansByWord = scanCache.get(recording) ?? new Map<string, ScanProgress>()
+  scanCache.set(recording, scansByWord)
+  const scan = scansByWord.get(word) ?? { read: 0, touches: [] }
+  scansByWord.set(word, scan)
   const key = encodeUtf8(word)
-  for (; reading.read < length; reading.read++) {
-    const step = recording.steps[reading.read] as Step<MapReduceState>
-    reading.touches.push(...touchesIn(step, key, shape, reading.touches))
+  for (; scan.read < length; scan.read++) {
+    const step = recording.steps[scan.read] as Step<MapReduceState>
+    scan.touches.push(...eventsInStep(step, key, shape, scan.touches))
   }
-  return reading.touches
+  return scan.touches
 }
 
 /** Finds the events for a word in one step by comparing the node's state before and after the step. */
-function touchesIn(
+function eventsInStep(
   { index: step, node, before, after }: Step<MapReduceState>,
   key: ByteString,
   shape: JobPipeline,
-  touches: readonly Touch[],
-): Touch[] {
+  events: readonly WordEvent[],
+): WordEvent[] {
   if (node === null || after === undefined || before === undefined) return []
   if (after.role === 'namenode' && before.role === 'namenode') {
     if (after.files === before.files) return []
-    const reduced = touches.findLast(
+    const reduced = events.findLast(
       ({ kind, reducer = 0 }) => kind === 'reduce' && Object.hasOwn(after.files, outputFileName(reducer)),
     )
     const isNew = reduced !== undefined && !Object.hasOwn(before.files, outputFileName(reduced.reducer ?? 0))
@@ -79,12 +79,12 @@ function touchesIn(
   }
   if (after.role !== 'worker' || before.role !== 'worker') return []
   const at = { step, address: node }
-  const found: Touch[] = []
+  const found: WordEvent[] = []
   for (const [id, map] of changed(before.maps, after.maps)) {
-    found.push(...ofMap(before.maps[id], map, key, shape).map((touch) => ({ ...at, ...touch })))
+    found.push(...eventsOfMap(before.maps[id], map, key, shape).map((event) => ({ ...at, ...event })))
   }
   for (const [id, reduce] of changed(before.reduces, after.reduces)) {
-    found.push(...ofReduce(before.reduces[id], reduce, key).map((touch) => ({ ...at, ...touch })))
+    found.push(...eventsOfReduce(before.reduces[id], reduce, key).map((event) => ({ ...at, ...event })))
   }
   return found
 }
@@ -93,42 +93,47 @@ function changed<T>(before: Readonly<Record<string, T>>, after: Readonly<Record<
   return before === after ? [] : Object.entries(after).filter(([id, attempt]) => before[id] !== attempt)
 }
 
-type Found = Omit<Touch, 'step' | 'address'>
+type PartialWordEvent = Omit<WordEvent, 'step' | 'address'>
 
-function ofMap(before: MapAttempt | undefined, after: MapAttempt, key: ByteString, shape: JobPipeline): Found[] {
+function eventsOfMap(
+  before: MapAttempt | undefined,
+  after: MapAttempt,
+  key: ByteString,
+  shape: JobPipeline,
+): PartialWordEvent[] {
   if (before?.phase === after.phase) return []
   const map = after.task
   if (after.phase === 'writing') {
-    const values = valuesEmitted(after, key, shape)
+    const values = emittedValuesForKey(after, key, shape)
     return values.length === 0 ? [] : [{ kind: 'map', map, values, bytes: 0 }]
   }
   if (after.phase !== 'done') return []
-  return after.output.flatMap(({ data }, reducer): Found[] => {
-    const values = valuesIn(data, key)
-    return values.length === 0 ? [] : [{ kind: 'combine', map, reducer, ...sized(key, values) }]
+  return after.output.flatMap(({ data }, reducer): PartialWordEvent[] => {
+    const values = findValuesForKey(data, key)
+    return values.length === 0 ? [] : [{ kind: 'combine', map, reducer, ...withByteSize(key, values) }]
   })
 }
 
-function ofReduce(before: ReduceAttempt | undefined, after: ReduceAttempt, key: ByteString): Found[] {
+function eventsOfReduce(before: ReduceAttempt | undefined, after: ReduceAttempt, key: ByteString): PartialWordEvent[] {
   const reducer = after.task
   if (before?.pieces !== after.pieces) {
-    return after.pieces.slice(before?.pieces.length ?? 0).flatMap(({ data, map }): Found[] => {
-      const values = valuesIn(data, key)
-      return values.length === 0 ? [] : [{ kind: 'shuffle', map, reducer, ...sized(key, values) }]
+    return after.pieces.slice(before?.pieces.length ?? 0).flatMap(({ data, map }): PartialWordEvent[] => {
+      const values = findValuesForKey(data, key)
+      return values.length === 0 ? [] : [{ kind: 'shuffle', map, reducer, ...withByteSize(key, values) }]
     })
   }
   if (after.output === null || before?.output === after.output) return []
-  const [sum] = valuesIn(after.output, key)
-  return sum === undefined ? [] : [{ kind: 'reduce', reducer, ...sized(key, [sum]) }]
+  const [sum] = findValuesForKey(after.output, key)
+  return sum === undefined ? [] : [{ kind: 'reduce', reducer, ...withByteSize(key, [sum]) }]
 }
 
-function sized(key: ByteString, values: readonly PairValue[]): Pick<Touch, 'values' | 'bytes'> {
+function withByteSize(key: ByteString, values: readonly PairValue[]): Pick<WordEvent, 'values' | 'bytes'> {
   const bytes = values.reduce<number>((sum, value) => sum + pairPayloadBytes([key, value]), 0)
   return { values: values.map(displayPairValue), bytes }
 }
 
 /** Returns the values of a key in sorted pairs, each serialized as `key\tvalue\n`. */
-export function valuesIn(data: ByteString, key: ByteString): PairValue[] {
+export function findValuesForKey(data: ByteString, key: ByteString): PairValue[] {
   const head = `${key}\t`
   const start = data.startsWith(head) ? 0 : data.indexOf(`\n${head}`) + 1
   if (start === 0 && !data.startsWith(head)) return []

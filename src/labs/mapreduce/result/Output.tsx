@@ -4,21 +4,21 @@ import { Button } from '../../../ui/Button.tsx'
 import { downloadFile } from '../../../ui/download.ts'
 import { SegmentedControl } from '../../../ui/Segments.tsx'
 import { useElementSize } from '../../../ui/useSize.ts'
-import type { WrittenPair } from './brought.ts'
+import type { ReducerOutputPair } from './brought.ts'
 import own from './Output.module.css'
 import styles from './Result.module.css'
-import { csvOf, pairsHaving, pairsInOrder } from './tally.ts'
+import { filterOutputPairs, formatSpreadsheetCsv, sortOutputPairs } from './tally.ts'
 
 const ORDERS = { written: 'Output order', key: 'A to Z', value: 'By value' } as const
 /** Must match the row height in the style sheet. */
-const ROW = 31
+const ROW_HEIGHT_PX = 31
 
 /** Lists the pairs that a job's reducers wrote. It works for any map and reduce functions. */
-export function Output({ name, pairs }: { name: string; pairs: readonly WrittenPair[] }) {
+export function JobOutputTable({ name, pairs }: { name: string; pairs: readonly ReducerOutputPair[] }) {
   const [search, setSearch] = useState('')
   const [order, setOrder] = useState<keyof typeof ORDERS>('written')
-  const ordered = useMemo(() => pairsInOrder(pairs, order), [pairs, order])
-  const rows = useMemo(() => pairsHaving(ordered, search), [ordered, search])
+  const ordered = useMemo(() => sortOutputPairs(pairs, order), [pairs, order])
+  const rows = useMemo(() => filterOutputPairs(ordered, search), [ordered, search])
   const count = `${pairs.length.toLocaleString('en')} ${pairs.length === 1 ? 'pair' : 'pairs'}`
   return (
     <section className={`${styles.main} ${own.main}`}>
@@ -41,7 +41,9 @@ export function Output({ name, pairs }: { name: string; pairs: readonly WrittenP
         </label>
         <SegmentedControl label="Sort order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
         <Button
-          onClick={() => downloadFile(`${name}-result.csv`, 'text/csv', csvOf(['reducer', 'key', 'value'], rows))}
+          onClick={() =>
+            downloadFile(`${name}-result.csv`, 'text/csv', formatSpreadsheetCsv(['reducer', 'key', 'value'], rows))
+          }
         >
           <Download size={16} aria-hidden="true" />
           CSV
@@ -53,7 +55,7 @@ export function Output({ name, pairs }: { name: string; pairs: readonly WrittenP
 }
 
 /** Renders only the visible rows. */
-function Rows({ pairs }: { pairs: readonly WrittenPair[] }) {
+function Rows({ pairs }: { pairs: readonly ReducerOutputPair[] }) {
   const box = useRef<HTMLElement>(null)
   const height = useElementSize(box)?.height ?? 0
   const [top, setTop] = useState(0)
@@ -62,7 +64,7 @@ function Rows({ pairs }: { pairs: readonly WrittenPair[] }) {
   useEffect(() => {
     if (box.current !== null) box.current.scrollTop = 0
   }, [pairs])
-  const first = Math.min(Math.floor(top / ROW), Math.max(0, pairs.length - 1))
+  const first = Math.min(Math.floor(top / ROW_HEIGHT_PX), Math.max(0, pairs.length - 1))
   return (
     <section
       ref={box}
@@ -73,11 +75,11 @@ function Rows({ pairs }: { pairs: readonly WrittenPair[] }) {
       onScroll={({ currentTarget }) => setTop(currentTarget.scrollTop)}
     >
       {pairs.length === 0 && <p>No pairs match your search.</p>}
-      <ol style={{ height: pairs.length * ROW }}>
-        {pairs.slice(first, Math.ceil((top + height) / ROW)).map(([reducer, key, value], i) => (
+      <ol style={{ height: pairs.length * ROW_HEIGHT_PX }}>
+        {pairs.slice(first, Math.ceil((top + height) / ROW_HEIGHT_PX)).map(([reducer, key, value], i) => (
           <li
             key={`${reducer} ${key} ${first + i}`}
-            style={{ top: (first + i) * ROW }}
+            style={{ top: (first + i) * ROW_HEIGHT_PX }}
             aria-posinset={first + i + 1}
             aria-setsize={pairs.length}
           >

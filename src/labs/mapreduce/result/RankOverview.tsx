@@ -1,21 +1,21 @@
 import { useRef } from 'react'
 import { useElementSize } from '../../../ui/useSize.ts'
 import styles from './RankOverview.module.css'
-import type { CountedWord } from './tally.ts'
+import type { RankedWord } from './tally.ts'
 
 const WIDTH = 92
 /** More points would make no visible difference. */
-const POINTS = 80
+const OUTLINE_POINTS = 80
 
 /** Plots the counts of all words by rank on logarithmic scales, and marks the range that the list currently shows. */
-export function RankOverview({
+export function WordRankMinimap({
   words,
   from,
   to,
   chosen,
   onGo,
 }: {
-  words: readonly CountedWord[]
+  words: readonly RankedWord[]
   /** The range of ranks that the list shows. */
   from: number
   to: number
@@ -25,15 +25,15 @@ export function RankOverview({
   const box = useRef<HTMLDivElement>(null)
   const height = useElementSize(box)?.height ?? 0
   const total = Math.max(2, words.length)
-  const placeOf = (rank: number) => (Math.log(Math.max(1, rank)) / Math.log(total)) * (height - 4) + 2
+  const yOfRank = (rank: number) => (Math.log(Math.max(1, rank)) / Math.log(total)) * (height - 4) + 2
   const rankAt = (y: number) => Math.round(total ** Math.max(0, Math.min(1, (y - 2) / (height - 4))))
-  const most = Math.log(1 + (words[0]?.count ?? 1))
-  const outline = Array.from({ length: POINTS + 1 }, (_, i) => {
-    const rank = Math.min(words.length, Math.round(total ** (i / POINTS)))
+  const maxLogCount = Math.log(1 + (words[0]?.count ?? 1))
+  const outline = Array.from({ length: OUTLINE_POINTS + 1 }, (_, i) => {
+    const rank = Math.min(words.length, Math.round(total ** (i / OUTLINE_POINTS)))
     const { count = 1 } = words[rank - 1] ?? {}
-    return `${(Math.log(1 + count) / most) * (WIDTH - 4)},${placeOf(rank)}`
+    return `${(Math.log(1 + count) / maxLogCount) * (WIDTH - 4)},${yOfRank(rank)}`
   })
-  const marks = [1, 10, 100, 1000, 10_000, 100_000, 1_000_000].filter((rank) => rank * 2 < total)
+  const ticks = [1, 10, 100, 1000, 10_000, 100_000, 1_000_000].filter((rank) => rank * 2 < total)
   // Hidden from screen readers, because each row of the list also gives its rank.
   return (
     <div className={styles.overview} data-aside ref={box} aria-hidden="true">
@@ -53,17 +53,17 @@ export function RankOverview({
           <rect
             className={styles.window}
             x={1}
-            y={placeOf(from) - 1}
+            y={yOfRank(from) - 1}
             width={WIDTH - 2}
-            height={Math.max(6, placeOf(to) - placeOf(from) + 1)}
+            height={Math.max(6, yOfRank(to) - yOfRank(from) + 1)}
             rx={4}
           />
-          {[...marks, words.length].map((rank) => (
-            <text key={rank} x={10} y={Math.min(height - 6, placeOf(rank) + 15)}>
+          {[...ticks, words.length].map((rank) => (
+            <text key={rank} x={10} y={Math.min(height - 6, yOfRank(rank) + 15)}>
               {rank.toLocaleString('en')}
             </text>
           ))}
-          {chosen !== undefined && <path className={styles.chosen} d={`M0,${placeOf(chosen)}l7,-7l7,7l-7,7z`} />}
+          {chosen !== undefined && <path className={styles.chosen} d={`M0,${yOfRank(chosen)}l7,-7l7,7l-7,7z`} />}
         </svg>
       )}
     </div>

@@ -6,48 +6,56 @@ import { Button } from '../../../ui/Button.tsx'
 import { downloadFile } from '../../../ui/download.ts'
 import { SegmentedControl } from '../../../ui/Segments.tsx'
 import styles from './Result.module.css'
-import { SplitStrip } from './SplitStrip.tsx'
-import { stepLines } from './stepThrough.ts'
-import { type CountedWord, csvOf, having, inOrder, type WordMode } from './tally.ts'
-import { type CountedText, useFound } from './useCounting.ts'
-import { WordList } from './WordList.tsx'
-import { WordPane } from './WordPane.tsx'
+import { SplitOccurrenceStrip } from './SplitStrip.tsx'
+import { simulateWordCount } from './stepThrough.ts'
+import {
+  filterRankedWords,
+  formatSpreadsheetCsv,
+  type RankedWord,
+  sortRankedWords,
+  type WordMatchingMode,
+} from './tally.ts'
+import { type TextWithWordCounts, useWordSearch } from './useCounting.ts'
+import { WordCountList } from './WordList.tsx'
+import { WordDetailsPane } from './WordPane.tsx'
 
 const MODES = { asTheyStand: 'Exact words', plain: 'Ignore case and punctuation' } as const
 const ORDERS = { count: 'By count', alphabet: 'A to Z' } as const
 
 /** Lists all words of a text and shows where the selected word occurs. */
-export function Result({
+export function WordCountResults({
   counted,
   mode,
   word,
   picker,
   onShow,
 }: {
-  counted: CountedText
-  mode: WordMode
+  counted: TextWithWordCounts
+  mode: WordMatchingMode
   /** The selected word. If undefined, the most frequent word is selected. */
   word: string | undefined
   /** The control for choosing another text. */
   picker: ReactNode
-  onShow(change: { mode?: WordMode; word?: string }): void
+  onShow(change: { mode?: WordMatchingMode; word?: string }): void
 }) {
   const { text } = counted
   const words = counted.words[mode]
   const total = useMemo(() => words.reduce((sum, { count }) => sum + count, 0), [words])
   const [search, setSearch] = useState('')
   const [order, setOrder] = useState<keyof typeof ORDERS>('count')
-  const ordered = useMemo(() => inOrder(words, order), [words, order])
-  const rows = useMemo(() => having(ordered, search), [ordered, search])
+  const ordered = useMemo(() => sortRankedWords(words, order), [words, order])
+  const rows = useMemo(() => filterRankedWords(ordered, search), [ordered, search])
   const chosen = useMemo(
     () => words.find((one) => one.word === word) ?? words.find((one) => one.word === word?.toLowerCase()) ?? words[0],
     [words, word],
   )
-  const { found, share } = useFound(counted, chosen?.word, mode)
-  const [looked, setLooked] = useState<{ of: CountedWord; split: number; hit: number }>()
-  const most = found?.splits.reduce((best, { count }, i, all) => (count > (all[best]?.count ?? 0) ? i : best), 0) ?? 0
-  const { split, hit } = looked !== undefined && looked.of === chosen ? looked : { split: most, hit: 0 }
-  const look = (place: { split: number; hit: number }) => chosen && setLooked({ of: chosen, ...place })
+  const { found, share } = useWordSearch(counted, chosen?.word, mode)
+  const [selection, setSelection] = useState<{ of: RankedWord; split: number; hit: number }>()
+  const busiestSplit =
+    found?.splits.reduce((best, { count }, i, all) => (count > (all[best]?.count ?? 0) ? i : best), 0) ?? 0
+  const { split, hit } =
+    selection !== undefined && selection.of === chosen ? selection : { split: busiestSplit, hit: 0 }
+  const select = (place: { split: number; hit: number }) => chosen && setSelection({ of: chosen, ...place })
   const { job } = text
   const reducer = chosen === undefined ? 0 : reducerForKey(encodeUtf8(chosen.word), job.partitioner, job.reducers)
   const size = text.source.size
@@ -59,10 +67,11 @@ export function Result({
             `${text.name} has no words.`
           ) : (
             <>
-              <mark>{chosen.word}</mark> occurs {timesOf(chosen.count)} in the text.{' '}
+              <mark>{chosen.word}</mark> occurs {formatTimes(chosen.count)} in the text.{' '}
               {found && (
                 <span>
-                  Reducer {reducer} sums the counts from {mapsOf(found.splits.filter(({ count }) => count > 0).length)}.
+                  Reducer {reducer} sums the counts from{' '}
+                  {formatMapTaskCount(found.splits.filter(({ count }) => count > 0).length)}.
                 </span>
               )}
             </>
@@ -70,7 +79,7 @@ export function Result({
         </h1>
         <div className={styles.about} data-aside>
           <p>
-            <b>{text.name}</b>, {total.toLocaleString('en')} words, {sizeOf(size)}, read as {text.encoding}
+            <b>{text.name}</b>, {total.toLocaleString('en')} words, {formatSize(size)}, read as {text.encoding}
             {text.note && <span> The file {text.note}.</span>}
           </p>
           {picker}
@@ -101,7 +110,7 @@ export function Result({
               downloadFile(
                 `${text.name.replace(/\.\w+$/, '')}-words.csv`,
                 'text/csv',
-                csvOf(
+                formatSpreadsheetCsv(
                   ['word', 'count'],
                   rows.map(({ word, count }) => [word, count]),
                 ),
@@ -112,12 +121,12 @@ export function Result({
             CSV
           </Button>
         </div>
-        <WordList words={rows} all={words} chosen={chosen} onChoose={(to) => onShow({ mode, word: to })} />
+        <WordCountList words={rows} all={words} chosen={chosen} onChoose={(to) => onShow({ mode, word: to })} />
       </section>
       {chosen && (
         <>
           <aside className={styles.rail} aria-label={`Details of “${chosen.word}”`} data-aside>
-            <WordPane
+            <WordDetailsPane
               word={chosen}
               mode={mode}
               words={counted.words}
@@ -126,12 +135,12 @@ export function Result({
               share={share}
               split={split}
               hit={hit}
-              onHit={(to) => look({ split, hit: to })}
-              onStep={(lines) => stepLines(`Lines with “${chosen.word}”`, lines.join('\n'), mode)}
+              onHit={(to) => select({ split, hit: to })}
+              onStep={(lines) => simulateWordCount(`Lines with “${chosen.word}”`, lines.join('\n'), mode)}
             />
           </aside>
           <section className={styles.strip} aria-label="Input splits">
-            <SplitStrip
+            <SplitOccurrenceStrip
               word={chosen.word}
               count={chosen.count}
               reducer={reducer}
@@ -140,8 +149,8 @@ export function Result({
               size={size}
               split={split}
               hit={hit}
-              onSplit={(to) => look({ split: to, hit: 0 })}
-              onHit={(to) => look({ split, hit: to })}
+              onSplit={(to) => select({ split: to, hit: 0 })}
+              onHit={(to) => select({ split, hit: to })}
             />
           </section>
         </>
@@ -150,11 +159,11 @@ export function Result({
   )
 }
 
-const timesOf = (count: number) =>
+const formatTimes = (count: number) =>
   count === 1 ? 'once' : count === 2 ? 'twice' : `${count.toLocaleString('en')} times`
-const mapsOf = (count: number) => (count === 1 ? 'one map task' : `${count} map tasks`)
+const formatMapTaskCount = (count: number) => (count === 1 ? 'one map task' : `${count} map tasks`)
 
-function sizeOf(bytes: number): string {
+function formatSize(bytes: number): string {
   if (bytes < 1000) return `${bytes} bytes`
   const [size, unit] = bytes < 1e6 ? [bytes / 1000, 'kB'] : [bytes / 1e6, 'MB']
   return `${size.toLocaleString('en', { maximumFractionDigits: size < 10 ? 1 : 0 })} ${unit}`

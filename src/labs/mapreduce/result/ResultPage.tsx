@@ -2,26 +2,26 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { useUrlState } from '../../../ui/useAddressState.ts'
-import type { PageProps } from '../../lab.ts'
-import { addressOfFile, addressOfOpen, type Brought, broughtAt } from './brought.ts'
-import { Output } from './Output.tsx'
-import { Result } from './Result.tsx'
+import type { LabPageProps } from '../../lab.ts'
+import { parseWordCountInput, urlSegmentForFile, urlSegmentForOpenJob, type WordCountInput } from './brought.ts'
+import { JobOutputTable } from './Output.tsx'
+import { WordCountResults } from './Result.tsx'
 import styles from './ResultPage.module.css'
-import { stepFirstPart } from './stepThrough.ts'
-import { TextPicker } from './TextPicker.tsx'
-import type { WordMode } from './tally.ts'
-import { type CountedText, useCounting } from './useCounting.ts'
+import { simulateStartOfFile } from './stepThrough.ts'
+import { WordCountTextPicker } from './TextPicker.tsx'
+import type { WordMatchingMode } from './tally.ts'
+import { type TextWithWordCounts, useWordCounts } from './useCounting.ts'
 
 /** The state in the URL: the text, the word matching mode and the selected word. */
-interface Shown {
+interface UrlState {
   readonly text: string
-  readonly mode?: WordMode | undefined
+  readonly mode?: WordMatchingMode | undefined
   readonly word?: string | undefined
 }
 
-const MODES: Readonly<Record<string, WordMode>> = { plain: 'plain', standing: 'asTheyStand' }
+const MODES: Readonly<Record<string, WordMatchingMode>> = { plain: 'plain', standing: 'asTheyStand' }
 
-function read(rest: string): Shown {
+function parseUrlState(rest: string): UrlState {
   const [text = '', mode = '', word] = rest.split('/')
   try {
     return { text, mode: MODES[mode], word: word && decodeURIComponent(word) }
@@ -30,39 +30,39 @@ function read(rest: string): Shown {
   }
 }
 
-function format({ text, mode, word }: Shown): string {
+function formatUrlState({ text, mode, word }: UrlState): string {
   if (mode === undefined && word === undefined) return text
   const words = [text || 'declaration', mode === 'asTheyStand' ? 'standing' : 'plain']
   return [...words, ...(word === undefined ? [] : [encodeURIComponent(word)])].join('/')
 }
 
 /** The page that counts the words of a whole text and shows where each word occurs. */
-export function ResultPage({ lab, urlState, saveUrlState }: PageProps) {
+export function WordCountsPage({ lab, urlState, saveUrlState }: LabPageProps) {
   // If the URL names no text, use the text of the open scenario and write it into the URL.
-  const [open] = useState(addressOfOpen)
-  const place = urlState || open
+  const [open] = useState(urlSegmentForOpenJob)
+  const segment = urlState || open
   useEffect(() => {
-    if (place !== urlState) saveUrlState(place)
+    if (segment !== urlState) saveUrlState(segment)
   })
-  const [{ text, mode, word }, show] = useUrlState(place, saveUrlState, read, format)
-  const brought = useMemo(() => broughtAt(text), [text])
+  const [{ text, mode, word }, show] = useUrlState(segment, saveUrlState, parseUrlState, formatUrlState)
+  const input = useMemo(() => parseWordCountInput(text), [text])
   // Adds an entry to the browser history, so that Back returns to the previous text.
   const goTo = (place: string) => {
     location.hash = `/${lab}/result/${place}`
   }
-  const picker = <TextPicker onFile={(file) => goTo(addressOfFile(file))} onBuiltIn={goTo} />
-  if (typeof brought === 'string') {
+  const picker = <WordCountTextPicker onFile={(file) => goTo(urlSegmentForFile(file))} onBuiltIn={goTo} />
+  if (typeof input === 'string') {
     return (
-      <Plain title="The text for this link is not available" why={brought}>
+      <MessageScreen title="The text for this link is not available" why={input}>
         {picker}
-      </Plain>
+      </MessageScreen>
     )
   }
-  if (brought.kind === 'written') return <Output {...brought} />
+  if (input.kind === 'written') return <JobOutputTable {...input} />
   return (
-    <Asking key={text} brought={brought} picker={picker}>
+    <ConfirmThenCount key={text} brought={input} picker={picker}>
       {(counted) => (
-        <Result
+        <WordCountResults
           counted={counted}
           mode={mode ?? counted.text.job.words ?? 'asTheyStand'}
           word={word}
@@ -70,19 +70,19 @@ export function ResultPage({ lab, urlState, saveUrlState }: PageProps) {
           onShow={(change) => show((old) => ({ ...old, ...change }))}
         />
       )}
-    </Asking>
+    </ConfirmThenCount>
   )
 }
 
-interface Wanted {
-  readonly brought: Brought
+interface CountingProps {
+  readonly brought: WordCountInput
   /** The control for choosing another text. */
   readonly picker: ReactNode
-  children(counted: CountedText): ReactNode
+  children(counted: TextWithWordCounts): ReactNode
 }
 
 /** Counts the words of a text. If the file is too large to simulate, asks the user first. */
-function Asking({ brought, picker, children }: Wanted) {
+function ConfirmThenCount({ brought, picker, children }: CountingProps) {
   const file = brought.kind === 'file' ? brought.file : undefined
   const [state, setState] = useState<'asks' | 'counts' | 'cancelled'>(
     file !== undefined && file.size > MAPREDUCE_LIMITS.bytes ? 'asks' : 'counts',
@@ -90,7 +90,7 @@ function Asking({ brought, picker, children }: Wanted) {
   const size = file && `${(file.size / 1e6).toLocaleString('en', { maximumFractionDigits: 1 })} MB`
   if (state !== 'counts') {
     return (
-      <Plain
+      <MessageScreen
         title={state === 'asks' ? `${brought.name} is ${size}` : `${brought.name} was not counted`}
         why={
           state === 'asks'
@@ -101,9 +101,9 @@ function Asking({ brought, picker, children }: Wanted) {
         <Button weight="solid" onClick={() => setState('counts')}>
           Count all words
         </Button>
-        {file && <Button onClick={() => void stepFirstPart(file)}>Step through the first lines</Button>}
+        {file && <Button onClick={() => void simulateStartOfFile(file)}>Step through the first lines</Button>}
         {picker}
-      </Plain>
+      </MessageScreen>
     )
   }
   return (
@@ -113,14 +113,14 @@ function Asking({ brought, picker, children }: Wanted) {
   )
 }
 
-function Counting({ brought, picker, children, onCancel }: Wanted & { onCancel(): void }) {
-  const counting = useCounting(brought)
+function Counting({ brought, picker, children, onCancel }: CountingProps & { onCancel(): void }) {
+  const counting = useWordCounts(brought)
   if (counting.kind === 'counted') return children(counting)
   if (counting.kind === 'failed') {
     return (
-      <Plain title={`Cannot count the words in ${brought.name}`} why={counting.why}>
+      <MessageScreen title={`Cannot count the words in ${brought.name}`} why={counting.why}>
         {picker}
-      </Plain>
+      </MessageScreen>
     )
   }
   return (
@@ -134,7 +134,7 @@ function Counting({ brought, picker, children, onCancel }: Wanted & { onCancel()
   )
 }
 
-function Plain({ title, why, children }: { title: string; why: string; children: ReactNode }) {
+function MessageScreen({ title, why, children }: { title: string; why: string; children: ReactNode }) {
   return (
     <section className={styles.plain} role="alert">
       <h1>{title}</h1>

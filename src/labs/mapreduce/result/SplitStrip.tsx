@@ -2,18 +2,18 @@ import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useRef } from 'react'
 import { Button } from '../../../ui/Button.tsx'
 import { useElementSize } from '../../../ui/useSize.ts'
-import { type Found, stepOf } from './find.ts'
-import type { TextSplit } from './openText.ts'
+import { bytesPerTickMark, type WordSearchResult } from './find.ts'
+import type { WordCountSplit } from './openText.ts'
 import styles from './SplitStrip.module.css'
 
 const [HEIGHT, CORNER, GAP, LEAST] = [48, 10, 4, 40]
 
 /** At most five digits fit, so larger counts are abbreviated. */
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
-const short = (count: number) => (count < 100_000 ? count.toLocaleString('en') : COMPACT.format(count))
+const formatShortCount = (count: number) => (count < 100_000 ? count.toLocaleString('en') : COMPACT.format(count))
 
 /** Draws the splits of the text with a tick mark for each occurrence of the word, and each map task's count. */
-export function SplitStrip({
+export function SplitOccurrenceStrip({
   word,
   count,
   reducer,
@@ -29,8 +29,8 @@ export function SplitStrip({
   count: number
   /** The reducer that sums the counts of this word. */
   reducer: number
-  splits: readonly TextSplit[]
-  found: Found | undefined
+  splits: readonly WordCountSplit[]
+  found: WordSearchResult | undefined
   /** The size of the text in bytes. */
   size: number
   split: number
@@ -39,20 +39,20 @@ export function SplitStrip({
   onHit(hit: number): void
 }) {
   const row = useRef<HTMLDivElement>(null)
-  const room = useElementSize(row)?.width ?? 0
-  const width = Math.max(LEAST, (room - 2) / splits.length - GAP)
+  const availableWidth = useElementSize(row)?.width ?? 0
+  const width = Math.max(LEAST, (availableWidth - 2) / splits.length - GAP)
   const hits = found?.splits[split]?.hits ?? []
-  const having = found?.splits.filter((one) => one.count > 0).length
+  const splitsWithWord = found?.splits.filter((one) => one.count > 0).length
   const { offset = 0, line } = hits[hit] ?? {}
   // Converts a byte offset in the text into an x coordinate within its split.
-  const placeIn = ({ offset: begin, length }: TextSplit, place: number) =>
+  const xInSplit = ({ offset: begin, length }: WordCountSplit, place: number) =>
     Math.max(2, Math.min(width - 2, ((place - begin) / Math.max(1, length)) * width))
-  const step = stepOf(size)
+  const step = bytesPerTickMark(size)
   return (
     <>
       <div className={styles.about} data-aside>
         <h2>{word}</h2>
-        <p>{having === undefined ? 'Searching…' : `in ${having} of ${splits.length} splits`}</p>
+        <p>{splitsWithWord === undefined ? 'Searching…' : `in ${splitsWithWord} of ${splits.length} splits`}</p>
         <div>
           <Button className={styles.go} aria-label="Previous line" disabled={hit <= 0} onClick={() => onHit(hit - 1)}>
             <ChevronLeft size={18} aria-hidden="true" />
@@ -87,13 +87,13 @@ export function SplitStrip({
                   <path className={styles.box} d={`M1,1H${width - CORNER}L${width - 1},${CORNER}V${HEIGHT - 1}H1Z`} />
                   <path
                     className={styles.ticks}
-                    d={has?.places.map((place) => `M${placeIn(one, place * step)},12v28`).join('') ?? ''}
+                    d={has?.places.map((place) => `M${xInSplit(one, place * step)},12v28`).join('') ?? ''}
                   />
                   {i === split && line !== undefined && (
-                    <path className={styles.now} d={`M${placeIn(one, offset)},4V${HEIGHT}`} />
+                    <path className={styles.now} d={`M${xInSplit(one, offset)},4V${HEIGHT}`} />
                   )}
                 </svg>
-                <b>{has === undefined ? '…' : short(has.count)}</b>
+                <b>{has === undefined ? '…' : formatShortCount(has.count)}</b>
               </button>
             )
           })}

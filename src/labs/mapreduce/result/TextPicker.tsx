@@ -5,7 +5,7 @@ import menus from '../Menus.module.css'
 import { BUILT_IN_TEXTS } from '../ownText.ts'
 
 /** A popup for choosing another text to count: a user's file or a built-in text. */
-export function TextPicker({
+export function WordCountTextPicker({
   onFile,
   onBuiltIn,
 }: {

@@ -1,48 +1,51 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { useElementSize } from '../../../ui/useSize.ts'
-import { RankOverview } from './RankOverview.tsx'
-import { type CountedWord, scaleFor } from './tally.ts'
+import { WordRankMinimap } from './RankOverview.tsx'
+import { barScaleLimit, type RankedWord } from './tally.ts'
 import styles from './WordList.module.css'
 
 /** Must match the row height in the style sheet. */
-const ROW = 31
+const ROW_HEIGHT_PX = 31
 /** Browsers do not render content beyond roughly ten million pixels. */
-const MOST_ROWS = 300_000
+const MAX_ROWS = 300_000
 /** The height of the legend above the rows. */
-const HEAD = 22
+const HEADER_HEIGHT_PX = 22
 /** The height of the area where the selected word is pinned while its row is scrolled out of view. */
-const PINNED = 66
+const PINNED_HEIGHT_PX = 66
 
 /** Lists words with their counts as bars. Only the visible rows are rendered. */
-export function WordList({
+export function WordCountList({
   words,
   all,
   chosen,
   onChoose,
 }: {
   /** The words to list, filtered and sorted. */
-  words: readonly CountedWord[]
+  words: readonly RankedWord[]
   /** All words, most frequent first. */
-  all: readonly CountedWord[]
-  chosen: CountedWord | undefined
+  all: readonly RankedWord[]
+  chosen: RankedWord | undefined
   onChoose(word: string): void
 }) {
   const frame = useRef<HTMLDivElement>(null)
   const box = useRef<HTMLDivElement>(null)
-  const height = Math.max(0, (useElementSize(frame)?.height ?? 0) - HEAD)
+  const height = Math.max(0, (useElementSize(frame)?.height ?? 0) - HEADER_HEIGHT_PX)
   const [top, setTop] = useState(0)
-  const first = Math.min(Math.floor(top / ROW), Math.max(0, words.length - 1))
-  const last = Math.min(words.length, MOST_ROWS, Math.ceil((top + height) / ROW))
+  const first = Math.min(Math.floor(top / ROW_HEIGHT_PX), Math.max(0, words.length - 1))
+  const last = Math.min(words.length, MAX_ROWS, Math.ceil((top + height) / ROW_HEIGHT_PX))
   const shown = words.slice(first, last)
-  const place = chosen === undefined ? -1 : words.indexOf(chosen)
+  const chosenIndex = chosen === undefined ? -1 : words.indexOf(chosen)
   // Use the full height here, not the list's current height. Pinning shrinks the list, so the pinned row could
   // otherwise flicker.
-  const isPinned = place >= 0 && (place * ROW < top - ROW / 2 || (place + 1) * ROW > top + height - PINNED + ROW / 2)
-  const scale = scaleFor(shown.reduce((most, { count }) => Math.max(most, count), 1))
+  const isPinned =
+    chosenIndex >= 0 &&
+    (chosenIndex * ROW_HEIGHT_PX < top - ROW_HEIGHT_PX / 2 ||
+      (chosenIndex + 1) * ROW_HEIGHT_PX > top + height - PINNED_HEIGHT_PX + ROW_HEIGHT_PX / 2)
+  const scale = barScaleLimit(shown.reduce((max, { count }) => Math.max(max, count), 1))
   const goTo = (index: number) => {
     const { current } = box
     if (current === null) return
-    const [above, below] = [index * ROW, (index + 1) * ROW - current.clientHeight]
+    const [above, below] = [index * ROW_HEIGHT_PX, (index + 1) * ROW_HEIGHT_PX - current.clientHeight]
     current.scrollTop = Math.max(below, Math.min(above, current.scrollTop))
   }
   // Scroll to the top when the order or the search changes.
@@ -54,7 +57,7 @@ export function WordList({
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
     if (step === undefined) return
     event.preventDefault()
-    const next = Math.max(0, Math.min(words.length - 1, place + step))
+    const next = Math.max(0, Math.min(words.length - 1, chosenIndex + step))
     const word = words[next]
     if (word === undefined) return
     onChoose(word.word)
@@ -78,15 +81,15 @@ export function WordList({
       <div
         className={styles.list}
         ref={box}
-        style={{ height: Math.floor((height - (isPinned ? PINNED : 0)) / ROW) * ROW }}
+        style={{ height: Math.floor((height - (isPinned ? PINNED_HEIGHT_PX : 0)) / ROW_HEIGHT_PX) * ROW_HEIGHT_PX }}
         onScroll={({ currentTarget }) => setTop(currentTarget.scrollTop)}
         onKeyDown={move}
       >
-        <ol style={{ height: Math.min(words.length, MOST_ROWS) * ROW }}>
+        <ol style={{ height: Math.min(words.length, MAX_ROWS) * ROW_HEIGHT_PX }}>
           {shown.map((one, i) => (
             <li
               key={one.word}
-              style={{ top: (first + i) * ROW }}
+              style={{ top: (first + i) * ROW_HEIGHT_PX }}
               aria-posinset={first + i + 1}
               aria-setsize={words.length}
             >
@@ -97,23 +100,23 @@ export function WordList({
         {words.length === 0 && <p className={styles.none}>No words match your search.</p>}
       </div>
       {chosen !== undefined && isPinned && (
-        <div className={styles.pinned} style={{ height: PINNED }}>
+        <div className={styles.pinned} style={{ height: PINNED_HEIGHT_PX }}>
           <p>
-            {place < first
+            {chosenIndex < first
               ? 'Selected word (higher in the list)'
-              : `${(place - Math.round((top + height - PINNED) / ROW)).toLocaleString('en')} more`}
+              : `${(chosenIndex - Math.round((top + height - PINNED_HEIGHT_PX) / ROW_HEIGHT_PX)).toLocaleString('en')} more`}
           </p>
-          <Row word={chosen} scale={scale} isChosen onChoose={() => goTo(place)} />
+          <Row word={chosen} scale={scale} isChosen onChoose={() => goTo(chosenIndex)} />
         </div>
       )}
       {isByCount && (
-        <RankOverview
+        <WordRankMinimap
           words={all}
           from={first + 1}
           to={last}
           chosen={chosen?.rank}
           onGo={(rank) => {
-            if (box.current !== null) box.current.scrollTop = (rank - 1) * ROW
+            if (box.current !== null) box.current.scrollTop = (rank - 1) * ROW_HEIGHT_PX
           }}
         />
       )}
@@ -127,7 +130,7 @@ function Row({
   isChosen,
   onChoose,
 }: {
-  word: CountedWord
+  word: RankedWord
   scale: number
   isChosen: boolean
   onChoose(word: string): void

@@ -2,17 +2,17 @@ import { CircleCheck, CircleDashed, CircleX } from 'lucide-react'
 import { useMemo } from 'react'
 import { normalizeWords } from '../../../protocols/mapreduce/plainWords.ts'
 import { Button } from '../../../ui/Button.tsx'
-import type { Found, Hit } from './find.ts'
-import { type CountedWord, MOST_FORMS, type WordMode, type Words } from './tally.ts'
+import type { WordOccurrence, WordSearchResult } from './find.ts'
+import { MAX_LISTED_SPELLINGS, type RankedWord, type WordCountTables, type WordMatchingMode } from './tally.ts'
 import styles from './WordPane.module.css'
 
 /** This many spellings are listed individually. The rest are summed in one row. */
-const NAMED = MOST_FORMS - 3
+const MAX_NAMED_SPELLINGS = MAX_LISTED_SPELLINGS - 3
 /** The number of characters that fit before the word in a line. */
-const BEFORE = 17
+const MAX_CHARS_BEFORE = 17
 
 /** Shows the details of a word: its spellings, the lines that contain it, and checks of the counts. */
-export function WordPane({
+export function WordDetailsPane({
   word,
   mode,
   words,
@@ -24,14 +24,14 @@ export function WordPane({
   onHit,
   onStep,
 }: {
-  word: CountedWord
-  mode: WordMode
+  word: RankedWord
+  mode: WordMatchingMode
   /** All words of the text. */
-  words: Words
+  words: WordCountTables
   /** The sum of all counts. */
   total: number
   /** The result of searching the text. Undefined while the search runs. */
-  found: Found | undefined
+  found: WordSearchResult | undefined
   /** The progress of the search, from 0 to 1. */
   share: number
   /** The split whose lines are shown. */
@@ -52,7 +52,7 @@ export function WordPane({
           Rank {word.rank.toLocaleString('en')} of {words[mode].length.toLocaleString('en')}
         </p>
       </header>
-      <Forms word={word} mode={mode} words={words} />
+      <Spellings word={word} mode={mode} words={words} />
       <section className={styles.lines}>
         <header>
           <h3>
@@ -73,7 +73,7 @@ export function WordPane({
             {hits.map((one, i) => (
               <li key={`${one.line} ${one.offset}`}>
                 <button type="button" aria-pressed={i === hit} onClick={() => onHit(i)}>
-                  <Line hit={one} />
+                  <OccurrenceLine hit={one} />
                 </button>
               </li>
             ))}
@@ -90,11 +90,11 @@ export function WordPane({
 }
 
 /** Lists the spellings that are counted as this word, or that would be if case and punctuation were ignored. */
-function Forms({
+function Spellings({
   word: { word, count },
   mode,
   words,
-}: Pick<Parameters<typeof WordPane>[0], 'word' | 'mode' | 'words'>) {
+}: Pick<Parameters<typeof WordDetailsPane>[0], 'word' | 'mode' | 'words'>) {
   const { forms, all } = useMemo(() => {
     const [plain, ...more] = normalizeWords(word)
     const counted =
@@ -103,7 +103,7 @@ function Forms({
     if (mode === 'plain') return { forms, all: count }
     return { forms: forms.filter(([form]) => form !== word), all: (counted?.count ?? count) - count }
   }, [word, count, mode, words])
-  const named = forms.length === NAMED + 1 ? forms : forms.slice(0, NAMED)
+  const named = forms.length === MAX_NAMED_SPELLINGS + 1 ? forms : forms.slice(0, MAX_NAMED_SPELLINGS)
   const others = named.reduce((left, [, times]) => left - times, all)
   return (
     <section className={styles.forms}>
@@ -133,9 +133,9 @@ function Forms({
 }
 
 /** Shows a line with the word in a fixed column, so that the occurrences are aligned vertically. */
-function Line({ hit: { line, text, at, length } }: { hit: Hit }) {
+function OccurrenceLine({ hit: { line, text, at, length } }: { hit: WordOccurrence }) {
   // Cut the preceding text at a word boundary.
-  const before = text.slice(0, at).match(new RegExp(`(?:^|(?<=\\s)).{0,${BEFORE}}$`))?.[0] ?? ''
+  const before = text.slice(0, at).match(new RegExp(`(?:^|(?<=\\s)).{0,${MAX_CHARS_BEFORE}}$`))?.[0] ?? ''
   return (
     <>
       <span className={styles.number}>{line.toLocaleString('en')}</span>

@@ -4,28 +4,28 @@ import {
   type WordCountOptions,
   type WordCountTask,
 } from '../../../protocols/mapreduce/countPieces.ts'
-import { finder, type Wanted } from './find.ts'
-import { type Standing, tally } from './tally.ts'
+import { createChunkSearcher, type WordSearchQuery } from './find.ts'
+import { type ExactWordCounts, mergeSpellings } from './tally.ts'
 
 /**
  * A task for the page's web worker: count the words in a chunk, search a chunk for a word, or merge the spellings of
  * words.
  */
-export type PageTask =
+export type WordCountPageTask =
   | (WordCountTask & { readonly how: WordCountOptions })
-  | (ChunkTask & { readonly wanted: Wanted })
-  | { readonly standing: Standing }
+  | (ChunkTask & { readonly wanted: WordSearchQuery })
+  | { readonly standing: ExactWordCounts }
 
 const counter = new ChunkWordCounter()
 const decoder = new TextDecoder('utf-8', { fatal: true })
-let find: { readonly wanted: string; readonly in: ReturnType<typeof finder> } | undefined
+let find: { readonly wanted: string; readonly in: ReturnType<typeof createChunkSearcher> } | undefined
 
-self.addEventListener('message', ({ data }: MessageEvent<PageTask>) => {
-  if ('standing' in data) return self.postMessage(tally(data.standing))
+self.addEventListener('message', ({ data }: MessageEvent<WordCountPageTask>) => {
+  if ('standing' in data) return self.postMessage(mergeSpellings(data.standing))
   const { index, piece } = data
   if ('wanted' in data) {
     const wanted = JSON.stringify(data.wanted)
-    if (find?.wanted !== wanted) find = { wanted, in: finder(data.wanted) }
+    if (find?.wanted !== wanted) find = { wanted, in: createChunkSearcher(data.wanted) }
     return self.postMessage({ index, piece, ...find.in(piece) }, { transfer: [piece.bytes.buffer] })
   }
   const table = counter.count(piece, data.how, data.spent)

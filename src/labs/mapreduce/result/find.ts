@@ -7,12 +7,12 @@ import {
 import { findLineEnding, skipLineEnding } from '../../../protocols/mapreduce/lineEndings.ts'
 import { normalizeWords } from '../../../protocols/mapreduce/plainWords.ts'
 import { isWordSeparator, type TextChunk } from '../../../protocols/mapreduce/wordTable.ts'
-import type { WordMode } from './tally.ts'
+import type { WordMatchingMode } from './tally.ts'
 
 /** A search for a word in the original text. */
-export interface Wanted {
+export interface WordSearchQuery {
   readonly word: string
-  readonly mode: WordMode
+  readonly mode: WordMatchingMode
   /** For each split, in order, the first byte offset at which one of its lines can start. */
   readonly borders: readonly number[]
   /** The size of the whole text in bytes. */
@@ -22,7 +22,7 @@ export interface Wanted {
 }
 
 /** One occurrence of the word. */
-export interface Hit {
+export interface WordOccurrence {
   /** The line number, starting at 1. */
   readonly line: number
   /** The surrounding text of the line. */
@@ -34,39 +34,39 @@ export interface Hit {
 }
 
 /** The occurrences of the word in one split. */
-export interface SplitHits {
+export interface SplitOccurrences {
   readonly count: number
   /** The first occurrences, up to `MAX_LISTED_OCCURRENCES`. */
-  readonly hits: readonly Hit[]
+  readonly hits: readonly WordOccurrence[]
   /** The positions of the occurrences in ascending order, in units of `bytesPerTickMark` from the start of the text. */
   readonly places: readonly number[]
 }
 
 /** A worker's search result for one chunk of the text. */
-export interface FoundPiece {
+export interface ChunkSearchResult {
   /** The number of words in the chunk. It is complete only if `countsAll` is set. */
   readonly words: number
   readonly lineBreaks: number
-  readonly splits: ReadonlyMap<number, SplitHits>
+  readonly splits: ReadonlyMap<number, SplitOccurrences>
 }
 
 /** The search result for the whole text. It is a direct count, computed independently of the table of word counts. */
-export interface Found {
+export interface WordSearchResult {
   readonly words: number
   readonly count: number
-  readonly splits: readonly SplitHits[]
+  readonly splits: readonly SplitOccurrences[]
 }
 
 /** Further occurrences in a split are counted but not listed. */
-export const MOST_HITS = 100
+export const MAX_LISTED_OCCURRENCES = 100
 /** The number of characters that are kept on each side of the word. */
-const AROUND = 160
+const CONTEXT_CHARS = 160
 
 /** Returns how many bytes one tick mark covers. The figure can distinguish about a thousand positions. */
-export const stepOf = (size: number): number => Math.max(1, size / 1200)
+export const bytesPerTickMark = (size: number): number => Math.max(1, size / 1200)
 
 /** Returns the index of the split whose map task reads the line that starts at `start`. */
-export function splitAt(start: number, borders: readonly number[]): number {
+export function findSplitOfLine(start: number, borders: readonly number[]): number {
   let [low, high] = [0, borders.length]
   while (high - low > 1) {
     const middle = (low + high) >> 1
@@ -77,12 +77,18 @@ export function splitAt(start: number, borders: readonly number[]): number {
 }
 
 /** Returns a function that searches one chunk of a text for the word. */
-export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece: TextChunk) => FoundPiece {
+export function createChunkSearcher({
+  word,
+  mode,
+  borders,
+  size,
+  countsAll,
+}: WordSearchQuery): (piece: TextChunk) => ChunkSearchResult {
   const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
-  const step = stepOf(size)
+  const step = bytesPerTickMark(size)
   /** Caches, for each whitespace-separated token, how many words it contains and how many of them match. */
   const known = new Map<string, readonly [words: number, hits: number]>()
-  const look = (text: string) => {
+  const countInToken = (text: string) => {
     if (mode === 'asTheyStand') return [1, text === word ? 1 : 0] as const
     let found = known.get(text)
     if (found === undefined) {
@@ -93,10 +99,10 @@ export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece
     return found
   }
   // The lowercase form of Σ depends on the next character, so a substring test is unreliable for such words.
-  const isAnywhere = countsAll || /[σς]/.test(word)
-  const mayHave = (text: string) => isAnywhere || (mode === 'plain' ? text.toLowerCase() : text).includes(word)
+  const skipsPrefilter = countsAll || /[σς]/.test(word)
+  const mayHave = (text: string) => skipsPrefilter || (mode === 'plain' ? text.toLowerCase() : text).includes(word)
   return ({ bytes, offset, line }) => {
-    const splits = new Map<number, { count: number; hits: Hit[]; places: number[] }>()
+    const splits = new Map<number, { count: number; hits: WordOccurrence[]; places: number[] }>()
     let [words, lineBreaks] = [0, 0]
     for (let from = 0; from < bytes.length; ) {
       const lineEnd = findLineEnding(bytes, from)
@@ -108,18 +114,18 @@ export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece
         while (at < text.length && !isWordSeparator(text.charCodeAt(at))) at++
         if (at === start) break
         const form = text.slice(start, at)
-        const [all, hits] = look(form)
+        const [all, hits] = countInToken(form)
         words += all
         if (hits === 0) continue
-        const split = splitAt(from === 0 ? line : offset + from, borders)
+        const split = findSplitOfLine(from === 0 ? line : offset + from, borders)
         const found = splits.get(split) ?? { count: 0, hits: [], places: [] }
         splits.set(split, found)
         found.count += hits
         const place = offset + from + Math.floor((start / text.length) * (end - from))
         const drawn = Math.floor(place / step)
         if (found.places.at(-1) !== drawn) found.places.push(drawn)
-        if (found.hits.length < MOST_HITS) {
-          found.hits.push({ line: lineBreaks, offset: place, ...around(text, start, form, word) })
+        if (found.hits.length < MAX_LISTED_OCCURRENCES) {
+          found.hits.push({ line: lineBreaks, offset: place, ...contextAround(text, start, form, word) })
         }
       }
       if (lineEnd >= 0) lineBreaks++
@@ -130,34 +136,34 @@ export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece
 }
 
 /** Returns the text around an occurrence. If the token is longer than the word, only the word itself is marked. */
-function around(line: string, start: number, form: string, word: string) {
+function contextAround(line: string, start: number, form: string, word: string) {
   const within = form.toLowerCase().indexOf(word.toLowerCase())
   const at = start + Math.max(0, within)
-  const first = Math.max(0, at - AROUND)
+  const first = Math.max(0, at - CONTEXT_CHARS)
   const length = within < 0 ? form.length : word.length
-  return { text: line.slice(first, at + length + AROUND), at: at - first, length }
+  return { text: line.slice(first, at + length + CONTEXT_CHARS), at: at - first, length }
 }
 
 /** Reads the whole text again to search for a word. Returns undefined if `isWanted` cancels the search. */
-export async function findWord(
+export async function searchTextForWord(
   source: TextSource,
-  threads: readonly ChunkProcessor<FoundPiece>[],
+  workers: readonly ChunkProcessor<ChunkSearchResult>[],
   splitCount: number,
   isWanted: (share: number) => boolean,
   pieceBytes?: number,
-): Promise<Found | undefined> {
+): Promise<WordSearchResult | undefined> {
   const splits = Array.from({ length: splitCount }, () => ({
     count: 0,
-    hits: [] as Hit[],
+    hits: [] as WordOccurrence[],
     places: [] as number[],
   }))
   let [words, lines] = [0, 1]
-  const add = (done: ChunkResult<FoundPiece>, share: number) => {
+  const add = (done: ChunkResult<ChunkSearchResult>, share: number) => {
     for (const [index, { count, hits, places }] of done.splits) {
       const split = splits[index]
       if (split === undefined) continue
       split.count += count
-      for (const hit of hits.slice(0, MOST_HITS - split.hits.length)) {
+      for (const hit of hits.slice(0, MAX_LISTED_OCCURRENCES - split.hits.length)) {
         split.hits.push({ ...hit, line: hit.line + lines })
       }
       for (const place of places) if (split.places.at(-1) !== place) split.places.push(place)
@@ -166,6 +172,6 @@ export async function findWord(
     lines += done.lineBreaks
     return isWanted(share)
   }
-  const isWhole = await processTextInChunks(source, threads, add, pieceBytes)
+  const isWhole = await processTextInChunks(source, workers, add, pieceBytes)
   return isWhole ? { words, count: splits.reduce((sum, { count }) => sum + count, 0), splits } : undefined
 }

@@ -4,11 +4,11 @@ import { jobInputFiles } from '../../../protocols/mapreduce/input.ts'
 import { inputSplitRanges } from '../../../protocols/mapreduce/splits.ts'
 import type { ByteString } from '../../../protocols/mapreduce/state.ts'
 import { fetchTextFile } from '../../../store/scenarioFiles.ts'
-import { splitBytesFor } from '../sizes.ts'
-import { type Brought, type CountedJob, jobOf } from './brought.ts'
+import { findSplitSize } from '../sizes.ts'
+import { defaultWordCountJob, type WordCountInput, type WordCountJobConfig } from './brought.ts'
 
 /** The part of the text that one map task reads. */
-export interface TextSplit {
+export interface WordCountSplit {
   readonly offset: number
   readonly length: number
   /** The first byte offset at which a line of this split can start. */
@@ -16,25 +16,25 @@ export interface TextSplit {
 }
 
 /** A text that is ready to be counted. */
-export interface OpenedText {
+export interface CountableText {
   readonly name: string
   readonly encoding: string
   /** A note for the user about how the file was decoded. */
   readonly note?: string | undefined
   readonly blob: Blob
   readonly source: TextSource
-  readonly splits: readonly TextSplit[]
-  readonly job: CountedJob
+  readonly splits: readonly WordCountSplit[]
+  readonly job: WordCountJobConfig
 }
 
 /** The number of splits if the job does not specify a size. This many fit in one row on the page. */
-const SPLITS = 15
+const DEFAULT_SPLIT_COUNT = 15
 /** For a larger text, every split is assumed to contain a line, without checking. */
-const MOST_LOOKED_AT = 1_000_000
+const MAX_INSPECTED_BYTES = 1_000_000
 /** This limit keeps the count of any word within 32 bits. */
-const MOST = 4_000_000_000
+const MAX_FILE_BYTES = 4_000_000_000
 /** The size limit for a file that is not UTF-8, because such a file must be converted in memory. */
-const MOST_HELD = 512_000_000
+const MAX_IN_MEMORY_BYTES = 512_000_000
 
 /**
  * Opens a text. Throws an error with a message for the user if the text cannot be read.
@@ -42,56 +42,58 @@ const MOST_HELD = 512_000_000
  * @param asWhole whether to detect the encoding from the whole file. Use this if the start was valid UTF-8 but the rest
  * was not.
  */
-export async function openText(brought: Brought, asWhole = false): Promise<OpenedText> {
-  return brought.kind === 'file' ? openFile(brought.file, asWhole) : openJob(brought)
+export async function openTextForCounting(input: WordCountInput, asWhole = false): Promise<CountableText> {
+  return input.kind === 'file' ? openFile(input.file, asWhole) : openJob(input)
 }
 
-async function openFile(file: File, asWhole: boolean): Promise<OpenedText> {
+async function openFile(file: File, asWhole: boolean): Promise<CountableText> {
   const { name } = file
-  const job = jobOf(undefined)
-  if (file.size > MOST) throw new RangeError(`${name} is too large. The limit is ${MOST / 1e9} GB.`)
+  const job = defaultWordCountJob(undefined)
+  if (file.size > MAX_FILE_BYTES) throw new RangeError(`${name} is too large. The limit is ${MAX_FILE_BYTES / 1e9} GB.`)
   try {
     const head = new Uint8Array(await file.slice(0, FILE_SNIFF_BYTES).arrayBuffer())
     const start = asWhole || file.size <= FILE_SNIFF_BYTES ? undefined : findUtf8Start(head)
-    if (start !== undefined) return await opened(name, file.slice(start), false, { encoding: 'UTF-8', job })
-    if (file.size > MOST_HELD) {
-      throw new RangeError(`${name} is not in UTF-8. Files larger than ${MOST_HELD / 1e6} MB must be in UTF-8.`)
+    if (start !== undefined) return await withSplits(name, file.slice(start), false, { encoding: 'UTF-8', job })
+    if (file.size > MAX_IN_MEMORY_BYTES) {
+      throw new RangeError(
+        `${name} is not in UTF-8. Files larger than ${MAX_IN_MEMORY_BYTES / 1e6} MB must be in UTF-8.`,
+      )
     }
     const decoded = decodeToUtf8(new Uint8Array(await file.arrayBuffer()))
     if (!decoded.ok) throw new RangeError(`${name} ${decoded.why}.`)
     const { encoding, note } = decoded
-    return await opened(name, new Blob([decoded.bytes]), true, { encoding, note, job })
+    return await withSplits(name, new Blob([decoded.bytes]), true, { encoding, note, job })
   } catch (error) {
     if (error instanceof RangeError) throw error
     throw new Error(`${name} cannot be read. It may be a folder, or it may have been moved or changed.`)
   }
 }
 
-async function opened(
+async function withSplits(
   name: string,
   blob: Blob,
   isText: boolean,
-  rest: Pick<OpenedText, 'encoding' | 'note' | 'job'>,
-): Promise<OpenedText> {
-  const ranges = inputSplitRanges(blob.size, await splitBytesOf(blob))
+  rest: Pick<CountableText, 'encoding' | 'note' | 'job'>,
+): Promise<CountableText> {
+  const ranges = inputSplitRanges(blob.size, await chooseSplitBytes(blob))
   const splits = ranges.map((range, i) => ({ ...range, border: i === 0 ? 0 : range.offset + 1 }))
   return { name, blob, source: sourceOf(blob, isText), splits, ...rest }
 }
 
-async function splitBytesOf(blob: Blob): Promise<number> {
-  if (blob.size > MOST_LOOKED_AT) return Math.ceil(blob.size / SPLITS)
+async function chooseSplitBytes(blob: Blob): Promise<number> {
+  if (blob.size > MAX_INSPECTED_BYTES) return Math.ceil(blob.size / DEFAULT_SPLIT_COUNT)
   const bytes = new Uint8Array(await blob.arrayBuffer())
   return splitBytesIn(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
 }
 
-const splitBytesIn = (data: ByteString) => splitBytesFor([data], SPLITS, 'fewer') ?? data.length
+const splitBytesIn = (data: ByteString) => findSplitSize([data], DEFAULT_SPLIT_COUNT, 'fewer') ?? data.length
 
 /** Concatenates the input files of a job. Each file gets its own splits. */
-async function openJob({ name, job, files }: Extract<Brought, { kind: 'job' }>): Promise<OpenedText> {
+async function openJob({ name, job, files }: Extract<WordCountInput, { kind: 'job' }>): Promise<CountableText> {
   const { input, split_bytes, block_bytes } = job
   const path = input !== undefined && 'file' in input ? input.file : undefined
   const texts = files ?? (path === undefined ? {} : { [path]: await fetchTextFile(path) })
-  const splits: TextSplit[] = []
+  const splits: WordCountSplit[] = []
   let all: ByteString = ''
   for (const { data } of jobInputFiles(job, texts)) {
     const begin = all.length

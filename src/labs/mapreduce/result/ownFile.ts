@@ -1,13 +1,13 @@
 import { looksLikeHistory } from '../../../engine/check/readHistory.ts'
 import { decodeTextFile, FILE_SNIFF_BYTES } from '../../../engine/text/decode.ts'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
-import { addressOfFile } from './brought.ts'
+import { urlSegmentForFile } from './brought.ts'
 
 /**
  * Returns the URL segment for a text file that is too large to simulate or was dropped on the word counts page. Returns
  * undefined for any other file.
  */
-export async function addressOfOwn(file: File, isHere: boolean): Promise<string | undefined> {
+export async function urlSegmentForDroppedFile(file: File, isHere: boolean): Promise<string | undefined> {
   if (/\.json$/i.test(file.name) || (!isHere && file.size <= MAPREDUCE_LIMITS.bytes)) return undefined
   const read = await file
     .slice(0, FILE_SNIFF_BYTES)
@@ -19,5 +19,5 @@ export async function addressOfOwn(file: File, isHere: boolean): Promise<string 
   const decoded = decodeTextFile(head.subarray(0, head.lastIndexOf(10) + 1 || head.length))
   if (!decoded.ok) throw new Error(`${file.name} ${decoded.why}.`)
   const isOther = /^\s*\{/.test(decoded.text) || looksLikeHistory(decoded.text)
-  return isOther ? undefined : addressOfFile(file)
+  return isOther ? undefined : urlSegmentForFile(file)
 }

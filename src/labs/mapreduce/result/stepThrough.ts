@@ -2,12 +2,12 @@ import { decodeTextFile } from '../../../engine/text/decode.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { formatLink } from '../../../store/link.ts'
 import { useNotices } from '../../../store/notices.ts'
-import { firstPart, scenarioOfText } from '../ownText.ts'
-import type { WordMode } from './tally.ts'
+import { createScenarioFromText, truncateToFitFigure } from '../ownText.ts'
+import type { WordMatchingMode } from './tally.ts'
 
 /** Opens a simulated word count job on as many lines of the text as the figure can show. */
-export function stepLines(title: string, text: string, words: WordMode): void {
-  const scenario = scenarioOfText(title, firstPart(text), undefined)
+export function simulateWordCount(title: string, text: string, words: WordMatchingMode): void {
+  const scenario = createScenarioFromText(title, truncateToFitFigure(text), undefined)
   const path = formatLink({
     source: { builtIn: undefined },
     scenario: { ...scenario, config: { ...(scenario.config as MapReduceConfig), words } },
@@ -22,7 +22,7 @@ export function stepLines(title: string, text: string, words: WordMode): void {
 const HEAD_BYTES = 8192
 
 /** Opens a simulated word count job on the first lines of a file. */
-export async function stepFirstPart(file: File): Promise<void> {
+export async function simulateStartOfFile(file: File): Promise<void> {
   const refuse = (why: string) =>
     useNotices.getState().show({
       kind: 'error',
@@ -34,7 +34,7 @@ export async function stepFirstPart(file: File): Promise<void> {
     const decoded = decodeTextFile(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
     if (!decoded.ok) return refuse(`The file ${decoded.why}.`)
     // The slice may end in the middle of a character.
-    stepLines(`The beginning of ${file.name}`, decoded.text.replace(/\ufffd$/, ''), 'asTheyStand')
+    simulateWordCount(`The beginning of ${file.name}`, decoded.text.replace(/\ufffd$/, ''), 'asTheyStand')
   } catch {
     refuse('The file cannot be read. It may have been moved or changed.')
   }

@@ -7,32 +7,32 @@ import {
   type WordCountTask,
   WorkerRequestQueue,
 } from '../../../protocols/mapreduce/countPieces.ts'
-import type { PageTask } from './countThread.ts'
-import { type Found, type FoundPiece, findWord, type Wanted } from './find.ts'
-import type { OpenedText } from './openText.ts'
-import { type PlainWord, ranked, type WordMode, type Words } from './tally.ts'
+import type { WordCountPageTask } from './countThread.ts'
+import { type ChunkSearchResult, searchTextForWord, type WordSearchQuery, type WordSearchResult } from './find.ts'
+import type { CountableText } from './openText.ts'
+import { type NormalizedWord, rankExactWords, type WordCountTables, type WordMatchingMode } from './tally.ts'
 
 /** Additional workers would only wait for the file to be read. */
-const MOST_THREADS = 8
+const MAX_WORKERS = 8
 
 /** The web workers that process one text while its page is open. */
-export class TextThreads {
-  readonly #text: OpenedText
+export class WordCountWorkerPool {
+  readonly #text: CountableText
   readonly #workers: readonly Worker[]
-  readonly #channels: readonly WorkerRequestQueue<PageTask, unknown>[]
+  readonly #channels: readonly WorkerRequestQueue<WordCountPageTask, unknown>[]
   #searchId = 0
   /** The total number of words from a direct count, for each matching mode. */
-  readonly #wordTotals = new Map<WordMode, number>()
+  readonly #wordTotals = new Map<WordMatchingMode, number>()
 
-  constructor(text: OpenedText) {
+  constructor(text: CountableText) {
     this.#text = text
-    const count = Math.min(MOST_THREADS, navigator.hardwareConcurrency, Math.ceil(text.source.size / 1e6))
+    const count = Math.min(MAX_WORKERS, navigator.hardwareConcurrency, Math.ceil(text.source.size / 1e6))
     this.#workers = Array.from(
       { length: Math.max(1, count) },
       () => new Worker(new URL('./countThread.ts', import.meta.url), { type: 'module' }),
     )
     this.#channels = this.#workers.map((worker) => {
-      const thread = new WorkerRequestQueue<PageTask, unknown>((task) =>
+      const thread = new WorkerRequestQueue<WordCountPageTask, unknown>((task) =>
         worker.postMessage(task, 'piece' in task ? transferablesOfCountTask(task) : []),
       )
       worker.addEventListener('message', ({ data }: MessageEvent<unknown>) => thread.onReply(data))
@@ -45,7 +45,7 @@ export class TextThreads {
   }
 
   /** Counts all words. Returns undefined if the text turns out not to be UTF-8. */
-  async count(progress: (share: number) => void): Promise<Words | undefined> {
+  async count(progress: (share: number) => void): Promise<WordCountTables | undefined> {
     const { source } = this.#text
     const how = { splitBytes: Math.max(1, source.size), splits: 1 }
     const threads = this.#channels.map(
@@ -53,16 +53,20 @@ export class TextThreads {
     )
     const standing = (await countWordsInChunks(source, threads, progress))?.top(Number.POSITIVE_INFINITY)
     if (standing === undefined) return undefined
-    const plain = (await this.#channels[0]?.request({ standing })) as PlainWord[]
-    return { asTheyStand: ranked(standing), plain }
+    const plain = (await this.#channels[0]?.request({ standing })) as NormalizedWord[]
+    return { asTheyStand: rankExactWords(standing), plain }
   }
 
   /** Searches the text for a word. Returns undefined if a newer search has started in the meantime. */
-  async find(word: string, mode: WordMode, progress: (share: number) => void): Promise<Found | undefined> {
+  async find(
+    word: string,
+    mode: WordMatchingMode,
+    progress: (share: number) => void,
+  ): Promise<WordSearchResult | undefined> {
     const { source, splits } = this.#text
     const known = this.#wordTotals.get(mode)
-    const turn = ++this.#searchId
-    const wanted: Wanted = {
+    const searchId = ++this.#searchId
+    const wanted: WordSearchQuery = {
       word,
       mode,
       borders: splits.map(({ border }) => border),
@@ -70,11 +74,11 @@ export class TextThreads {
       countsAll: known === undefined,
     }
     const threads = this.#channels.map(
-      (thread) => (task: ChunkTask) => thread.request({ ...task, wanted }) as Promise<ChunkResult<FoundPiece>>,
+      (thread) => (task: ChunkTask) => thread.request({ ...task, wanted }) as Promise<ChunkResult<ChunkSearchResult>>,
     )
-    const found = await findWord(source, threads, splits.length, (share) => {
-      if (turn === this.#searchId) progress(share)
-      return turn === this.#searchId
+    const found = await searchTextForWord(source, threads, splits.length, (share) => {
+      if (searchId === this.#searchId) progress(share)
+      return searchId === this.#searchId
     })
     if (found === undefined) return undefined
     const words = known ?? found.words

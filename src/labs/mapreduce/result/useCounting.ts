@@ -1,53 +1,53 @@
 import { useEffect, useState } from 'react'
-import type { Brought } from './brought.ts'
-import type { Found } from './find.ts'
-import { type OpenedText, openText } from './openText.ts'
-import type { WordMode, Words } from './tally.ts'
-import { TextThreads } from './threads.ts'
+import type { WordCountInput } from './brought.ts'
+import type { WordSearchResult } from './find.ts'
+import { type CountableText, openTextForCounting } from './openText.ts'
+import type { WordCountTables, WordMatchingMode } from './tally.ts'
+import { WordCountWorkerPool } from './threads.ts'
 
 /** A text with its word counts, and the workers that can search it. */
-export interface CountedText {
-  readonly text: OpenedText
-  readonly words: Words
-  readonly workers: TextThreads
+export interface TextWithWordCounts {
+  readonly text: CountableText
+  readonly words: WordCountTables
+  readonly workers: WordCountWorkerPool
 }
 
-export type Counting =
+export type WordCountProgress =
   | { readonly kind: 'working'; readonly share: number }
   | { readonly kind: 'failed'; readonly why: string }
-  | ({ readonly kind: 'counted' } & CountedText)
+  | ({ readonly kind: 'counted' } & TextWithWordCounts)
 
-const BEGUN: Counting = { kind: 'working', share: 0 }
+const INITIAL_PROGRESS: WordCountProgress = { kind: 'working', share: 0 }
 
 /** Counts all words of a text in web workers. The workers are terminated when the component unmounts. */
-export function useCounting(brought: Brought): Counting {
-  const [counting, setCounting] = useState(BEGUN)
+export function useWordCounts(input: WordCountInput): WordCountProgress {
+  const [counting, setCounting] = useState(INITIAL_PROGRESS)
   useEffect(() => {
     let isWanted = true
-    let threads: TextThreads | undefined
+    let workers: WordCountWorkerPool | undefined
     const count = async (asWhole: boolean): Promise<void> => {
-      const text = await openText(brought, asWhole)
+      const text = await openTextForCounting(input, asWhole)
       if (!isWanted) return
-      threads = new TextThreads(text)
-      const words = await threads.count((share) => isWanted && setCounting({ kind: 'working', share }))
+      workers = new WordCountWorkerPool(text)
+      const words = await workers.count((share) => isWanted && setCounting({ kind: 'working', share }))
       if (!isWanted) return
-      if (words !== undefined) return setCounting({ kind: 'counted', text, words, workers: threads })
-      threads.end()
+      if (words !== undefined) return setCounting({ kind: 'counted', text, words, workers })
+      workers.end()
       await count(true)
     }
     count(false).catch((error: unknown) => isWanted && setCounting({ kind: 'failed', why: (error as Error).message }))
     return () => {
       isWanted = false
-      threads?.end()
+      workers?.end()
     }
-  }, [brought])
+  }, [input])
   return counting
 }
 
 /** Searches the text for a word. `found` is undefined during the search, and `share` is the progress from 0 to 1. */
-export function useFound({ workers }: CountedText, word: string | undefined, mode: WordMode) {
+export function useWordSearch({ workers }: TextWithWordCounts, word: string | undefined, mode: WordMatchingMode) {
   const [{ found, share }, setState] = useState<{
-    found?: Found & { word: string; mode: WordMode }
+    found?: WordSearchResult & { word: string; mode: WordMatchingMode }
     share: number
   }>({
     share: 0,

@@ -1,15 +1,16 @@
-import type { PageBeats } from '../../lab.ts'
-import { formatUpdate, readUpdate, START } from './address.ts'
-import { pictureOf } from './chart.ts'
-import { scanning_s, seeking_s, turningPoint, type Update } from './times.ts'
+import type { LabPageKeySteps } from '../../lab.ts'
+import { DEFAULT_UPDATE_WORKLOAD, formatUpdateWorkload, parseUpdateWorkload } from './address.ts'
+import { buildAccessTimeChart } from './chart.ts'
+import { breakEvenPercent, randomAccessSeconds, sequentialScanSeconds, type UpdateWorkload } from './times.ts'
 
-const at = (update: Partial<Update>) => formatUpdate({ ...START, ...update })
+const urlStateWith = (update: Partial<UpdateWorkload>) =>
+  formatUpdateWorkload({ ...DEFAULT_UPDATE_WORKLOAD, ...update })
 
 /** The key steps that explain why MapReduce reads all its input sequentially. */
-export const scanBeats: PageBeats = {
+export const sequentialAccessKeySteps: LabPageKeySteps = {
   beats: [
     {
-      rest: at({}),
+      rest: urlStateWith({}),
       claim:
         'With random access, updating 1% of the records in a 1 TB database takes *35 days*, because every update needs disk seeks.',
       check: [
@@ -20,12 +21,12 @@ export const scanBeats: PageBeats = {
       question: 'Is it faster to rewrite all the records?',
     },
     {
-      rest: at({ percent: 100 }),
+      rest: urlStateWith({ percent: 100 }),
       claim: 'Sequential access avoids the seeks: a scan that rewrites the whole database takes only *5.6 hours*.',
       check: [{ path: 'scanning_hours', equals: 5.6 }],
     },
     {
-      rest: at({ percent: 0.1 }),
+      rest: urlStateWith({ percent: 0.1 }),
       claim:
         'Even if only one record in 1,000 changes, random access takes *3.5 days*, so the sequential scan still wins.',
       check: [
@@ -34,13 +35,13 @@ export const scanBeats: PageBeats = {
       ],
     },
     {
-      rest: at({ percent: 0.0067 }),
+      rest: urlStateWith({ percent: 0.0067 }),
       claim:
         'Random access and sequential access *take the same time* when 0.0067% of the records change. That is one record in 15,000.',
       check: [{ path: 'turning_percent', equals: 0.0067 }],
     },
     {
-      rest: at({ seek_ms: 0.1, rate_mb_s: 500 }),
+      rest: urlStateWith({ seek_ms: 0.1, rate_mb_s: 500 }),
       claim:
         'A solid-state drive seeks much faster, but the sequential scan still wins if more than *0.13%* of the records change.',
       check: [{ path: 'turning_percent', equals: 0.13 }],
@@ -49,15 +50,18 @@ export const scanBeats: PageBeats = {
     },
   ],
   draw: async (rest, size) =>
-    (await import('../../../ui/chart/drawSilent.tsx')).drawChartThumbnail(pictureOf(readUpdate(rest)), size),
+    (await import('../../../ui/chart/drawSilent.tsx')).drawChartThumbnail(
+      buildAccessTimeChart(parseUpdateWorkload(rest)),
+      size,
+    ),
   async facts(rest) {
-    const update = readUpdate(rest)
+    const update = parseUpdateWorkload(rest)
     return {
       bytes: update.records * update.bytes,
       percent: update.percent,
-      seeking_days: seeking_s(update) / 86_400,
-      scanning_hours: scanning_s(update) / 3600,
-      turning_percent: turningPoint(update),
+      seeking_days: randomAccessSeconds(update) / 86_400,
+      scanning_hours: sequentialScanSeconds(update) / 3600,
+      turning_percent: breakEvenPercent(update),
     }
   },
 }

@@ -1,15 +1,15 @@
 import { formatHumanDuration, formatTwoDigits } from '../../../ui/amounts.ts'
 import { formatChartNumber } from '../../../ui/chart/picture.ts'
-import { scanning_s, seeking_s, turningPoint, type Update } from './times.ts'
+import { breakEvenPercent, randomAccessSeconds, sequentialScanSeconds, type UpdateWorkload } from './times.ts'
 
 /** Returns a few sentences that compare random access with a sequential scan. */
-export function comparison(update: Update): readonly string[] {
-  const [seeking, scanning] = [seeking_s(update), scanning_s(update)]
+export function describeAccessTimes(update: UpdateWorkload): readonly string[] {
+  const [seeking, scanning] = [randomAccessSeconds(update), sequentialScanSeconds(update)]
   const factor = formatTwoDigits(Math.max(seeking / scanning, scanning / seeking))
   const wins = factor === '1' ? 'about the same time' : `${factor} times as ${seeking > scanning ? 'fast' : 'slow'}`
   return [
     `Updating ${formatChartNumber(update.percent)}% of the records by random access takes ${formatHumanDuration(seeking)}.`,
     `A sequential scan of all records takes ${formatHumanDuration(scanning)}: ${wins}.`,
-    `The scan is faster if more than ${formatTwoDigits(turningPoint(update))}% of the records change.`,
+    `The scan is faster if more than ${formatTwoDigits(breakEvenPercent(update))}% of the records change.`,
   ]
 }

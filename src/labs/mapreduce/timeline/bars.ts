@@ -11,82 +11,82 @@ import type {
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { categoryStyleOf } from '../../../scene/identity.ts'
 import type { TaskBar } from '../../../scene/spaceTime.ts'
-import { hasEnded, parseAttempt } from '../picture/attempts.ts'
+import { hasAttemptEnded, tryParseAttemptId } from '../picture/attempts.ts'
 
 type Attempt = MapAttempt | ReduceAttempt
-type Writable = { -readonly [K in keyof TaskBar]: TaskBar[K] }
+type MutableTaskBar = { -readonly [K in keyof TaskBar]: TaskBar[K] }
 
 /** The results of scanning a recording so far. A recording can still grow, so the scan is incremental. */
-interface Reading {
+interface ScanProgress {
   read: number
-  readonly bars: Writable[]
+  readonly bars: MutableTaskBar[]
   /** The bars of attempts that are still running, keyed by worker and attempt. */
-  readonly open: Map<string, Writable>
+  readonly open: Map<string, MutableTaskBar>
 }
 
-const readings = new WeakMap<Recording<unknown>, Reading>()
+const scanCache = new WeakMap<Recording<unknown>, ScanProgress>()
 
 /**
  * Returns one timeline bar per task attempt. A bar runs from the step in which the worker starts the attempt to the
  * step in which the attempt ends, is killed, or is lost in a crash. Returns undefined if there is no job, and the
  * timeline then shows messages.
  */
-export function bars(recording: Recording<unknown>, length: number): readonly TaskBar[] | undefined {
+export function mapReduceTaskBars(recording: Recording<unknown>, length: number): readonly TaskBar[] | undefined {
   if (!hasJob(recording)) return undefined
-  let reading = readings.get(recording)
+  let reading = scanCache.get(recording)
   if (reading === undefined) {
     reading = { read: 0, bars: [], open: new Map() }
-    readings.set(recording, reading)
+    scanCache.set(recording, reading)
   }
   for (; reading.read < length; reading.read++) {
-    read(recording.steps[reading.read] as Step<MapReduceState>, recording, reading)
+    scanStep(recording.steps[reading.read] as Step<MapReduceState>, recording, reading)
   }
   return reading.bars.filter(({ from }) => from <= length)
 }
 
-function read(step: Step<MapReduceState>, recording: Recording<unknown>, reading: Reading): void {
+function scanStep(step: Step<MapReduceState>, recording: Recording<unknown>, reading: ScanProgress): void {
   const { node, before, after, index, statusAfter } = step
   if (node === null) return
-  if (statusAfter === 'crashed') return lose(node, index, reading)
+  if (statusAfter === 'crashed') return failWorkerBars(node, index, reading)
   if (after?.role !== 'worker') return
   const old = before?.role === 'worker' ? before : undefined
   for (const kind of ['maps', 'reduces'] as const) {
     if (old?.[kind] === after[kind]) continue
-    compare(node, old?.[kind] ?? {}, after[kind], { index, worker: after, recording, reading })
+    updateBars(node, old?.[kind] ?? {}, after[kind], { index, worker: after, recording, reading })
   }
 }
 
 /** Starts and ends bars by comparing a worker's attempts before and after a step. */
-function compare(
+function updateBars(
   node: Address,
   before: Readonly<Record<TaskAttemptId, Attempt>>,
   after: Readonly<Record<TaskAttemptId, Attempt>>,
-  at: { index: number; worker: MapReduceWorkerState; recording: Recording<unknown>; reading: Reading },
+  at: { index: number; worker: MapReduceWorkerState; recording: Recording<unknown>; reading: ScanProgress },
 ): void {
   const { index, reading } = at
   for (const id of Object.keys(before)) {
-    if (after[id] === undefined) end(reading, node, id, index, false)
+    if (after[id] === undefined) endBar(reading, node, id, index, false)
   }
   for (const [id, attempt] of Object.entries(after)) {
     if (before[id] === attempt) continue
-    if (before[id] === undefined) begin(node, id, at)
-    if (hasEnded(attempt)) end(reading, node, id, index, attempt.phase === 'failed')
+    if (before[id] === undefined) startBar(node, id, at)
+    if (hasAttemptEnded(attempt)) endBar(reading, node, id, index, attempt.phase === 'failed')
   }
 }
 
-function begin(
+function startBar(
   node: Address,
   id: TaskAttemptId,
-  { index, worker, recording, reading }: Parameters<typeof compare>[3],
+  { index, worker, recording, reading }: Parameters<typeof updateBars>[3],
 ): void {
-  const name = parseAttempt(id)
+  const name = tryParseAttemptId(id)
   if (name === undefined) return
   const task = `${name.kind === 'map' ? 'm' : 'r'}${name.task}`
   const title = `${name.kind === 'map' ? 'Map task' : 'Reducer'} ${name.task}`
   const backup = isBackup(recording, index, name)
   const again = name.attempt > 0
   const slow = worker.slow > 1 ? ', slow' : ''
-  const bar: Writable = {
+  const bar: MutableTaskBar = {
     id: `${node} ${id} ${index}`,
     address: node,
     from: index,
@@ -103,7 +103,7 @@ function begin(
 function isBackup(
   recording: Recording<unknown>,
   step: number,
-  { kind, task, attempt }: NonNullable<ReturnType<typeof parseAttempt>>,
+  { kind, task, attempt }: NonNullable<ReturnType<typeof tryParseAttemptId>>,
 ): boolean {
   const master = recording.stateAt(MAPREDUCE_MASTER, step) as MapReduceState | undefined
   if (master?.role !== 'master' || master.job === null) return false
@@ -111,7 +111,7 @@ function isBackup(
   return attempts[attempt]?.backup === true
 }
 
-function end(reading: Reading, node: Address, id: TaskAttemptId, index: number, failed: boolean): void {
+function endBar(reading: ScanProgress, node: Address, id: TaskAttemptId, index: number, failed: boolean): void {
   const bar = reading.open.get(`${node} ${id}`)
   if (bar === undefined) return
   bar.to = index
@@ -120,7 +120,7 @@ function end(reading: Reading, node: Address, id: TaskAttemptId, index: number, 
 }
 
 /** Ends the open bars of a crashed worker and marks them as failed. */
-function lose(node: Address, index: number, reading: Reading): void {
+function failWorkerBars(node: Address, index: number, reading: ScanProgress): void {
   for (const [name, bar] of reading.open) {
     if (bar.address !== node) continue
     bar.to = index
@@ -138,14 +138,14 @@ function hasJob(recording: Recording<unknown>): boolean {
  * Returns the timeline lanes: the workers in the order of the scenario. Without a job, the client and the namenode come
  * first.
  */
-export function lanes(recording: Recording<unknown>): readonly Address[] {
+export function mapReduceLanes(recording: Recording<unknown>): readonly Address[] {
   const workers = recording
     .addressesAt(0)
     .filter((address) => (recording.stateAt(address, 0) as MapReduceState | undefined)?.role === 'worker')
   return hasJob(recording) ? workers : [MAPREDUCE_CLIENT, NAMENODE, ...workers]
 }
 
-export function formatLane(address: Address, recording: Recording<unknown>): string {
+export function formatMapReduceLane(address: Address, recording: Recording<unknown>): string {
   if (address === MAPREDUCE_CLIENT || address === NAMENODE) return address
   return `${hasJob(recording) ? 'worker' : 'datanode'} ${address}`
 }

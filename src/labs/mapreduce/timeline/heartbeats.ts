@@ -5,20 +5,20 @@ import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 
 /** The steps and times at which the master received a worker's heartbeats, in order. */
-interface Heard {
+interface HeartbeatLog {
   readonly steps: number[]
   readonly times: Microseconds[]
 }
 
-interface Reading {
+interface ScanProgress {
   read: number
-  readonly heard: Map<Address, Heard>
+  readonly heard: Map<Address, HeartbeatLog>
 }
 
-const readings = new WeakMap<Recording<unknown>, Reading>()
+const scanCache = new WeakMap<Recording<unknown>, ScanProgress>()
 
 /** The recent heartbeats that the master has received from one worker. */
-export interface Heartbeats {
+export interface RecentHeartbeats {
   /** The arrival times within the time window that ends now, oldest first. */
   readonly times: readonly Microseconds[]
   /** The time since the last heartbeat. Undefined before the first heartbeat. */
@@ -30,47 +30,47 @@ export interface Heartbeats {
  *
  * @param window_us how far back in time to include heartbeats.
  */
-export function heartbeatsOf(
+export function findRecentHeartbeats(
   recording: Recording<unknown>,
   cursor: number,
   worker: Address,
   now_us: Microseconds,
   window_us: Microseconds,
-): Heartbeats {
-  const heard = readUpTo(recording, cursor).get(worker)
-  if (heard === undefined) return { times: [], ago_us: undefined }
-  const last = lastAtMost(heard.steps, cursor)
+): RecentHeartbeats {
+  const log = scanUpTo(recording, cursor).get(worker)
+  if (log === undefined) return { times: [], ago_us: undefined }
+  const last = lastAtMost(log.steps, cursor)
   const beats: Microseconds[] = []
   for (let i = last; i >= 0; i--) {
-    const time = heard.times[i] as Microseconds
+    const time = log.times[i] as Microseconds
     if (time < now_us - window_us) break
     beats.unshift(time)
   }
-  const at = heard.times[last]
+  const at = log.times[last]
   return { times: beats, ago_us: at === undefined ? undefined : now_us - at }
 }
 
 /** Continues the cached scan of the recording up to step `cursor`. */
-function readUpTo(recording: Recording<unknown>, cursor: number): ReadonlyMap<Address, Heard> {
-  let reading = readings.get(recording)
-  if (reading === undefined) {
-    reading = { read: 0, heard: new Map() }
-    readings.set(recording, reading)
+function scanUpTo(recording: Recording<unknown>, cursor: number): ReadonlyMap<Address, HeartbeatLog> {
+  let scan = scanCache.get(recording)
+  if (scan === undefined) {
+    scan = { read: 0, heard: new Map() }
+    scanCache.set(recording, scan)
   }
-  for (; reading.read < cursor; reading.read++) {
-    const { kind, node, from, input, time_us, index } = recording.steps[reading.read] ?? {}
+  for (; scan.read < cursor; scan.read++) {
+    const { kind, node, from, input, time_us, index } = recording.steps[scan.read] ?? {}
     if (kind !== 'message' || node !== MAPREDUCE_MASTER || from == null || index === undefined) continue
     const { kind: message } = input as MapReduceMessage
     if (message !== 'pong' && message !== 'register') continue
-    let heard = reading.heard.get(from)
-    if (heard === undefined) {
-      heard = { steps: [], times: [] }
-      reading.heard.set(from, heard)
+    let log = scan.heard.get(from)
+    if (log === undefined) {
+      log = { steps: [], times: [] }
+      scan.heard.set(from, log)
     }
-    heard.steps.push(index)
-    heard.times.push(time_us as Microseconds)
+    log.steps.push(index)
+    log.times.push(time_us as Microseconds)
   }
-  return reading.heard
+  return scan.heard
 }
 
 /** Returns the index of the last number that is at most `limit`, or -1 if there is none. */
@@ -88,7 +88,7 @@ function lastAtMost(numbers: readonly number[], limit: number): number {
  * Returns the `d` attribute of a line with a spike for each heartbeat. The line is `width` by 22 pixels and covers the
  * time window that ends now.
  */
-export function beatLine(
+export function heartbeatSvgPath(
   beats: readonly Microseconds[],
   now_us: Microseconds,
   window_us: Microseconds,

@@ -1,12 +1,12 @@
 import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import type { Identity } from '../identity.ts'
+import type { FrameworkStyle } from '../identity.ts'
 import { AgentCanvas } from './AgentCanvas.tsx'
 import styles from './AgentMap.module.css'
-import { CellFrame } from './CellFrame.tsx'
+import { AgentCellOutline } from './CellFrame.tsx'
 import type { AgentCell } from './cells.ts'
-import { cellAt, gridOf } from './grid.ts'
-import { cellWords, mapWords } from './words.ts'
+import { findAgentCellAt, layOutAgentGrid } from './grid.ts'
+import { describeAgentCell, describeAgentMap } from './words.ts'
 
 /**
  * Shows many agents as squares, each filled according to the frameworks' allocations. The map is a single tab stop. The
@@ -20,18 +20,21 @@ export function AgentMap({
   onChoose,
 }: {
   cells: readonly AgentCell[]
-  identities: ReadonlyMap<string, Identity>
+  identities: ReadonlyMap<string, FrameworkStyle>
   size: ElementSize
   selected: string | undefined
   onChoose: (name: string | undefined) => void
 }) {
   const { width, height } = size
-  const grid = useMemo(() => gridOf(cells.length, { x: 0, y: 0, width, height }), [cells.length, width, height])
+  const grid = useMemo(
+    () => layOutAgentGrid(cells.length, { x: 0, y: 0, width, height }),
+    [cells.length, width, height],
+  )
   const chosen = cells.findIndex(({ name }) => name === selected)
   const cell = cells[chosen]
   const choose = (event: MouseEvent<HTMLElement>) => {
     const { left, top } = event.currentTarget.getBoundingClientRect()
-    const index = cellAt(grid, { x: event.clientX - left, y: event.clientY - top })
+    const index = findAgentCellAt(grid, { x: event.clientX - left, y: event.clientY - top })
     onChoose(index === undefined ? undefined : cells[index]?.name)
   }
   const chooseByKey = (event: KeyboardEvent) => {
@@ -48,17 +51,23 @@ export function AgentMap({
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the map is one tab stop; up and down choose an agent in it
       tabIndex={0}
       role="group"
-      aria-label={`${mapWords(cells)}. Use the up and down arrow keys to select an agent.`}
+      aria-label={`${describeAgentMap(cells)}. Use the up and down arrow keys to select an agent.`}
       onClick={choose}
       onKeyDown={chooseByKey}
     >
       <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
       {cell && (
         <svg width={width} height={height} aria-hidden="true">
-          <CellFrame grid={grid} index={chosen} name={cell.name} words={cellWords(cell)} kind="selected" />
+          <AgentCellOutline
+            grid={grid}
+            index={chosen}
+            name={cell.name}
+            words={describeAgentCell(cell)}
+            kind="selected"
+          />
         </svg>
       )}
-      <output className="visually-hidden">{cell && cellWords(cell)}</output>
+      <output className="visually-hidden">{cell && describeAgentCell(cell)}</output>
     </div>
   )
 }

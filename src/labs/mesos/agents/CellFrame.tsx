@@ -1,11 +1,11 @@
 import styles from './agents.module.css'
-import { type AgentGrid, cellBox } from './grid.ts'
+import { type AgentGrid, getAgentCellBox } from './grid.ts'
 
 /**
  * Outlines the square of an agent that is selected or involved in the current step. It is drawn in SVG above the
  * canvas.
  */
-export function CellFrame({
+export function AgentCellOutline({
   grid,
   index,
   name,
@@ -18,16 +18,16 @@ export function CellFrame({
   words: string
   kind: 'selected' | 'active'
 }) {
-  const { x, y, width, height } = cellBox(grid, index)
-  const out = kind === 'selected' ? 2 : 1
+  const { x, y, width, height } = getAgentCellBox(grid, index)
+  const margin = kind === 'selected' ? 2 : 1
   return (
     <rect
       className={styles[kind]}
       data-node={name}
-      x={x - out}
-      y={y - out}
-      width={width + 2 * out}
-      height={height + 2 * out}
+      x={x - margin}
+      y={y - margin}
+      width={width + 2 * margin}
+      height={height + 2 * margin}
       rx={2}
     >
       <title>{words}</title>

@@ -22,24 +22,23 @@ export interface AgentCell {
 }
 
 /** Returns the agents as the master's allocation state records them, in the order of `names`. */
-export function agentCells(world: World<MesosState>, names: readonly string[]): AgentCell[] {
+export function buildAgentCells(world: World<MesosState>, names: readonly string[]): AgentCell[] {
   const master = leadingMasterState(world)
-  const offeredTo = openOffers(master)
+  const offeredTo = getOfferRecipients(master)
   const filters = Object.entries(master.frameworks).filter(([, { state }]) => state === 'active')
   return names.map((name) => {
     const entry = master.agents[name]
-    const standing = world.status(name) !== 'up' ? 'down' : entry?.state === 'active' ? 'member' : 'joining'
-    if (entry?.state !== 'active')
-      return { name, status: standing, held: [], offered: 0, offeredTo: [], declinedBy: [] }
+    const status = world.status(name) !== 'up' ? 'down' : entry?.state === 'active' ? 'member' : 'joining'
+    if (entry?.state !== 'active') return { name, status, held: [], offered: 0, offeredTo: [], declinedBy: [] }
     const declined = filters.filter(
       ([, framework]) =>
         isOfferable(entry.free) && framework.filters[name]?.some((filter) => resourcesFit(entry.free, filter)),
     )
-    const kind = fullest(entry)
+    const kind = findScarcestResource(entry)
     return {
       name,
-      status: standing,
-      held: heldBy(entry, kind),
+      status,
+      held: getFrameworkShares(entry, kind),
       offered: resourceAmount(entry.offered, kind) / resourceAmount(entry.total, kind),
       offeredTo: offeredTo.get(name) ?? [],
       declinedBy: declined.map(([framework]) => framework),
@@ -47,7 +46,7 @@ export function agentCells(world: World<MesosState>, names: readonly string[]): 
   })
 }
 
-function openOffers({ offers }: MesosMasterState): Map<string, string[]> {
+function getOfferRecipients({ offers }: MesosMasterState): Map<string, string[]> {
   const all = new Map<string, string[]>()
   for (const { framework, parts } of offers) {
     for (const { agent } of parts) {
@@ -60,14 +59,14 @@ function openOffers({ offers }: MesosMasterState): Map<string, string[]> {
 }
 
 /** Returns the resource with the smallest free fraction. */
-function fullest({ free, total }: AgentEntry): ResourceKind {
+function findScarcestResource({ free, total }: AgentEntry): ResourceKind {
   const left = (kind: ResourceKind) => resourceAmount(free, kind) / resourceAmount(total, kind)
   return resourceKindsOf(total)
     .filter((kind) => resourceAmount(total, kind) > 0)
     .reduce((least, kind) => (left(kind) < left(least) ? kind : least))
 }
 
-function heldBy({ tasks, total }: AgentEntry, kind: ResourceKind): AgentCell['held'] {
+function getFrameworkShares({ tasks, total }: AgentEntry, kind: ResourceKind): AgentCell['held'] {
   const shares = new Map<string, number>()
   for (const task of tasks) {
     const share = resourceAmount(task, kind) / resourceAmount(total, kind)

@@ -10,23 +10,23 @@ export interface AgentGrid {
 }
 
 /** Larger squares would show no additional information. */
-const LARGEST = 40
+const MAX_PITCH = 40
 
 /** Returns the grid with the largest squares that fits `count` squares into an area. */
-export function gridOf(count: number, area: PixelRect, zoom = 1): AgentGrid {
+export function layOutAgentGrid(count: number, area: PixelRect, zoom = 1): AgentGrid {
   const [width, height] = [Math.max(1, area.width), Math.max(1, area.height)]
   // Either the rows or the columns fill the area exactly.
   const across = Math.max(1, Math.ceil(Math.sqrt((count * width) / height)))
   const down = Math.max(1, Math.ceil(Math.sqrt((count * height) / width)))
   const byColumns = Math.min(width / across, height / Math.ceil(count / across))
   const byRows = Math.min(height / down, width / Math.ceil(count / down))
-  const pitch = Math.max(1, Math.min(LARGEST * zoom, Math.max(byColumns, byRows)))
+  const pitch = Math.max(1, Math.min(MAX_PITCH * zoom, Math.max(byColumns, byRows)))
   // The epsilon is needed because rounding can make `width / pitch` slightly less than a whole number.
   return { area, count, columns: Math.max(1, Math.floor(width / pitch + 1e-6)), pitch }
 }
 
 /** Returns the square of an agent, without the gap to the next square. */
-export function cellBox({ area, columns, pitch }: AgentGrid, index: number): PixelRect {
+export function getAgentCellBox({ area, columns, pitch }: AgentGrid, index: number): PixelRect {
   const size = pitch - gapOf(pitch)
   return {
     x: area.x + (index % columns) * pitch,
@@ -39,7 +39,7 @@ export function cellBox({ area, columns, pitch }: AgentGrid, index: number): Pix
 const gapOf = (pitch: number) => (pitch >= 20 ? 3 : pitch >= 8 ? 1.5 : pitch >= 4 ? 1 : 0)
 
 /** Returns the index of the agent whose square, including its gap, contains the point. */
-export function cellAt({ area, count, columns, pitch }: AgentGrid, { x, y }: Point): number | undefined {
+export function findAgentCellAt({ area, count, columns, pitch }: AgentGrid, { x, y }: Point): number | undefined {
   const column = Math.floor((x - area.x) / pitch)
   const row = Math.floor((y - area.y) / pitch)
   const index = row * columns + column

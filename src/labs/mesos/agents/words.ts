@@ -3,25 +3,25 @@ import { formatResourceShare } from '../../../protocols/mesos/resources.ts'
 import type { AgentCell } from './cells.ts'
 
 /** The categories in which agents are counted. Each agent is in exactly one. */
-export const STATES = ['allocated', 'offered', 'declined', 'idle', 'joining', 'down'] as const
-export type CellState = (typeof STATES)[number]
+export const AGENT_CELL_STATES = ['allocated', 'offered', 'declined', 'idle', 'joining', 'down'] as const
+export type AgentCellState = (typeof AGENT_CELL_STATES)[number]
 
 /** A registered agent with tasks always counts as allocated. An agent without tasks is offered, declined or idle. */
-export function stateOf({ status, held, offered, declinedBy }: AgentCell): CellState {
+export function getAgentCellState({ status, held, offered, declinedBy }: AgentCell): AgentCellState {
   if (status !== 'member') return status
   if (held.length > 0) return 'allocated'
   if (offered > 0) return 'offered'
   return declinedBy.length > 0 ? 'declined' : 'idle'
 }
 
-export function countStates(cells: readonly AgentCell[]): Readonly<Record<CellState, number>> {
+export function countAgentCellStates(cells: readonly AgentCell[]): Readonly<Record<AgentCellState, number>> {
   const counts = { allocated: 0, offered: 0, declined: 0, idle: 0, joining: 0, down: 0 }
-  for (const cell of cells) counts[stateOf(cell)]++
+  for (const cell of cells) counts[getAgentCellState(cell)]++
   return counts
 }
 
 /** Describes an agent in one line: "S17: 50% used by Hadoop, 25% used by MPI, offered to Spark". */
-export function cellWords(cell: AgentCell): string {
+export function describeAgentCell(cell: AgentCell): string {
   const { name, status, held, offeredTo, declinedBy } = cell
   if (status !== 'member') return `${name}: ${status === 'down' ? 'down' : 'not registered'}`
   const parts = [
@@ -33,9 +33,9 @@ export function cellWords(cell: AgentCell): string {
 }
 
 /** Summarizes all agents in one line: "100 agents: 52 allocated, 40 offered, 8 idle". */
-export function mapWords(cells: readonly AgentCell[]): string {
-  const counts = countStates(cells)
-  const parts = STATES.flatMap((state) =>
+export function describeAgentMap(cells: readonly AgentCell[]): string {
+  const counts = countAgentCellStates(cells)
+  const parts = AGENT_CELL_STATES.flatMap((state) =>
     counts[state] === 0 ? [] : [`${counts[state].toLocaleString('en')} ${state}`],
   )
   return `${cells.length.toLocaleString('en')} agents: ${parts.join(', ')}`

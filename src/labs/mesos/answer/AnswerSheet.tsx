@@ -5,35 +5,54 @@ import type { FrameworkState, MesosState } from '../../../protocols/mesos/state.
 import { useView } from '../../../store/view.ts'
 import { useFigureZoom } from '../../../ui/figureZoom.ts'
 import { useElementSize } from '../../../ui/useSize.ts'
-import { type Identity, identitiesOf, taskLabel } from '../identity.ts'
-import type { OpenAnswer } from '../picture/answers.ts'
+import { type FrameworkStyle, formatMesosTaskLabel, getActiveFrameworkStyles } from '../identity.ts'
+import type { OpenManualOffer } from '../picture/answers.ts'
 import styles from './AnswerSheet.module.css'
-import type { Scale } from './agentPictures.ts'
-import { changeDraft, type Draft, effectOf, leaveAnswer, placeTheRest } from './draft.ts'
-import { checkGoal, formatFeedback } from './goal.ts'
+import type { ResourceBarScale } from './agentPictures.ts'
+import {
+  closeOfferAnswer,
+  type OfferAnswerDraft,
+  placeRemainingTasks,
+  previewTaskPlacement,
+  updateOfferAnswerDraft,
+} from './draft.ts'
+import { checkPlacementGoal, formatPlacementFeedback } from './goal.ts'
 import { OfferedAgents } from './OfferedAgents.tsx'
-import { Stub } from './Stub.tsx'
-import { sentenceOf } from './sentence.ts'
-import { TaskList } from './TaskList.tsx'
-import { TaskPicture, TaskTray } from './TaskTray.tsx'
-import { useCarry } from './useCarry.ts'
+import { OfferAnswerSummary } from './Stub.tsx'
+import { narrateOfferDraft } from './sentence.ts'
+import { TaskPlacementList } from './TaskList.tsx'
+import { TaskResourceBars, WaitingTaskTray } from './TaskTray.tsx'
+import { useTaskDrag } from './useCarry.ts'
 
 /** In a smaller space, the tasks are shown as a list and the offer is not drawn. */
-const LEAST = { width: 700, height: 370 } as const
+const MIN_DRAWING_SIZE = { width: 700, height: 370 } as const
 
 /**
  * Lets the user act as the framework's scheduler by dragging or clicking tasks onto the offered agents. The sheet
  * replaces the figure, so that nothing covers the choices.
  */
-export function AnswerSheet({ world, answer, draft }: { world: World<MesosState>; answer: OpenAnswer; draft: Draft }) {
+export function OfferAnswerSheet({
+  world,
+  answer,
+  draft,
+}: {
+  world: World<MesosState>
+  answer: OpenManualOffer
+  draft: OfferAnswerDraft
+}) {
   const { framework, waiting } = answer
-  const identity = useMemo(() => identitiesOf(world).get(framework) as Identity, [world, framework])
+  const identity = useMemo(() => getActiveFrameworkStyles(world).get(framework) as FrameworkStyle, [world, framework])
   const zoom = useFigureZoom()
   const sheet = useRef<HTMLElement>(null)
   const size = useElementSize(sheet)
-  const hand = useRef<HTMLDivElement>(null)
-  const [scale, setScale] = useState<Scale>({})
-  useSentence(answer, draft, identity, formatFeedback(checkGoal(world, framework, draft.places)))
+  const dragImage = useRef<HTMLDivElement>(null)
+  const [scale, setScale] = useState<ResourceBarScale>({})
+  useDraftNarration(
+    answer,
+    draft,
+    identity,
+    formatPlacementFeedback(checkPlacementGoal(world, framework, draft.places)),
+  )
   const isLaidOut = size !== undefined
   // The button that opened the sheet was unmounted, so move the focus into the sheet.
   useEffect(() => {
@@ -42,89 +61,101 @@ export function AnswerSheet({ world, answer, draft }: { world: World<MesosState>
     first?.focus({ preventScroll: true })
   }, [isLaidOut])
 
-  const focusOn = (goal: string) => sheet.current?.querySelector<HTMLElement>(goal)?.focus()
-  const put = (task: string, agent: string) => {
-    if (!effectOf(answer, draft.places, task, agent).isPossible) {
-      changeDraft({ held: undefined, over: undefined })
+  const focusOn = (selector: string) => sheet.current?.querySelector<HTMLElement>(selector)?.focus()
+  const placeTask = (task: string, agent: string) => {
+    if (!previewTaskPlacement(answer, draft.places, task, agent).isPossible) {
+      updateOfferAnswerDraft({ held: undefined, over: undefined })
       return
     }
-    changeDraft({ places: { ...draft.places, [task]: agent }, held: undefined, over: undefined })
+    updateOfferAnswerDraft({ places: { ...draft.places, [task]: agent }, held: undefined, over: undefined })
     // Focus the next unplaced task, which saves keyboard users many key presses.
     const next = waiting.find(([name]) => name !== task && draft.places[name] === undefined)?.[0]
-    const goal = next === undefined ? '[data-send]' : buttonOf(next)
-    focusOn(goal)
+    const selector = next === undefined ? '[data-send]' : taskButtonSelector(next)
+    focusOn(selector)
   }
-  const carry = useCarry(hand, put)
-  const leave = (event: KeyboardEvent) => {
+  const drag = useTaskDrag(dragImage, placeTask)
+  const handleEscape = (event: KeyboardEvent) => {
     if (event.key !== 'Escape') return
     event.preventDefault()
-    if (draft.held === undefined) leaveAnswer()
+    if (draft.held === undefined) closeOfferAnswer()
     else {
-      carry.stop()
-      focusOn(buttonOf(draft.held))
-      changeDraft({ held: undefined, over: undefined })
+      drag.stop()
+      focusOn(taskButtonSelector(draft.held))
+      updateOfferAnswerDraft({ held: undefined, over: undefined })
     }
   }
-  const carried = waiting.find(([name]) => name === carry.carried)
-  const stub = <Stub answer={answer} draft={draft} labelOf={(task) => labelIn(answer, identity, task)} />
-  if (size !== undefined && (size.width < LEAST.width * zoom || size.height < LEAST.height * zoom))
+  const draggedTask = waiting.find(([name]) => name === drag.carried)
+  const summary = (
+    <OfferAnswerSummary answer={answer} draft={draft} labelOf={(task) => labelIn(answer, identity, task)} />
+  )
+  if (
+    size !== undefined &&
+    (size.width < MIN_DRAWING_SIZE.width * zoom || size.height < MIN_DRAWING_SIZE.height * zoom)
+  )
     return (
       <section
         ref={sheet}
         className={`${styles.sheet} ${styles.small}`}
         aria-label={`Answer for ${framework}`}
-        onKeyDown={leave}
+        onKeyDown={handleEscape}
       >
-        <TaskList answer={answer} draft={draft} labelOf={(task) => labelIn(answer, identity, task)} />
-        {stub}
+        <TaskPlacementList answer={answer} draft={draft} labelOf={(task) => labelIn(answer, identity, task)} />
+        {summary}
       </section>
     )
   return (
-    <section ref={sheet} className={styles.sheet} aria-label={`Answer for ${framework}`} onKeyDown={leave}>
+    <section ref={sheet} className={styles.sheet} aria-label={`Answer for ${framework}`} onKeyDown={handleEscape}>
       <div className={styles.ticket}>
         <OfferedAgents
           world={world}
           answer={answer}
           draft={draft}
           zoom={zoom}
-          onPlace={put}
+          onPlace={placeTask}
           onScale={(found) => setScale((known) => (isSameData(known, found) ? known : found))}
         />
-        <TaskTray
+        <WaitingTaskTray
           answer={answer}
           draft={draft}
           identity={identity}
           scale={scale}
           zoom={zoom}
-          drag={carry}
+          drag={drag}
           onPlaceRemaining={() => {
             const state = world.state(framework) as FrameworkState
-            changeDraft({
-              places: placeTheRest(answer, draft.places, state),
+            updateOfferAnswerDraft({
+              places: placeRemainingTasks(answer, draft.places, state),
               held: undefined,
               over: undefined,
             })
           }}
         />
-        {stub}
+        {summary}
       </div>
-      <div ref={hand} className={styles.hand} aria-hidden="true">
-        {carried && <TaskPicture name={carried[0]} task={carried[1]} identity={identity} scale={scale} zoom={zoom} />}
+      <div ref={dragImage} className={styles.hand} aria-hidden="true">
+        {draggedTask && (
+          <TaskResourceBars name={draggedTask[0]} task={draggedTask[1]} identity={identity} scale={scale} zoom={zoom} />
+        )}
       </div>
     </section>
   )
 }
 
-const buttonOf = (task: string) => `[data-task="${CSS.escape(task)}"]`
+const taskButtonSelector = (task: string) => `[data-task="${CSS.escape(task)}"]`
 
-const labelIn = ({ waiting }: OpenAnswer, identity: Identity, task: string) =>
-  taskLabel(identity, task, waiting.find(([name]) => name === task)?.[1].job)
+const labelIn = ({ waiting }: OpenManualOffer, identity: FrameworkStyle, task: string) =>
+  formatMesosTaskLabel(identity, task, waiting.find(([name]) => name === task)?.[1].job)
 
 /** Makes the narration describe the draft while the sheet is open. */
-function useSentence(answer: OpenAnswer, draft: Draft, identity: Identity, feedback: string | undefined): void {
+function useDraftNarration(
+  answer: OpenManualOffer,
+  draft: OfferAnswerDraft,
+  identity: FrameworkStyle,
+  feedback: string | undefined,
+): void {
   const say = useView((view) => view.overrideNarration)
   useEffect(() => {
-    say(sentenceOf(answer, draft, (task) => labelIn(answer, identity, task), feedback))
+    say(narrateOfferDraft(answer, draft, (task) => labelIn(answer, identity, task), feedback))
   }, [answer, draft, identity, feedback, say])
   useEffect(() => () => say(undefined), [say])
 }

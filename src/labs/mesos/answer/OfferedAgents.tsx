@@ -5,20 +5,26 @@ import { formatResources, NO_RESOURCES, sumResources } from '../../../protocols/
 import type { MesosState } from '../../../protocols/mesos/state.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { useElementSize } from '../../../ui/useSize.ts'
-import { largeAgents } from '../drawing/layout.ts'
+import { layOutLargeAgents } from '../drawing/layout.ts'
 import { AgentBars } from '../figure/AgentBars.tsx'
-import { allIdentities } from '../identity.ts'
-import type { OpenAnswer } from '../picture/answers.ts'
+import { getAllFrameworkStyles } from '../identity.ts'
+import type { OpenManualOffer } from '../picture/answers.ts'
 import styles from './AnswerSheet.module.css'
-import { agentPictures, type Scale, scaleOf } from './agentPictures.ts'
-import { changeDraft, type Draft, effectOf, leaveAnswer, leftOf } from './draft.ts'
+import { buildOfferedAgentShapes, getResourceBarScale, type ResourceBarScale } from './agentPictures.ts'
+import {
+  closeOfferAnswer,
+  getRemainingResources,
+  type OfferAnswerDraft,
+  previewTaskPlacement,
+  updateOfferAnswerDraft,
+} from './draft.ts'
 
 /** The minimum width per agent, in pixels. If the agents do not fit, the row scrolls. */
-const LEAST_COLUMN = 78
+const MIN_COLUMN_WIDTH = 78
 /** The space between an agent's bars and its frame, in pixels. */
-const EDGE = 8
+const AGENT_PADDING = 8
 /** Above this height, the unit captions below the bars get their full spacing. */
-const ROOMY = 190
+const MIN_HEIGHT_FOR_WIDE_CAPTIONS = 190
 
 /** Draws the offered agents as bars. Each agent is a drop target for tasks. */
 export function OfferedAgents({
@@ -30,38 +36,38 @@ export function OfferedAgents({
   onScale,
 }: {
   world: World<MesosState>
-  answer: OpenAnswer
-  draft: Draft
+  answer: OpenManualOffer
+  draft: OfferAnswerDraft
   zoom: number
   onPlace(task: string, agent: string): void
   /** Reports the scale of the bars, so that tasks can be drawn to the same scale. */
-  onScale(scale: Scale): void
+  onScale(scale: ResourceBarScale): void
 }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const { offered, framework } = answer
   const names = useMemo(() => [...offered.keys()], [offered])
-  const identities = useMemo(() => allIdentities(world), [world])
+  const identities = useMemo(() => getAllFrameworkStyles(world), [world])
   const total = (agent: string) => leadingMasterState(world).agents[agent]?.total ?? NO_RESOURCES
-  const width = Math.max(size?.width ?? 0, names.length * LEAST_COLUMN * zoom)
+  const width = Math.max(size?.width ?? 0, names.length * MIN_COLUMN_WIDTH * zoom)
   const height = size?.height ?? 0
-  const places = largeAgents(
+  const positions = layOutLargeAgents(
     names.map((name) => ({ name, total: total(name) })),
-    { x: 2 * EDGE, y: 10 * zoom, width: width - 2 * EDGE, height: height - 14 * zoom },
+    { x: 2 * AGENT_PADDING, y: 10 * zoom, width: width - 2 * AGENT_PADDING, height: height - 14 * zoom },
     zoom,
-    height > ROOMY * zoom ? 'wide' : 'narrow',
+    height > MIN_HEIGHT_FOR_WIDE_CAPTIONS * zoom ? 'wide' : 'narrow',
   )
-  useLayoutEffect(() => onScale(scaleOf(places, total)))
-  const left = leftOf(answer, draft.places)
+  useLayoutEffect(() => onScale(getResourceBarScale(positions, total)))
+  const left = getRemainingResources(answer, draft.places)
   const { held } = draft
-  const column = (width - 2 * EDGE) / names.length
+  const column = (width - 2 * AGENT_PADDING) / names.length
   return (
     <div className={styles.offer}>
       <div className={styles.trayHead}>
         <p className={styles.title}>
           <b>Offer to {framework}</b> {formatResources(sumResources([...offered.values()]))}
         </p>
-        <Button weight="quiet" onClick={leaveAnswer}>
+        <Button weight="quiet" onClick={closeOfferAnswer}>
           Back to the cluster
         </Button>
       </div>
@@ -69,30 +75,30 @@ export function OfferedAgents({
         {size && (
           <>
             <svg width={width} height={height} aria-hidden="true">
-              {agentPictures(world, answer, draft, places, identities, zoom).map((mark) => (
-                <AgentBars key={mark.name} mark={mark} layout={{ large: true, zoom }} />
+              {buildOfferedAgentShapes(world, answer, draft, positions, identities, zoom).map((shape) => (
+                <AgentBars key={shape.name} mark={shape} layout={{ large: true, zoom }} />
               ))}
             </svg>
             {names.map((name, i) => {
-              const isPossible = held !== undefined && effectOf(answer, draft.places, held, name).isPossible
-              const hold = () => held !== undefined && changeDraft({ over: name })
-              const release = () => changeDraft({ over: undefined })
+              const isPossible = held !== undefined && previewTaskPlacement(answer, draft.places, held, name).isPossible
+              const handleEnter = () => held !== undefined && updateOfferAnswerDraft({ over: name })
+              const handleLeave = () => updateOfferAnswerDraft({ over: undefined })
               return (
                 <button
                   key={name}
                   type="button"
                   className={styles.agent}
-                  style={{ left: EDGE + i * column, width: column - EDGE }}
+                  style={{ left: AGENT_PADDING + i * column, width: column - AGENT_PADDING }}
                   data-agent={name}
                   data-fits={held === undefined ? undefined : isPossible}
                   // The first agent is always a tab stop, so that keyboard users can scroll to the others.
                   tabIndex={isPossible || i === 0 ? 0 : -1}
                   aria-disabled={!isPossible}
                   aria-label={`${held === undefined ? 'Agent ' : `Place ${held} on agent `}${name}: ${formatResources(left.get(name) ?? NO_RESOURCES)} available`}
-                  onPointerEnter={hold}
-                  onPointerLeave={release}
-                  onFocus={hold}
-                  onBlur={release}
+                  onPointerEnter={handleEnter}
+                  onPointerLeave={handleLeave}
+                  onFocus={handleEnter}
+                  onBlur={handleLeave}
                   onClick={() => held !== undefined && isPossible && onPlace(held, name)}
                 />
               )

@@ -1,22 +1,38 @@
 import { formatResources, NO_RESOURCES, resourcesEqual, sumResources } from '../../../protocols/mesos/resources.ts'
 import { performAction } from '../../../store/perform.ts'
 import { Button } from '../../../ui/Button.tsx'
-import type { OpenAnswer } from '../picture/answers.ts'
+import type { OpenManualOffer } from '../picture/answers.ts'
 import styles from './AnswerSheet.module.css'
-import { actionOf, changeDraft, type Draft, effectOf, leaveAnswer, leftOf } from './draft.ts'
+import {
+  closeOfferAnswer,
+  getRemainingResources,
+  type OfferAnswerDraft,
+  offerDraftToAction,
+  previewTaskPlacement,
+  updateOfferAnswerDraft,
+} from './draft.ts'
 
 /** With more agents, the table shows only their total. */
-const MOST_ROWS = 4
+const MAX_ROWS = 4
 
 /**
  * Summarizes the answer to the master: the launched tasks, the declined resources and the filter time. Contains the
  * send button.
  */
-export function Stub({ answer, draft, labelOf }: { answer: OpenAnswer; draft: Draft; labelOf(task: string): string }) {
+export function OfferAnswerSummary({
+  answer,
+  draft,
+  labelOf,
+}: {
+  answer: OpenManualOffer
+  draft: OfferAnswerDraft
+  labelOf(task: string): string
+}) {
   const { places, held, over, refuse_s } = draft
   const launches = Object.entries(places)
-  const left = [...leftOf(answer, places)]
-  const tried = held === undefined || over === undefined ? undefined : effectOf(answer, places, held, over)
+  const left = [...getRemainingResources(answer, places)]
+  const preview =
+    held === undefined || over === undefined ? undefined : previewTaskPlacement(answer, places, held, over)
   const times = [...new Set([0, answer.refuse_s, 60])].sort((a, b) => a - b)
   return (
     <div className={styles.stub}>
@@ -29,20 +45,20 @@ export function Stub({ answer, draft, labelOf }: { answer: OpenAnswer; draft: Dr
       <table>
         <caption>Resources to decline</caption>
         <tbody>
-          {left.length <= MOST_ROWS ? (
-            left.map(([agent, room]) => {
-              const then = agent === over && tried?.isPossible ? tried.left : room
+          {left.length <= MAX_ROWS ? (
+            left.map(([agent, remaining]) => {
+              const previewed = agent === over && preview?.isPossible ? preview.left : remaining
               return (
-                <tr key={agent} data-changed={!resourcesEqual(then, room)}>
+                <tr key={agent} data-changed={!resourcesEqual(previewed, remaining)}>
                   <th scope="row">{agent}</th>
-                  <td>{resourcesEqual(then, NO_RESOURCES) ? 'nothing' : formatResources(then)}</td>
+                  <td>{resourcesEqual(previewed, NO_RESOURCES) ? 'nothing' : formatResources(previewed)}</td>
                 </tr>
               )
             })
           ) : (
             <tr>
               <th scope="row">{left.length} agents</th>
-              <td>{formatResources(sumResources(left.map(([, room]) => room)))}</td>
+              <td>{formatResources(sumResources(left.map(([, remaining]) => remaining)))}</td>
             </tr>
           )}
         </tbody>
@@ -54,7 +70,7 @@ export function Stub({ answer, draft, labelOf }: { answer: OpenAnswer; draft: Dr
             key={seconds}
             type="button"
             aria-pressed={refuse_s === seconds}
-            onClick={() => changeDraft({ refuse_s: seconds })}
+            onClick={() => updateOfferAnswerDraft({ refuse_s: seconds })}
           >
             {seconds === 60 ? '1 min' : `${seconds} s`}
           </button>
@@ -64,7 +80,7 @@ export function Stub({ answer, draft, labelOf }: { answer: OpenAnswer; draft: Dr
         weight="solid"
         data-send=""
         onClick={() => {
-          if (performAction(actionOf(answer, draft))) leaveAnswer()
+          if (performAction(offerDraftToAction(answer, draft))) closeOfferAnswer()
         }}
       >
         {launches.length === 0 ? 'Decline the offer' : 'Launch tasks'}

@@ -1,20 +1,20 @@
 import { formatResources } from '../../../protocols/mesos/resources.ts'
 import { Button } from '../../../ui/Button.tsx'
-import type { OpenAnswer } from '../picture/answers.ts'
-import { changeDraft, type Draft, effectOf, leaveAnswer } from './draft.ts'
+import type { OpenManualOffer } from '../picture/answers.ts'
+import { closeOfferAnswer, type OfferAnswerDraft, previewTaskPlacement, updateOfferAnswerDraft } from './draft.ts'
 import styles from './TaskList.module.css'
 
 /** The maximum number of agent buttons per task. Agents on which the task fits come first. */
-const MOST_AGENTS = 12
+const MAX_AGENTS = 12
 
 /** Lists the tasks with a button for each agent. Used when there is no space to draw the offer, as on a phone. */
-export function TaskList({
+export function TaskPlacementList({
   answer,
   draft,
   labelOf,
 }: {
-  answer: OpenAnswer
-  draft: Draft
+  answer: OpenManualOffer
+  draft: OfferAnswerDraft
   labelOf(task: string): string
 }) {
   const { places } = draft
@@ -22,7 +22,7 @@ export function TaskList({
     <div className={styles.list}>
       <div className={styles.head}>
         <h2>Choose an agent for each task</h2>
-        <Button weight="quiet" onClick={leaveAnswer}>
+        <Button weight="quiet" onClick={closeOfferAnswer}>
           Back
         </Button>
       </div>
@@ -30,9 +30,9 @@ export function TaskList({
         {answer.waiting.map(([task, needs]) => {
           const choices = [...answer.offered.keys()].map((agent) => ({
             agent,
-            isPossible: effectOf(answer, places, task, agent).isPossible,
+            isPossible: previewTaskPlacement(answer, places, task, agent).isPossible,
           }))
-          const shown = choices.sort((a, b) => Number(b.isPossible) - Number(a.isPossible)).slice(0, MOST_AGENTS)
+          const shown = choices.sort((a, b) => Number(b.isPossible) - Number(a.isPossible)).slice(0, MAX_AGENTS)
           return (
             <li key={task}>
               <span>
@@ -48,7 +48,7 @@ export function TaskList({
                     disabled={!isPossible}
                     onClick={() => {
                       const { [task]: before, ...others } = places
-                      changeDraft({ places: before === agent ? others : { ...others, [task]: agent } })
+                      updateOfferAnswerDraft({ places: before === agent ? others : { ...others, [task]: agent } })
                     }}
                   >
                     {agent}

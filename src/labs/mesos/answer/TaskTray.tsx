@@ -2,22 +2,28 @@ import { flushSync } from 'react-dom'
 import { formatResourceAmounts } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { Part } from '../figure/AgentBars.tsx'
-import type { Identity } from '../identity.ts'
-import { taskLabel } from '../identity.ts'
-import type { OpenAnswer } from '../picture/answers.ts'
+import { ResourceSegment } from '../figure/AgentBars.tsx'
+import type { FrameworkStyle } from '../identity.ts'
+import { formatMesosTaskLabel } from '../identity.ts'
+import type { OpenManualOffer } from '../picture/answers.ts'
 import styles from './AnswerSheet.module.css'
-import { type Scale, taskSegments } from './agentPictures.ts'
-import { agentsFor, changeDraft, type Draft, effectOf, leftOf } from './draft.ts'
-import type { useCarry } from './useCarry.ts'
+import { layOutTaskSegments, type ResourceBarScale } from './agentPictures.ts'
+import {
+  findAgentsThatFit,
+  getRemainingResources,
+  type OfferAnswerDraft,
+  previewTaskPlacement,
+  updateOfferAnswerDraft,
+} from './draft.ts'
+import type { useTaskDrag } from './useCarry.ts'
 
 /** The maximum number of unplaced tasks to show. More appear as these are placed. */
-const MOST_TASKS = 24
+const MAX_TASKS = 24
 /** The width and the maximum height of a task's bar, in pixels. */
 const BAR = { width: 30, most: 66 } as const
 
 /** Shows the waiting tasks. The user picks a task here and places it on an agent. */
-export function TaskTray({
+export function WaitingTaskTray({
   answer,
   draft,
   identity,
@@ -26,26 +32,28 @@ export function TaskTray({
   drag,
   onPlaceRemaining,
 }: {
-  answer: OpenAnswer
-  draft: Draft
-  identity: Identity
-  scale: Scale
+  answer: OpenManualOffer
+  draft: OfferAnswerDraft
+  identity: FrameworkStyle
+  scale: ResourceBarScale
   zoom: number
-  drag: ReturnType<typeof useCarry>
+  drag: ReturnType<typeof useTaskDrag>
   onPlaceRemaining(): void
 }) {
   const { places, held } = draft
   const placed = Object.keys(places).length
-  const shown = answer.waiting.slice(0, MOST_TASKS + placed)
+  const shown = answer.waiting.slice(0, MAX_TASKS + placed)
   const more = answer.waiting.length - shown.length
-  const left = leftOf(answer, places)
-  const isLeft = answer.waiting.some(([name, task]) => places[name] === undefined && agentsFor(task, left).length > 0)
+  const left = getRemainingResources(answer, places)
+  const canPlaceMore = answer.waiting.some(
+    ([name, task]) => places[name] === undefined && findAgentsThatFit(task, left).length > 0,
+  )
   return (
     <div className={styles.tray}>
       <div className={styles.trayHead}>
         <h2>Your tasks</h2>
         <p>Drag a task onto an agent, or click one, then the other.</p>
-        <Button weight="quiet" disabled={!isLeft} onClick={onPlaceRemaining}>
+        <Button weight="quiet" disabled={!canPlaceMore} onClick={onPlaceRemaining}>
           Place automatically
         </Button>
       </div>
@@ -65,7 +73,7 @@ export function TaskTray({
               onClick={({ currentTarget, detail }) => {
                 const { [name]: _, ...others } = places
                 flushSync(() =>
-                  changeDraft({ places: others, held: held === name ? undefined : name, over: undefined }),
+                  updateOfferAnswerDraft({ places: others, held: held === name ? undefined : name, over: undefined }),
                 )
                 // After a keyboard click, move the focus to the first agent on which the task fits.
                 if (detail === 0)
@@ -73,13 +81,13 @@ export function TaskTray({
               }}
             >
               <span className={styles.place}>
-                <TaskPicture name={name} task={task} identity={identity} scale={scale} zoom={zoom} />
+                <TaskResourceBars name={name} task={task} identity={identity} scale={scale} zoom={zoom} />
               </span>
               <span className={styles.about}>
-                <b>{taskLabel(identity, name, task.job)}</b>
+                <b>{formatMesosTaskLabel(identity, name, task.job)}</b>
                 <span className="visually-hidden">{name}</span>
                 {formatResourceAmounts(task)}
-                <small>{standingOf(answer, draft, name, task, left)}</small>
+                <small>{describePlacement(answer, draft, name, task, left)}</small>
               </span>
             </button>
           </li>
@@ -91,23 +99,23 @@ export function TaskTray({
 }
 
 /** Returns a hint about where a task is placed or could be placed. */
-function standingOf(
-  answer: OpenAnswer,
-  { places, held, over }: Draft,
+function describePlacement(
+  answer: OpenManualOffer,
+  { places, held, over }: OfferAnswerDraft,
   name: string,
   task: FrameworkTask,
-  left: ReturnType<typeof leftOf>,
+  left: ReturnType<typeof getRemainingResources>,
 ) {
   const agent = places[name]
   if (agent !== undefined) return `on ${agent}`
-  const agents = agentsFor(task, left)
+  const agents = findAgentsThatFit(task, left)
   if (agents.length === 0) return 'fits on no agent'
-  const isLost =
+  const wouldNotFit =
     held !== undefined &&
     over !== undefined &&
     held !== name &&
-    effectOf(answer, places, held, over).stranded.includes(name)
-  if (isLost)
+    previewTaskPlacement(answer, places, held, over).stranded.includes(name)
+  if (wouldNotFit)
     return (
       <mark>
         fits on <s>{agents.length === 1 ? agents[0] : `${agents.length} agents`}</s> → none
@@ -117,7 +125,7 @@ function standingOf(
 }
 
 /** Draws a task as it would appear in the agents' bars. */
-export function TaskPicture({
+export function TaskResourceBars({
   name,
   task,
   identity,
@@ -126,16 +134,16 @@ export function TaskPicture({
 }: {
   name: string
   task: FrameworkTask
-  identity: Identity
-  scale: Scale
+  identity: FrameworkStyle
+  scale: ResourceBarScale
   zoom: number
 }) {
   const bar = { width: BAR.width * zoom, most: BAR.most * zoom }
-  const { segments, width, height } = taskSegments(task, name, identity, scale, bar)
+  const { segments, width, height } = layOutTaskSegments(task, name, identity, scale, bar)
   return (
     <svg width={width} height={height} aria-hidden="true">
       {segments.map((segment) => (
-        <Part key={segment.id} segment={segment} zoom={zoom} large />
+        <ResourceSegment key={segment.id} segment={segment} zoom={zoom} large />
       ))}
     </svg>
   )

@@ -10,49 +10,56 @@ import {
   resourceKindsOf,
 } from '../../../protocols/mesos/resources.ts'
 import type { AgentEntry, AllocatedTask, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
-import { type AgentMark, barOf, filesOf, type Segment } from '../drawing/agentMarks.ts'
-import type { AgentPlace } from '../drawing/layout.ts'
-import { fillOf, type Identity, taskLabel } from '../identity.ts'
-import type { OpenAnswer } from '../picture/answers.ts'
-import { type Draft, effectOf, leftOf, taskOf } from './draft.ts'
+import {
+  type AgentShape,
+  buildResourceBar,
+  getAgentInputFiles,
+  type ResourceBarSegment,
+} from '../drawing/agentMarks.ts'
+import type { AgentLayout } from '../drawing/layout.ts'
+import { type FrameworkStyle, formatMesosTaskLabel, getFrameworkFill } from '../identity.ts'
+import type { OpenManualOffer } from '../picture/answers.ts'
+import { getRemainingResources, getWaitingTask, type OfferAnswerDraft, previewTaskPlacement } from './draft.ts'
 
 /**
  * Returns the offered agents as the master would record them if the draft were sent now. Includes the task that the
  * user is dragging over an agent.
  */
-export function agentPictures(
+export function buildOfferedAgentShapes(
   world: World<MesosState>,
-  answer: OpenAnswer,
-  draft: Draft,
-  places: readonly AgentPlace[],
-  identities: ReadonlyMap<string, Identity>,
+  answer: OpenManualOffer,
+  draft: OfferAnswerDraft,
+  positions: readonly AgentLayout[],
+  identities: ReadonlyMap<string, FrameworkStyle>,
   zoom: number,
-): AgentMark[] {
+): AgentShape[] {
   const { held, over } = draft
-  const tries = held !== undefined && over !== undefined && effectOf(answer, draft.places, held, over).isPossible
-  const placed = tries ? { ...draft.places, [held]: over } : draft.places
-  const left = leftOf(answer, placed)
-  const files = filesOf(world)
+  const isPreviewing =
+    held !== undefined && over !== undefined && previewTaskPlacement(answer, draft.places, held, over).isPossible
+  const placed = isPreviewing ? { ...draft.places, [held]: over } : draft.places
+  const left = getRemainingResources(answer, placed)
+  const files = getAgentInputFiles(world)
   const { agents } = leadingMasterState(world)
-  return places.map((place) => {
+  return positions.map((place) => {
     const { name } = place
     const entry = agents[name] as AgentEntry
     const launched = Object.keys(placed).filter((task) => placed[task] === name)
-    const tasks = launched.map((task) => booked(answer, task))
+    const tasks = launched.map((task) => toAllocatedTask(answer, task))
     const offered = left.get(name) ?? NO_RESOURCES
-    const then: AgentEntry = {
+    const previewEntry: AgentEntry = {
       ...entry,
       tasks: [...entry.tasks, ...tasks],
       allocated: tasks.reduce<Resources>(addResources, entry.allocated),
       offered,
       free: NO_RESOURCES,
     }
-    const isTried = (task: AllocatedTask) => tries && task.framework === answer.framework && task.task === held
+    const isPreviewed = (task: AllocatedTask) =>
+      isPreviewing && task.framework === answer.framework && task.task === held
     return {
       name,
       place,
       bars: place.bars.map(({ kind, box }) =>
-        barOf(kind, box, entry.total, then, identities, { large: true, zoom }, isTried),
+        buildResourceBar(kind, box, entry.total, previewEntry, identities, { large: true, zoom }, isPreviewed),
       ),
       status: 'member',
       active: name === over,
@@ -67,17 +74,20 @@ export function agentPictures(
   })
 }
 
-function booked(answer: OpenAnswer, name: string): AllocatedTask {
+function toAllocatedTask(answer: OpenManualOffer, name: string): AllocatedTask {
   const { framework } = answer
-  return { ...taskOf(answer, name), framework, task: name, attempt: 0, state: 'staging', missing: 0 }
+  return { ...getWaitingTask(answer, name), framework, task: name, attempt: 0, state: 'staging', missing: 0 }
 }
 
 /** The height in pixels of one unit of each resource in the agents' bars. */
-export type Scale = Readonly<Partial<Record<ResourceKind, number>>>
+export type ResourceBarScale = Readonly<Partial<Record<ResourceKind, number>>>
 
-export function scaleOf(places: readonly AgentPlace[], offeredBy: (agent: string) => Resources): Scale {
+export function getResourceBarScale(
+  positions: readonly AgentLayout[],
+  offeredBy: (agent: string) => Resources,
+): ResourceBarScale {
   const scale: Partial<Record<ResourceKind, number>> = {}
-  for (const { name, bars } of places) {
+  for (const { name, bars } of positions) {
     for (const { kind, box } of bars) {
       const unit = box.height / resourceAmount(offeredBy(name), kind)
       // Use the smallest unit, because very small bars are drawn taller than their true size.
@@ -91,13 +101,13 @@ export function scaleOf(places: readonly AgentPlace[], offeredBy: (agent: string
 const GAP = 6
 
 /** Lays out a task on its own, with one bar per resource at the same scale as the agents' bars. */
-export function taskSegments(
+export function layOutTaskSegments(
   task: FrameworkTask,
   name: string,
-  identity: Identity,
-  scale: Scale,
+  style: FrameworkStyle,
+  scale: ResourceBarScale,
   bar: { readonly width: number; readonly most: number },
-): { readonly segments: readonly Segment[]; readonly width: number; readonly height: number } {
+): { readonly segments: readonly ResourceBarSegment[]; readonly width: number; readonly height: number } {
   const kinds = resourceKindsOf(task).filter((kind) => resourceAmount(task, kind) > 0)
   const heights = kinds.map((kind) => Math.max(4, Math.min(bar.most, resourceAmount(task, kind) * (scale[kind] ?? 0))))
   const height = Math.max(18, ...heights)
@@ -108,8 +118,8 @@ export function taskSegments(
         id: `${name} ${kind}`,
         kind: 'task',
         box: { x: i * (bar.width + GAP), y: height - own, width: bar.width, height: own },
-        fill: fillOf(identity),
-        label: own >= 17 ? taskLabel(identity, name, task.job) : '',
+        fill: getFrameworkFill(style),
+        label: own >= 17 ? formatMesosTaskLabel(style, name, task.job) : '',
         staging: false,
         fresh: false,
       }

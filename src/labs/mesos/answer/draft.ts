@@ -12,10 +12,10 @@ import {
   subtractResources,
 } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkState, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
-import { type OpenAnswer, openAnswers, refusalOf } from '../picture/answers.ts'
+import { createDeclineAction, findOpenManualOffers, type OpenManualOffer } from '../picture/answers.ts'
 
 /** The answer to an offer that the user is composing. It does not affect the run until it is sent. */
-export interface Draft {
+export interface OfferAnswerDraft {
   readonly framework: string
   /** The ids of the offers that this draft answers. */
   readonly offers: string
@@ -29,40 +29,50 @@ export interface Draft {
 }
 
 /** The store for the current draft. The draft is kept while the user views another step. */
-export const useDraft = create<{ readonly draft: Draft | undefined }>(() => ({ draft: undefined }))
+export const useOfferAnswerDraft = create<{ readonly draft: OfferAnswerDraft | undefined }>(() => ({
+  draft: undefined,
+}))
 
 /** Starts an empty draft for a framework's open offers. */
-export function beginAnswer({ framework, offers, refuse_s }: OpenAnswer): void {
+export function startOfferAnswer({ framework, offers, refuse_s }: OpenManualOffer): void {
   const draft = { framework, offers, places: {}, held: undefined, over: undefined, refuse_s }
-  useDraft.setState({ draft })
+  useOfferAnswerDraft.setState({ draft })
 }
 
-export function changeDraft(change: Partial<Draft>): void {
-  useDraft.setState(({ draft }) => ({ draft: draft && { ...draft, ...change } }))
+export function updateOfferAnswerDraft(change: Partial<OfferAnswerDraft>): void {
+  useOfferAnswerDraft.setState(({ draft }) => ({ draft: draft && { ...draft, ...change } }))
 }
 
-export function leaveAnswer(): void {
-  useDraft.setState({ draft: undefined })
+export function closeOfferAnswer(): void {
+  useOfferAnswerDraft.setState({ draft: undefined })
 }
 
 /** Returns the offers that a draft answers, or undefined if they are not open in this world. */
-export function answeredBy(draft: Draft | undefined, world: World<MesosState>): OpenAnswer | undefined {
+export function findOfferForDraft(
+  draft: OfferAnswerDraft | undefined,
+  world: World<MesosState>,
+): OpenManualOffer | undefined {
   if (draft === undefined) return undefined
-  return openAnswers(world).find(({ framework, offers }) => framework === draft.framework && offers === draft.offers)
+  return findOpenManualOffers(world).find(
+    ({ framework, offers }) => framework === draft.framework && offers === draft.offers,
+  )
 }
 
 /** Returns each agent's offered resources minus the placed tasks. These resources go back to the master. */
-export function leftOf({ offered, waiting }: OpenAnswer, places: Draft['places']): Map<string, Resources> {
+export function getRemainingResources(
+  { offered, waiting }: OpenManualOffer,
+  placements: OfferAnswerDraft['places'],
+): Map<string, Resources> {
   const left = new Map(offered)
   for (const [name, task] of waiting) {
-    const agent = places[name]
+    const agent = placements[name]
     if (agent !== undefined) left.set(agent, subtractResources(left.get(agent) ?? NO_RESOURCES, task))
   }
   return left
 }
 
 /** The effect of placing a task on an agent, given the tasks that are already placed. */
-export interface Effect {
+export interface TaskPlacementEffect {
   readonly isPossible: boolean
   /** The agent's remaining resources after the placement, or before it if the task does not fit. */
   readonly left: Resources
@@ -74,47 +84,56 @@ export interface Effect {
   readonly others: readonly string[]
 }
 
-export function effectOf(answer: OpenAnswer, places: Draft['places'], name: string, agent: string): Effect {
-  const { [name]: _, ...others } = places
-  const before = leftOf(answer, others)
-  const task = taskOf(answer, name)
-  const room = before.get(agent) ?? NO_RESOURCES
-  const isPossible = resourcesFit(task, room)
-  const left = isPossible ? subtractResources(room, task) : room
+export function previewTaskPlacement(
+  answer: OpenManualOffer,
+  placements: OfferAnswerDraft['places'],
+  name: string,
+  agent: string,
+): TaskPlacementEffect {
+  const { [name]: _, ...others } = placements
+  const before = getRemainingResources(answer, others)
+  const task = getWaitingTask(answer, name)
+  const available = before.get(agent) ?? NO_RESOURCES
+  const isPossible = resourcesFit(task, available)
+  const left = isPossible ? subtractResources(available, task) : available
   const after = new Map(before).set(agent, left)
-  const open = answer.waiting.filter(([one]) => one !== name && others[one] === undefined)
+  const unplaced = answer.waiting.filter(([one]) => one !== name && others[one] === undefined)
   return {
     isPossible,
     left,
     spent: isPossible
       ? resourceKindsOf(task).filter((kind) => resourceAmount(task, kind) > 0 && resourceAmount(left, kind) === 0)
       : [],
-    stranded: open
-      .filter(([, one]) => agentsFor(one, before).length > 0 && agentsFor(one, after).length === 0)
+    stranded: unplaced
+      .filter(([, one]) => findAgentsThatFit(one, before).length > 0 && findAgentsThatFit(one, after).length === 0)
       .map(([one]) => one),
-    others: agentsFor(task, before).filter((one) => one !== agent),
+    others: findAgentsThatFit(task, before).filter((one) => one !== agent),
   }
 }
 
-export const taskOf = ({ waiting }: OpenAnswer, name: string): FrameworkTask =>
+export const getWaitingTask = ({ waiting }: OpenManualOffer, name: string): FrameworkTask =>
   (waiting.find(([one]) => one === name) as (typeof waiting)[number])[1]
 
-export function agentsFor(task: Resources, left: ReadonlyMap<string, Resources>): string[] {
-  return [...left].flatMap(([agent, room]) => (resourcesFit(task, room) ? [agent] : []))
+export function findAgentsThatFit(task: Resources, left: ReadonlyMap<string, Resources>): string[] {
+  return [...left].flatMap(([agent, available]) => (resourcesFit(task, available) ? [agent] : []))
 }
 
 /** Places the remaining tasks greedily, keeping the user's placements. */
-export function placeTheRest(answer: OpenAnswer, places: Draft['places'], state: FrameworkState): Draft['places'] {
-  const parts = [...leftOf(answer, places)].map(([agent, room]) => ({ agent, ...room }))
-  const queue = state.queue.filter((name) => places[name] === undefined)
+export function placeRemainingTasks(
+  answer: OpenManualOffer,
+  placements: OfferAnswerDraft['places'],
+  state: FrameworkState,
+): OfferAnswerDraft['places'] {
+  const parts = [...getRemainingResources(answer, placements)].map(([agent, available]) => ({ agent, ...available }))
+  const queue = state.queue.filter((name) => placements[name] === undefined)
   const { launches } = planLaunches({ ...state, queue, policy: 'greedy', tasksPerOffer: null }, parts)
-  return { ...places, ...Object.fromEntries(launches.map(({ task, agent }) => [task, agent])) }
+  return { ...placements, ...Object.fromEntries(launches.map(({ task, agent }) => [task, agent])) }
 }
 
 /** Converts the draft to a scenario action: `accept` with its launches, or `decline` if no task is placed. */
-export function actionOf(answer: OpenAnswer, { places, refuse_s }: Draft): ScenarioAction {
+export function offerDraftToAction(answer: OpenManualOffer, { places, refuse_s }: OfferAnswerDraft): ScenarioAction {
   const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
   return launches.length === 0
-    ? { ...refusalOf(answer), refuse_s }
+    ? { ...createDeclineAction(answer), refuse_s }
     : { do: 'accept', framework: answer.framework, launches, refuse_s }
 }

@@ -3,13 +3,13 @@ import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkState, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
-import { identitiesOf, taskLabel } from '../identity.ts'
-import { castOf } from '../picture/cast.ts'
-import { counted } from '../words.ts'
-import { agentsFor, type Draft } from './draft.ts'
+import { formatMesosTaskLabel, getActiveFrameworkStyles } from '../identity.ts'
+import { getMesosParticipants } from '../picture/cast.ts'
+import { formatMesosCount } from '../words.ts'
+import { findAgentsThatFit, type OfferAnswerDraft } from './draft.ts'
 
 /** One condition of a good answer to an offer, with feedback on the user's placement. */
-export interface GoalPart {
+export interface PlacementGoalPart {
   readonly id: 'launch' | 'locality' | 'room'
   readonly label: string
   readonly status: InvariantStatus
@@ -30,42 +30,46 @@ const tasksOf = (world: World<MesosState>, framework: string) => (world.state(fr
  * Checks the tasks that a framework has launched together with those in the user's draft. A condition that does not
  * apply to the cluster is left out.
  */
-export function checkGoal(world: World<MesosState>, framework: string, places: Draft['places']): GoalPart[] {
-  const identity = identitiesOf(world).get(framework)
+export function checkPlacementGoal(
+  world: World<MesosState>,
+  framework: string,
+  placements: OfferAnswerDraft['places'],
+): PlacementGoalPart[] {
+  const style = getActiveFrameworkStyles(world).get(framework)
   const tasks = Object.entries(tasksOf(world, framework)).map(([name, task]) => ({
-    label: taskLabel(identity, name, task.job),
+    label: formatMesosTaskLabel(style, name, task.job),
     task,
-    agent: task.state === 'waiting' ? places[name] : (task.agent ?? undefined),
-    isDrafted: places[name] !== undefined,
+    agent: task.state === 'waiting' ? placements[name] : (task.agent ?? undefined),
+    isDrafted: placements[name] !== undefined,
   }))
   if (tasks.length === 0) return []
-  return [checkLaunches(tasks), checkLocality(tasks), checkRoom(world, framework, tasks)].filter(
+  return [checkLaunches(tasks), checkLocality(tasks), checkSpaceForOthers(world, framework, tasks)].filter(
     (part) => part !== undefined,
   )
 }
 
-export const isGoalMet = (parts: readonly GoalPart[]): boolean =>
+export const isPlacementGoalMet = (parts: readonly PlacementGoalPart[]): boolean =>
   parts.length > 0 && parts.every(({ status }) => status === 'holds')
 
 /** One sentence about the first mistake or about success; undefined while neither is certain. */
-export function formatFeedback(parts: readonly GoalPart[]): string | undefined {
-  if (isGoalMet(parts)) return 'This answer meets the goal.'
+export function formatPlacementFeedback(parts: readonly PlacementGoalPart[]): string | undefined {
+  if (isPlacementGoalMet(parts)) return 'This answer meets the goal.'
   return parts.find(({ status }) => status === 'violated')?.feedback
 }
 
 const countPlaced = (tasks: readonly PlacedTask[]) => tasks.filter(({ agent }) => agent !== undefined).length
 const statusOfProgress = (tasks: readonly PlacedTask[]) => (countPlaced(tasks) === tasks.length ? 'holds' : 'pending')
 
-function checkLaunches(tasks: readonly PlacedTask[]): GoalPart {
+function checkLaunches(tasks: readonly PlacedTask[]): PlacementGoalPart {
   return {
     id: 'launch',
     label: 'Place all your tasks',
     status: statusOfProgress(tasks),
-    feedback: `You have placed ${countPlaced(tasks)} of ${counted(tasks.length, 'task')}.`,
+    feedback: `You have placed ${countPlaced(tasks)} of ${formatMesosCount(tasks.length, 'task')}.`,
   }
 }
 
-function checkLocality(tasks: readonly PlacedTask[]): GoalPart | undefined {
+function checkLocality(tasks: readonly PlacedTask[]): PlacementGoalPart | undefined {
   const readers = tasks.filter(({ task }) => task.prefers.length > 0)
   if (readers.length === 0) return undefined
   const part = { id: 'locality', label: 'Run each task where its input is stored' } as const
@@ -76,20 +80,24 @@ function checkLocality(tasks: readonly PlacedTask[]): GoalPart | undefined {
       status: 'violated',
       feedback: `Agent ${remote.agent} does not store ${remote.label}’s input.`,
     }
-  const feedback = `Local input for ${countPlaced(readers)} of ${counted(readers.length, 'task')}.`
+  const feedback = `Local input for ${countPlaced(readers)} of ${formatMesosCount(readers.length, 'task')}.`
   return { ...part, status: statusOfProgress(readers), feedback }
 }
 
 /** Whether the next waiting task of another framework still fits on an agent. */
-function checkRoom(world: World<MesosState>, framework: string, tasks: readonly PlacedTask[]): GoalPart | undefined {
-  const { agents, frameworks } = castOf(world)
-  const [rival] = frameworks.flatMap((name) => {
+function checkSpaceForOthers(
+  world: World<MesosState>,
+  framework: string,
+  tasks: readonly PlacedTask[],
+): PlacementGoalPart | undefined {
+  const { agents, frameworks } = getMesosParticipants(world)
+  const [competitor] = frameworks.flatMap((name) => {
     const next = Object.values(tasksOf(world, name)).find(
       (task) => task.state === 'waiting' && agents.some(({ total }) => resourcesFit(task, total)),
     )
     return name === framework || next === undefined ? [] : [{ name, next }]
   })
-  if (rival === undefined) return undefined
+  if (competitor === undefined) return undefined
   const running = frameworks
     .flatMap((name) => Object.values(tasksOf(world, name)))
     .filter(({ state }) => state === 'staging' || state === 'running')
@@ -99,13 +107,13 @@ function checkRoom(world: World<MesosState>, framework: string, tasks: readonly 
     const free = left.get(task.agent ?? '')
     if (task.agent && free !== undefined) left.set(task.agent, subtractResources(free, task))
   }
-  const roomy = agentsFor(rival.next, left)
-  const part = { id: 'room', label: `Leave ${formatResources(rival.next)} for ${rival.name}’s task` } as const
-  return roomy.length === 0
-    ? { ...part, status: 'violated', feedback: `${rival.name}’s task fits on no agent and must wait.` }
+  const fittingAgents = findAgentsThatFit(competitor.next, left)
+  const part = { id: 'room', label: `Leave ${formatResources(competitor.next)} for ${competitor.name}’s task` } as const
+  return fittingAgents.length === 0
+    ? { ...part, status: 'violated', feedback: `${competitor.name}’s task fits on no agent and must wait.` }
     : {
         ...part,
         status: statusOfProgress(tasks),
-        feedback: `${rival.name}’s task fits on ${formatShortList(roomy)}.`,
+        feedback: `${competitor.name}’s task fits on ${formatShortList(fittingAgents)}.`,
       }
 }

@@ -1,13 +1,19 @@
 import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
-import type { OpenAnswer } from '../picture/answers.ts'
-import { agentsFor, type Draft, effectOf, leftOf, taskOf } from './draft.ts'
+import type { OpenManualOffer } from '../picture/answers.ts'
+import {
+  findAgentsThatFit,
+  getRemainingResources,
+  getWaitingTask,
+  type OfferAnswerDraft,
+  previewTaskPlacement,
+} from './draft.ts'
 
 /** Returns the narration while the user composes an answer. It previews the effect of the next placement. */
-export function sentenceOf(
-  answer: OpenAnswer,
-  draft: Draft,
+export function narrateOfferDraft(
+  answer: OpenManualOffer,
+  draft: OfferAnswerDraft,
   labelOf: (task: string) => string,
   feedback?: string,
 ): Sentence {
@@ -24,23 +30,23 @@ export function sentenceOf(
       : say`${you} Place tasks on the offered agents. Resources that you do not use return to the master.`
   }
   const name = labelOf(held)
-  const task = taskOf(answer, held)
+  const task = getWaitingTask(answer, held)
   if (over === undefined) {
     const { [held]: _, ...others } = places
-    const agents = agentsFor(task, leftOf(answer, others))
+    const agents = findAgentsThatFit(task, getRemainingResources(answer, others))
     return agents.length === 0
       ? say`${you} ${name} needs ${formatResources(task)} and ${changeSegment('fits on none of the offered agents')}.`
       : say`${you} ${name} needs ${formatResources(task)} and fits on ${formatShortList(agents)}.`
   }
-  const { isPossible, left, spent, stranded, others } = effectOf(answer, places, held, over)
+  const { isPossible, left, spent, stranded, others } = previewTaskPlacement(answer, places, held, over)
   if (!isPossible)
     return say`${you} ${name} needs ${formatResources(task)}, but agent ${over} has only ${changeSegment(formatResources(left))} left.`
-  const takes =
+  const remainderText =
     spent.length === 0
       ? `that agent has ${formatResources(left)} left`
       : `that agent has no ${spent.map((kind) => RESOURCE_LABELS[kind]).join(' or ')} left`
-  if (stranded.length === 0) return say`${you} If you place ${name} on ${over}, ${takes}.`
+  if (stranded.length === 0) return say`${you} If you place ${name} on ${over}, ${remainderText}.`
   const verb = stranded.length === 1 ? 'fits' : 'fit'
-  const loss = say`${you} If you place ${name} on ${over}, ${takes}, and ${changeSegment(`${formatShortList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
+  const loss = say`${you} If you place ${name} on ${over}, ${remainderText}, and ${changeSegment(`${formatShortList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
   return others.length === 0 ? loss : say`${loss} You could use ${formatShortList(others)} instead.`
 }

@@ -1,8 +1,8 @@
 import { type PointerEvent, type RefObject, useRef, useState } from 'react'
-import { changeDraft } from './draft.ts'
+import { updateOfferAnswerDraft } from './draft.ts'
 
 /** The distance in pixels that the pointer must move before a press becomes a drag. */
-const SLACK = 6
+const DRAG_THRESHOLD = 6
 
 /**
  * Handles dragging tasks onto agents with mouse, pen or touch. The drop target is the element with `data-agent` under
@@ -10,14 +10,17 @@ const SLACK = 6
  *
  * @param dragImage The element inside the sheet that follows the pointer.
  */
-export function useCarry(hand: RefObject<HTMLElement | null>, put: (task: string, agent: string) => void) {
+export function useTaskDrag(
+  dragImage: RefObject<HTMLElement | null>,
+  placeTask: (task: string, agent: string) => void,
+) {
   const start = useRef<{ x: number; y: number }>(undefined)
   const moved = useRef(false)
   const [carried, setCarried] = useState<string>()
-  const follow = ({ clientX, clientY }: PointerEvent) => {
-    const sheet = hand.current?.parentElement?.getBoundingClientRect()
+  const moveDragImage = ({ clientX, clientY }: PointerEvent) => {
+    const sheet = dragImage.current?.parentElement?.getBoundingClientRect()
     if (sheet === undefined) return
-    hand.current?.style.setProperty('translate', `${clientX - sheet.left}px ${clientY - sheet.top}px`)
+    dragImage.current?.style.setProperty('translate', `${clientX - sheet.left}px ${clientY - sheet.top}px`)
   }
   const stop = () => {
     start.current = undefined
@@ -35,21 +38,21 @@ export function useCarry(hand: RefObject<HTMLElement | null>, put: (task: string
       const from = start.current
       if (from === undefined) return
       if (carried === undefined) {
-        if (Math.hypot(event.clientX - from.x, event.clientY - from.y) < SLACK) return
+        if (Math.hypot(event.clientX - from.x, event.clientY - from.y) < DRAG_THRESHOLD) return
         moved.current = true
         setCarried(task)
       }
-      follow(event)
-      changeDraft({ held: task, over: agentAt(event) })
+      moveDragImage(event)
+      updateOfferAnswerDraft({ held: task, over: agentAt(event) })
     },
     onPointerUp(event: PointerEvent<HTMLElement>) {
       const agent = carried === undefined ? undefined : agentAt(event)
-      if (agent !== undefined) put(task, agent)
-      else if (carried !== undefined) changeDraft({ held: undefined, over: undefined })
+      if (agent !== undefined) placeTask(task, agent)
+      else if (carried !== undefined) updateOfferAnswerDraft({ held: undefined, over: undefined })
       stop()
     },
     onPointerCancel() {
-      if (carried !== undefined) changeDraft({ held: undefined, over: undefined })
+      if (carried !== undefined) updateOfferAnswerDraft({ held: undefined, over: undefined })
       stop()
     },
     // Ignore the click event that ends a drag.

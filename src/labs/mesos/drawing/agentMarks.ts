@@ -20,12 +20,12 @@ import {
 } from '../../../protocols/mesos/state.ts'
 import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
 import type { PixelRect } from '../../../scene/geometry.ts'
-import { allIdentities, fillOf, type Identity, taskLabel } from '../identity.ts'
-import { type ExecutorMark, executorMarks } from './executors.ts'
-import type { AgentPlace, StageLayout } from './layout.ts'
+import { type FrameworkStyle, formatMesosTaskLabel, getAllFrameworkStyles, getFrameworkFill } from '../identity.ts'
+import { buildExecutorShapes, type ExecutorShape } from './executors.ts'
+import type { AgentLayout, MesosStageLayout } from './layout.ts'
 
 /** One segment of an agent's resource bar. Segments are stacked from the bottom. */
-export interface Segment {
+export interface ResourceBarSegment {
   readonly id: string
   readonly kind: 'task' | 'offered'
   readonly box: PixelRect
@@ -38,25 +38,25 @@ export interface Segment {
   readonly fresh: boolean
 }
 
-export interface BarMark {
+export interface ResourceBarShape {
   readonly kind: ResourceKind
   readonly box: PixelRect
-  readonly segments: readonly Segment[]
+  readonly segments: readonly ResourceBarSegment[]
   /** The label for the free amount. Undefined if it does not fit. */
   readonly free: { readonly text: string; readonly y: number } | undefined
 }
 
-export interface AgentMark {
+export interface AgentShape {
   readonly name: string
-  readonly place: AgentPlace
-  readonly bars: readonly BarMark[]
+  readonly place: AgentLayout
+  readonly bars: readonly ResourceBarShape[]
   /** `joining` if the agent is not active at the master, and `down` if it has crashed. */
   readonly status: 'member' | 'joining' | 'down'
   readonly active: boolean
   readonly selected: boolean
   /** Its capacity and status, shown if they fit. */
   readonly lines: readonly string[]
-  readonly executors: readonly ExecutorMark[]
+  readonly executors: readonly ExecutorShape[]
   /**
    * The name of the input that the agent stores for the tasks that prefer it. Shown before, while and after those tasks
    * run.
@@ -68,19 +68,19 @@ export interface AgentMark {
  * Returns the agents as the master's allocation state records them, with their tasks and offered resources. A crashed
  * agent keeps these until the master detects the crash.
  */
-export function agentMarks(
+export function buildAgentShapes(
   frame: Frame<unknown>,
   focus: FrameFocus,
-  layout: StageLayout,
-  identities: ReadonlyMap<string, Identity>,
+  layout: MesosStageLayout,
+  identities: ReadonlyMap<string, FrameworkStyle>,
   selected: Address | undefined,
   withFiles: boolean,
-): AgentMark[] {
+): AgentShape[] {
   const world = frame as World<MesosState>
   const master = leadingMasterState(world)
   const change = findFocusedChange(focus, mesosLeaderOf(world), 'agents')
   const before = (change?.before ?? master.agents) as MesosMasterState['agents']
-  const files = withFiles ? filesOf(world) : new Map<string, string>()
+  const files = withFiles ? getAgentInputFiles(world) : new Map<string, string>()
   const inFocus = new Set(focus.nodes)
   return layout.agents.map((place) => {
     const { name } = place
@@ -91,11 +91,13 @@ export function agentMarks(
       before[name]?.tasks.some((one) => isSameAttempt(one, task) && one.state === task.state) !== true
     const isUp = world.status(name) === 'up'
     const earlierExecutors = findFocusedChange(focus, name, 'executors')?.before ?? state.executors
-    const executors = isUp ? executorMarks(state, earlierExecutors as AgentState['executors'], identities) : []
+    const executors = isUp ? buildExecutorShapes(state, earlierExecutors as AgentState['executors'], identities) : []
     return {
       name,
       place,
-      bars: place.bars.map(({ kind, box }) => barOf(kind, box, state.total, entry, identities, layout, isFresh)),
+      bars: place.bars.map(({ kind, box }) =>
+        buildResourceBar(kind, box, state.total, entry, identities, layout, isFresh),
+      ),
       status: !isUp ? 'down' : entry === undefined ? 'joining' : 'member',
       active: inFocus.has(name),
       selected: name === selected,
@@ -107,35 +109,35 @@ export function agentMarks(
 }
 
 /** Builds the bar of one resource from the master's entry for an agent. */
-export function barOf(
+export function buildResourceBar(
   kind: ResourceKind,
   box: PixelRect,
   total: Resources,
   entry: AgentEntry | undefined,
-  identities: ReadonlyMap<string, Identity>,
-  layout: Pick<StageLayout, 'large' | 'zoom'>,
+  identities: ReadonlyMap<string, FrameworkStyle>,
+  layout: Pick<MesosStageLayout, 'large' | 'zoom'>,
   isFresh: (task: AllocatedTask) => boolean,
-): BarMark {
+): ResourceBarShape {
   if (entry === undefined) return { kind, box, segments: [], free: undefined }
   const perUnit = box.height / resourceAmount(total, kind)
-  const roomy = (height: number) => layout.large && height >= 17 * layout.zoom
-  let floor = box.y + box.height
+  const fitsLabel = (height: number) => layout.large && height >= 17 * layout.zoom
+  let bottom = box.y + box.height
   const stack = (amount: number): PixelRect => {
     const height = amount * perUnit
-    floor -= height
-    return { ...box, y: floor, height }
+    bottom -= height
+    return { ...box, y: bottom, height }
   }
   const segments = entry.tasks
     .filter((task) => resourceAmount(task, kind) > 0)
-    .map((task): Segment => {
-      const identity = identities.get(task.framework)
+    .map((task): ResourceBarSegment => {
+      const style = identities.get(task.framework)
       const place = stack(resourceAmount(task, kind))
       return {
         id: `${task.framework} ${task.task}`,
         kind: 'task',
         box: place,
-        fill: identity === undefined ? 'var(--band-b)' : fillOf(identity),
-        label: roomy(place.height) ? taskLabel(identity, task.task, task.job) : '',
+        fill: style === undefined ? 'var(--band-b)' : getFrameworkFill(style),
+        label: fitsLabel(place.height) ? formatMesosTaskLabel(style, task.task, task.job) : '',
         staging: task.state === 'staging',
         fresh: isFresh(task),
       }
@@ -144,7 +146,7 @@ export function barOf(
   if (offered > 0) {
     const place = stack(offered)
     // The label must fit inside the dashed outline.
-    const label = roomy(place.height - 5 * layout.zoom) ? String(offered) : ''
+    const label = fitsLabel(place.height - 5 * layout.zoom) ? String(offered) : ''
     segments.push({
       id: 'offered',
       kind: 'offered',
@@ -161,7 +163,7 @@ export function barOf(
     kind,
     box,
     segments,
-    free: roomy(height) && free > 0 ? { text: String(free), y: box.y + height / 2 } : undefined,
+    free: fitsLabel(height) && free > 0 ? { text: String(free), y: box.y + height / 2 } : undefined,
   }
 }
 
@@ -175,9 +177,9 @@ function formatStatus(entry: AgentEntry | undefined, isUp: boolean): string {
  * Maps each agent to the input files on its disk, named after the jobs that read them. Files remain after their tasks
  * and frameworks are gone.
  */
-export function filesOf(world: World<MesosState>): Map<string, string> {
+export function getAgentInputFiles(world: World<MesosState>): Map<string, string> {
   const jobs = new Map<string, Set<string>>()
-  for (const framework of allIdentities(world).keys()) {
+  for (const framework of getAllFrameworkStyles(world).keys()) {
     for (const { prefers, job } of Object.values((world.state(framework) as FrameworkState).tasks)) {
       for (const agent of prefers) {
         const known = jobs.get(agent) ?? new Set()

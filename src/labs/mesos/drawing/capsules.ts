@@ -7,19 +7,19 @@ import type { MesosState } from '../../../protocols/mesos/state.ts'
 import { type BezierCurve, lerp, type PixelRect, type Point } from '../../../scene/geometry.ts'
 import { byMessageImportance, type MessageAppearance, visibleMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
-import { cellBox } from '../agents/grid.ts'
-import { cut, shortLabel } from '../words.ts'
-import type { StageLayout } from './layout.ts'
+import { getAgentCellBox } from '../agents/grid.ts'
+import { formatShortMesosMessage, truncateMesosLabel } from '../words.ts'
+import type { MesosStageLayout } from './layout.ts'
 
 /** Sizes in pixels before zoom: a capsule's character width, padding and height, and a dot's diameter. */
 const CAPSULE = { character: 9.05, padding: 22, height: 28, dot: 12 } as const
 /** The positions along its path, from 0 to 1, at which a capsule or a dot may wait. The first free position is used. */
-const RESTS = { capsule: [0.5, 0.7, 0.3, 0.8, 0.2], dot: [0.5, 0.86, 0.14, 0.72, 0.28] } as const
+const REST_POSITIONS = { capsule: [0.5, 0.7, 0.3, 0.8, 0.2], dot: [0.5, 0.86, 0.14, 0.72, 0.28] } as const
 /** A dot can move sideways when a capsule blocks its path: by `step` pixels at a time, at most `most` times. */
-const ASIDE = { step: 16, most: 8 } as const
+const SIDE_OFFSET = { step: 16, most: 8 } as const
 
 /** Messages whose arrival is a background event. */
-const QUIET = new Set<MesosMessage['kind']>([
+const ROUTINE_MESSAGES = new Set<MesosMessage['kind']>([
   'report',
   'agentRegistered',
   'frameworkRegistered',
@@ -30,7 +30,7 @@ const QUIET = new Set<MesosMessage['kind']>([
   'registry',
 ])
 
-interface OnLeg {
+interface RoutedMessage {
   readonly record: MessageRecord
   readonly look: MessageAppearance
   readonly leg: BezierCurve
@@ -39,7 +39,7 @@ interface OnLeg {
 }
 
 /** The maximum number of characters in a capsule. The message list next to the figure shows the full label. */
-const LONGEST = { wide: 20, narrow: 14 } as const
+const MAX_LABEL_LENGTH = { wide: 20, narrow: 14 } as const
 
 /** More arrows than these would hide the agents of a large cluster. */
 const MAX_AGENT_MESSAGES = 12
@@ -49,7 +49,7 @@ function involvesAgent({ from, to }: MessageRecord, frame: Frame<unknown>): bool
 }
 
 /** The number of messages in flight to and from agents, if there are too many to draw; otherwise 0. */
-export function countBurst(frame: Frame<unknown>, layout: StageLayout): number {
+export function countUndrawnMessages(frame: Frame<unknown>, layout: MesosStageLayout): number {
   const count = layout.large ? 0 : frame.inFlight.filter((record) => involvesAgent(record, frame)).length
   return count > MAX_AGENT_MESSAGES ? count : 0
 }
@@ -60,131 +60,145 @@ export function countBurst(frame: Frame<unknown>, layout: StageLayout): number {
  *
  * @param offerCards The messages that are drawn as offer cards.
  */
-export function capsules(
+export function layOutMesosMessages(
   frame: Frame<unknown>,
-  layout: StageLayout,
-  tickets: ReadonlySet<MessageId | undefined>,
+  layout: MesosStageLayout,
+  offerCards: ReadonlySet<MessageId | undefined>,
 ): DrawnMessage[] {
   const shown = visibleMessages(frame)
   const isBurst =
     !layout.large &&
     shown.filter(({ record, look }) => look.tone !== 'waiting' && involvesAgent(record, frame)).length >
       MAX_AGENT_MESSAGES
-  const all = shown.flatMap(({ record, look }): OnLeg[] => {
+  const all = shown.flatMap(({ record, look }): RoutedMessage[] => {
     // Thousands of agents send thousands of messages, so the agent map shows only the messages of the current step.
     const isHidden =
-      tickets.has(record.id) ||
+      offerCards.has(record.id) ||
       (layout.map !== undefined && look.tone === 'waiting') ||
       (isBurst && involvesAgent(record, frame))
-    const leg = isHidden ? undefined : legOf(record.from, record.to, layout)
+    const leg = isHidden ? undefined : getMessagePath(record.from, record.to, layout)
     if (leg === undefined) return []
-    const label = cut(shortLabel(record.message as MesosMessage), LONGEST[layout.narrow ? 'narrow' : 'wide'])
+    const label = truncateMesosLabel(
+      formatShortMesosMessage(record.message as MesosMessage),
+      MAX_LABEL_LENGTH[layout.narrow ? 'narrow' : 'wide'],
+    )
     return [{ record, look, leg, label, width: (label.length * CAPSULE.character + CAPSULE.padding) * layout.zoom }]
   })
   const taken: PixelRect[] = []
-  const places = new Map<MessageId, Place>()
+  const positions = new Map<MessageId, RestPosition>()
   const small = new Set<MessageId>()
-  const walls = [...layout.frameworks.values(), layout.master]
+  const obstacles = [...layout.frameworks.values(), layout.master]
   for (const { record, look, leg, width } of all) {
     // A framework that is still registering must not distract from an offer.
     const isMinor =
-      tickets.size > 0 && look.tone !== 'told' && (record.message as MesosMessage).kind === 'registerFramework'
+      offerCards.size > 0 && look.tone !== 'told' && (record.message as MesosMessage).kind === 'registerFramework'
     const size = { width, height: CAPSULE.height * layout.zoom }
     const isShort = Math.abs(leg.to.y - leg.from.y) < size.height + 4
-    const place =
-      layout.large && !isQuiet(record) && !isMinor
-        ? freePlace([leg], size, isShort ? [0.5] : RESTS.capsule, isShort ? taken : [...taken, ...walls])
+    const position =
+      layout.large && !isRoutine(record) && !isMinor
+        ? findFreePosition(
+            [leg],
+            size,
+            isShort ? [0.5] : REST_POSITIONS.capsule,
+            isShort ? taken : [...taken, ...obstacles],
+          )
         : undefined
-    if (place === undefined) small.add(record.id)
+    if (position === undefined) small.add(record.id)
     else {
-      places.set(record.id, place)
-      taken.push(place.box)
+      positions.set(record.id, position)
+      taken.push(position.box)
     }
   }
   const dot = { width: CAPSULE.dot * layout.zoom, height: CAPSULE.dot * layout.zoom }
   for (const { record, leg } of all) {
     if (!small.has(record.id)) continue
-    const place = freePlace(waysAside(record, leg, layout), dot, RESTS.dot, taken) ?? placeAt(leg, dot, 0.5)
-    places.set(record.id, place)
-    taken.push(place.box)
+    const position =
+      findFreePosition(getOffsetPaths(record, leg, layout), dot, REST_POSITIONS.dot, taken) ??
+      restPositionAt(leg, dot, 0.5)
+    positions.set(record.id, position)
+    taken.push(position.box)
   }
   // Draw capsules above the paths of dots, and the narrated message on top.
-  const isLarge = ({ record }: OnLeg) => Number(!small.has(record.id))
+  const isLarge = ({ record }: RoutedMessage) => Number(!small.has(record.id))
   const ordered = all.toSorted((a, b) => isLarge(a) - isLarge(b) || byMessageImportance(b.look, a.look))
   return ordered.map(({ record, look, label, width }) => ({
     ...look,
     id: record.id,
     label,
-    curve: (places.get(record.id) as Place).curve,
-    rest: (places.get(record.id) as Place).rest,
+    curve: (positions.get(record.id) as RestPosition).curve,
+    rest: (positions.get(record.id) as RestPosition).rest,
     width,
     small: small.has(record.id),
   }))
 }
 
-function isQuiet(record: MessageRecord): boolean {
+function isRoutine(record: MessageRecord): boolean {
   const message = record.message as MesosMessage
-  return QUIET.has(message.kind) || (message.kind === 'statusUpdate' && message.update.state === 'running')
+  return ROUTINE_MESSAGES.has(message.kind) || (message.kind === 'statusUpdate' && message.update.state === 'running')
 }
 
 /** Where a message waits between steps: its path, its position along that path, and the box that it covers. */
-interface Place {
+interface RestPosition {
   readonly curve: BezierCurve
   readonly rest: number
   readonly box: PixelRect
 }
 
-function placeAt(curve: BezierCurve, { width, height }: Pick<PixelRect, 'width' | 'height'>, rest: number): Place {
+function restPositionAt(
+  curve: BezierCurve,
+  { width, height }: Pick<PixelRect, 'width' | 'height'>,
+  rest: number,
+): RestPosition {
   const at = lerp(curve.from, curve.to, rest)
   const box = { x: at.x - width / 2 - 2, y: at.y - height / 2 - 1, width: width + 4, height: height + 2 }
   return { curve, rest, box }
 }
 
 /** Returns the first position, trying the paths in order, that overlaps nothing. Returns undefined if there is none. */
-function freePlace(
-  ways: readonly BezierCurve[],
+function findFreePosition(
+  paths: readonly BezierCurve[],
   size: Pick<PixelRect, 'width' | 'height'>,
   rests: readonly number[],
   taken: readonly PixelRect[],
-): Place | undefined {
-  for (const way of ways) {
+): RestPosition | undefined {
+  for (const path of paths) {
     for (const rest of rests) {
-      const place = placeAt(way, size, rest)
-      if (taken.every((other) => !overlaps(place.box, other))) return place
+      const position = restPositionAt(path, size, rest)
+      if (taken.every((other) => !overlaps(position.box, other))) return position
     }
   }
   return undefined
 }
 
 /** Returns a message's own path, followed by offset paths between the same two nodes. */
-function waysAside({ from, to }: MessageRecord, leg: BezierCurve, layout: StageLayout): BezierCurve[] {
-  const ways = [leg]
-  for (let i = 1; i <= ASIDE.most; i++) {
+function getOffsetPaths({ from, to }: MessageRecord, leg: BezierCurve, layout: MesosStageLayout): BezierCurve[] {
+  const paths = [leg]
+  for (let i = 1; i <= SIDE_OFFSET.most; i++) {
     for (const side of [1, -1]) {
-      const way = legOf(from, to, layout, side * i * ASIDE.step * layout.zoom)
-      if (way !== undefined) ways.push(way)
+      const path = getMessagePath(from, to, layout, side * i * SIDE_OFFSET.step * layout.zoom)
+      if (path !== undefined) paths.push(path)
     }
   }
-  return ways
+  return paths
 }
 
 const overlaps = (a: PixelRect, b: PixelRect) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
 /** Returns the straight path between the master and a framework or an agent, shifted sideways by `offset` pixels. */
-function legOf(from: Address, to: Address, layout: StageLayout, aside = 0): BezierCurve | undefined {
-  const toMaster = endsOf(String(from), layout, aside)
-  const ends = toMaster ?? endsOf(String(to), layout, aside)
+function getMessagePath(from: Address, to: Address, layout: MesosStageLayout, offset = 0): BezierCurve | undefined {
+  const toMaster = getEndpoints(String(from), layout, offset)
+  const ends = toMaster ?? getEndpoints(String(to), layout, offset)
   if (ends === undefined) return undefined
   const isDown = toMaster === undefined
   const [start, end] = isDown ? [ends.master, ends.other] : [ends.other, ends.master]
   return { from: start, control: lerp(start, end, 0.5), to: end }
 }
 
-function endsOf(
+function getEndpoints(
   name: string,
-  { frameworks, agents, map, master, zoom }: StageLayout,
-  aside: number,
+  { frameworks, agents, map, master, zoom }: MesosStageLayout,
+  offset: number,
 ): { master: Point; other: Point } | undefined {
   const box = frameworks.get(name)
   const inside = (x: number) => Math.max(master.x + 36 * zoom, Math.min(master.x + master.width - 36 * zoom, x))
@@ -194,22 +208,22 @@ function endsOf(
     const above = (x: number) => Math.max(box.x + 24 * zoom, Math.min(box.x + box.width - 24 * zoom, x))
     const x = above(inside(middle))
     return {
-      master: { x: inside(x + aside), y: master.y },
-      other: { x: above(x + aside), y: box.y + box.height },
+      master: { x: inside(x + offset), y: master.y },
+      other: { x: above(x + offset), y: box.y + box.height },
     }
   }
   const square = map?.indexOf.get(name)
   if (map !== undefined && square !== undefined) {
-    const { x, y, width } = cellBox(map.grid, square)
+    const { x, y, width } = getAgentCellBox(map.grid, square)
     const middle = x + width / 2
     return { master: { x: inside(middle), y: master.y + master.height }, other: { x: middle, y } }
   }
   const agent = agents.find((one) => one.name === name)
   if (agent === undefined) return undefined
   const { frame, port } = agent
-  const x = Math.max(frame.x, Math.min(frame.x + frame.width, port.x + aside))
+  const x = Math.max(frame.x, Math.min(frame.x + frame.width, port.x + offset))
   return {
-    master: { x: inside(port.x + aside), y: master.y + master.height },
+    master: { x: inside(port.x + offset), y: master.y + master.height },
     other: { x, y: port.y },
   }
 }

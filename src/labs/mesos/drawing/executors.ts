@@ -1,9 +1,9 @@
 import { formatResourceAmounts } from '../../../protocols/mesos/resources.ts'
 import type { AgentState } from '../../../protocols/mesos/state.ts'
-import { fillOf, type Identity, taskLabel } from '../identity.ts'
+import { type FrameworkStyle, formatMesosTaskLabel, getFrameworkFill } from '../identity.ts'
 
 /** The process that runs one framework's tasks on an agent. */
-export interface ExecutorMark {
+export interface ExecutorShape {
   readonly framework: string
   readonly letters: string
   readonly fill: string
@@ -14,20 +14,20 @@ export interface ExecutorMark {
 }
 
 /** @param before the agent's executors before the last step. */
-export function executorMarks(
+export function buildExecutorShapes(
   agent: AgentState,
   before: AgentState['executors'],
-  identities: ReadonlyMap<string, Identity>,
-): ExecutorMark[] {
+  identities: ReadonlyMap<string, FrameworkStyle>,
+): ExecutorShape[] {
   return Object.keys(agent.executors).map((framework) => {
-    const identity = identities.get(framework)
+    const style = identities.get(framework)
     const own = agent.tasks.filter((task) => task.framework === framework)
-    const labels = own.map(({ task, job }) => taskLabel(identity, task, job)).join(', ')
+    const labels = own.map(({ task, job }) => formatMesosTaskLabel(style, task, job)).join(', ')
     const [only] = own.length === 1 ? own : []
     return {
       framework,
-      letters: identity?.letters ?? framework.slice(0, 1),
-      fill: identity === undefined ? 'var(--band-b)' : fillOf(identity),
+      letters: style?.letters ?? framework.slice(0, 1),
+      fill: style === undefined ? 'var(--band-b)' : getFrameworkFill(style),
       tasks: only?.job === null ? `${labels}: ${formatResourceAmounts(only)}` : labels || 'idle',
       isNew: before[framework] === undefined,
     }

@@ -7,10 +7,10 @@ import {
 } from '../../../protocols/mesos/resources.ts'
 import type { PixelRect } from '../../../scene/geometry.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import { type AgentGrid, gridOf } from '../agents/grid.ts'
+import { type AgentGrid, layOutAgentGrid } from '../agents/grid.ts'
 
 /** The position of an agent's resource bars and of the text next to or below them. */
-export interface AgentPlace {
+export interface AgentLayout {
   readonly name: string
   /** One bar for each resource that the agent has. */
   readonly bars: readonly { readonly kind: ResourceKind; readonly box: PixelRect }[]
@@ -28,7 +28,7 @@ export interface AgentPlace {
   readonly tagsAt?: { readonly x: number; readonly y: number } | undefined
 }
 
-export interface StageLayout {
+export interface MesosStageLayout {
   readonly frameworks: ReadonlyMap<string, PixelRect>
   readonly master: PixelRect
   /** The number of frameworks that the master's box lists. */
@@ -37,9 +37,9 @@ export interface StageLayout {
   readonly ticket: PixelRect
   /** The number of rows on an offer card. */
   readonly ticketRows: number
-  readonly agents: readonly AgentPlace[]
+  readonly agents: readonly AgentLayout[]
   /** The grid of squares that replaces `agents` when there are too many agents to draw as named bars. */
-  readonly map: AgentSquares | undefined
+  readonly map: AgentMapLayout | undefined
   /** The box of the dominant share table, which fits only next to a single agent. */
   readonly shareTable: PixelRect | undefined
   /** Whether the agents' bars are large and labeled. */
@@ -52,52 +52,57 @@ export interface StageLayout {
 }
 
 /** The grid of the agent map, with the agent that each square represents. */
-export interface AgentSquares {
+export interface AgentMapLayout {
   readonly grid: AgentGrid
   readonly names: readonly string[]
   readonly indexOf: ReadonlyMap<string, number>
 }
 
 /** The maximum number of agents that are drawn with large bars. */
-export const LARGE = 6
+export const MAX_LARGE_AGENTS = 6
 /** With more frameworks, their boxes are small and wrap into `MAX_FRAMEWORK_ROWS` rows. */
-const FEW_FRAMEWORKS = 8
-const MOST_ROWS = 2
+const MAX_LARGE_FRAMEWORKS = 8
+const MAX_FRAMEWORK_ROWS = 2
 /** A stage narrower than this uses the phone layout. */
-const NARROW = 560
+const NARROW_WIDTH = 560
 /** The number of rows on a large and a small offer card. If an offer has more agents, the last row shows a count. */
-const TICKET_ROWS = { large: 4, small: 3 } as const
+const OFFER_CARD_ROWS = { large: 4, small: 3 } as const
 
-export interface Cast {
+export interface MesosParticipants {
   readonly frameworks: readonly string[]
   readonly agents: readonly { readonly name: string; readonly total: Resources }[]
 }
 
 /** Lays out the stage: the frameworks at the top, the master below them, and the agents at the bottom. */
-export function layOut(cast: Cast, size: ElementSize, zoom: number, below: number): StageLayout {
-  const narrow = size.width < NARROW
+export function layOutMesosStage(
+  participants: MesosParticipants,
+  size: ElementSize,
+  zoom: number,
+  bottomSpace: number,
+): MesosStageLayout {
+  const narrow = size.width < NARROW_WIDTH
   const side = narrow ? 14 : 32
   const width = size.width - 2 * side
-  const large = cast.agents.length <= LARGE
-  const crowded = !large || cast.frameworks.length > FEW_FRAMEWORKS
-  const low = crowded || size.height - below < 430 * zoom
-  const shelf = frameworkBoxes(cast.frameworks, { x: side, y: 6, width }, zoom, narrow || low)
-  const isSmallPhone = narrow && size.height - below < 300 * zoom
-  const gap = (isSmallPhone ? 20 : narrow || low ? 40 : 58) * zoom
-  const rows = Math.min(cast.frameworks.length, narrow || low ? 3 : 4)
-  const ticketRows = TICKET_ROWS[low || narrow ? 'small' : 'large']
-  const ticketHeight = (low || narrow ? 92 : 40 + 23 * ticketRows) * zoom
+  const large = participants.agents.length <= MAX_LARGE_AGENTS
+  const crowded = !large || participants.frameworks.length > MAX_LARGE_FRAMEWORKS
+  const isCompact = crowded || size.height - bottomSpace < 430 * zoom
+  const frameworkRow = layOutFrameworks(participants.frameworks, { x: side, y: 6, width }, zoom, narrow || isCompact)
+  const isSmallPhone = narrow && size.height - bottomSpace < 300 * zoom
+  const gap = (isSmallPhone ? 20 : narrow || isCompact ? 40 : 58) * zoom
+  const rows = Math.min(participants.frameworks.length, narrow || isCompact ? 3 : 4)
+  const ticketRows = OFFER_CARD_ROWS[isCompact || narrow ? 'small' : 'large']
+  const ticketHeight = (isCompact || narrow ? 92 : 40 + 23 * ticketRows) * zoom
   // The offer card next to the master needs space for its three columns.
   const share = narrow ? 0.52 : width < 700 * zoom ? 0.5 : 0.56
   const beside = (narrow ? 30 : width < 700 * zoom ? 40 : 70) * zoom
-  const masterHeight = Math.max(ticketHeight * 0.8, (46 + rows * (narrow || low ? 24 : 30)) * zoom)
+  const masterHeight = Math.max(ticketHeight * 0.8, (46 + rows * (narrow || isCompact ? 24 : 30)) * zoom)
   const master = {
     x: side,
-    y: shelf.bottom + gap,
+    y: frameworkRow.bottom + gap,
     width: Math.min(narrow ? width : 486 * zoom, width * share),
     height: masterHeight,
   }
-  const kinds = resourceKindsOf(sumResources(cast.agents.map(({ total }) => total)))
+  const kinds = resourceKindsOf(sumResources(participants.agents.map(({ total }) => total)))
   const ticketWidth = Math.min((252 + 66 * (kinds.length - 2)) * zoom, width - master.width - beside)
   const ticket = {
     x: narrow ? size.width - side - ticketWidth : master.x + master.width + beside,
@@ -107,22 +112,22 @@ export function layOut(cast: Cast, size: ElementSize, zoom: number, below: numbe
   }
   const top =
     Math.max(master.y + masterHeight, ticket.y + ticketHeight) +
-    (isSmallPhone ? 20 : narrow ? 30 : low ? 28 : 62) * zoom
-  const area = { x: side, y: top, width, height: size.height - below - top }
-  const small = large ? undefined : smallAgents(cast.agents, area, zoom)
-  const shareTable = shareTableBox(cast, kinds.length, area, zoom)
+    (isSmallPhone ? 20 : narrow ? 30 : isCompact ? 28 : 62) * zoom
+  const area = { x: side, y: top, width, height: size.height - bottomSpace - top }
+  const small = large ? undefined : layOutSmallAgents(participants.agents, area, zoom)
+  const shareTable = shareTableBox(participants, kinds.length, area, zoom)
   const agentArea = shareTable === undefined ? area : { ...area, width: shareTable.x - area.x }
   return {
-    frameworks: shelf.boxes,
+    frameworks: frameworkRow.boxes,
     master,
     rows,
     ticket,
     ticketRows,
-    agents: large ? largeAgents(cast.agents, agentArea, zoom, narrow ? 'narrow' : 'wide') : (small ?? []),
-    map: large || small !== undefined ? undefined : squares(cast.agents, area, zoom),
+    agents: large ? layOutLargeAgents(participants.agents, agentArea, zoom, narrow ? 'narrow' : 'wide') : (small ?? []),
+    map: large || small !== undefined ? undefined : layOutAgentMap(participants.agents, area, zoom),
     shareTable,
     large,
-    wordy: shelf.wordy,
+    wordy: frameworkRow.wordy,
     narrow,
     zoom,
   }
@@ -139,7 +144,7 @@ const SHARE_TABLE = {
 } as const
 
 function shareTableBox(
-  { agents, frameworks }: Cast,
+  { agents, frameworks }: MesosParticipants,
   kinds: number,
   area: PixelRect,
   zoom: number,
@@ -147,26 +152,26 @@ function shareTableBox(
   const { agent, wideAgent, minWidth, maxWidth, header, minRow } = SHARE_TABLE
   const offset = (kinds > 2 ? wideAgent : agent) * zoom
   const width = Math.min(maxWidth * zoom, area.width - offset)
-  const hasRoom = width >= minWidth * zoom && area.height >= (header + minRow * frameworks.length) * zoom
-  return agents.length === 1 && frameworks.length > 1 && hasRoom ? { ...area, x: area.x + offset, width } : undefined
+  const fits = width >= minWidth * zoom && area.height >= (header + minRow * frameworks.length) * zoom
+  return agents.length === 1 && frameworks.length > 1 && fits ? { ...area, x: area.x + offset, width } : undefined
 }
 
-interface Shelf {
+interface FrameworkRowLayout {
   readonly boxes: ReadonlyMap<string, PixelRect>
   readonly bottom: number
   readonly wordy: boolean
 }
 
-function frameworkBoxes(
+function layOutFrameworks(
   names: readonly string[],
   { x, y, width }: Omit<PixelRect, 'height'>,
   zoom: number,
   tight: boolean,
-): Shelf {
-  const many = names.length > FEW_FRAMEWORKS
+): FrameworkRowLayout {
+  const many = names.length > MAX_LARGE_FRAMEWORKS
   const gap = (many ? 6 : tight ? 10 : 24) * zoom
   const fitting = Math.floor((width + gap) / (96 * zoom + gap))
-  const perRow = Math.max(1, many ? Math.ceil(names.length / MOST_ROWS) : Math.min(names.length, fitting))
+  const perRow = Math.max(1, many ? Math.ceil(names.length / MAX_FRAMEWORK_ROWS) : Math.min(names.length, fitting))
   const boxWidth = Math.min(354 * zoom, (width - gap * (perRow - 1)) / perRow)
   // Put two boxes at opposite ends, so that the messages of one framework do not pass between the other and the master.
   const step = names.length === 2 ? width - boxWidth : boxWidth + gap
@@ -189,23 +194,23 @@ function frameworkBoxes(
 }
 
 /** The minimum column width for text next to an agent's bars. Below `roomy`, the spacing is tighter. */
-const BESIDE = { tight: 215, roomy: 250 } as const
+const SIDE_TEXT_MIN_WIDTH = { tight: 215, roomy: 250 } as const
 
 /** The height needed for the name, the capacity and three executors next to an agent's bars. */
-const WORDS_HEIGHT = 156
+const SIDE_TEXT_HEIGHT = 156
 
 /** Lays out agents with bars to scale. For each resource, the agent with the largest amount gets the full height. */
-export function largeAgents(
-  agents: Cast['agents'],
+export function layOutLargeAgents(
+  agents: MesosParticipants['agents'],
   area: PixelRect,
   zoom: number,
   captions: 'wide' | 'narrow' | 'none',
-): AgentPlace[] {
+): AgentLayout[] {
   const column = area.width / Math.max(1, agents.length)
   const kinds = resourceKindsOf(sumResources(agents.map(({ total }) => total)))
   const gaps = kinds.length - 1
-  const beside = captions !== 'none' && column >= BESIDE.tight * zoom
-  const isTight = column < BESIDE.roomy * zoom
+  const beside = captions !== 'none' && column >= SIDE_TEXT_MIN_WIDTH.tight * zoom
+  const isTight = column < SIDE_TEXT_MIN_WIDTH.roomy * zoom
   const between = (!beside ? 8 : isTight ? 10 : 15) * zoom
   const apart = beside ? (isTight ? 132 : 150) * zoom : captions === 'none' ? 24 : 14
   const bar = Math.min((kinds.length > 2 ? 44 : 60) * zoom, (column - apart - gaps * between) / kinds.length)
@@ -214,18 +219,18 @@ export function largeAgents(
   const hasTags = hasNameBelow && area.height >= 100 * zoom
   const under = (hasTags ? 42 : hasNameBelow ? 20 : 0) * zoom
   const highest = Math.max(24, area.height - caption - under)
-  const most = (kind: ResourceKind) => Math.max(1, ...agents.map(({ total }) => resourceAmount(total, kind)))
-  const scale = new Map(kinds.map((kind) => [kind, highest / most(kind)]))
+  const maxAmount = (kind: ResourceKind) => Math.max(1, ...agents.map(({ total }) => resourceAmount(total, kind)))
+  const scale = new Map(kinds.map((kind) => [kind, highest / maxAmount(kind)]))
   const width = kinds.length * bar + gaps * between
   const floor = area.y + highest
-  const wordsHeight = Math.min(area.height, WORDS_HEIGHT * zoom)
-  const wordsY = area.y + area.height - wordsHeight
+  const textHeight = Math.min(area.height, SIDE_TEXT_HEIGHT * zoom)
+  const textY = area.y + area.height - textHeight
   return agents.map(({ name, total }, i) => {
     const x = area.x + i * column
-    const bars = kinds.flatMap((kind, place) => {
+    const bars = kinds.flatMap((kind, index) => {
       const amount = resourceAmount(total, kind)
       const height = Math.max(14, amount * (scale.get(kind) as number))
-      const box = { x: x + place * (bar + between), y: floor - height, width: bar, height }
+      const box = { x: x + index * (bar + between), y: floor - height, width: bar, height }
       return amount === 0 ? [] : [{ kind, box }]
     })
     const top = Math.min(...bars.map(({ box }) => box.y))
@@ -236,32 +241,36 @@ export function largeAgents(
       frame: { x, y: top, width, height: floor - top },
       port: { x: middle, y: top - 8 * zoom },
       maxTextWidth: beside ? column - width - (isTight ? 16 : 24) * zoom : Math.max(column, width) - 6,
-      textArea: beside ? { x: x + width + (isTight ? 10 : 14) * zoom, y: wordsY, height: wordsHeight } : undefined,
+      textArea: beside ? { x: x + width + (isTight ? 10 : 14) * zoom, y: textY, height: textHeight } : undefined,
       nameAt: hasNameBelow ? { x: middle, y: floor + caption + 12 * zoom } : undefined,
       tagsAt: hasTags ? { x: middle, y: floor + caption + 19 * zoom } : undefined,
     }
   })
 }
 
-function squares(agents: Cast['agents'], area: PixelRect, zoom: number): AgentSquares {
+function layOutAgentMap(agents: MesosParticipants['agents'], area: PixelRect, zoom: number): AgentMapLayout {
   const names = agents.map(({ name }) => name)
   return {
-    grid: gridOf(names.length, area, zoom),
+    grid: layOutAgentGrid(names.length, area, zoom),
     names,
     indexOf: new Map(names.map((name, i) => [name, i])),
   }
 }
 
 /** The minimum size of a small agent with its name, in pixels before zoom. */
-const NAMED = { width: 42, height: 52 } as const
+const MIN_SMALL_AGENT_SIZE = { width: 42, height: 52 } as const
 
 /** The gap between the bars of a small agent, in pixels. */
 const SMALL_GAP = 3
 
 /** Lays out many agents as a grid of small, equally tall bars. Returns undefined if their names do not fit. */
-function smallAgents(agents: Cast['agents'], area: PixelRect, zoom: number): AgentPlace[] | undefined {
+function layOutSmallAgents(
+  agents: MesosParticipants['agents'],
+  area: PixelRect,
+  zoom: number,
+): AgentLayout[] | undefined {
   const count = agents.length
-  const named = { width: NAMED.width * zoom, height: NAMED.height * zoom }
+  const named = { width: MIN_SMALL_AGENT_SIZE.width * zoom, height: MIN_SMALL_AGENT_SIZE.height * zoom }
   if (count > (area.width * area.height) / (named.width * named.height)) return undefined
   const fits = (columns: number) => {
     const rows = Math.ceil(count / columns)
@@ -286,8 +295,8 @@ function smallAgents(agents: Cast['agents'], area: PixelRect, zoom: number): Age
     const middle = x + width / 2
     return {
       name,
-      bars: kinds.flatMap((kind, place) => {
-        const box = { x: x + place * (bar + SMALL_GAP), y, width: bar, height }
+      bars: kinds.flatMap((kind, index) => {
+        const box = { x: x + index * (bar + SMALL_GAP), y, width: bar, height }
         return resourceAmount(total, kind) === 0 ? [] : [{ kind, box }]
       }),
       frame: { x, y, width, height },

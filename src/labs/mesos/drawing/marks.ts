@@ -8,20 +8,20 @@ import type { FrameworkState, MesosMasterState, MesosState } from '../../../prot
 import type { FrameFocus } from '../../../scene/focus.ts'
 import type { PixelRect } from '../../../scene/geometry.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
-import { WORDS } from '../four/architectures.ts'
-import { type Identity, identitiesOf } from '../identity.ts'
-import { heldOffers } from '../picture/answers.ts'
-import { standingsBefore } from '../picture/standings.ts'
-import { frameworkWords } from '../words.ts'
-import { type AgentMark, agentMarks } from './agentMarks.ts'
-import { capsules, countBurst } from './capsules.ts'
-import type { StageLayout } from './layout.ts'
-import { type ShareTable, shareTable } from './shareTable.ts'
-import { type TicketMark, ticketMarks } from './tickets.ts'
+import { SCHEDULER_RUN_LABELS } from '../four/architectures.ts'
+import { type FrameworkStyle, getActiveFrameworkStyles } from '../identity.ts'
+import { getHeldOffers } from '../picture/answers.ts'
+import { getPreviousFrameworkRanking } from '../picture/standings.ts'
+import { describeFrameworkStatus } from '../words.ts'
+import { type AgentShape, buildAgentShapes } from './agentMarks.ts'
+import { countUndrawnMessages, layOutMesosMessages } from './capsules.ts'
+import type { MesosStageLayout } from './layout.ts'
+import { buildDominantShareTable, type DominantShareTable } from './shareTable.ts'
+import { buildOfferCardShapes, type OfferCardShape } from './tickets.ts'
 
-export interface FrameworkMark {
+export interface FrameworkShape {
   readonly name: string
-  readonly identity: Identity
+  readonly identity: FrameworkStyle
   readonly box: PixelRect
   readonly words: string
   readonly status: 'member' | 'joining' | 'down'
@@ -30,8 +30,8 @@ export interface FrameworkMark {
 }
 
 /** A framework's row in the master's box. */
-export interface ShareRow {
-  readonly identity: Identity
+export interface FrameworkShareRow {
+  readonly identity: FrameworkStyle
   /** The filled fraction of the bar, from 0 to 1. */
   readonly share: number
   readonly words: string
@@ -40,13 +40,13 @@ export interface ShareRow {
   readonly picked: boolean
 }
 
-export interface MesosMarks {
-  readonly frameworks: readonly FrameworkMark[]
-  readonly agents: readonly AgentMark[]
-  readonly rows: readonly ShareRow[]
+export interface MesosShapes {
+  readonly frameworks: readonly FrameworkShape[]
+  readonly agents: readonly AgentShape[]
+  readonly rows: readonly FrameworkShareRow[]
   /** The number of frameworks that do not fit in the master's box. */
   readonly moreRows: number
-  readonly shareTable: ShareTable | undefined
+  readonly shareTable: DominantShareTable | undefined
   /** The caption that names the allocation module or the scheduler architecture. */
   readonly scheduling: string
   /** The caption without its prefix, for a narrow box. */
@@ -58,49 +58,49 @@ export interface MesosMarks {
     readonly selected: boolean
     readonly down: boolean
   }
-  readonly tickets: readonly TicketMark[]
+  readonly tickets: readonly OfferCardShape[]
   readonly messages: readonly DrawnMessage[]
   /** The number of messages to and from agents, if there are too many to draw; otherwise 0. */
   readonly undrawnMessages: number
 }
 
 /** Returns everything that the stage draws for a frame. */
-export function mesosMarks(
+export function buildMesosShapes(
   frame: Frame<unknown>,
   focus: FrameFocus,
-  layout: StageLayout,
+  layout: MesosStageLayout,
   selected: Address | undefined,
   layers: { readonly files: boolean },
-): MesosMarks {
+): MesosShapes {
   const world = frame as World<MesosState>
   const leader = mesosLeaderOf(world)
   const master = world.state(leader) as MesosMasterState
-  const identities = identitiesOf(world)
+  const identities = getActiveFrameworkStyles(world)
   const inFocus = new Set<Address>(focus.nodes)
-  const tickets = ticketMarks(frame, layout)
-  const rows = shareRows(master, focus, identities)
+  const tickets = buildOfferCardShapes(frame, layout)
+  const rows = buildShareRows(master, focus, identities)
   const shortScheduling =
     master.scheduler === undefined
       ? ALLOCATION_MODULES[master.allocator].title
-      : WORDS[master.scheduler.kind].nameInSentence
+      : SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence
   return {
     frameworks: [...layout.frameworks].map(([name, box]) => {
       const state = world.state(name) as FrameworkState
       const isDown = world.status(name) !== 'up'
       return {
         name,
-        identity: identities.get(name) as Identity,
+        identity: identities.get(name) as FrameworkStyle,
         box,
-        words: frameworkWords(state, heldOffers(world, name), identities.get(name) as Identity),
+        words: describeFrameworkStatus(state, getHeldOffers(world, name), identities.get(name) as FrameworkStyle),
         status: isDown ? 'down' : master.frameworks[name] === undefined ? 'joining' : 'member',
         active: inFocus.has(name),
         selected: name === selected,
       }
     }),
-    agents: agentMarks(frame, focus, layout, identities, selected, layers.files),
-    rows: withPicked(rows, layout.rows),
+    agents: buildAgentShapes(frame, focus, layout, identities, selected, layers.files),
+    rows: limitRows(rows, layout.rows),
     moreRows: Math.max(0, rows.length - layout.rows),
-    shareTable: layout.shareTable && shareTable(master, identities),
+    shareTable: layout.shareTable && buildDominantShareTable(master, identities),
     scheduling: master.scheduler === undefined ? `Allocation module: ${shortScheduling}` : shortScheduling,
     shortScheduling,
     master: {
@@ -110,35 +110,41 @@ export function mesosMarks(
       down: world.status(leader) !== 'up',
     },
     tickets,
-    messages: capsules(frame, layout, new Set(tickets.map(({ message }) => message))),
-    undrawnMessages: countBurst(frame, layout),
+    messages: layOutMesosMessages(frame, layout, new Set(tickets.map(({ message }) => message))),
+    undrawnMessages: countUndrawnMessages(frame, layout),
   }
 }
 
 /** Returns the first `maxRows` rows, making sure that the picked framework is among them. */
-function withPicked(rows: readonly ShareRow[], most: number): readonly ShareRow[] {
+function limitRows(rows: readonly FrameworkShareRow[], maxRows: number): readonly FrameworkShareRow[] {
   const picked = rows.findIndex((row) => row.picked)
-  return picked < most ? rows.slice(0, most) : [...rows.slice(0, most - 1), rows[picked] as ShareRow]
+  return picked < maxRows ? rows.slice(0, maxRows) : [...rows.slice(0, maxRows - 1), rows[picked] as FrameworkShareRow]
 }
 
 /**
  * Returns each framework's current share according to the allocation module. The framework with the latest open offer
  * is marked as picked.
  */
-function shareRows(master: MesosMasterState, focus: FrameFocus, identities: ReadonlyMap<string, Identity>): ShareRow[] {
+function buildShareRows(
+  master: MesosMasterState,
+  focus: FrameFocus,
+  identities: ReadonlyMap<string, FrameworkStyle>,
+): FrameworkShareRow[] {
   const module = ALLOCATION_MODULES[master.allocator]
   const picked = master.offers.at(-1)?.framework
-  const turn = new Map(rankFrameworks(master).map((standing) => [standing.framework, standing]))
-  const old = new Map(standingsBefore(master, focus).map((standing) => [standing.framework, standing]))
+  const rankings = new Map(rankFrameworks(master).map((ranking) => [ranking.framework, ranking]))
+  const previousRankings = new Map(
+    getPreviousFrameworkRanking(master, focus).map((ranking) => [ranking.framework, ranking]),
+  )
   // Use registration order, so that rows keep their positions when shares change.
   return Object.keys(master.frameworks).flatMap((name) => {
-    const standing = turn.get(name)
+    const ranking = rankings.get(name)
     const identity = identities.get(name)
-    if (standing === undefined || identity === undefined) return []
-    const share = master.allocator === 'priority' ? standing.dominant : Math.min(1, standing.figure)
-    const was = old.get(name)
-    const before = was === undefined ? undefined : module.formatSortKey(was.figure)
-    const now = module.formatSortKey(standing.figure)
+    if (ranking === undefined || identity === undefined) return []
+    const share = master.allocator === 'priority' ? ranking.dominant : Math.min(1, ranking.figure)
+    const previous = previousRankings.get(name)
+    const before = previous === undefined ? undefined : module.formatSortKey(previous.figure)
+    const now = module.formatSortKey(ranking.figure)
     return [{ identity, share, words: now, before: before === now ? undefined : before, picked: name === picked }]
   })
 }

@@ -2,7 +2,7 @@ import { dominantShare } from '../../../protocols/mesos/allocator/modules.ts'
 import { totalClusterResources } from '../../../protocols/mesos/master/book.ts'
 import { NO_RESOURCES, type ResourceKind, resourceAmount, resourceKindsOf } from '../../../protocols/mesos/resources.ts'
 import type { MesosMasterState } from '../../../protocols/mesos/state.ts'
-import type { Identity } from '../identity.ts'
+import type { FrameworkStyle } from '../identity.ts'
 
 export interface ResourceShare {
   readonly kind: ResourceKind
@@ -12,10 +12,10 @@ export interface ResourceShare {
 }
 
 /** Each framework's share of each resource, and the largest of these shares. */
-export interface ShareTable {
+export interface DominantShareTable {
   readonly kinds: readonly ResourceKind[]
   readonly rows: readonly {
-    readonly identity: Identity
+    readonly identity: FrameworkStyle
     readonly shares: readonly ResourceShare[]
     readonly dominant: number
   }[]
@@ -24,10 +24,10 @@ export interface ShareTable {
 }
 
 /** Undefined until an agent has registered. A framework that has not registered holds nothing. */
-export function shareTable(
+export function buildDominantShareTable(
   master: MesosMasterState,
-  identities: ReadonlyMap<string, Identity>,
-): ShareTable | undefined {
+  identities: ReadonlyMap<string, FrameworkStyle>,
+): DominantShareTable | undefined {
   const total = totalClusterResources(master)
   if (total.cpus === 0) return undefined
   const kinds = resourceKindsOf(total).filter((kind) => resourceAmount(total, kind) > 0)

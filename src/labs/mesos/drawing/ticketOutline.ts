@@ -4,7 +4,12 @@ import type { PixelRect } from '../../../scene/geometry.ts'
  * Returns the SVG path of an offer card, which is shaped like a ticket: a rounded rectangle with a round notch at each
  * end of its fold.
  */
-export function ticketOutline({ x, y, width, height }: PixelRect, fold: number, notch: number, radius: number): string {
+export function getOfferCardOutline(
+  { x, y, width, height }: PixelRect,
+  fold: number,
+  notch: number,
+  radius: number,
+): string {
   const side = fold - radius - notch
   const rest = height - fold - radius - notch
   return [

@@ -6,14 +6,14 @@ import type { AgentResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
 import type { PixelRect, Point } from '../../../scene/geometry.ts'
 import { type MessageAppearance, type VisibleMessage, visibleMessages } from '../../../scene/messages.ts'
-import { heldOffers } from '../picture/answers.ts'
-import type { StageLayout } from './layout.ts'
+import { getHeldOffers } from '../picture/answers.ts'
+import type { MesosStageLayout } from './layout.ts'
 
 /**
  * An offer drawn as a card. It is either in flight from the master to the framework, or waiting for the framework's
  * answer.
  */
-export interface TicketMark {
+export interface OfferCardShape {
   readonly id: string
   /** The offer message. Undefined once the offer has arrived. */
   readonly message: MessageId | undefined
@@ -35,20 +35,20 @@ export interface TicketMark {
 }
 
 /** More cards would cover the figure, so further offers are drawn as capsules. */
-const MOST_TICKETS = 2
+const MAX_OFFER_CARDS = 2
 
-const isTicket = ({ record }: VisibleMessage) => (record.message as MesosMessage).kind === 'offer'
+const isOffer = ({ record }: VisibleMessage) => (record.message as MesosMessage).kind === 'offer'
 
 const isManual = (state: MesosState | undefined) => state?.role === 'framework' && state.policy === 'manual'
 
 /** Returns cards for the offers in flight, followed by the offers that are waiting for an answer. */
-export function ticketMarks(frame: Frame<unknown>, layout: StageLayout): TicketMark[] {
-  const marks: Omit<TicketMark, 'box' | 'start' | 'end' | 'rows' | 'more'>[] = []
+export function buildOfferCardShapes(frame: Frame<unknown>, layout: MesosStageLayout): OfferCardShape[] {
+  const cards: Omit<OfferCardShape, 'box' | 'start' | 'end' | 'rows' | 'more'>[] = []
   const parts: (readonly AgentResources[])[] = []
   const world = frame as World<MesosState>
-  for (const { record, look } of visibleMessages(frame).filter(isTicket)) {
+  for (const { record, look } of visibleMessages(frame).filter(isOffer)) {
     const message = record.message as Extract<MesosMessage, { kind: 'offer' }>
-    marks.push({
+    cards.push({
       id: `message ${record.id}`,
       message: record.id,
       framework: String(record.to),
@@ -58,8 +58,8 @@ export function ticketMarks(frame: Frame<unknown>, layout: StageLayout): TicketM
     parts.push(message.parts)
   }
   for (const framework of layout.frameworks.keys()) {
-    for (const offer of heldOffers(world, framework)) {
-      marks.push({
+    for (const offer of getHeldOffers(world, framework)) {
+      cards.push({
         id: `offer ${offer.id}`,
         message: undefined,
         framework,
@@ -72,25 +72,25 @@ export function ticketMarks(frame: Frame<unknown>, layout: StageLayout): TicketM
       parts.push(offer.parts)
     }
   }
-  return marks.slice(0, MOST_TICKETS).map((mark, i) => {
+  return cards.slice(0, MAX_OFFER_CARDS).map((card, i) => {
     const all = parts[i] as readonly AgentResources[]
     const shown = all.length > layout.ticketRows ? layout.ticketRows - 1 : layout.ticketRows
     return {
-      ...mark,
+      ...card,
       rows: all.slice(0, shown),
       more: Math.max(0, all.length - shown),
-      ...wayOf(mark.framework, i, layout),
+      ...layOutCard(card.framework, i, layout),
     }
   })
 }
 
-function wayOf(framework: string, index: number, { ticket, master, frameworks, zoom }: StageLayout) {
+function layOutCard(framework: string, index: number, { ticket, master, frameworks, zoom }: MesosStageLayout) {
   const shift = index * 26 * zoom
   const box = { ...ticket, x: ticket.x + shift, y: ticket.y + shift }
   const target = frameworks.get(framework) ?? master
-  const most = target.width / 2 - 16 * zoom
+  const maxOffset = target.width / 2 - 16 * zoom
   const middle = target.x + target.width / 2
-  const towards = Math.max(-most, Math.min(most, box.x + box.width / 2 - middle))
+  const towards = Math.max(-maxOffset, Math.min(maxOffset, box.x + box.width / 2 - middle))
   return {
     box,
     start: { x: master.x + master.width, y: master.y + master.height / 2 },

@@ -2,21 +2,21 @@ import { memo } from 'react'
 import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
 import { fitText } from '../../../scene/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/geometry.ts'
-import type { AgentMark, BarMark, Segment } from '../drawing/agentMarks.ts'
-import type { StageLayout } from '../drawing/layout.ts'
+import type { AgentShape, ResourceBarSegment, ResourceBarShape } from '../drawing/agentMarks.ts'
+import type { MesosStageLayout } from '../drawing/layout.ts'
 import { ExecutorBoxes, ExecutorTags } from './Executors.tsx'
-import { Halo } from './Halo.tsx'
+import { MesosSelectionRing } from './Halo.tsx'
 import styles from './MesosFigure.module.css'
 
 /** The layout settings that affect how an agent is drawn. */
-type Look = Pick<StageLayout, 'large' | 'zoom'>
+type AgentBarsOptions = Pick<MesosStageLayout, 'large' | 'zoom'>
 
 /** Draws an agent as one bar per resource. Tasks fill each bar from the bottom, followed by the offered resources. */
-export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: AgentMark; layout: Look }) {
+export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: AgentShape; layout: AgentBarsOptions }) {
   const { name, place, bars, status, active, selected } = mark
   const { zoom, large } = layout
   const floor = place.frame.y + place.frame.height
-  const target = targetOf(place)
+  const target = getClickTarget(place)
   const nameSize = Math.max(13, (large ? 15 : 13) * zoom)
   const shortName = fitText(name, place.maxTextWidth, nameSize)
   return (
@@ -27,7 +27,7 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
     >
       <title>{name}</title>
       <rect className={styles.target} {...target} />
-      {selected && <Halo box={place.frame} zoom={large ? zoom : zoom / 2} />}
+      {selected && <MesosSelectionRing box={place.frame} zoom={large ? zoom : zoom / 2} />}
       {bars.map((bar) => (
         <Bar key={bar.kind} bar={bar} layout={layout} />
       ))}
@@ -37,7 +37,7 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
             {RESOURCE_UNITS[kind]}
           </text>
         ))}
-      {place.textArea && <Words mark={mark} area={{ ...place.textArea, width: place.maxTextWidth }} zoom={zoom} />}
+      {place.textArea && <AgentText mark={mark} area={{ ...place.textArea, width: place.maxTextWidth }} zoom={zoom} />}
       {place.nameAt && (
         <text className={styles.agentName} x={place.nameAt.x} y={place.nameAt.y} fontSize={nameSize}>
           {shortName}
@@ -47,19 +47,19 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
         <ExecutorTags executors={mark.executors} center={place.tagsAt} width={place.maxTextWidth} zoom={zoom} />
       )}
       {mark.file !== undefined && place.nameAt && large && (
-        <File at={besideName(shortName, place.nameAt, zoom)} zoom={0.75 * zoom} />
+        <FileIcon at={getFileIconPosition(shortName, place.nameAt, zoom)} zoom={0.75 * zoom} />
       )}
     </g>
   )
 })
 
 /** Returns the position to the right of the name below the bars. */
-function besideName(name: string, { x, y }: Point, zoom: number): Point {
+function getFileIconPosition(name: string, { x, y }: Point, zoom: number): Point {
   return { x: x + (name.length * 5 + 6) * zoom, y: y - 13 * zoom }
 }
 
 /** Returns the clickable area: the bars, the gaps between them and the text. */
-function targetOf({ frame, port, textArea, maxTextWidth }: AgentMark['place']): PixelRect {
+function getClickTarget({ frame, port, textArea, maxTextWidth }: AgentShape['place']): PixelRect {
   const bottom = frame.y + frame.height
   const right = textArea === undefined ? frame.x + frame.width : textArea.x + maxTextWidth
   return {
@@ -70,13 +70,19 @@ function targetOf({ frame, port, textArea, maxTextWidth }: AgentMark['place']): 
   }
 }
 
-function Bar({ bar: { box, segments, free, kind }, layout: { zoom, large } }: { bar: BarMark; layout: Look }) {
+function Bar({
+  bar: { box, segments, free, kind },
+  layout: { zoom, large },
+}: {
+  bar: ResourceBarShape
+  layout: AgentBarsOptions
+}) {
   const text = 15 * zoom
   return (
     <g data-bar={kind}>
       <rect className={styles.container} {...box} rx={(large ? 4 : 2) * zoom} />
       {segments.map((segment) => (
-        <Part key={segment.id} segment={segment} zoom={zoom} large={large} />
+        <ResourceSegment key={segment.id} segment={segment} zoom={zoom} large={large} />
       ))}
       {free && (
         <text className={styles.free} x={box.x + box.width / 2} y={free.y} dy="0.34em" fontSize={text}>
@@ -89,7 +95,15 @@ function Bar({ bar: { box, segments, free, kind }, layout: { zoom, large } }: { 
 }
 
 /** Draws one segment of a bar: a task or the offered resources. */
-export function Part({ segment, zoom, large }: { segment: Segment; zoom: number; large: boolean }) {
+export function ResourceSegment({
+  segment,
+  zoom,
+  large,
+}: {
+  segment: ResourceBarSegment
+  zoom: number
+  large: boolean
+}) {
   const { box, kind, label, fill, staging, fresh } = segment
   const text = 15 * zoom
   const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 }
@@ -149,7 +163,7 @@ export function Part({ segment, zoom, large }: { segment: Segment; zoom: number;
 }
 
 /** The agent's name, capacity and executors, from the top of the area down. */
-function Words({ mark, area, zoom }: { mark: AgentMark; area: PixelRect; zoom: number }) {
+function AgentText({ mark, area, zoom }: { mark: AgentShape; area: PixelRect; zoom: number }) {
   const { x, width } = area
   const step = 19 * zoom
   const first = area.y + 22 * zoom
@@ -171,7 +185,7 @@ function Words({ mark, area, zoom }: { mark: AgentMark; area: PixelRect; zoom: n
       />
       {mark.file !== undefined && (
         <g>
-          <File at={{ x: x + 32 * zoom, y: first - 24 * zoom }} zoom={zoom} />
+          <FileIcon at={{ x: x + 32 * zoom, y: first - 24 * zoom }} zoom={zoom} />
           <text className={styles.fileText} x={x + 52 * zoom} y={first - 7 * zoom} fontSize={13 * zoom}>
             {mark.file}
           </text>
@@ -182,7 +196,7 @@ function Words({ mark, area, zoom }: { mark: AgentMark; area: PixelRect; zoom: n
 }
 
 /** A sheet with a clipped corner that represents the input of tasks. */
-function File({ at: { x, y }, zoom }: { at: { x: number; y: number }; zoom: number }) {
+function FileIcon({ at: { x, y }, zoom }: { at: { x: number; y: number }; zoom: number }) {
   const [width, height, corner] = [16 * zoom, 20 * zoom, 6 * zoom]
   return (
     <path

@@ -1,15 +1,15 @@
 import { formatResourceShare, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
 import { fitText } from '../../../scene/fitText.ts'
 import type { PixelRect } from '../../../scene/geometry.ts'
-import type { ResourceShare, ShareTable } from '../drawing/shareTable.ts'
-import { fillOf } from '../identity.ts'
+import type { DominantShareTable, ResourceShare } from '../drawing/shareTable.ts'
+import { getFrameworkFill } from '../identity.ts'
 import styles from './MesosFigure.module.css'
 
 /** Sizes before zoom. */
 const SIZE = { header: 22, maxRow: 56, name: 60, dominant: 112, gap: 12 } as const
 
 /** The table that explains DRF. Each row has a bar for each resource and ends with the framework's dominant share. */
-export function DominantShares({ table, box, zoom }: { table: ShareTable; box: PixelRect; zoom: number }) {
+export function DominantShares({ table, box, zoom }: { table: DominantShareTable; box: PixelRect; zoom: number }) {
   const { kinds, rows, isEqual } = table
   const rowHeight = Math.min(SIZE.maxRow * zoom, (box.height - SIZE.header * zoom) / rows.length)
   const top = box.y + box.height - rows.length * rowHeight
@@ -40,7 +40,7 @@ export function DominantShares({ table, box, zoom }: { table: ShareTable; box: P
               <ShareBar
                 key={share.kind}
                 share={share}
-                fill={fillOf(identity)}
+                fill={getFrameworkFill(identity)}
                 box={{ x: left + i * column, y, width: column - SIZE.gap * zoom, height: rowHeight }}
                 zoom={zoom}
               />

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/geometry.ts'
-import type { ExecutorMark } from '../drawing/executors.ts'
+import type { ExecutorShape } from '../drawing/executors.ts'
 import styles from './MesosFigure.module.css'
 
 /** The vertical distance between executor boxes with two lines and with one line, in pixels before zoom. */
@@ -14,7 +14,7 @@ export function ExecutorBoxes({
   area,
   zoom,
 }: {
-  executors: readonly ExecutorMark[]
+  executors: readonly ExecutorShape[]
   area: PixelRect
   zoom: number
 }) {
@@ -24,7 +24,7 @@ export function ExecutorBoxes({
   const shown = executors.length > rows ? executors.slice(0, rows - 1) : executors
   const hidden = executors.length - shown.length
   const [width, size] = [Math.min(area.width, MAX_WIDTH * zoom), 13 * zoom]
-  const [textX, room] = [area.x + 12 * zoom, width - 13 * zoom]
+  const [textX, maxTextWidth] = [area.x + 12 * zoom, width - 13 * zoom]
   return (
     <g fontSize={size}>
       {shown.map((executor, i) => {
@@ -33,11 +33,11 @@ export function ExecutorBoxes({
         return (
           <Executor key={executor.framework} executor={executor} box={box} zoom={zoom}>
             <text className={styles.executorName} x={textX} y={box.y + 14 * zoom}>
-              {estimateTextWidth(title, size) <= room ? title : `${executor.letters} executor`}
+              {estimateTextWidth(title, size) <= maxTextWidth ? title : `${executor.letters} executor`}
             </text>
             {hasTwoLines && (
               <text className={styles.words} x={textX} y={box.y + 29.5 * zoom}>
-                {fitText(executor.tasks, room, size)}
+                {fitText(executor.tasks, maxTextWidth, size)}
               </text>
             )}
           </Executor>
@@ -59,7 +59,7 @@ export function ExecutorTags({
   width,
   zoom,
 }: {
-  executors: readonly ExecutorMark[]
+  executors: readonly ExecutorShape[]
   center: Point
   width: number
   zoom: number
@@ -87,7 +87,7 @@ function Executor({
   zoom,
   children,
 }: {
-  executor: ExecutorMark
+  executor: ExecutorShape
   box: PixelRect
   zoom: number
   children: ReactNode

@@ -2,7 +2,7 @@ import type { PixelRect } from '../../../scene/geometry.ts'
 import styles from './MesosFigure.module.css'
 
 /** The second outline around the selected node, as in every lab. */
-export function Halo({ box: { x, y, width, height }, zoom }: { box: PixelRect; zoom: number }) {
+export function MesosSelectionRing({ box: { x, y, width, height }, zoom }: { box: PixelRect; zoom: number }) {
   const gap = 5 * zoom
   return (
     <rect

@@ -1,28 +1,34 @@
 import { memo } from 'react'
 import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
-import type { StageLayout } from '../drawing/layout.ts'
-import type { MesosMarks, ShareRow } from '../drawing/marks.ts'
-import { fillOf } from '../identity.ts'
-import { frameClass } from './frameClass.ts'
-import { Halo } from './Halo.tsx'
+import type { MesosStageLayout } from '../drawing/layout.ts'
+import type { FrameworkShareRow, MesosShapes } from '../drawing/marks.ts'
+import { getFrameworkFill } from '../identity.ts'
+import { getMesosBoxClass } from './frameClass.ts'
+import { MesosSelectionRing } from './Halo.tsx'
 import styles from './MesosFigure.module.css'
 
 /** Draws the master with its allocation module: each framework's share, and which framework has the open offer. */
-export const MasterBox = memo(function MasterBox({ shapes, layout }: { shapes: MesosMarks; layout: StageLayout }) {
+export const MesosMasterBox = memo(function MasterBox({
+  shapes,
+  layout,
+}: {
+  shapes: MesosShapes
+  layout: MesosStageLayout
+}) {
   const { master: box, zoom, narrow } = layout
   const { name, active, selected, down } = shapes.master
   const pad = (narrow ? 10 : 18) * zoom
   const head = box.y + (narrow ? 17 : 24) * zoom
   const step = (box.height - (narrow ? 32 : 46) * zoom) / Math.max(1, layout.rows)
   const title = `M${name.slice(1)}`
-  const captionRoom = box.width - 2 * pad - estimateTextWidth(title, 14.5 * zoom)
+  const captionWidth = box.width - 2 * pad - estimateTextWidth(title, 14.5 * zoom)
   const isShortCaptionShown =
-    shapes.moreRows === 0 && estimateTextWidth(shapes.shortScheduling, 13.5 * zoom) < captionRoom
+    shapes.moreRows === 0 && estimateTextWidth(shapes.shortScheduling, 13.5 * zoom) < captionWidth
   const caption = box.width > 330 * zoom ? shapes.scheduling : isShortCaptionShown && shapes.shortScheduling
   return (
     <g className={styles.box} data-node={name} data-standing={down ? 'down' : 'member'}>
-      <rect className={frameClass(down ? 'down' : 'member', active, selected)} {...box} rx={8 * zoom} />
-      {selected && <Halo box={box} zoom={zoom} />}
+      <rect className={getMesosBoxClass(down ? 'down' : 'member', active, selected)} {...box} rx={8 * zoom} />
+      {selected && <MesosSelectionRing box={box} zoom={zoom} />}
       <text className={styles.title} x={box.x + pad} y={head} dy="0.34em" fontSize={(narrow ? 14.5 : 16) * zoom}>
         {title}
       </text>
@@ -57,9 +63,9 @@ export const MasterBox = memo(function MasterBox({ shapes, layout }: { shapes: M
 })
 
 /** The width at the end of a row for the old and the new share, or for the new share alone. */
-const FIGURES = { both: 112, one: 52 } as const
+const VALUE_WIDTH = { both: 112, one: 52 } as const
 /** The minimum row width at which the old share is shown too. */
-const ROOMY = 300
+const MIN_WIDTH_FOR_BOTH_VALUES = 300
 
 /** Draws one framework's share. The framework with the open offer is outlined. */
 function Share({
@@ -70,7 +76,7 @@ function Share({
   height,
   zoom,
 }: {
-  row: ShareRow
+  row: FrameworkShareRow
   x: number
   y: number
   width: number
@@ -79,10 +85,10 @@ function Share({
 }) {
   const text = Math.max(13, 15 * zoom)
   const names = Math.min(100 * zoom, width * 0.36)
-  const roomy = width >= ROOMY * zoom
+  const showsOldValue = width >= MIN_WIDTH_FOR_BOTH_VALUES * zoom
   const track = {
     x: x + names + 10 * zoom,
-    width: width - names - FIGURES[roomy ? 'both' : 'one'] * zoom,
+    width: width - names - VALUE_WIDTH[showsOldValue ? 'both' : 'one'] * zoom,
     height: 13 * zoom,
   }
   return (
@@ -104,7 +110,7 @@ function Share({
         width={13 * zoom}
         height={13 * zoom}
         rx={3}
-        fill={fillOf(identity)}
+        fill={getFrameworkFill(identity)}
       />
       <text className={styles.name} x={x + 20 * zoom} y={y} dy="0.34em" fontSize={text}>
         {fitText(identity.name, names - 16 * zoom, text)}
@@ -112,16 +118,22 @@ function Share({
       {track.width > 20 && (
         <>
           <rect className={styles.track} {...track} y={y - track.height / 2} rx={2} />
-          <rect {...track} width={track.width * share} y={y - track.height / 2} rx={2} fill={fillOf(identity)} />
+          <rect
+            {...track}
+            width={track.width * share}
+            y={y - track.height / 2}
+            rx={2}
+            fill={getFrameworkFill(identity)}
+          />
         </>
       )}
-      <ShareFigure x={x + width} y={y} words={words} before={before} size={text} showsOldValue={roomy} />
+      <ShareValue x={x + width} y={y} words={words} before={before} size={text} showsOldValue={showsOldValue} />
     </g>
   )
 }
 
 /** Draws the share at the end of a row. A changed share is highlighted and follows its old value. */
-function ShareFigure({
+function ShareValue({
   x,
   y,
   words,

@@ -1,24 +1,30 @@
 import { memo } from 'react'
 import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
-import type { StageLayout } from '../drawing/layout.ts'
-import type { FrameworkMark, MesosMarks } from '../drawing/marks.ts'
-import { fillOf } from '../identity.ts'
+import type { MesosStageLayout } from '../drawing/layout.ts'
+import type { FrameworkShape, MesosShapes } from '../drawing/marks.ts'
+import { getFrameworkFill } from '../identity.ts'
 import { AgentBars } from './AgentBars.tsx'
 import { DominantShares } from './DominantShares.tsx'
-import { frameClass } from './frameClass.ts'
-import { Halo } from './Halo.tsx'
-import { MasterBox } from './MasterBox.tsx'
+import { getMesosBoxClass } from './frameClass.ts'
+import { MesosSelectionRing } from './Halo.tsx'
+import { MesosMasterBox } from './MasterBox.tsx'
 import styles from './MesosFigure.module.css'
 
 /** Draws the static part of the cluster: the frameworks, the master, the agents and the lines between them. */
-export const MesosFigure = memo(function MesosFigure({ shapes, layout }: { shapes: MesosMarks; layout: StageLayout }) {
+export const MesosFigure = memo(function MesosFigure({
+  shapes,
+  layout,
+}: {
+  shapes: MesosShapes
+  layout: MesosStageLayout
+}) {
   return (
     <>
-      <Lines layout={layout} />
+      <AgentConnections layout={layout} />
       {shapes.frameworks.map((framework) => (
-        <Framework key={framework.name} mark={framework} layout={layout} />
+        <FrameworkBox key={framework.name} mark={framework} layout={layout} />
       ))}
-      <MasterBox shapes={shapes} layout={layout} />
+      <MesosMasterBox shapes={shapes} layout={layout} />
       {shapes.agents.map((agent) => (
         <AgentBars key={agent.name} mark={agent} layout={layout} />
       ))}
@@ -30,18 +36,18 @@ export const MesosFigure = memo(function MesosFigure({ shapes, layout }: { shape
 })
 
 /** Draws the master's connections to its agents as one trunk with a branch to each agent. */
-function Lines({ layout: { master, ticket, agents, large, zoom } }: { layout: StageLayout }) {
+function AgentConnections({ layout: { master, ticket, agents, large, zoom } }: { layout: MesosStageLayout }) {
   const top = Math.min(...agents.map(({ port }) => port.y))
   if (!large || agents.length === 0) return null
   const from = { x: master.x + master.width / 2, y: master.y + master.height }
   // Stay below the offer card too, which may be taller than the master's box.
   const low = Math.max(from.y, ticket.y + ticket.height)
-  const bend = low + Math.min(14 * zoom, (top - low) / 2)
-  const branches = agents.map(({ port }) => `M${port.x} ${bend}V${port.y}`).join('')
+  const junctionY = low + Math.min(14 * zoom, (top - low) / 2)
+  const branches = agents.map(({ port }) => `M${port.x} ${junctionY}V${port.y}`).join('')
   const xs = [from.x, ...agents.map(({ port }) => port.x)]
   return (
     <g className={styles.trunk}>
-      <path d={`M${from.x} ${from.y}V${bend}M${Math.min(...xs)} ${bend}H${Math.max(...xs)}${branches}`} />
+      <path d={`M${from.x} ${from.y}V${junctionY}M${Math.min(...xs)} ${junctionY}H${Math.max(...xs)}${branches}`} />
       {agents.map(({ name, port }) => (
         <circle key={name} cx={port.x} cy={port.y} r={4 * zoom} />
       ))}
@@ -50,9 +56,9 @@ function Lines({ layout: { master, ticket, agents, large, zoom } }: { layout: St
 }
 
 /** The status text next to a framework's name is omitted if less than this width is available. */
-const LEAST_WORDS = 90
+const MIN_STATUS_WIDTH = 90
 
-const Framework = memo(function Framework({ mark, layout }: { mark: FrameworkMark; layout: StageLayout }) {
+const FrameworkBox = memo(function Framework({ mark, layout }: { mark: FrameworkShape; layout: MesosStageLayout }) {
   const { box, identity, name, status, active, selected } = mark
   const { zoom, wordy } = layout
   const pad = (wordy ? 18 : 10) * zoom
@@ -63,12 +69,12 @@ const Framework = memo(function Framework({ mark, layout }: { mark: FrameworkMar
   const last = box.x + box.width - pad
   const title = fitText(name, last - first, size)
   // The width that remains next to the title.
-  const beside = last - first - estimateTextWidth(title, size) - 16 * zoom
+  const remainingWidth = last - first - estimateTextWidth(title, size) - 16 * zoom
   return (
     <g className={styles.box} data-node={name} data-standing={status}>
       <title>{name}</title>
-      <rect className={frameClass(status, active, selected)} {...box} rx={8 * zoom} />
-      {selected && <Halo box={box} zoom={zoom} />}
+      <rect className={getMesosBoxClass(status, active, selected)} {...box} rx={8 * zoom} />
+      {selected && <MesosSelectionRing box={box} zoom={zoom} />}
       <rect
         className={styles.swatch}
         x={box.x + pad}
@@ -76,19 +82,19 @@ const Framework = memo(function Framework({ mark, layout }: { mark: FrameworkMar
         width={swatch}
         height={swatch}
         rx={3}
-        fill={fillOf(identity)}
+        fill={getFrameworkFill(identity)}
       />
       <text className={styles.title} x={first} y={line} dy="0.34em" fontSize={size}>
         {title}
       </text>
-      {wordy && box.width > 270 * zoom && beside > 60 * zoom && (
+      {wordy && box.width > 270 * zoom && remainingWidth > 60 * zoom && (
         <text className={styles.kind} x={last} y={line} dy="0.34em" fontSize={13.5 * zoom}>
           {status === 'down' ? 'down' : 'framework'}
         </text>
       )}
-      {!wordy && beside > LEAST_WORDS * zoom && (
+      {!wordy && remainingWidth > MIN_STATUS_WIDTH * zoom && (
         <text className={styles.kind} x={last} y={line} dy="0.34em" fontSize={13.5 * zoom}>
-          {fitText(mark.words, beside, 13.5 * zoom)}
+          {fitText(mark.words, remainingWidth, 13.5 * zoom)}
         </text>
       )}
       {wordy && (

@@ -14,24 +14,24 @@ import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import { easeInOut, lerp, type Point } from '../../../scene/geometry.ts'
 import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../../../store/motion.ts'
 import { useView } from '../../../store/view.ts'
-import { ticketOutline } from '../drawing/ticketOutline.ts'
-import type { TicketMark } from '../drawing/tickets.ts'
+import { getOfferCardOutline } from '../drawing/ticketOutline.ts'
+import type { OfferCardShape } from '../drawing/tickets.ts'
 import styles from './TicketLayer.module.css'
 
 /** The scale of a card at the moment when it leaves the master or enters the framework. */
-const SMALL = 0.25
+const MIN_SCALE = 0.25
 
 /**
  * Draws the offers as cards. As with message capsules, a card's position is a function of the animation's progress. It
  * grows out of the master, waits next to it, and then moves to its framework.
  */
-export function TicketLayer({
+export function OfferCardLayer({
   tickets,
   zoom,
   onOpen,
   onAnswer,
 }: {
-  tickets: readonly TicketMark[]
+  tickets: readonly OfferCardShape[]
   zoom: number
   /** Called when the user opens the menu of an offer in flight. */
   onOpen(message: MessageId, at: { x: number; y: number }): void
@@ -41,37 +41,37 @@ export function TicketLayer({
   return (
     <g>
       {tickets.map((ticket) => (
-        <Ticket key={ticket.id} mark={ticket} zoom={zoom} onOpen={onOpen} onAnswer={onAnswer} />
+        <OfferCard key={ticket.id} mark={ticket} zoom={zoom} onOpen={onOpen} onAnswer={onAnswer} />
       ))}
     </g>
   )
 }
 
-function Ticket({
+function OfferCard({
   mark,
   zoom,
   onOpen,
   onAnswer,
 }: {
-  mark: TicketMark
+  mark: OfferCardShape
   zoom: number
   onOpen(message: MessageId, at: { x: number; y: number }): void
   onAnswer(framework: string): void
 }) {
   const sheet = useRef<SVGGElement>(null)
-  const ways = useRef<SVGGElement>(null)
+  const paths = useRef<SVGGElement>(null)
   const { message } = mark
   const hovered = useView((view) => message !== undefined && view.hoveredMessage === message)
   const hoverMessage = useView((view) => view.hoverMessage)
 
   useLayoutEffect(() => {
-    const place = (motion: StepAnimation) => {
-      const { at, scale } = placeOf(mark, motion)
+    const update = (motion: StepAnimation) => {
+      const { at, scale } = getCardPosition(mark, motion)
       sheet.current?.setAttribute('transform', `translate(${at.x} ${at.y}) scale(${scale})`)
-      ways.current?.setAttribute('opacity', scale === 1 ? '1' : '0')
+      paths.current?.setAttribute('opacity', scale === 1 ? '1' : '0')
     }
-    place(currentStepAnimation())
-    return onStepAnimation(place)
+    update(currentStepAnimation())
+    return onStepAnimation(update)
   }, [mark])
 
   const open = (event: MouseEvent) => {
@@ -93,17 +93,17 @@ function Ticket({
       onPointerEnter={() => message !== undefined && hoverMessage(message)}
       onPointerLeave={() => hoverMessage(undefined)}
     >
-      <g ref={ways}>
-        <Ways mark={mark} zoom={zoom} />
+      <g ref={paths}>
+        <CardPaths mark={mark} zoom={zoom} />
       </g>
       <g ref={sheet}>
-        <Sheet mark={mark} zoom={zoom} title={titleOf(mark)} at={{ x: -box.width / 2, y: -box.height / 2 }} />
+        <CardBody mark={mark} zoom={zoom} title={titleOf(mark)} at={{ x: -box.width / 2, y: -box.height / 2 }} />
       </g>
     </g>
   )
 }
 
-function titleOf({ framework, tone, thinks }: TicketMark): string {
+function titleOf({ framework, tone, thinks }: OfferCardShape): string {
   if (tone !== 'open') return `Offer to ${framework}`
   return thinks ? `${framework} is deciding` : `Answer for ${framework}`
 }
@@ -112,9 +112,9 @@ function titleOf({ framework, tone, thinks }: TicketMark): string {
  * Draws a solid path from the master to the card and a dotted arrow on to the framework. An offer that has already
  * arrived has no arrowhead.
  */
-function Ways({ mark: { box, start, end, tone }, zoom }: { mark: TicketMark; zoom: number }) {
+function CardPaths({ mark: { box, start, end, tone }, zoom }: { mark: OfferCardShape; zoom: number }) {
   const left = { x: box.x, y: box.y + box.height / 2 }
-  const bend = (left.x - start.x) / 2
+  const controlOffset = (left.x - start.x) / 2
   const inset = 24 * zoom
   const top = { x: Math.max(box.x + inset, Math.min(box.x + box.width - inset, end.x)), y: box.y - 2 * zoom }
   const foot = { x: end.x, y: end.y + 3 * zoom }
@@ -125,7 +125,7 @@ function Ways({ mark: { box, start, end, tone }, zoom }: { mark: TicketMark; zoo
       <path
         className={styles.tail}
         strokeWidth={3 * zoom}
-        d={`M${start.x} ${start.y}C${start.x + bend} ${start.y} ${left.x - bend} ${left.y} ${left.x} ${left.y}`}
+        d={`M${start.x} ${start.y}C${start.x + controlOffset} ${start.y} ${left.x - controlOffset} ${left.y} ${left.x} ${left.y}`}
       />
       {tone !== 'lost' && (
         <path
@@ -140,23 +140,33 @@ function Ways({ mark: { box, start, end, tone }, zoom }: { mark: TicketMark; zoo
 }
 
 /** Draws the card itself, with a notch at each end of its dotted line. */
-function Sheet({ mark, zoom, title, at: { x, y } }: { mark: TicketMark; zoom: number; title: string; at: Point }) {
+function CardBody({
+  mark,
+  zoom,
+  title,
+  at: { x, y },
+}: {
+  mark: OfferCardShape
+  zoom: number
+  title: string
+  at: Point
+}) {
   const { width, height } = mark.box
   const [notch, fold] = [8 * zoom, Math.min(34 * zoom, height * 0.32)]
   const kinds = resourceKindsOf(sumResources(mark.rows))
-  const room = height - fold - 8 * zoom
+  const availableHeight = height - fold - 8 * zoom
   // With GPUs or bandwidth, an agent takes two lines if they fit, and otherwise smaller text.
-  const isWrapped = kinds.length > 2 && mark.more === 0 && mark.rows.length * 40 * zoom <= room
+  const isWrapped = kinds.length > 2 && mark.more === 0 && mark.rows.length * 40 * zoom <= availableHeight
   const groups = isWrapped ? [kinds.slice(0, 2), kinds.slice(2)] : [kinds]
   const lines = mark.rows.length * groups.length + (mark.more > 0 ? 1 : 0)
-  const step = Math.min(24 * zoom, room / Math.max(1, lines))
+  const step = Math.min(24 * zoom, availableHeight / Math.max(1, lines))
   const text = Math.max(12.5, Math.min(15 * zoom, step * 0.75))
   const first = y + fold + (height - fold - lines * step) / 2 + step / 2
   const column = (share: number) => x + width * share
   const lineY = (row: number, line = 0) => first + (row * groups.length + line) * step
   const cells = groups.flatMap((group, line) => {
     const ends = columnEnds(group, mark.rows)
-    return group.map((kind, place) => ({ kind, line, end: ends[place] as number }))
+    return group.map((kind, update) => ({ kind, line, end: ends[update] as number }))
   })
   const characters = Math.max(0, ...mark.rows.map((row) => formatResourceAmounts(row).length))
   const rowText = kinds.length > 2 && !isWrapped ? Math.max(12.5, Math.min(text, (1.1 * width) / characters)) : text
@@ -165,7 +175,7 @@ function Sheet({ mark, zoom, title, at: { x, y } }: { mark: TicketMark; zoom: nu
       <path
         className={styles.sheet}
         strokeWidth={2.5 * zoom}
-        d={ticketOutline({ x, y, width, height }, fold, notch, 6 * zoom)}
+        d={getOfferCardOutline({ x, y, width, height }, fold, notch, 6 * zoom)}
       />
       <line className={styles.fold} x1={x + notch + 4} x2={x + width - notch - 4} y1={y + fold} y2={y + fold} />
       <text className={styles.title} x={x + width / 2} y={y + fold / 2} dy="0.36em" fontSize={15 * zoom}>
@@ -201,14 +211,14 @@ function columnEnds(kinds: readonly ResourceKind[], rows: readonly Resources[]):
   return widths.map((_, i) => widths.slice(0, i + 1).reduce((sum, width) => sum + width, 0) / all)
 }
 
-function placeOf(
-  { box, start, end, arrives, sentNow, stays }: TicketMark,
+function getCardPosition(
+  { box, start, end, arrives, sentNow, stays }: OfferCardShape,
   { phase, progress }: StepAnimation,
 ): { at: Point; scale: number } {
   const rest = { x: box.x + box.width / 2, y: box.y + box.height / 2 }
   const t = easeInOut(progress)
-  if (phase === 'landing' && arrives && !stays) return { at: lerp(rest, end, t), scale: 1 + (SMALL - 1) * t }
-  if (phase === 'changing' && sentNow) return { at: start, scale: SMALL }
-  if (phase === 'settingOut' && sentNow) return { at: lerp(start, rest, t), scale: SMALL + (1 - SMALL) * t }
+  if (phase === 'landing' && arrives && !stays) return { at: lerp(rest, end, t), scale: 1 + (MIN_SCALE - 1) * t }
+  if (phase === 'changing' && sentNow) return { at: start, scale: MIN_SCALE }
+  if (phase === 'settingOut' && sentNow) return { at: lerp(start, rest, t), scale: MIN_SCALE + (1 - MIN_SCALE) * t }
   return { at: rest, scale: 1 }
 }

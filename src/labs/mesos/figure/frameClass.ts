@@ -1,6 +1,6 @@
 import styles from './MesosFigure.module.css'
 
 /** Returns the CSS classes for the border of a selectable box, which shows the node's status. */
-export function frameClass(standing: 'member' | 'joining' | 'down', active: boolean, selected: boolean): string {
-  return `${styles.frame} ${styles[standing]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`
+export function getMesosBoxClass(status: 'member' | 'joining' | 'down', active: boolean, selected: boolean): string {
+  return `${styles.frame} ${styles[status]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`
 }

@@ -2,13 +2,13 @@ import { useMemo, useRef } from 'react'
 import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import { useElementSize } from '../../../ui/useSize.ts'
 import styles from './Architecture.module.css'
-import { wordsOf } from './architectures.ts'
-import { Gantt, scaleOf } from './Gantt.tsx'
-import { momentOf } from './moment.ts'
-import { stepThroughLink } from './stepThrough.ts'
+import { getSchedulerRunLabels } from './architectures.ts'
+import { getSchedulerGanttScale, SchedulerGantt } from './Gantt.tsx'
+import { getSchedulerSnapshot } from './moment.ts'
+import { getSchedulerRunLink } from './stepThrough.ts'
 
 /** One of the compared runs: its current status, its Gantt chart and its final metrics. */
-export function Architecture({
+export function SchedulerRunRow({
   outcome,
   outcomes,
   now_us,
@@ -20,12 +20,12 @@ export function Architecture({
 }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
-  const scale = useMemo(() => size && scaleOf(outcomes, size), [outcomes, size])
+  const scale = useMemo(() => size && getSchedulerGanttScale(outcomes, size), [outcomes, size])
   const { scheduler, figures } = outcome
-  const { name, description, decisions } = wordsOf(outcome)
-  const link = useMemo(() => stepThroughLink(outcome), [outcome])
-  const isFirst = outcomes.every((other) => other.figures.makespan_s >= figures.makespan_s)
-  const { idle, locked, waits, conflicts } = momentOf(outcome, now_us)
+  const { name, description, decisions } = getSchedulerRunLabels(outcome)
+  const link = useMemo(() => getSchedulerRunLink(outcome), [outcome])
+  const isFastest = outcomes.every((other) => other.figures.makespan_s >= figures.makespan_s)
+  const { idle, locked, waits, conflicts } = getSchedulerSnapshot(outcome, now_us)
   return (
     <section className={styles.row} aria-label={name} data-scheduler={scheduler} data-load={outcome.load}>
       <div className={styles.now}>
@@ -36,20 +36,20 @@ export function Architecture({
         </h2>
         <p data-aside>{description}</p>
         <dl>
-          <Figure id="idle" label="idle" value={idle} />
-          {outcome.locked.length > 0 && <Figure id="locked" label="locked" value={locked} />}
-          {scheduler === 'sharedState' && <Figure id="conflicts" label="conflicts" value={conflicts} />}
-          <Figure id="wait" label="queued" value={waits} />
+          <Metric id="idle" label="idle" value={idle} />
+          {outcome.locked.length > 0 && <Metric id="locked" label="locked" value={locked} />}
+          {scheduler === 'sharedState' && <Metric id="conflicts" label="conflicts" value={conflicts} />}
+          <Metric id="wait" label="queued" value={waits} />
         </dl>
       </div>
       <div ref={box} className={styles.chart}>
-        {size && scale && <Gantt outcome={outcome} scale={scale} now_us={now_us} size={size} />}
+        {size && scale && <SchedulerGantt outcome={outcome} scale={scale} now_us={now_us} size={size} />}
       </div>
-      <div className={styles.result} data-first={isFirst || undefined}>
+      <div className={styles.result} data-first={isFastest || undefined}>
         <dl>
-          <Figure id="utilization" label="utilization" value={Math.round(figures.utilization * 100)} unit="%" />
-          <Figure id="meanWait" label="mean wait" value={figures.meanWait_s.toFixed(1)} unit="s" />
-          <Figure id="makespan" label="makespan" value={figures.makespan_s} unit="s" />
+          <Metric id="utilization" label="utilization" value={Math.round(figures.utilization * 100)} unit="%" />
+          <Metric id="meanWait" label="mean wait" value={figures.meanWait_s.toFixed(1)} unit="s" />
+          <Metric id="makespan" label="makespan" value={figures.makespan_s} unit="s" />
         </dl>
         <p data-aside>{decisions(figures)}</p>
       </div>
@@ -57,7 +57,7 @@ export function Architecture({
   )
 }
 
-function Figure({ id, label, value, unit }: { id: string; label: string; value: number | string; unit?: string }) {
+function Metric({ id, label, value, unit }: { id: string; label: string; value: number | string; unit?: string }) {
   return (
     <div data-figure={id}>
       <dt>{label}</dt>

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import { PageNarration } from '../../../ui/Narration.tsx'
-import { Architecture } from './Architecture.tsx'
+import { SchedulerRunRow } from './Architecture.tsx'
 import styles from './Comparison.module.css'
-import { Legend } from './Legend.tsx'
-import { sentenceAt, whyOf } from './sentences.ts'
-import { TimeBar } from './TimeBar.tsx'
+import { SchedulerGanttLegend } from './Legend.tsx'
+import { explainSchedulerWorkload, narrateSchedulerRuns } from './sentences.ts'
+import { SchedulersTimeline } from './TimeBar.tsx'
 
 /** Shows several runs of the same workload, one below the other, with a shared playhead. */
-export function Comparison({
+export function SchedulerComparison({
   title,
   outcomes,
   wanted_us,
@@ -34,17 +34,17 @@ export function Comparison({
       <header className={styles.top}>
         <h1 className="visually-hidden">{title}</h1>
         <div className={styles.voice}>
-          <PageNarration sentence={[outcomes ? sentenceAt(outcomes, now_us) : 'Computing the runs…']} />
+          <PageNarration sentence={[outcomes ? narrateSchedulerRuns(outcomes, now_us) : 'Computing the runs…']} />
         </div>
         {children && <div data-aside>{children}</div>}
         <p className={styles.why} data-aside>
-          {outcomes && whyOf(outcomes)}
+          {outcomes && explainSchedulerWorkload(outcomes)}
         </p>
-        {outcomes && <Legend outcomes={outcomes} />}
+        {outcomes && <SchedulerGanttLegend outcomes={outcomes} />}
       </header>
       <div className={styles.rows}>
         {outcomes?.map((outcome) => (
-          <Architecture
+          <SchedulerRunRow
             key={`${outcome.scheduler} ${outcome.load}`}
             outcome={outcome}
             outcomes={outcomes}
@@ -52,7 +52,7 @@ export function Comparison({
           />
         ))}
       </div>
-      {outcomes && <TimeBar outcomes={outcomes} now_us={now_us} last_us={last_us} onGo={onGo} />}
+      {outcomes && <SchedulersTimeline outcomes={outcomes} now_us={now_us} last_us={last_us} onGo={onGo} />}
     </div>
   )
 }

@@ -2,42 +2,42 @@ import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from '../../../experimen
 import { LabeledSelect } from '../../../ui/Choice.tsx'
 import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
 import { useUrlState } from '../../../ui/useAddressState.ts'
-import type { PageProps } from '../../lab.ts'
-import { Comparison } from './Comparison.tsx'
-import { formatPlace, type Place, readPlace } from './place.ts'
-import { RUNS, useOutcomes } from './useOutcomes.ts'
+import type { LabPageProps } from '../../lab.ts'
+import { SchedulerComparison } from './Comparison.tsx'
+import { formatSchedulersUrl, parseSchedulersUrl, type SchedulersUrlState } from './place.ts'
+import { SCHEDULER_RUNS_BY_WORKLOAD, useSchedulerOutcomes } from './useOutcomes.ts'
 
-const read = (rest: string): Place => readPlace(rest).place
+const parseUrlState = (rest: string): SchedulersUrlState => parseSchedulersUrl(rest).place
 
-const LOAD_WORDS: Readonly<Record<SchedulerLoadName, string>> = {
+const WORKLOAD_LABELS: Readonly<Record<SchedulerLoadName, string>> = {
   bursts: 'Bursty',
   even: 'Even',
   slow: 'Bursty, MPI decides slowly',
 }
 
 /** Compares four scheduler architectures on one workload (CS162 slides 48 to 57). */
-export function FourPage({ urlState, saveUrlState }: PageProps) {
-  const [{ load, now_us }, setPlace] = useUrlState(urlState, saveUrlState, read, formatPlace)
+export function SchedulersPage({ urlState, saveUrlState }: LabPageProps) {
+  const [{ load, now_us }, setUrlState] = useUrlState(urlState, saveUrlState, parseUrlState, formatSchedulersUrl)
   useUrlErrorNotice(
     urlState,
-    readPlace,
+    parseSchedulersUrl,
     `The workload must be one of ${SCHEDULER_LOAD_NAMES.join(', ')}. The time is given in seconds.`,
   )
-  const outcomes = useOutcomes(RUNS[load])
+  const outcomes = useSchedulerOutcomes(SCHEDULER_RUNS_BY_WORKLOAD[load])
   return (
-    <Comparison
+    <SchedulerComparison
       title="Four scheduler architectures"
       outcomes={outcomes}
       wanted_us={now_us}
       isReady={outcomes?.[0]?.load === load}
-      onGo={(to_us) => setPlace((old) => ({ ...old, now_us: to_us }))}
+      onGo={(to_us) => setUrlState((old) => ({ ...old, now_us: to_us }))}
     >
       <LabeledSelect
         label="Workload"
-        options={LOAD_WORDS}
+        options={WORKLOAD_LABELS}
         value={load}
-        onChange={(chosen) => setPlace(() => ({ load: chosen, now_us: 0 }))}
+        onChange={(chosen) => setUrlState(() => ({ load: chosen, now_us: 0 }))}
       />
-    </Comparison>
+    </SchedulerComparison>
   )
 }

@@ -2,12 +2,12 @@ import { memo, useMemo } from 'react'
 import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import { fillOf } from '../identity.ts'
+import { getFrameworkFill } from '../identity.ts'
 import styles from './Gantt.module.css'
-import { holesOf, momentOf, stopsOf } from './moment.ts'
+import { findWastedIdleSpans, getSchedulerEventTimes, getSchedulerSnapshot } from './moment.ts'
 
 /** The scale of a Gantt chart. Machines are drawn above the baseline and queued tasks below it. */
-export interface Scale {
+export interface SchedulerGanttScale {
   readonly x: (at_us: number) => number
   /** The height of a machine's row, in pixels. `task` is the height of a queued task. */
   readonly machine: number
@@ -19,31 +19,36 @@ const TOP = 8
 const GAP = 1.5
 
 /** Returns a framework's fill, which is the same as in the lab's main figure. */
-export const fillOfFramework = (name: string) =>
-  fillOf({ look: (WORKLOAD_FRAMEWORKS as readonly string[]).indexOf(name) })
+export const getWorkloadFrameworkFill = (name: string) =>
+  getFrameworkFill({ look: (WORKLOAD_FRAMEWORKS as readonly string[]).indexOf(name) })
 
 /** Returns one scale for all runs, so that their durations and queue lengths can be compared visually. */
-export function scaleOf(outcomes: readonly SchedulerRunResult[], { width, height }: ElementSize): Scale {
+export function getSchedulerGanttScale(
+  outcomes: readonly SchedulerRunResult[],
+  { width, height }: ElementSize,
+): SchedulerGanttScale {
   const last_us = Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
   const machines = outcomes[0]?.machines.length ?? 1
-  const deepest = Math.max(...outcomes.flatMap((one) => stopsOf([one]).map((at_us) => momentOf(one, at_us).waits)))
-  const room = height - TOP - 6
+  const maxQueueLength = Math.max(
+    ...outcomes.flatMap((one) => getSchedulerEventTimes([one]).map((at_us) => getSchedulerSnapshot(one, at_us).waits)),
+  )
+  const availableHeight = height - TOP - 6
   return {
     x: (at_us) => (at_us / last_us) * width,
-    machine: (room * 0.62) / machines,
-    task: (room * 0.38) / Math.max(1, deepest),
+    machine: (availableHeight * 0.62) / machines,
+    task: (availableHeight * 0.38) / Math.max(1, maxQueueLength),
   }
 }
 
 /** Draws a run over time. The part after the playhead is pale. */
-export function Gantt({
+export function SchedulerGantt({
   outcome,
   scale,
   now_us,
   size,
 }: {
   outcome: SchedulerRunResult
-  scale: Scale
+  scale: SchedulerGanttScale
   now_us: number
   size: ElementSize
 }) {
@@ -57,10 +62,10 @@ export function Gantt({
   )
 }
 
-const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: Scale }) => {
+const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: SchedulerGanttScale }) => {
   const { x, machine: high } = scale
   const { machines, tasks, locked, conflicts, figures, scheduler } = outcome
-  const holes = useMemo(() => holesOf(outcome), [outcome])
+  const idleSpans = useMemo(() => findWastedIdleSpans(outcome), [outcome])
   const y = (name: string) => TOP + machines.indexOf(name) * high
   const line = TOP + machines.length * high
   const end = x(figures.makespan_s * 1e6)
@@ -78,7 +83,7 @@ const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: Sca
         <rect
           key={`${task.machine} ${task.from_us}`}
           {...box(task.from_us, task.to_us, y(task.machine))}
-          fill={fillOfFramework(task.framework)}
+          fill={getWorkloadFrameworkFill(task.framework)}
         />
       ))}
       {locked.map((span) => (
@@ -88,13 +93,13 @@ const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: Sca
           {...box(span.from_us, span.to_us, y(span.machine))}
         />
       ))}
-      {holes.map(({ row, rows, from_us, to_us }) => (
+      {idleSpans.map(({ row, rows, from_us, to_us }) => (
         <rect key={`${row} ${from_us}`} className={styles.hole} {...box(from_us, to_us, TOP + row * high, rows)} />
       ))}
       {scheduler === 'static' && (
         <path className={styles.border} d={`M0 ${TOP + (machines.length / 2) * high}H${end}`} />
       )}
-      <Waiting outcome={outcome} scale={scale} top={line + 2} />
+      <QueuedTasks outcome={outcome} scale={scale} top={line + 2} />
       <path className={styles.line} d={`M0 ${line + 1}H${end}M${end} ${TOP - 6}V${line + 5}`} />
       {conflicts.map(({ machine, at_us }, i) => (
         <path
@@ -108,11 +113,19 @@ const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: Sca
 })
 
 /** Draws the queued tasks below the baseline. The depth shows the length of the queue. */
-function Waiting({ outcome, scale, top }: { outcome: SchedulerRunResult; scale: Scale; top: number }) {
-  const stops = stopsOf([outcome])
+function QueuedTasks({
+  outcome,
+  scale,
+  top,
+}: {
+  outcome: SchedulerRunResult
+  scale: SchedulerGanttScale
+  top: number
+}) {
+  const stops = getSchedulerEventTimes([outcome])
   return stops.flatMap((from_us, i) => {
     const to_us = stops[i + 1] ?? from_us
-    const { waiting } = momentOf(outcome, from_us)
+    const { waiting } = getSchedulerSnapshot(outcome, from_us)
     let y = top
     return WORKLOAD_FRAMEWORKS.map((name) => {
       const height = waiting[name] * scale.task
@@ -125,7 +138,7 @@ function Waiting({ outcome, scale, top }: { outcome: SchedulerRunResult; scale: 
           y={y - height}
           width={scale.x(to_us) - scale.x(from_us)}
           height={height}
-          fill={fillOfFramework(name)}
+          fill={getWorkloadFrameworkFill(name)}
         />
       )
     })

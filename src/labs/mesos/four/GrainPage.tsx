@@ -1,18 +1,18 @@
 import { useUrlState } from '../../../ui/useAddressState.ts'
-import type { PageProps } from '../../lab.ts'
-import { Comparison } from './Comparison.tsx'
-import { readTime } from './place.ts'
-import { GRAIN_RUNS, useOutcomes } from './useOutcomes.ts'
+import type { LabPageProps } from '../../lab.ts'
+import { SchedulerComparison } from './Comparison.tsx'
+import { parseSchedulersTime } from './place.ts'
+import { GRANULARITY_RUNS, useSchedulerOutcomes } from './useOutcomes.ts'
 
-const read = (rest: string) => readTime(rest) ?? 0
+const read = (rest: string) => parseSchedulersTime(rest) ?? 0
 const format = (now_us: number) => String(now_us / 1e6)
 
 /** Compares the same work as a few long tasks and as many short tasks (CS162 slide 52). */
-export function GrainPage({ urlState, saveUrlState }: PageProps) {
+export function TaskGranularityPage({ urlState, saveUrlState }: LabPageProps) {
   const [now_us, setNow] = useUrlState(urlState, saveUrlState, read, format)
-  const outcomes = useOutcomes(GRAIN_RUNS)
+  const outcomes = useSchedulerOutcomes(GRANULARITY_RUNS)
   return (
-    <Comparison
+    <SchedulerComparison
       title="Task granularity"
       outcomes={outcomes}
       wanted_us={now_us}

@@ -2,17 +2,17 @@ import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads
 import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import styles from './Comparison.module.css'
 import marks from './Gantt.module.css'
-import { fillOfFramework } from './Gantt.tsx'
+import { getWorkloadFrameworkFill } from './Gantt.tsx'
 
 /** Explains the shapes in the charts. Locks and conflicts are listed only if they occur. */
-export function Legend({ outcomes }: { outcomes: readonly SchedulerRunResult[] }) {
+export function SchedulerGanttLegend({ outcomes }: { outcomes: readonly SchedulerRunResult[] }) {
   const hasLocked = outcomes.some(({ locked }) => locked.length > 0)
   const hasConflicts = outcomes.some(({ conflicts }) => conflicts.length > 0)
   return (
     <ul className={styles.legend}>
       {WORKLOAD_FRAMEWORKS.map((name) => (
         <li key={name}>
-          <Sample fill={fillOfFramework(name)} />
+          <Sample fill={getWorkloadFrameworkFill(name)} />
           {name}
         </li>
       ))}
@@ -35,7 +35,7 @@ export function Legend({ outcomes }: { outcomes: readonly SchedulerRunResult[] }
         </li>
       )}
       <li>
-        <Sample className={marks.waiting} fill={fillOfFramework('Hadoop')} />
+        <Sample className={marks.waiting} fill={getWorkloadFrameworkFill('Hadoop')} />
         Queued tasks (below line)
       </li>
     </ul>

@@ -4,14 +4,14 @@ import type { ScheduledTaskRun, SchedulerRunResult } from '../../../experiments/
 import { PlayButton } from '../../../ui/PlayButton.tsx'
 import { StepButtons } from '../../../ui/StepButtons.tsx'
 import { usePagePlayback } from '../../../ui/usePlayback.ts'
-import { stopsOf } from './moment.ts'
+import { getSchedulerEventTimes } from './moment.ts'
 import styles from './TimeBar.module.css'
 
 /** How long playback pauses at each stop. */
-const REST_ms = 700
+const STOP_DURATION_ms = 700
 
 /** Controls the playhead that all runs share, with buttons, keys, a slider and autoplay. */
-export function TimeBar({
+export function SchedulersTimeline({
   outcomes,
   now_us,
   last_us,
@@ -22,17 +22,17 @@ export function TimeBar({
   last_us: number
   onGo: (to_us: number) => void
 }) {
-  const stops = useMemo(() => stopsOf(outcomes), [outcomes])
+  const stops = useMemo(() => getSchedulerEventTimes(outcomes), [outcomes])
   const arrivals = getSchedulerLoad(outcomes[0]?.load ?? 'bursts').bursts.map(({ at_s }) => at_s * 1e6)
   const { moves, playing, goTo } = usePagePlayback(
     { stops, milestones: arrivals, now: now_us, last: last_us },
-    REST_ms,
+    STOP_DURATION_ms,
     onGo,
   )
   const tasks = outcomes[0]?.tasks ?? []
   /** The runs may split the same work into different numbers of tasks, so list each distinct count. */
-  const count = (which: (task: ScheduledTaskRun) => boolean, or: string) =>
-    [...new Set(outcomes.map((one) => one.tasks.filter(which).length))].join(or)
+  const count = (predicate: (task: ScheduledTaskRun) => boolean, separator: string) =>
+    [...new Set(outcomes.map((one) => one.tasks.filter(predicate).length))].join(separator)
   const work_s = tasks.reduce((sum, { from_us, to_us }) => sum + to_us - from_us, 0) / 1e6
   return (
     <section className={styles.bar} aria-label="Timeline" data-aside>

@@ -1,7 +1,7 @@
 import { GRANULARITY_LOADS, type TaskGranularity } from '../../../experiments/mesos/utilizationLoads.ts'
 import type { SchedulerMetrics, SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 
-interface Words {
+interface RunLabels {
   readonly name: string
   /** The name as it is written inside a sentence. */
   readonly nameInSentence: string
@@ -11,11 +11,11 @@ interface Words {
 }
 
 /** Returns a run's labels: those of its task granularity if it has one, and otherwise those of its architecture. */
-export const wordsOf = ({ load, scheduler }: SchedulerRunResult): Words =>
-  WORDS[load in GRANULARITY_LOADS ? (load as TaskGranularity) : scheduler]
+export const getSchedulerRunLabels = ({ load, scheduler }: SchedulerRunResult): RunLabels =>
+  SCHEDULER_RUN_LABELS[load in GRANULARITY_LOADS ? (load as TaskGranularity) : scheduler]
 
 /** The display texts of the scheduler architectures and the task granularities. */
-export const WORDS: Readonly<Record<SchedulerRunResult['scheduler'] | TaskGranularity, Words>> = {
+export const SCHEDULER_RUN_LABELS: Readonly<Record<SchedulerRunResult['scheduler'] | TaskGranularity, RunLabels>> = {
   coarse: {
     name: 'Coarse-grained',
     nameInSentence: 'coarse-grained',

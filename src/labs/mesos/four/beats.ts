@@ -1,12 +1,12 @@
 import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
-import type { PageBeats } from '../../lab.ts'
-import { momentOf } from './moment.ts'
-import { readPlace, readTime } from './place.ts'
-import { GRAIN_RUNS, outcomeFor, RUNS } from './useOutcomes.ts'
+import type { LabPageKeySteps } from '../../lab.ts'
+import { getSchedulerSnapshot } from './moment.ts'
+import { parseSchedulersTime, parseSchedulersUrl } from './place.ts'
+import { GRANULARITY_RUNS, getSchedulerOutcome, SCHEDULER_RUNS_BY_WORKLOAD } from './useOutcomes.ts'
 
 /** The key steps of the schedulers page: first the cost of static partitioning, then the alternatives. */
-export const fourBeats: PageBeats = {
+export const schedulersKeySteps: LabPageKeySteps = {
   beats: [
     {
       rest: 'bursts/2',
@@ -110,15 +110,15 @@ export const fourBeats: PageBeats = {
         'This workload is a bad case for Mesos, because MPI needs 8 s for each decision. Choose the “Bursty” workload to see Mesos beat static partitioning. Mesos accepts schedules that are not optimal in order to keep the master simple and scalable.',
     },
   ],
-  draw: async (...of) => (await import('./drawSmall.tsx')).drawFour(...of),
+  draw: async (...of) => (await import('./drawSmall.tsx')).drawSchedulersThumbnail(...of),
   async facts(rest) {
-    const { load, now_us } = readPlace(rest).place
-    return factsOf(RUNS[load].map(outcomeFor), now_us, ({ scheduler }) => scheduler)
+    const { load, now_us } = parseSchedulersUrl(rest).place
+    return factsOf(SCHEDULER_RUNS_BY_WORKLOAD[load].map(getSchedulerOutcome), now_us, ({ scheduler }) => scheduler)
   },
 }
 
 /** The key steps of the granularity page, which runs the same work as a few long tasks and as many short tasks. */
-export const grainBeats: PageBeats = {
+export const granularityKeySteps: LabPageKeySteps = {
   beats: [
     {
       rest: '20',
@@ -167,8 +167,9 @@ export const grainBeats: PageBeats = {
       ],
     },
   ],
-  draw: async (...of) => (await import('./drawSmall.tsx')).drawGrain(...of),
-  facts: async (rest) => factsOf(GRAIN_RUNS.map(outcomeFor), readTime(rest) ?? 0, ({ load }) => load),
+  draw: async (...of) => (await import('./drawSmall.tsx')).drawGranularityThumbnail(...of),
+  facts: async (rest) =>
+    factsOf(GRANULARITY_RUNS.map(getSchedulerOutcome), parseSchedulersTime(rest) ?? 0, ({ load }) => load),
 }
 
 /** Returns the values that key steps check, keyed by run: its status at `now_us` and its final metrics. */
@@ -183,7 +184,7 @@ function factsOf(
       const tasks = Object.fromEntries(
         WORKLOAD_FRAMEWORKS.map((name) => [name, outcome.tasks.filter(({ framework }) => framework === name).length]),
       )
-      return [nameOf(outcome), { ...momentOf(outcome, now_us), utilization, meanWait_s, makespan_s, tasks }]
+      return [nameOf(outcome), { ...getSchedulerSnapshot(outcome, now_us), utilization, meanWait_s, makespan_s, tasks }]
     }),
   )
 }

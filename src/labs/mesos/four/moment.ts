@@ -2,7 +2,7 @@ import { WORKLOAD_FRAMEWORKS, type WorkloadFramework } from '../../../experiment
 import type { ScheduledTaskRun, SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 
 /** The status of a cluster at one point in time. */
-export interface Moment {
+export interface SchedulerSnapshot {
   readonly running: number
   /** The number of machines that are locked by an unanswered offer. */
   readonly locked: number
@@ -22,23 +22,26 @@ const isWaiting =
   ({ arrived_us, from_us }: ScheduledTaskRun) =>
     arrived_us <= now_us && now_us < from_us
 
-export function momentOf({ tasks, awaited, locked, machines, conflicts }: SchedulerRunResult, now_us: number): Moment {
+export function getSchedulerSnapshot(
+  { tasks, awaited, locked, machines, conflicts }: SchedulerRunResult,
+  now_us: number,
+): SchedulerSnapshot {
   const running = tasks.filter(isDuring(now_us)).length
   const held = locked.filter(isDuring(now_us)).length
-  const late = awaited.filter(isWaiting(now_us))
-  const [hadoop, mpi] = WORKLOAD_FRAMEWORKS.map((name) => late.filter(({ framework }) => framework === name).length)
+  const queued = awaited.filter(isWaiting(now_us))
+  const [hadoop, mpi] = WORKLOAD_FRAMEWORKS.map((name) => queued.filter(({ framework }) => framework === name).length)
   return {
     running,
     locked: held,
     idle: machines.length - running - held,
     waiting: { Hadoop: hadoop ?? 0, MPI: mpi ?? 0 },
-    waits: late.length,
+    waits: queued.length,
     conflicts: conflicts.filter(({ at_us }) => at_us <= now_us).length,
   }
 }
 
 /** Returns time 0 and every time at which something changes in one of the runs, in ascending order. */
-export function stopsOf(outcomes: readonly SchedulerRunResult[]): number[] {
+export function getSchedulerEventTimes(outcomes: readonly SchedulerRunResult[]): number[] {
   const times = outcomes.flatMap(({ tasks, locked, conflicts }) => [
     ...tasks.flatMap(({ arrived_us, from_us, to_us }) => [arrived_us, from_us, to_us]),
     ...locked.flatMap(({ from_us, to_us }) => [from_us, to_us]),
@@ -48,17 +51,17 @@ export function stopsOf(outcomes: readonly SchedulerRunResult[]): number[] {
 }
 
 /** A period in which adjacent machines are idle even though tasks are waiting. */
-export interface Hole {
+export interface WastedIdleSpan {
   readonly row: number
   readonly rows: number
   readonly from_us: number
   readonly to_us: number
 }
 
-export function holesOf(outcome: SchedulerRunResult): Hole[] {
-  const stops = stopsOf([outcome])
+export function findWastedIdleSpans(outcome: SchedulerRunResult): WastedIdleSpan[] {
+  const stops = getSchedulerEventTimes([outcome])
   const { tasks, locked, machines } = outcome
-  const holes: Hole[] = []
+  const spans: WastedIdleSpan[] = []
   machines.forEach((machine, row) => {
     const busy = [...tasks, ...locked].filter((span) => span.machine === machine)
     let open: number | undefined
@@ -66,22 +69,22 @@ export function holesOf(outcome: SchedulerRunResult): Hole[] {
       const isWaste = tasks.some(isWaiting(now_us)) && !busy.some(isDuring(now_us))
       if (isWaste) open ??= now_us
       else if (open !== undefined) {
-        holes.push({ row, rows: 1, from_us: open, to_us: now_us })
+        spans.push({ row, rows: 1, from_us: open, to_us: now_us })
         open = undefined
       }
     }
   })
-  return merged(holes)
+  return mergeAdjacentRows(spans)
 }
 
-function merged(holes: readonly Hole[]): Hole[] {
-  const found: Hole[] = []
-  for (const hole of holes) {
+function mergeAdjacentRows(spans: readonly WastedIdleSpan[]): WastedIdleSpan[] {
+  const found: WastedIdleSpan[] = []
+  for (const span of spans) {
     const i = found.findIndex(
-      ({ row, rows, from_us, to_us }) => row + rows === hole.row && from_us === hole.from_us && to_us === hole.to_us,
+      ({ row, rows, from_us, to_us }) => row + rows === span.row && from_us === span.from_us && to_us === span.to_us,
     )
     const above = found[i]
-    if (above === undefined) found.push(hole)
+    if (above === undefined) found.push(span)
     else found[i] = { ...above, rows: above.rows + 1 }
   }
   return found

@@ -1,22 +1,25 @@
 import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from '../../../experiments/mesos/utilizationLoads.ts'
 
 /** The workload and the playhead time that the page shows. */
-export interface Place {
+export interface SchedulersUrlState {
   readonly load: SchedulerLoadName
   readonly now_us: number
 }
 
 /** No run of these pages lasts longer than this, in seconds. */
-const LONGEST_s = 1000
+const MAX_TIME_s = 1000
 
 /**
  * Parses an untrusted URL path such as `bursts/10`. An invalid workload becomes `bursts`, and an invalid time becomes
  * 0.
  */
-export function readPlace(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
+export function parseSchedulersUrl(rest: string): {
+  readonly place: SchedulersUrlState
+  readonly faults: readonly string[]
+} {
   const [word = '', time = ''] = rest.split('/')
   const load = SCHEDULER_LOAD_NAMES.find((name) => name === word)
-  const now_us = readTime(time)
+  const now_us = parseSchedulersTime(time)
   return {
     place: { load: load ?? 'bursts', now_us: now_us ?? 0 },
     faults: [
@@ -27,9 +30,9 @@ export function readPlace(rest: string): { readonly place: Place; readonly fault
 }
 
 /** Parses a time in seconds and returns it in microseconds. Returns undefined if it is out of range. */
-export function readTime(text: string): number | undefined {
+export function parseSchedulersTime(text: string): number | undefined {
   const now_s = Number(text)
-  return now_s >= 0 && now_s <= LONGEST_s ? Math.round(now_s * 1e6) : undefined
+  return now_s >= 0 && now_s <= MAX_TIME_s ? Math.round(now_s * 1e6) : undefined
 }
 
-export const formatPlace = ({ load, now_us }: Place): string => `${load}/${now_us / 1e6}`
+export const formatSchedulersUrl = ({ load, now_us }: SchedulersUrlState): string => `${load}/${now_us / 1e6}`

@@ -1,34 +1,39 @@
 import { SCHEDULER_LOADS, WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import { partitionAgents } from '../../../protocols/mesos/schedulers/partition.ts'
-import { WORDS, wordsOf } from './architectures.ts'
-import { type Moment, momentOf } from './moment.ts'
+import { getSchedulerRunLabels, SCHEDULER_RUN_LABELS } from './architectures.ts'
+import { getSchedulerSnapshot, type SchedulerSnapshot } from './moment.ts'
 
 type Scheduler = SchedulerRunResult['scheduler']
 
-const many = (count: number, one: string, more = `${one}s`) => `${count} ${count === 1 ? one : more}`
+const formatCount = (count: number, item: string, more = `${item}s`) => `${count} ${count === 1 ? item : more}`
 
 /** Describes the runs at a point in time, in at most two sentences. */
-export function sentenceAt(outcomes: readonly SchedulerRunResult[], now_us: number): string {
-  if (outcomes.every(({ figures }) => now_us >= figures.makespan_s * 1e6)) return ending(outcomes)
-  const at = new Map(outcomes.map((outcome) => [outcome.scheduler, momentOf(outcome, now_us)]))
-  return wasteOf(outcomes, now_us, at) ?? lockedWords(at) ?? grainWords(outcomes, now_us) ?? atWork(outcomes, now_us)
+export function narrateSchedulerRuns(outcomes: readonly SchedulerRunResult[], now_us: number): string {
+  if (outcomes.every(({ figures }) => now_us >= figures.makespan_s * 1e6)) return describeResults(outcomes)
+  const at = new Map(outcomes.map((outcome) => [outcome.scheduler, getSchedulerSnapshot(outcome, now_us)]))
+  return (
+    describePartitionWaste(outcomes, now_us, at) ??
+    describeLockedMachines(at) ??
+    describeCoarseGrainedRun(outcomes, now_us) ??
+    describeBusyMachines(outcomes, now_us)
+  )
 }
 
-function ending(outcomes: readonly SchedulerRunResult[]): string {
+function describeResults(outcomes: readonly SchedulerRunResult[]): string {
   const order = [...outcomes].sort((a, b) => a.figures.makespan_s - b.figures.makespan_s)
-  const said = order.map((one) => `${wordsOf(one).nameInSentence} ${one.figures.makespan_s} s`)
-  return `All tasks have finished. Total time: ${said.join(', ')}.`
+  const parts = order.map((item) => `${getSchedulerRunLabels(item).nameInSentence} ${item.figures.makespan_s} s`)
+  return `All tasks have finished. Total time: ${parts.join(', ')}.`
 }
 
 /**
  * Describes a moment in which, with static partitioning, one framework's tasks wait while the other's machines are
  * idle.
  */
-function wasteOf(
+function describePartitionWaste(
   outcomes: readonly SchedulerRunResult[],
   now_us: number,
-  at: ReadonlyMap<Scheduler, Moment>,
+  at: ReadonlyMap<Scheduler, SchedulerSnapshot>,
 ): string | undefined {
   const partition = outcomes.find(({ scheduler }) => scheduler === 'static')
   if (partition === undefined) return undefined
@@ -41,49 +46,51 @@ function wasteOf(
   for (const owner of WORKLOAD_FRAMEWORKS) {
     const other = WORKLOAD_FRAMEWORKS.find((name) => name !== owner) ?? owner
     const idle = machines.filter((machine) => owners[machine] === owner && !busy.has(machine)).length
-    const late = waiting?.[other] ?? 0
-    if (idle === 0 || late === 0 || waiting?.[owner] !== 0) continue
+    const queued = waiting?.[other] ?? 0
+    if (idle === 0 || queued === 0 || waiting?.[owner] !== 0) continue
     const full = [...at].filter(([, { running }]) => running === machines.length)
     const [only] = full
     const best =
       only !== undefined && full.length === 1
-        ? ` Only the “${WORDS[only[0]].name}” architecture keeps all machines busy.`
+        ? ` Only the “${SCHEDULER_RUN_LABELS[only[0]].name}” architecture keeps all machines busy.`
         : ''
-    return `With static partitioning, ${many(late, `${other} task waits`, `${other} tasks wait`)} while ${idle} of ${owner}’s machines ${idle === 1 ? 'is' : 'are'} idle.${best}`
+    return `With static partitioning, ${formatCount(queued, `${other} task waits`, `${other} tasks wait`)} while ${idle} of ${owner}’s machines ${idle === 1 ? 'is' : 'are'} idle.${best}`
   }
   return undefined
 }
 
-function lockedWords(at: ReadonlyMap<Scheduler, Moment>): string | undefined {
+function describeLockedMachines(at: ReadonlyMap<Scheduler, SchedulerSnapshot>): string | undefined {
   const offers = at.get('mesos')
   if (offers === undefined || offers.locked === 0 || offers.waits === 0) return undefined
-  return `With Mesos, ${many(offers.locked, 'machine is', 'machines are')} locked by an offer while ${many(offers.waits, 'task waits', 'tasks wait')}. The global scheduler has ${many(at.get('global')?.running ?? 0, 'busy machine')}.`
+  return `With Mesos, ${formatCount(offers.locked, 'machine is', 'machines are')} locked by an offer while ${formatCount(offers.waits, 'task waits', 'tasks wait')}. The global scheduler has ${formatCount(at.get('global')?.running ?? 0, 'busy machine')}.`
 }
 
 /** Describes how long tasks make other tasks wait or leave machines idle. */
-function grainWords(outcomes: readonly SchedulerRunResult[], now_us: number): string | undefined {
+function describeCoarseGrainedRun(outcomes: readonly SchedulerRunResult[], now_us: number): string | undefined {
   const coarse = outcomes.find(({ load }) => load === 'coarse')
   if (coarse === undefined) return undefined
-  const { waits, idle } = momentOf(coarse, now_us)
+  const { waits, idle } = getSchedulerSnapshot(coarse, now_us)
   if (waits > 0)
-    return `In the coarse-grained run, ${many(waits, 'MPI task')} must wait until a long Hadoop task ends. With short tasks, a machine becomes free every few seconds.`
+    return `In the coarse-grained run, ${formatCount(waits, 'MPI task')} must wait until a long Hadoop task ends. With short tasks, a machine becomes free every few seconds.`
   return idle === 0
     ? undefined
-    : `In the coarse-grained run, ${many(idle, 'machine is', 'machines are')} idle, because Hadoop’s remaining long tasks cannot be split.`
+    : `In the coarse-grained run, ${formatCount(idle, 'machine is', 'machines are')} idle, because Hadoop’s remaining long tasks cannot be split.`
 }
 
-function atWork(outcomes: readonly SchedulerRunResult[], now_us: number): string {
-  const said = outcomes.map((one) => `${momentOf(one, now_us).running} (${wordsOf(one).nameInSentence})`)
-  return `Busy machines out of ${outcomes[0]?.machines.length ?? 0}: ${said.join(', ')}.`
+function describeBusyMachines(outcomes: readonly SchedulerRunResult[], now_us: number): string {
+  const parts = outcomes.map(
+    (item) => `${getSchedulerSnapshot(item, now_us).running} (${getSchedulerRunLabels(item).nameInSentence})`,
+  )
+  return `Busy machines out of ${outcomes[0]?.machines.length ?? 0}: ${parts.join(', ')}.`
 }
 
-const shareOf = (outcomes: readonly SchedulerRunResult[], wanted: Scheduler) =>
+const formatUtilization = (outcomes: readonly SchedulerRunResult[], wanted: Scheduler) =>
   `${Math.round((outcomes.find(({ scheduler }) => scheduler === wanted)?.figures.utilization ?? 0) * 100)}%`
 
 /** Explains why the workload favors one run over another. */
-export function whyOf(outcomes: readonly SchedulerRunResult[]): string {
+export function explainSchedulerWorkload(outcomes: readonly SchedulerRunResult[]): string {
   const load = outcomes[0]?.load ?? 'bursts'
-  const [partition, offers] = [shareOf(outcomes, 'static'), shareOf(outcomes, 'mesos')]
+  const [partition, offers] = [formatUtilization(outcomes, 'static'), formatUtilization(outcomes, 'mesos')]
   switch (load) {
     case 'coarse':
     case 'fine':

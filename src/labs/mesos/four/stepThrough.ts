@@ -3,6 +3,6 @@ import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationR
 import { linkToScenario } from '../../../store/linkToRun.ts'
 
 /** Returns the URL that opens a run in the lab, where the user can step through it. */
-export function stepThroughLink({ load, scheduler }: SchedulerRunResult): string | undefined {
+export function getSchedulerRunLink({ load, scheduler }: SchedulerRunResult): string | undefined {
   return linkToScenario(schedulerWorkloadScenario(scheduler, { load, nodes: 8, seed: 1 }))
 }

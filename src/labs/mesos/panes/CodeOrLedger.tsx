@@ -3,20 +3,20 @@ import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
 import { useSession } from '../../../store/session.ts'
 import { CodePane } from '../../../ui/CodePane.tsx'
-import { answeredBy, useDraft } from '../answer/draft.ts'
-import { identitiesOf } from '../identity.ts'
+import { findOfferForDraft, useOfferAnswerDraft } from '../answer/draft.ts'
+import { getActiveFrameworkStyles } from '../identity.ts'
 import styles from './CodeOrLedger.module.css'
-import { Ledger } from './Ledger.tsx'
+import { OfferDecisionTable } from './Ledger.tsx'
 
 /**
  * Shows the step's pseudocode. While the user answers an offer, no code runs, so the pane explains why the master made
  * the offer instead.
  */
-export function CodeOrLedger() {
+export function MesosCodePane() {
   const frame = useSession((session) => session.opened?.frame)
-  const draft = useDraft((answering) => answering.draft)
+  const draft = useOfferAnswerDraft((answering) => answering.draft)
   const world = frame as World<MesosState> | undefined
-  const answer = world && answeredBy(draft, world)
+  const answer = world && findOfferForDraft(draft, world)
   if (world === undefined || answer === undefined) return <CodePane />
   const { ledger, allocator } = leadingMasterState(world)
   const decision = ledger.findLast(({ picked }) => picked === answer.framework)
@@ -24,7 +24,7 @@ export function CodeOrLedger() {
   return (
     <section className={styles.pane} aria-label="Why you received this offer">
       <h2>Why you received this offer</h2>
-      <Ledger decision={decision} allocator={allocator} identities={identitiesOf(world)} />
+      <OfferDecisionTable decision={decision} allocator={allocator} identities={getActiveFrameworkStyles(world)} />
     </section>
   )
 }

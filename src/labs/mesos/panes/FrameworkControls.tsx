@@ -1,19 +1,19 @@
 import { useSession } from '../../../store/session.ts'
 import { InspectorField } from '../../../ui/Inspector.tsx'
 import { NumberStepper } from '../../../ui/Stepper.tsx'
-import { changeFramework, settingsOf } from '../frameworkSettings.ts'
+import { editFrameworkSettings, findFrameworkSettings } from '../frameworkSettings.ts'
 import styles from './FrameworkControls.module.css'
 
 /** The choices for how long declined resources are not offered again. The scenario's own value is added to them. */
-const REFUSALS = [0, 1, 5, 30, 60, 300]
+const FILTER_TIMES_s = [0, 1, 5, 30, 60, 300]
 
 /** The controls for how a framework answers offers and for its weight. Each change runs the scenario again. */
 export function FrameworkControls({ name }: { name: string }) {
   const scenario = useSession((session) => session.opened?.scenario)
-  const settings = scenario && settingsOf(scenario, name)
+  const settings = scenario && findFrameworkSettings(scenario, name)
   if (settings === undefined) return null
   const { tasksPerOffer, refuse_s, weight } = settings
-  const refusals = [...new Set([...REFUSALS, refuse_s])].sort((a, b) => a - b)
+  const filterTimes = [...new Set([...FILTER_TIMES_s, refuse_s])].sort((a, b) => a - b)
   return (
     <>
       <InspectorField title="launches" name="tasksPerOffer">
@@ -22,7 +22,7 @@ export function FrameworkControls({ name }: { name: string }) {
             aria-label="Tasks per offer"
             value={tasksPerOffer ?? 'all'}
             onChange={({ target }) =>
-              changeFramework(name, 'the number of tasks per offer', {
+              editFrameworkSettings(name, 'the number of tasks per offer', {
                 tasksPerOffer: target.value === 'all' ? undefined : Number(target.value),
               })
             }
@@ -41,9 +41,11 @@ export function FrameworkControls({ name }: { name: string }) {
           <select
             aria-label="Time before declined resources are offered again"
             value={refuse_s}
-            onChange={({ target }) => changeFramework(name, 'the filter time', { refuse_s: Number(target.value) })}
+            onChange={({ target }) =>
+              editFrameworkSettings(name, 'the filter time', { refuse_s: Number(target.value) })
+            }
           >
-            {refusals.map((seconds) => (
+            {filterTimes.map((seconds) => (
               <option key={seconds} value={seconds}>
                 {seconds} s
               </option>
@@ -56,7 +58,7 @@ export function FrameworkControls({ name }: { name: string }) {
           value={weight}
           min={1}
           max={10}
-          onChange={(value) => changeFramework(name, 'the weight', { weight: value })}
+          onChange={(value) => editFrameworkSettings(name, 'the weight', { weight: value })}
         />
       </InspectorField>
     </>

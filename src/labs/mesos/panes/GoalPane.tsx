@@ -6,10 +6,10 @@ import { usePlayer } from '../../../store/player.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
-import { answeredBy, useDraft } from '../answer/draft.ts'
-import { checkGoal, isGoalMet } from '../answer/goal.ts'
-import { openAnswers } from '../picture/answers.ts'
-import { castOf } from '../picture/cast.ts'
+import { findOfferForDraft, useOfferAnswerDraft } from '../answer/draft.ts'
+import { checkPlacementGoal, isPlacementGoalMet } from '../answer/goal.ts'
+import { findOpenManualOffers } from '../picture/answers.ts'
+import { getMesosParticipants } from '../picture/cast.ts'
 import { answerOpenOffer } from '../suggestions.ts'
 import styles from './GoalPane.module.css'
 
@@ -19,22 +19,24 @@ const STATUS_LABELS = { holds: 'Met', violated: 'Missed', pending: 'Open' } as c
  * Shows the goal for a user who answers offers. It checks the draft as it changes, and afterward shows the verdict on
  * the answer.
  */
-export function GoalPane() {
+export function PlacementGoalPane() {
   const opened = useSession((session) => session.opened)
-  const draft = useDraft((answering) => answering.draft)
+  const draft = useOfferAnswerDraft((answering) => answering.draft)
   if (opened === undefined) return null
   const world = opened.frame as World<MesosState>
-  const answer = answeredBy(draft, world)
+  const answer = findOfferForDraft(draft, world)
   const framework =
     answer?.framework ??
-    castOf(world).frameworks.find((name) => (world.state(name) as FrameworkState).policy === 'manual')
+    getMesosParticipants(world).frameworks.find((name) => (world.state(name) as FrameworkState).policy === 'manual')
   if (framework === undefined) return null
-  const canPlaceTasks = openAnswers(world).some((open) => open.framework === framework && open.waiting.length > 0)
+  const canPlaceTasks = findOpenManualOffers(world).some(
+    (open) => open.framework === framework && open.waiting.length > 0,
+  )
   // Checked at the step of the answer: later, finished tasks free the resources that the answer took from others.
   const answerStep = canPlaceTasks ? undefined : lastAnswerStep(opened, framework)
-  const judged = answerStep === undefined ? world : (opened.recording.frame(answerStep) as World<MesosState>)
-  const parts = checkGoal(judged, framework, (answer && draft?.places) ?? {})
-  const isMet = isGoalMet(parts)
+  const checkedWorld = answerStep === undefined ? world : (opened.recording.frame(answerStep) as World<MesosState>)
+  const parts = checkPlacementGoal(checkedWorld, framework, (answer && draft?.places) ?? {})
+  const isMet = isPlacementGoalMet(parts)
   const verdict = isMet ? 'Your answer met the goal' : 'Your answer missed the goal'
   const retry = (step: number) => {
     usePlayer.getState().seek(step - 1)

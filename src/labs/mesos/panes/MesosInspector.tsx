@@ -4,10 +4,10 @@ import { frameFocus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { EmptyInspector, NodeInspector } from '../../../ui/Inspector.tsx'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
-import { ActionBar } from '../ActionBar.tsx'
-import { identitiesOf } from '../identity.ts'
-import { nodeButtons } from '../nodeActions.ts'
-import { AgentFields, FrameworkFields, MasterFields } from './nodeFields.tsx'
+import { MesosActionBar } from '../ActionBar.tsx'
+import { getActiveFrameworkStyles } from '../identity.ts'
+import { getMesosNodeButtons } from '../nodeActions.ts'
+import { MesosAgentFields, MesosFrameworkFields, MesosMasterFields } from './nodeFields.tsx'
 
 /** Shows the state and the actions of the selected node. */
 export function MesosInspector() {
@@ -20,7 +20,7 @@ export function MesosInspector() {
     return (
       <EmptyInspector
         hint="Click the master, a framework or an agent to see its state."
-        smallScreenActions={<ActionBar />}
+        smallScreenActions={<MesosActionBar />}
       />
     )
   }
@@ -29,12 +29,12 @@ export function MesosInspector() {
     <NodeInspector
       address={name}
       tone={world.status(name) === 'up' ? 'plain' : 'down'}
-      actions={nodeButtons(String(name), world)}
-      smallScreenActions={<ActionBar />}
+      actions={getMesosNodeButtons(String(name), world)}
+      smallScreenActions={<MesosActionBar />}
     >
-      {state.role === 'agent' && <AgentFields name={name} state={state} focus={focus} />}
-      {state.role === 'framework' && <FrameworkFields name={name} state={state} focus={focus} />}
-      {state.role === 'master' && <MasterFields state={state} identities={identitiesOf(world)} />}
+      {state.role === 'agent' && <MesosAgentFields name={name} state={state} focus={focus} />}
+      {state.role === 'framework' && <MesosFrameworkFields name={name} state={state} focus={focus} />}
+      {state.role === 'master' && <MesosMasterFields state={state} identities={getActiveFrameworkStyles(world)} />}
     </NodeInspector>
   )
 }

@@ -17,23 +17,23 @@ import { type FrameFocus, frameFocus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { ValueDiff } from '../../../ui/Diff.tsx'
-import { allIdentities, fillOf, type Identity, identitiesOf } from '../identity.ts'
-import { standingsBefore } from '../picture/standings.ts'
-import { usageOf } from '../picture/usage.ts'
+import { type FrameworkStyle, getActiveFrameworkStyles, getAllFrameworkStyles, getFrameworkFill } from '../identity.ts'
+import { getPreviousFrameworkRanking } from '../picture/standings.ts'
+import { getClusterUsage } from '../picture/usage.ts'
 import styles from './SharesPane.module.css'
-import { UsageChart } from './UsageChart.tsx'
+import { ClusterUsageChart } from './UsageChart.tsx'
 
 /** Shows a table of the frameworks' shares, and charts of the cluster's usage over the steps. */
-export function SharesPane() {
+export function FrameworkSharesPane() {
   const opened = useSession((session) => session.opened)
   const [showsCharts, setShowsCharts] = useState(false)
   const recording = opened?.recording
   const length = opened?.length ?? 0
   // Recompute only when the recording grows, not on every cursor move.
-  const points = useMemo(() => (recording === undefined ? [] : usageOf(recording, length)), [recording, length])
+  const points = useMemo(() => (recording === undefined ? [] : getClusterUsage(recording, length)), [recording, length])
   // The last frame contains every framework that ever existed.
   const identities = useMemo(
-    () => recording && allIdentities(recording.frame(length) as World<MesosState>),
+    () => recording && getAllFrameworkStyles(recording.frame(length) as World<MesosState>),
     [recording, length],
   )
   if (opened === undefined || recording === undefined || identities === undefined) return null
@@ -47,7 +47,7 @@ export function SharesPane() {
         master={master}
         total={total}
         focus={frameFocus(frame)}
-        identities={identitiesOf(frame as World<MesosState>)}
+        identities={getActiveFrameworkStyles(frame as World<MesosState>)}
       />
       <Button
         weight="quiet"
@@ -59,8 +59,12 @@ export function SharesPane() {
       </Button>
       {showsCharts && (
         <div className={styles.charts}>
-          <UsageChart {...chart} kind="cpus" title={total.cpus === 0 ? 'CPU in use' : `CPU use (% of ${total.cpus})`} />
-          <UsageChart
+          <ClusterUsageChart
+            {...chart}
+            kind="cpus"
+            title={total.cpus === 0 ? 'CPU in use' : `CPU use (% of ${total.cpus})`}
+          />
+          <ClusterUsageChart
             {...chart}
             kind="mem_gb"
             title={total.mem_gb === 0 ? 'Memory in use' : `Memory (% of ${total.mem_gb} GB)`}
@@ -80,13 +84,13 @@ function Shares({
   master: MesosMasterState
   total: Resources
   focus: FrameFocus
-  identities: ReadonlyMap<string, Identity>
+  identities: ReadonlyMap<string, FrameworkStyle>
 }) {
   const byName = (all: readonly FrameworkShare[]) => new Map(all.map((one) => [one.framework, one]))
   const now = byName(rankFrameworks(master))
-  const before = byName(standingsBefore(master, focus))
+  const before = byName(getPreviousFrameworkRanking(master, focus))
   const names = Object.keys(master.frameworks).filter((name) => now.has(name) && identities.has(name))
-  const isWeighed = master.allocator === 'drf' && names.some((name) => now.get(name)?.weight !== 1)
+  const isWeighted = master.allocator === 'drf' && names.some((name) => now.get(name)?.weight !== 1)
   return (
     // The table scrolls if there are many frameworks. It is focusable so that the keyboard can scroll it too.
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
@@ -100,7 +104,7 @@ function Shares({
                 {RESOURCE_LABELS[kind]}
               </th>
             ))}
-            <th scope="col">{isWeighed ? 'dominant share' : 'dominant'}</th>
+            <th scope="col">{isWeighted ? 'dominant share' : 'dominant'}</th>
           </tr>
         </thead>
         <tbody>
@@ -110,8 +114,8 @@ function Shares({
               ranking={now.get(name) as FrameworkShare}
               before={before.get(name)}
               total={total}
-              isWeighted={isWeighed}
-              identity={identities.get(name) as Identity}
+              isWeighted={isWeighted}
+              identity={identities.get(name) as FrameworkStyle}
             />
           ))}
           {names.length === 0 && (
@@ -139,25 +143,25 @@ function ShareRow({
   total: Resources
   /** Whether any framework has a weight other than 1. Shares are then divided by weight before they are compared. */
   isWeighted: boolean
-  identity: Identity
+  identity: FrameworkStyle
 }) {
   const old = before === undefined ? undefined : formatResourceShare(before.dominant)
   const kinds = resourceKindsOf(total)
   /** Whether there is space for "4/32 =" before the percentage. */
-  const isWritten = !isWeighted && kinds.length === 2 && kinds.every((kind) => resourceAmount(total, kind) < 1000)
+  const showsFraction = !isWeighted && kinds.length === 2 && kinds.every((kind) => resourceAmount(total, kind) < 1000)
   return (
     <tr data-shares={framework}>
       <th scope="row">
         <svg className={styles.swatch} aria-hidden="true">
-          <rect width="100%" height="100%" fill={fillOf(identity)} />
+          <rect width="100%" height="100%" fill={getFrameworkFill(identity)} />
         </svg>
         {framework}
       </th>
       {kinds.map((kind) => (
         <td key={kind}>
-          {isWritten && `${allocated[kind]}/${total[kind]} = `}
+          {showsFraction && `${allocated[kind]}/${total[kind]} = `}
           <span className={kind === resource && dominant > 0 ? styles.dominant : ''}>
-            {shareText(allocated, total, kind)}
+            {formatShare(allocated, total, kind)}
           </span>
         </td>
       ))}
@@ -178,5 +182,5 @@ function ShareRow({
   )
 }
 
-const shareText = (part: Resources, total: Resources, kind: ResourceKind) =>
+const formatShare = (part: Resources, total: Resources, kind: ResourceKind) =>
   formatResourceShare(resourceAmount(total, kind) === 0 ? 0 : resourceAmount(part, kind) / resourceAmount(total, kind))

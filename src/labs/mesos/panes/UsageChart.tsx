@@ -2,20 +2,20 @@ import { scaleLinear } from 'd3-scale'
 import { area, curveStepAfter, stack } from 'd3-shape'
 import { useId, useMemo } from 'react'
 import { formatResourceShare, type ResourceKind } from '../../../protocols/mesos/resources.ts'
-import { fillOf, type Identity } from '../identity.ts'
-import type { UsagePoint } from '../picture/usage.ts'
+import { type FrameworkStyle, getFrameworkFill } from '../identity.ts'
+import type { ClusterUsagePoint } from '../picture/usage.ts'
 import styles from './UsageChart.module.css'
 
 /** Sizes in SVG units. The chart is scaled to the width of the pane. */
 const SIZE = { width: 184, height: 68, left: 40, right: 4, top: 6, bottom: 18 } as const
 
 /** Maps the steps of a recording to positions. Steps at which playback stops are one unit apart. */
-interface Places {
+interface StepPositions {
   timelinePositionOf(step: number): number
 }
 
 /** Charts each framework's use of one resource over the steps. The part after the current step is pale. */
-export function UsageChart({
+export function ClusterUsageChart({
   title,
   kind,
   points,
@@ -26,29 +26,29 @@ export function UsageChart({
 }: {
   title: string
   kind: ResourceKind
-  points: readonly UsagePoint[]
-  places: Places
+  points: readonly ClusterUsagePoint[]
+  places: StepPositions
   length: number
   cursor: number
-  identities: ReadonlyMap<string, Identity>
+  identities: ReadonlyMap<string, FrameworkStyle>
 }) {
   const id = useId()
   const names = useMemo(() => [...identities.keys()], [identities])
   const x = useMemo(() => xScale(places, length), [places, length])
-  const paths = useMemo(() => areasOf(points, kind, names, length, x), [points, kind, names, length, x])
+  const paths = useMemo(() => buildAreas(points, kind, names, length, x), [points, kind, names, length, x])
   const now = x(Math.min(cursor, length))
   const areas = paths.map(({ name, path }) => (
-    <path key={name} className={styles.area} d={path} fill={fillOf(identities.get(name) as Identity)} />
+    <path key={name} className={styles.area} d={path} fill={getFrameworkFill(identities.get(name) as FrameworkStyle)} />
   ))
   const current = points.findLast(({ step }) => step <= cursor)?.shares[kind] ?? {}
-  const words = names.map((name) => `${name} ${formatResourceShare(current[name] ?? 0)}`).join(', ')
+  const summary = names.map((name) => `${name} ${formatResourceShare(current[name] ?? 0)}`).join(', ')
   return (
     <figure className={styles.chart}>
       <figcaption>{title}</figcaption>
       <svg
         viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
         role="img"
-        aria-label={`${title}. At this step: ${words || 'none in use'}.`}
+        aria-label={`${title}. At this step: ${summary || 'none in use'}.`}
       >
         {[0, 0.5, 1].map((share) => (
           <g key={share}>
@@ -78,14 +78,14 @@ export function UsageChart({
 
 const y = scaleLinear([0, 1], [SIZE.height - SIZE.bottom, SIZE.top])
 
-function xScale(places: Places, length: number): (step: number) => number {
+function xScale(places: StepPositions, length: number): (step: number) => number {
   const scale = scaleLinear([0, Math.max(1, places.timelinePositionOf(length))], [SIZE.left, SIZE.width - SIZE.right])
   return (step) => scale(places.timelinePositionOf(step))
 }
 
 /** Returns one stacked area for each framework. An area keeps its height until the next change. */
-function areasOf(
-  points: readonly UsagePoint[],
+function buildAreas(
+  points: readonly ClusterUsagePoint[],
   kind: ResourceKind,
   names: readonly string[],
   length: number,
@@ -93,7 +93,7 @@ function areasOf(
 ) {
   const last = points.at(-1)
   const all = last === undefined ? [] : [...onePerPixel(points, x), { ...last, step: length }]
-  const series = stack<UsagePoint>()
+  const series = stack<ClusterUsagePoint>()
     .keys([...names])
     .value(({ shares }, name) => shares[kind][name] ?? 0)(all)
   const shape = area<(typeof series)[number][number]>()
@@ -105,7 +105,7 @@ function areasOf(
 }
 
 /** Keeps only the last point in each pixel column, because a long run has more points than pixels. */
-function onePerPixel(points: readonly UsagePoint[], x: (step: number) => number): UsagePoint[] {
+function onePerPixel(points: readonly ClusterUsagePoint[], x: (step: number) => number): ClusterUsagePoint[] {
   return points.filter((point, i) => {
     const next = points[i + 1]
     return next === undefined || Math.floor(x(next.step)) !== Math.floor(x(point.step))

@@ -11,27 +11,33 @@ import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
 import { ValueDiff } from '../../../ui/Diff.tsx'
 import { InspectorField } from '../../../ui/Inspector.tsx'
 import { StackLayerContext } from '../../../ui/inLayer.ts'
-import type { Identity } from '../identity.ts'
-import { cut, decisionWords, executorWords, runningWords, taskCounts } from '../words.ts'
+import type { FrameworkStyle } from '../identity.ts'
+import {
+  describeAgentExecutors,
+  describeOfferDecision,
+  describeRunningTasks,
+  formatFrameworkTaskCounts,
+  truncateMesosLabel,
+} from '../words.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
-import { Ledger } from './Ledger.tsx'
+import { OfferDecisionTable } from './Ledger.tsx'
 import styles from './nodeFields.module.css'
 
 /** The inspector fields for an agent's executors and running tasks. */
-export function AgentFields({ name, state, focus }: { name: Address; state: AgentState; focus: FrameFocus }) {
+export function MesosAgentFields({ name, state, focus }: { name: Address; state: AgentState; focus: FrameFocus }) {
   const change = findFocusedChange(focus, name, 'tasks')
   const [before, after] = [change?.before ?? state.tasks, change?.after ?? state.tasks].map((tasks) =>
-    runningWords(tasks as AgentState['tasks']),
+    describeRunningTasks(tasks as AgentState['tasks']),
   )
   return (
     <>
       <InspectorField title="executors" name="executors">
-        <span className={styles.executors} title={executorWords(state)}>
-          {executorWords(state)}
+        <span className={styles.executors} title={describeAgentExecutors(state)}>
+          {describeAgentExecutors(state)}
         </span>
       </InspectorField>
       <InspectorField title="running" name="tasks">
-        <Changing before={before ?? ''} after={after ?? ''} />
+        <ChangingValue before={before ?? ''} after={after ?? ''} />
       </InspectorField>
     </>
   )
@@ -44,13 +50,24 @@ const POLICIES = {
 } as const
 
 /** The inspector fields for a framework's tasks and its scheduling policy. */
-export function FrameworkFields({ name, state, focus }: { name: Address; state: FrameworkState; focus: FrameFocus }) {
+export function MesosFrameworkFields({
+  name,
+  state,
+  focus,
+}: {
+  name: Address
+  state: FrameworkState
+  focus: FrameFocus
+}) {
   const change = findFocusedChange(focus, name, 'tasks')
-  const words = (tasks: unknown) => taskCounts(tasks as FrameworkState['tasks'])
+  const formatCounts = (tasks: unknown) => formatFrameworkTaskCounts(tasks as FrameworkState['tasks'])
   return (
     <>
       <InspectorField title="tasks" name="tasks">
-        <Changing before={words(change?.before ?? state.tasks)} after={words(change?.after ?? state.tasks)} />
+        <ChangingValue
+          before={formatCounts(change?.before ?? state.tasks)}
+          after={formatCounts(change?.after ?? state.tasks)}
+        />
       </InspectorField>
       <InspectorField title="policy" name="policy">
         <Text>{state.suppressed ? 'offers suppressed' : POLICIES[state.policy]}</Text>
@@ -61,19 +78,19 @@ export function FrameworkFields({ name, state, focus }: { name: Address; state: 
 }
 
 /** The inspector field for the master's offer log, which explains why each offer went to its framework. */
-export function MasterFields({
+export function MesosMasterFields({
   state,
   identities,
 }: {
   state: MesosMasterState
-  identities: ReadonlyMap<string, Identity>
+  identities: ReadonlyMap<string, FrameworkStyle>
 }) {
   const [open, setOpen] = useState(false)
   const [last, ...earlier] = state.ledger.toReversed()
   return (
     <>
       <InspectorField title="last offer" name="ledger">
-        <Text>{last === undefined ? 'none' : decisionWords(last, state.allocator)}</Text>
+        <Text>{last === undefined ? 'none' : describeOfferDecision(last, state.allocator)}</Text>
         {last && (
           <button
             type="button"
@@ -87,8 +104,8 @@ export function MasterFields({
         )}
       </InspectorField>
       {open && last && (
-        <dd ref={showWhole} className={styles.ledger}>
-          <Ledger decision={last} allocator={state.allocator} identities={identities} />
+        <dd ref={scrollIntoView} className={styles.ledger}>
+          <OfferDecisionTable decision={last} allocator={state.allocator} identities={identities} />
           {earlier.length > 0 && <span>Earlier offers, newest first:</span>}
           <ol className={styles.ledger} aria-label="Earlier offers, newest first">
             {earlier.map((decision) => (
@@ -107,34 +124,37 @@ export function MasterFields({
 }
 
 /** Scrolls the sidebar to show as much as possible of the section that has just opened. */
-const showWhole = (opened: HTMLElement | null) => opened?.scrollIntoView({ block: 'nearest' })
+const scrollIntoView = (opened: HTMLElement | null) => opened?.scrollIntoView({ block: 'nearest' })
 
 /** A one-line summary of an earlier offer. A click shows the ranking at the time of that offer. */
 function EarlierOffer(offer: {
   decision: AllocationDecision
   allocator: AllocatorName
-  identities: ReadonlyMap<string, Identity>
+  identities: ReadonlyMap<string, FrameworkStyle>
 }) {
   const [open, setOpen] = useState(false)
   return (
     <li>
       <button type="button" className={styles.earlier} aria-expanded={open} onClick={() => setOpen(!open)}>
-        {decisionWords(offer.decision, offer.allocator)}
+        {describeOfferDecision(offer.decision, offer.allocator)}
       </button>
-      {open && <Ledger {...offer} />}
+      {open && <OfferDecisionTable {...offer} />}
     </li>
   )
 }
 
 /** The old and the new value are each truncated to this length when both are shown. */
-const MOST = 17
+const MAX_DIFF_LENGTH = 17
 
 /** Shows a value, together with its old value if the step changed it. */
-function Changing({ before, after }: { before: string; after: string }) {
+function ChangingValue({ before, after }: { before: string; after: string }) {
   if (before === after) return <Text>{after}</Text>
   return (
     <span className={styles.text} title={after}>
-      <ValueDiff before={cut(before, MOST)} after={cut(after, MOST)} />
+      <ValueDiff
+        before={truncateMesosLabel(before, MAX_DIFF_LENGTH)}
+        after={truncateMesosLabel(after, MAX_DIFF_LENGTH)}
+      />
     </span>
   )
 }

@@ -4,7 +4,7 @@ import { addResources, type Resources } from '../../../protocols/mesos/resources
 import type { FrameworkTask, MesosState, ReceivedOffer } from '../../../protocols/mesos/state.ts'
 
 /** The open offers of a manual framework, which the user can answer. */
-export interface OpenAnswer {
+export interface OpenManualOffer {
   readonly framework: string
   /** The ids of the offers, joined into one string. */
   readonly offers: string
@@ -17,17 +17,17 @@ export interface OpenAnswer {
 }
 
 /** Returns a framework's unanswered offers. A framework that is down has none, regardless of its saved state. */
-export function heldOffers(world: World<MesosState>, framework: string): readonly ReceivedOffer[] {
+export function getHeldOffers(world: World<MesosState>, framework: string): readonly ReceivedOffer[] {
   const state = world.state(framework)
   return state?.role === 'framework' && world.status(framework) === 'up' ? state.offers : []
 }
 
 /** Returns the open offers of each manual framework. */
-export function openAnswers(world: World<MesosState>): OpenAnswer[] {
+export function findOpenManualOffers(world: World<MesosState>): OpenManualOffer[] {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
     if (state?.role !== 'framework' || state.policy !== 'manual') return []
-    const offers = heldOffers(world, String(address))
+    const offers = getHeldOffers(world, String(address))
     if (offers.length === 0) return []
     const offered = new Map<string, Resources>()
     for (const { agent, ...part } of offers.flatMap(({ parts }) => parts)) {
@@ -47,6 +47,6 @@ export function openAnswers(world: World<MesosState>): OpenAnswer[] {
 }
 
 /** Returns the action that declines all offers to a framework. */
-export function refusalOf({ framework }: OpenAnswer): ScenarioAction {
+export function createDeclineAction({ framework }: OpenManualOffer): ScenarioAction {
   return { do: 'decline', framework }
 }

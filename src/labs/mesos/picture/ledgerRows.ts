@@ -1,14 +1,14 @@
 import type { AllocationCandidate, FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
 
-export type LedgerRow = AllocationCandidate & { readonly isRole: boolean }
+export type OfferDecisionRow = AllocationCandidate & { readonly isRole: boolean }
 
 /**
  * Returns the frameworks in ranking order, each under its roles, because roles are compared first. If all frameworks
  * share one role, that role decides nothing and is omitted.
  */
-export function withRoles(standings: readonly FrameworkShare[]): LedgerRow[] {
+export function buildOfferDecisionRows(rankings: readonly FrameworkShare[]): OfferDecisionRow[] {
   const roles = new Set<string>()
-  const rows = standings.flatMap((one): LedgerRow[] => {
+  const rows = rankings.flatMap((one): OfferDecisionRow[] => {
     const first = one.roles.filter((role) => !roles.has(role.name))
     for (const role of first) roles.add(role.name)
     return [...first.map((role) => ({ ...role, isRole: true })), { ...one, name: one.framework, isRole: false }]

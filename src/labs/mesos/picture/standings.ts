@@ -7,7 +7,7 @@ import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
  * Returns the frameworks' ranking before the last step. It equals the current ranking if that step did not change the
  * master's allocation state.
  */
-export function standingsBefore(master: MesosMasterState, focus: FrameFocus): FrameworkShare[] {
+export function getPreviousFrameworkRanking(master: MesosMasterState, focus: FrameFocus): FrameworkShare[] {
   const changes = (field: string) =>
     master.masters.map((name) => findFocusedChange(focus, name, field)).find((found) => found !== undefined)
   const before = <K extends 'agents' | 'frameworks'>(field: K) =>

@@ -4,30 +4,30 @@ import { RESOURCE_KINDS, type ResourceKind, resourceAmount } from '../../../prot
 import type { MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
 
 /** Each framework's share of the cluster, from 0 to 1, starting at one step. */
-export interface UsagePoint {
+export interface ClusterUsagePoint {
   readonly step: number
   readonly shares: Readonly<Record<ResourceKind, Readonly<Record<string, number>>>>
 }
 
 /** The points found so far, so that a growing recording is not scanned again from the start. */
-interface History {
+interface UsageCache {
   scanned: number
-  points: readonly UsagePoint[]
+  points: readonly ClusterUsagePoint[]
 }
 
-const histories = new WeakMap<Recording<unknown>, History>()
+const usageCaches = new WeakMap<Recording<unknown>, UsageCache>()
 
 /** Returns the frameworks' allocations after each step that changes them, up to step `length`. */
-export function usageOf(recording: Recording<unknown>, length: number): readonly UsagePoint[] {
-  const history = histories.get(recording) ?? {
+export function getClusterUsage(recording: Recording<unknown>, length: number): readonly ClusterUsagePoint[] {
+  const cache = usageCaches.get(recording) ?? {
     scanned: 0,
     points: [{ step: 0, shares: sharesOf(undefined) }],
   }
-  histories.set(recording, history)
-  const found: UsagePoint[] = []
-  let last = history.points.at(-1)?.shares
-  for (; history.scanned < length; history.scanned++) {
-    const step = recording.step(history.scanned + 1)
+  usageCaches.set(recording, cache)
+  const found: ClusterUsagePoint[] = []
+  let last = cache.points.at(-1)?.shares
+  for (; cache.scanned < length; cache.scanned++) {
+    const step = recording.step(cache.scanned + 1)
     const master = step?.after as MesosState | undefined
     if (step === undefined || master?.role !== 'master' || !master.leading || master === step.before) continue
     const shares = sharesOf(master)
@@ -35,11 +35,11 @@ export function usageOf(recording: Recording<unknown>, length: number): readonly
     last = shares
     found.push({ step: step.index, shares })
   }
-  if (found.length > 0) history.points = [...history.points, ...found]
-  return history.points
+  if (found.length > 0) cache.points = [...cache.points, ...found]
+  return cache.points
 }
 
-function sharesOf(master: MesosMasterState | undefined): UsagePoint['shares'] {
+function sharesOf(master: MesosMasterState | undefined): ClusterUsagePoint['shares'] {
   const total = master && totalClusterResources(master)
   const of = (kind: ResourceKind) =>
     Object.fromEntries(
@@ -53,7 +53,7 @@ function sharesOf(master: MesosMasterState | undefined): UsagePoint['shares'] {
   return { cpus: of('cpus'), mem_gb: of('mem_gb'), gpus: of('gpus'), net_mbps: of('net_mbps') }
 }
 
-function isSame(a: UsagePoint['shares'], b: UsagePoint['shares'] | undefined): boolean {
+function isSame(a: ClusterUsagePoint['shares'], b: ClusterUsagePoint['shares'] | undefined): boolean {
   return RESOURCE_KINDS.every((kind) => {
     const names = Object.keys(a[kind])
     return (

@@ -1,14 +1,14 @@
 import { useRef, useState } from 'react'
 import { useElementSize } from '../../../ui/useSize.ts'
 import { AgentMap } from '../agents/AgentMap.tsx'
-import { cellWords } from '../agents/words.ts'
-import type { Moment } from './history.ts'
-import { AGENTS } from './load.ts'
-import { IDENTITIES } from './looks.ts'
+import { describeAgentCell } from '../agents/words.ts'
+import type { SharingSnapshot } from './history.ts'
+import { SHARING_AGENT_COUNT } from './load.ts'
+import { SHARING_FRAMEWORK_STYLES } from './looks.ts'
 import styles from './SharingPage.module.css'
 
 /** Shows every agent at the playhead's time. */
-export function Agents({ moment, now_s }: { moment: Moment; now_s: number }) {
+export function SharingAgentMap({ moment, now_s }: { moment: SharingSnapshot; now_s: number }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const [selected, setSelected] = useState<string>()
@@ -16,14 +16,14 @@ export function Agents({ moment, now_s }: { moment: Moment; now_s: number }) {
   return (
     <section className={styles.agents} aria-labelledby="agents">
       <h2 id="agents">
-        The {AGENTS} agents at {now_s} s
+        The {SHARING_AGENT_COUNT} agents at {now_s} s
       </h2>
-      <p data-chosen={selected}>{cell ? cellWords(cell) : 'Select an agent to see which framework uses it.'}</p>
+      <p data-chosen={selected}>{cell ? describeAgentCell(cell) : 'Select an agent to see which framework uses it.'}</p>
       <div ref={box} className={styles.map}>
         {size && (
           <AgentMap
             cells={moment.cells}
-            identities={IDENTITIES}
+            identities={SHARING_FRAMEWORK_STYLES}
             size={size}
             selected={selected}
             onChoose={setSelected}

@@ -1,16 +1,16 @@
 import { Check } from 'lucide-react'
 import { Button } from '../../../ui/Button.tsx'
-import { type History, nextMinute } from './history.ts'
-import { AGENTS, type Applied, REMEDIES, type Remedy } from './load.ts'
+import { averageHadoopAgentsNextMinute, type SharingHistory } from './history.ts'
+import { type AppliedRemedy, SHARING_AGENT_COUNT, STARVATION_REMEDIES, type StarvationRemedy } from './load.ts'
 import styles from './Remedies.module.css'
-import type { Futures } from './useHistories.ts'
-import { REASONS, REMEDY_WORDS } from './words.ts'
+import type { RemedyForecasts } from './useHistories.ts'
+import { REMEDY_EXPLANATIONS, REMEDY_LABELS } from './words.ts'
 
 /**
  * Lists the remedies for Hadoop's starvation, each with the average number of agents that Hadoop would get in the next
  * minute.
  */
-export function Remedies({
+export function RemedyPicker({
   history,
   forecasts,
   now_s,
@@ -21,15 +21,15 @@ export function Remedies({
   onApply,
   onUndo,
 }: {
-  history: History
-  forecasts: Futures
+  history: SharingHistory
+  forecasts: RemedyForecasts
   now_s: number
   /** The earliest time at which a remedy can be previewed or applied. */
   earliest_s: number
-  tried: Remedy | undefined
-  applied: readonly Applied[]
-  onTry: (remedy: Remedy | undefined) => void
-  onApply: (remedy: Remedy) => void
+  tried: StarvationRemedy | undefined
+  applied: readonly AppliedRemedy[]
+  onTry: (remedy: StarvationRemedy | undefined) => void
+  onApply: (remedy: StarvationRemedy) => void
   onUndo: () => void
 }) {
   const last = applied.at(-1)
@@ -39,28 +39,28 @@ export function Remedies({
       <h2 id="remedies">Ways to help Hadoop</h2>
       <p className={styles.unit}>Average agents for Hadoop, next minute</p>
       <ul className={styles.list}>
-        {[undefined, ...REMEDIES].map((remedy) => {
+        {[undefined, ...STARVATION_REMEDIES].map((remedy) => {
           const done = applied.find((one) => one.remedy === remedy)
           if (done !== undefined)
             return (
               <li key={done.remedy} data-remedy={done.remedy} data-applied>
                 <span className={styles.applied}>
                   <Check size={18} aria-hidden="true" />
-                  {REMEDY_WORDS[done.remedy]}
+                  {REMEDY_LABELS[done.remedy]}
                 </span>
                 <b>from {done.at_s} s</b>
               </li>
             )
-          const future = remedy === undefined ? history : forecasts[remedy]
-          const agents = future && nextMinute(future, now_s)
+          const forecast = remedy === undefined ? history : forecasts[remedy]
+          const agents = forecast && averageHadoopAgentsNextMinute(forecast, now_s)
           return (
             <li key={remedy ?? 'nothing'} data-remedy={remedy ?? 'nothing'}>
               <label>
                 <input type="radio" name="remedy" checked={tried === remedy} onChange={() => onTry(remedy)} />
-                {remedy === undefined ? (last ? 'No further change' : 'No change') : REMEDY_WORDS[remedy]}
+                {remedy === undefined ? (last ? 'No further change' : 'No change') : REMEDY_LABELS[remedy]}
               </label>
               <span className={styles.bar} aria-hidden="true">
-                <span style={{ width: `${((agents ?? 0) / AGENTS) * 100}%` }} />
+                <span style={{ width: `${((agents ?? 0) / SHARING_AGENT_COUNT) * 100}%` }} />
               </span>
               <b>{agents ?? '…'}</b>
             </li>
@@ -76,7 +76,7 @@ export function Remedies({
       <p className={styles.why}>
         {now_s < earliest_s
           ? `You can make a change from ${earliest_s} s onward.`
-          : REASONS[tried ?? last?.remedy ?? 'nothing']}
+          : REMEDY_EXPLANATIONS[tried ?? last?.remedy ?? 'nothing']}
       </p>
     </section>
   )

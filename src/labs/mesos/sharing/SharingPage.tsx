@@ -1,18 +1,18 @@
 import { PageNarration } from '../../../ui/Narration.tsx'
 import { useUrlState } from '../../../ui/useAddressState.ts'
 import { useAutoplay } from '../../../ui/usePlaying.ts'
-import type { PageProps } from '../../lab.ts'
-import { Agents } from './Agents.tsx'
-import { Areas } from './Areas.tsx'
-import { USES } from './history.ts'
-import { END_s, type Remedy } from './load.ts'
-import { fillOfUse } from './looks.ts'
-import { EARLIEST_s, formatPlace, readPlace } from './place.ts'
-import { Remedies } from './Remedies.tsx'
+import type { LabPageProps } from '../../lab.ts'
+import { SharingAgentMap } from './Agents.tsx'
+import { SharingAreaChart } from './Areas.tsx'
+import { AGENT_USE_CATEGORIES } from './history.ts'
+import { SHARING_END_s, type StarvationRemedy } from './load.ts'
+import { getAgentUseFill } from './looks.ts'
+import { EARLIEST_REMEDY_s, formatSharingUrl, parseSharingUrl } from './place.ts'
+import { RemedyPicker } from './Remedies.tsx'
 import styles from './SharingPage.module.css'
-import { TimeBar } from './TimeBar.tsx'
-import { useFutures, useHistory } from './useHistories.ts'
-import { sentenceOf, USE_WORDS } from './words.ts'
+import { SharingTimeline } from './TimeBar.tsx'
+import { useRemedyForecasts, useSharingHistory } from './useHistories.ts'
+import { AGENT_USE_LABELS, narrateSharingSnapshot } from './words.ts'
 
 /** The real time for which playback shows each simulated second. */
 const SECOND_ms = 120
@@ -21,66 +21,71 @@ const SECOND_ms = 120
  * Shows 100 agents that three kinds of frameworks share over time (CS162 slide 62). Hadoop starves, and applying a
  * remedy recomputes the rest of the run.
  */
-export function SharingPage({ urlState, saveUrlState }: PageProps) {
-  const [{ now_s, tried, applied }, setPlace] = useUrlState(urlState, saveUrlState, readPlace, formatPlace)
-  const history = useHistory(applied)
+export function ClusterSharingPage({ urlState, saveUrlState }: LabPageProps) {
+  const [{ now_s, tried, applied }, setUrlState] = useUrlState(
+    urlState,
+    saveUrlState,
+    parseSharingUrl,
+    formatSharingUrl,
+  )
+  const history = useSharingHistory(applied)
   const [playing, play] = useAutoplay(SECOND_ms, () => {
-    setPlace((old) => ({ ...old, now_s: Math.min(END_s, old.now_s + 1) }))
-    return now_s + 1 < END_s
+    setUrlState((old) => ({ ...old, now_s: Math.min(SHARING_END_s, old.now_s + 1) }))
+    return now_s + 1 < SHARING_END_s
   })
   // Remedies must be applied in chronological order.
-  const earliest_s = Math.max(EARLIEST_s, applied.at(-1)?.at_s ?? 0)
-  const canTry = !playing && now_s >= earliest_s && now_s < END_s
-  const futures = useFutures(applied, now_s, tried, canTry && history !== undefined)
+  const earliest_s = Math.max(EARLIEST_REMEDY_s, applied.at(-1)?.at_s ?? 0)
+  const canTry = !playing && now_s >= earliest_s && now_s < SHARING_END_s
+  const forecasts = useRemedyForecasts(applied, now_s, tried, canTry && history !== undefined)
   const go = (to_s: number) => {
     play(false)
-    setPlace((old) => ({ ...old, now_s: to_s }))
+    setUrlState((old) => ({ ...old, now_s: to_s }))
   }
-  const apply = (remedy: Remedy) =>
-    setPlace((old) => ({
+  const apply = (remedy: StarvationRemedy) =>
+    setUrlState((old) => ({
       ...old,
       tried: undefined,
       applied: [...old.applied, { remedy, at_s: old.now_s }],
     }))
-  const moment = history?.[now_s]
-  const counts = moment?.counts
-  const done = tried === undefined || futures[tried] !== undefined || !canTry
+  const snapshot = history?.[now_s]
+  const counts = snapshot?.counts
+  const done = tried === undefined || forecasts[tried] !== undefined || !canTry
   return (
     <div className={styles.page} data-projected data-computed={(history && done) || undefined} data-seconds={now_s}>
       <h1 className="visually-hidden">Sharing 100 nodes</h1>
       <div className={styles.voice}>
         <PageNarration
-          sentence={[moment ? sentenceOf(moment, applied, now_s) : 'Computing the run…']}
+          sentence={[snapshot ? narrateSharingSnapshot(snapshot, applied, now_s) : 'Computing the run…']}
           isLive={!playing}
         />
       </div>
-      {history && moment && (
+      {history && snapshot && (
         <>
           <div className={styles.upper} data-aside>
-            <Remedies
+            <RemedyPicker
               history={history}
-              forecasts={futures}
+              forecasts={forecasts}
               now_s={now_s}
               earliest_s={earliest_s}
               tried={tried}
               applied={applied}
-              onTry={(remedy) => setPlace((old) => ({ ...old, tried: remedy }))}
+              onTry={(remedy) => setUrlState((old) => ({ ...old, tried: remedy }))}
               onApply={apply}
-              onUndo={() => setPlace((old) => ({ ...old, applied: old.applied.slice(0, -1) }))}
+              onUndo={() => setUrlState((old) => ({ ...old, applied: old.applied.slice(0, -1) }))}
             />
-            <Agents moment={moment} now_s={now_s} />
+            <SharingAgentMap moment={snapshot} now_s={now_s} />
           </div>
           <div className={styles.lower}>
             <ul className={styles.legend}>
-              {USES.map((use) => (
+              {AGENT_USE_CATEGORIES.map((use) => (
                 <li key={use} data-count={use}>
                   <svg width="20" height="14" aria-hidden="true">
-                    <rect width="20" height="14" rx="2" fill={fillOfUse(use)} />
+                    <rect width="20" height="14" rx="2" fill={getAgentUseFill(use)} />
                   </svg>
-                  {USE_WORDS[use]} <b>{counts?.[use]}</b>
+                  {AGENT_USE_LABELS[use]} <b>{counts?.[use]}</b>
                 </li>
               ))}
-              {tried && futures[tried] && (
+              {tried && forecasts[tried] && (
                 <li>
                   <svg width="26" height="14" aria-hidden="true">
                     <path className={styles.future} d="M0 7H26" />
@@ -89,15 +94,15 @@ export function SharingPage({ urlState, saveUrlState }: PageProps) {
                 </li>
               )}
             </ul>
-            <Areas history={history} forecast={tried && futures[tried]} now_s={now_s} onGo={go} />
+            <SharingAreaChart history={history} forecast={tried && forecasts[tried]} now_s={now_s} onGo={go} />
           </div>
-          <TimeBar
+          <SharingTimeline
             now_s={now_s}
             playing={playing}
             applied_s={applied.map(({ at_s }) => at_s)}
             onGo={go}
             onPlay={() => {
-              if (now_s === END_s) setPlace((old) => ({ ...old, now_s: 0 }))
+              if (now_s === SHARING_END_s) setUrlState((old) => ({ ...old, now_s: 0 }))
               play(!playing)
             }}
           />

@@ -2,14 +2,14 @@ import { Pause, Play } from 'lucide-react'
 import { Button } from '../../../ui/Button.tsx'
 import { StepButtons } from '../../../ui/StepButtons.tsx'
 import { useStepKeys } from '../../../ui/useStepKeys.ts'
-import { END_s, EVENTS } from './load.ts'
+import { SHARING_END_s, SHARING_EVENTS } from './load.ts'
 import styles from './TimeBar.module.css'
 
 /** The length of one manual step. */
 const STEP_s = 5
 
 /** Controls the playhead with buttons, keys, a slider and autoplay. */
-export function TimeBar({
+export function SharingTimeline({
   now_s,
   playing,
   applied_s,
@@ -23,18 +23,18 @@ export function TimeBar({
   onGo: (to_s: number) => void
   onPlay: () => void
 }) {
-  const marks = [...EVENTS.map(({ at_s }) => at_s), ...applied_s]
+  const milestones = [...SHARING_EVENTS.map(({ at_s }) => at_s), ...applied_s]
   const to = (target_s: number | undefined) => {
     if (target_s === undefined || target_s === now_s) return undefined
     return () => onGo(target_s)
   }
   const moves = {
-    forward: to(Math.min(END_s, now_s + STEP_s)),
+    forward: to(Math.min(SHARING_END_s, now_s + STEP_s)),
     back: to(Math.max(0, now_s - STEP_s)),
     toStart: to(0),
-    toEnd: to(END_s),
-    nextMilestone: to(marks.find((at_s) => at_s > now_s)),
-    previousMilestone: to(marks.findLast((at_s) => at_s < now_s)),
+    toEnd: to(SHARING_END_s),
+    nextMilestone: to(milestones.find((at_s) => at_s > now_s)),
+    previousMilestone: to(milestones.findLast((at_s) => at_s < now_s)),
     play: onPlay,
   }
   useStepKeys(moves)
@@ -44,16 +44,16 @@ export function TimeBar({
         <input
           type="range"
           aria-label="Time"
-          aria-valuetext={`${now_s} of ${END_s} seconds`}
+          aria-valuetext={`${now_s} of ${SHARING_END_s} seconds`}
           min={0}
-          max={END_s}
+          max={SHARING_END_s}
           step={1}
           value={now_s}
           onChange={({ currentTarget }) => onGo(currentTarget.valueAsNumber)}
         />
         <ul className={styles.events}>
-          {EVENTS.map(({ at_s, words }) => (
-            <li key={at_s} style={{ left: `${(at_s / END_s) * 100}%` }}>
+          {SHARING_EVENTS.map(({ at_s, words }) => (
+            <li key={at_s} style={{ left: `${(at_s / SHARING_END_s) * 100}%` }}>
               {words}
             </li>
           ))}
@@ -72,7 +72,7 @@ export function TimeBar({
           </Button>
         </StepButtons>
         <p>
-          <b>{now_s} s</b> of {END_s} s
+          <b>{now_s} s</b> of {SHARING_END_s} s
         </p>
       </div>
     </section>

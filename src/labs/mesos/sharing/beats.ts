@@ -1,9 +1,9 @@
-import type { PageBeats } from '../../lab.ts'
-import { readPlace } from './place.ts'
-import { recall } from './useHistories.ts'
+import type { LabPageKeySteps } from '../../lab.ts'
+import { parseSharingUrl } from './place.ts'
+import { loadSharingHistory } from './useHistories.ts'
 
 /** The key steps of the sharing page: how the 100 agents are shared, how Hadoop starves, and what helps. */
-export const sharingBeats: PageBeats = {
+export const sharingKeySteps: LabPageKeySteps = {
   beats: [
     {
       rest: '20/nothing',
@@ -47,10 +47,10 @@ export const sharingBeats: PageBeats = {
       ],
     },
   ],
-  draw: async (...of) => (await import('./drawSmall.tsx')).drawSmall(...of),
+  draw: async (...of) => (await import('./drawSmall.tsx')).drawSharingThumbnail(...of),
   async facts(rest) {
-    const { now_s, applied } = readPlace(rest)
-    const moment = (await recall(applied, () => true))?.[now_s]
-    return { ...moment?.counts, waiting: moment?.waiting }
+    const { now_s, applied } = parseSharingUrl(rest)
+    const snapshot = (await loadSharingHistory(applied, () => true))?.[now_s]
+    return { ...snapshot?.counts, waiting: snapshot?.waiting }
   },
 }

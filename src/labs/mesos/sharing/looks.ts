@@ -1,15 +1,19 @@
-import { fillOf, type Identity } from '../identity.ts'
-import type { Use } from './history.ts'
-import { NOTEBOOKS } from './load.ts'
+import { type FrameworkStyle, getFrameworkFill } from '../identity.ts'
+import type { AgentUseCategory } from './history.ts'
+import { SPARK_NOTEBOOKS } from './load.ts'
 
-const LOOKS = { Hadoop: 0, MPI: 1, Spark: 2 } as const
+const STYLE_INDICES = { Hadoop: 0, MPI: 1, Spark: 2 } as const
 
 /** The frameworks' styles. All notebooks share Spark's style. */
-export const IDENTITIES: ReadonlyMap<string, Identity> = new Map([
-  ['Hadoop', { name: 'Hadoop', look: LOOKS.Hadoop, letters: 'H' }],
-  ['MPI', { name: 'MPI', look: LOOKS.MPI, letters: 'M' }],
-  ...NOTEBOOKS.map((name): [string, Identity] => [name, { name, look: LOOKS.Spark, letters: name }]),
+export const SHARING_FRAMEWORK_STYLES: ReadonlyMap<string, FrameworkStyle> = new Map([
+  ['Hadoop', { name: 'Hadoop', look: STYLE_INDICES.Hadoop, letters: 'H' }],
+  ['MPI', { name: 'MPI', look: STYLE_INDICES.MPI, letters: 'M' }],
+  ...SPARK_NOTEBOOKS.map((name): [string, FrameworkStyle] => [
+    name,
+    { name, look: STYLE_INDICES.Spark, letters: name },
+  ]),
 ])
 
 /** Returns the fill of a category in the area chart and in the legend. */
-export const fillOfUse = (use: Use): string => (use === 'offered' ? 'var(--msg-tint)' : fillOf({ look: LOOKS[use] }))
+export const getAgentUseFill = (use: AgentUseCategory): string =>
+  use === 'offered' ? 'var(--msg-tint)' : getFrameworkFill({ look: STYLE_INDICES[use] })

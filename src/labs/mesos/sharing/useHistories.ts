@@ -1,99 +1,105 @@
 import { useEffect, useState } from 'react'
-import { type History, historyOf } from './history.ts'
-import { type Applied, REMEDIES, type Remedy } from './load.ts'
-import { formatApplied } from './place.ts'
+import { type SharingHistory, simulateSharing } from './history.ts'
+import { type AppliedRemedy, STARVATION_REMEDIES, type StarvationRemedy } from './load.ts'
+import { formatAppliedRemedies } from './place.ts'
 
 /** The size of the cache below, which keeps the most recently used run last. */
-const KEPT = 24
-const known = new Map<string, History>()
+const MAX_CACHED_RUNS = 24
+const historyCache = new Map<string, SharingHistory>()
 
 /** Forecasts are computed only after the playhead has been still for this long. */
-const STANDS_ms = 350
+const FORECAST_DELAY_ms = 350
 
 /** The runs that are being computed. Each has callbacks that report whether its callers still need it. */
-const underWay = new Map<string, { readonly found: Promise<History | undefined>; readonly wanted: (() => boolean)[] }>()
+const pendingRuns = new Map<
+  string,
+  { readonly found: Promise<SharingHistory | undefined>; readonly wanted: (() => boolean)[] }
+>()
 
-function compute(applied: readonly Applied[], isWanted: () => boolean): Promise<History | undefined> {
-  const key = formatApplied(applied)
-  const other = underWay.get(key)
+function compute(applied: readonly AppliedRemedy[], isWanted: () => boolean): Promise<SharingHistory | undefined> {
+  const key = formatAppliedRemedies(applied)
+  const other = pendingRuns.get(key)
   if (other !== undefined) {
     other.wanted.push(isWanted)
     return other.found
   }
   const wanted = [isWanted]
-  const rest = async () => {
+  const shouldContinue = async () => {
     // Yield to keep the page responsive.
     await new Promise((resume) => setTimeout(resume, 0))
     if (wanted.some((one) => one())) return true
-    underWay.delete(key)
+    pendingRuns.delete(key)
     return false
   }
-  const found = historyOf(applied, rest).finally(() => underWay.delete(key))
-  underWay.set(key, { found, wanted })
+  const found = simulateSharing(applied, shouldContinue).finally(() => pendingRuns.delete(key))
+  pendingRuns.set(key, { found, wanted })
   return found
 }
 
 /**
  * Returns the run with the given remedies, from the cache if possible. Returns undefined if all callers canceled it.
  */
-export async function recall(applied: readonly Applied[], isWanted: () => boolean): Promise<History | undefined> {
-  const key = formatApplied(applied)
-  const history = known.get(key) ?? (await compute(applied, isWanted))
+export async function loadSharingHistory(
+  applied: readonly AppliedRemedy[],
+  isWanted: () => boolean,
+): Promise<SharingHistory | undefined> {
+  const key = formatAppliedRemedies(applied)
+  const history = historyCache.get(key) ?? (await compute(applied, isWanted))
   if (history === undefined) return undefined
-  known.delete(key)
-  known.set(key, history)
-  for (const oldest of known.keys()) if (known.size > KEPT) known.delete(oldest)
+  historyCache.delete(key)
+  historyCache.set(key, history)
+  for (const oldest of historyCache.keys()) if (historyCache.size > MAX_CACHED_RUNS) historyCache.delete(oldest)
   return history
 }
 
 /** Returns the run with the applied remedies. The previous run stays until the new one has been computed. */
-export function useHistory(applied: readonly Applied[]): History | undefined {
-  const [history, setHistory] = useState(known.get(formatApplied(applied)))
+export function useSharingHistory(applied: readonly AppliedRemedy[]): SharingHistory | undefined {
+  const [history, setHistory] = useState(historyCache.get(formatAppliedRemedies(applied)))
   useEffect(() => {
-    let over = false
-    void recall(applied, () => !over).then((found) => {
-      if (found && !over) setHistory(found)
+    let isCanceled = false
+    void loadSharingHistory(applied, () => !isCanceled).then((found) => {
+      if (found && !isCanceled) setHistory(found)
     })
     return () => {
-      over = true
+      isCanceled = true
     }
   }, [applied])
   return history
 }
 
-export type Futures = Readonly<Partial<Record<Remedy, History>>>
+export type RemedyForecasts = Readonly<Partial<Record<StarvationRemedy, SharingHistory>>>
 
 /**
  * Returns the run that would result from applying each remedy now. The forecasts are computed one at a time, starting
  * with the selected remedy.
  */
-export function useFutures(
-  applied: readonly Applied[],
+export function useRemedyForecasts(
+  applied: readonly AppliedRemedy[],
   now_s: number,
-  tried: Remedy | undefined,
+  tried: StarvationRemedy | undefined,
   isWanted: boolean,
-): Futures {
-  const key = `${now_s} ${formatApplied(applied)}`
-  const [futures, setFutures] = useState<{ readonly key: string; readonly found: Futures }>()
+): RemedyForecasts {
+  const key = `${now_s} ${formatAppliedRemedies(applied)}`
+  const [forecasts, setForecasts] = useState<{ readonly key: string; readonly found: RemedyForecasts }>()
   useEffect(() => {
     if (!isWanted) return
-    let over = false
+    let isCanceled = false
     const compute = async () => {
-      for (const remedy of new Set([...(tried ? [tried] : []), ...REMEDIES])) {
+      for (const remedy of new Set([...(tried ? [tried] : []), ...STARVATION_REMEDIES])) {
         if (applied.some((one) => one.remedy === remedy)) continue
-        const history = await recall([...applied, { remedy, at_s: now_s }], () => !over)
-        if (over) return
-        setFutures((old) => ({
+        const history = await loadSharingHistory([...applied, { remedy, at_s: now_s }], () => !isCanceled)
+        if (isCanceled) return
+        setForecasts((old) => ({
           key,
           found: { ...(old?.key === key ? old.found : {}), [remedy]: history },
         }))
       }
     }
-    const timer = setTimeout(() => void compute(), STANDS_ms)
+    const timer = setTimeout(() => void compute(), FORECAST_DELAY_ms)
     return () => {
-      over = true
+      isCanceled = true
       clearTimeout(timer)
     }
   }, [key, applied, now_s, tried, isWanted])
-  return futures?.key === key ? futures.found : {}
+  return forecasts?.key === key ? forecasts.found : {}
 }

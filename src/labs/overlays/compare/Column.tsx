@@ -5,29 +5,29 @@ import { ValueDiff } from '../../../ui/Diff.tsx'
 import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
 import { useElementSize } from '../../../ui/useSize.ts'
 import styles from './Column.module.css'
-import { countsOf } from './counts.ts'
-import type { Means } from './field.ts'
-import { Picture } from './Picture.tsx'
-import type { Trip } from './race.ts'
-import { READINGS } from './readings.ts'
-import { deedAt } from './words.ts'
+import { getDhtLookupMetrics } from './counts.ts'
+import type { DhtMeanMetrics } from './field.ts'
+import { DhtDiagram } from './Picture.tsx'
+import type { DhtLookupRun } from './race.ts'
+import { DHT_DESCRIPTIONS } from './readings.ts'
+import { describeDhtLookupStep } from './words.ts'
 
 /** The column of one DHT: its diagram, the remaining distance to the key, and the cost of the lookup. */
-export const Column = memo(function Column({
+export const DhtColumn = memo(function Column({
   trip,
   step,
   fail,
   means,
 }: {
-  trip: Trip
+  trip: DhtLookupRun
   step: number
   fail: number
-  means: Means | undefined
+  means: DhtMeanMetrics | undefined
 }) {
   const frame = useRef<HTMLDivElement>(null)
   const size = useElementSize(frame)
   const title = comparedDhtTitle(trip.name)
-  const { keyText, introduction, lessonPath, measure, distance } = READINGS[trip.name]
+  const { keyText, introduction, lessonPath, measure, distance } = DHT_DESCRIPTIONS[trip.name]
   const [before, after] = [distance(trip, Math.max(0, step - 1)), distance(trip, step)]
   return (
     <section className={styles.column} aria-label={title} data-overlay={trip.name} data-key-object>
@@ -48,14 +48,14 @@ export const Column = memo(function Column({
       </p>
       <div className={styles.picture} ref={frame}>
         {size && (
-          <svg {...size} role="img" aria-label={`${title}: ${deedAt(trip, step)}`}>
-            <Picture trip={trip} step={step} size={size} />
+          <svg {...size} role="img" aria-label={`${title}: ${describeDhtLookupStep(trip, step)}`}>
+            <DhtDiagram trip={trip} step={step} size={size} />
           </svg>
         )}
       </div>
       <p className={styles.deed} data-aside={step < trip.end || undefined}>
         {step >= trip.end && <InvariantStatusIcon state={trip.isCorrect ? 'holds' : 'violated'} />}
-        {deedAt(trip, step)}
+        {describeDhtLookupStep(trip, step)}
       </p>
       <p className={styles.measure} data-aside={step >= trip.end || undefined}>
         {measure} {before === after ? <b>{after}</b> : <ValueDiff before={before} after={after} />}
@@ -69,7 +69,7 @@ export const Column = memo(function Column({
           </tr>
         </thead>
         <tbody>
-          {countsOf(trip, means).map(({ id, label, own, mean }) => (
+          {getDhtLookupMetrics(trip, means).map(({ id, label, own, mean }) => (
             <tr key={id} data-count={id} data-aside={(fail > 0 && ['messages', 'entries'].includes(id)) || undefined}>
               <th scope="row">{label}</th>
               <td>

@@ -2,35 +2,35 @@ import { useMemo, useState } from 'react'
 import { PageNarration } from '../../../ui/Narration.tsx'
 import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
 import { useUrlState } from '../../../ui/useAddressState.ts'
-import type { PageProps } from '../../lab.ts'
-import { Column } from './Column.tsx'
+import type { LabPageProps } from '../../lab.ts'
+import { DhtColumn } from './Column.tsx'
 import styles from './ComparePage.module.css'
-import { HopBar } from './HopBar.tsx'
-import { NextStep } from './NextStep.tsx'
-import { formatPlace, type Place, readPlace } from './place.ts'
-import { RaceTable } from './RaceTable.tsx'
-import { raceOf } from './race.ts'
-import { Settings } from './Settings.tsx'
-import { useField } from './useField.ts'
-import { sentenceAt } from './words.ts'
+import { DhtCompareTimeline } from './HopBar.tsx'
+import { DhtCompareSuggestion } from './NextStep.tsx'
+import { type DhtCompareState, formatDhtCompareUrl, parseDhtCompareUrl } from './place.ts'
+import { DhtCompareTables } from './RaceTable.tsx'
+import { compareDhtLookups } from './race.ts'
+import { DhtCompareSettings } from './Settings.tsx'
+import { useDhtNetworks } from './useField.ts'
+import { narrateDhtComparison } from './words.ts'
 
-const read = (rest: string): Place => readPlace(rest).place
+const parseState = (rest: string): DhtCompareState => parseDhtCompareUrl(rest).place
 
 /** Steps through the same lookup in Chord, CAN, Pastry, Tapestry and Kademlia side by side (CS162 slide 12). */
-export function ComparePage({ urlState, saveUrlState }: PageProps) {
-  const [place, setPlace] = useUrlState(urlState, saveUrlState, read, formatPlace)
-  useUrlErrorNotice(urlState, readPlace)
-  const { nodes, fail, key, from } = place
-  const { field, means, share } = useField(nodes, fail)
-  const race = useMemo(() => field && raceOf(field, { key, from }), [field, key, from])
+export function DhtComparePage({ urlState, saveUrlState }: LabPageProps) {
+  const [state, setState] = useUrlState(urlState, saveUrlState, parseState, formatDhtCompareUrl)
+  useUrlErrorNotice(urlState, parseDhtCompareUrl)
+  const { nodes, fail, key, from } = state
+  const { field, means, share } = useDhtNetworks(nodes, fail)
+  const race = useMemo(() => field && compareDhtLookups(field, { key, from }), [field, key, from])
   const [asTable, setAsTable] = useState(false)
   // Messages are animated only when the user moves one step forward.
   const [hasStepped, setStepped] = useState(false)
-  const step = Math.min(place.step, race?.end ?? 0)
+  const step = Math.min(state.step, race?.end ?? 0)
   const isBuilt = field?.workload.nodes === nodes && field.fail === fail
   const go = (to: number) => {
     setStepped(to === step + 1)
-    setPlace((old) => ({ ...old, step: to }))
+    setState((old) => ({ ...old, step: to }))
   }
   return (
     <div
@@ -44,30 +44,32 @@ export function ComparePage({ urlState, saveUrlState }: PageProps) {
       </h1>
       {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
       <div className={styles.voice}>
-        <PageNarration sentence={race ? sentenceAt(race, step) : ['The routing tables are being computed.']} />
+        <PageNarration
+          sentence={race ? narrateDhtComparison(race, step) : ['The routing tables are being computed.']}
+        />
       </div>
       {asTable && race ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
         <section className={styles.tables} aria-label="Table view of the lookups" tabIndex={0}>
-          <RaceTable race={race} step={step} means={means} />
+          <DhtCompareTables race={race} step={step} means={means} />
         </section>
       ) : (
         <div className={styles.columns}>
           {race?.runs.map((trip, i) => (
-            <Column key={trip.name} trip={trip} step={step} fail={race.networks.fail} means={means?.[i]} />
+            <DhtColumn key={trip.name} trip={trip} step={step} fail={race.networks.fail} means={means?.[i]} />
           ))}
         </div>
       )}
-      <Settings place={place} race={race} onPlace={(next) => setPlace(() => next)}>
+      <DhtCompareSettings place={state} race={race} onPlace={(next) => setState(() => next)}>
         <label>
           <input type="checkbox" checked={asTable} onChange={() => setAsTable(!asTable)} />
           Table view
         </label>
-      </Settings>
+      </DhtCompareSettings>
       {race && (
-        <HopBar race={race} step={step} onGo={go}>
-          {step === race.end && <NextStep place={place} onPlace={(next) => setPlace(() => next)} />}
-        </HopBar>
+        <DhtCompareTimeline race={race} step={step} onGo={go}>
+          {step === race.end && <DhtCompareSuggestion place={state} onPlace={(next) => setState(() => next)} />}
+        </DhtCompareTimeline>
       )}
     </div>
   )

@@ -1,29 +1,29 @@
 import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Popup } from '../../../ui/Popup.tsx'
-import { MANY } from './field.ts'
-import type { Trip } from './race.ts'
-import { READINGS } from './readings.ts'
+import { SAMPLE_LOOKUP_COUNT } from './field.ts'
+import type { DhtLookupRun } from './race.ts'
+import { DHT_DESCRIPTIONS } from './readings.ts'
 import styles from './Settings.module.css'
 
-const MEANINGS = {
+const DEFINITIONS = {
   Step: 'One hop, or one attempt to reach a crashed node. In Kademlia, one round of parallel queries.',
   Hops: 'The length of the path to the responsible node, including the last hop. In Kademlia, one hop is a query and its reply.',
   Messages: 'All messages of the lookup, including acknowledgments and replies.',
   Entries: 'The number of other nodes in the routing tables of the start node.',
   Correct:
     'The lookup returns the live node that is responsible for the key. In CAN, the zone of a crashed node has no owner.',
-  Mean: `The average over ${MANY} lookups, which are the same for all five DHTs. Failed lookups are not included in the mean number of hops.`,
+  Mean: `The average over ${SAMPLE_LOOKUP_COUNT} lookups, which are the same for all five DHTs. Failed lookups are not included in the mean number of hops.`,
   From: 'The node that starts the lookup. A name such as “node 0” is hashed to an ID. If no live node has that ID, the next live node is used.',
 }
 
 /** Defines the numbers in the columns and the routing rule of each DHT. */
-export function Counting({ trips }: { trips: readonly Trip[] }) {
-  const rules = trips.map(({ name, workload }) => [comparedDhtTitle(name), READINGS[name].rule(workload)])
+export function DhtMetricDefinitions({ trips }: { trips: readonly DhtLookupRun[] }) {
+  const rules = trips.map(({ name, workload }) => [comparedDhtTitle(name), DHT_DESCRIPTIONS[name].rule(workload)])
   return (
     <Popup trigger={<Button weight="quiet">Definitions</Button>}>
       <dl className={styles.meanings}>
-        {[...Object.entries(MEANINGS), ...rules].map(([name, meaning]) => (
+        {[...Object.entries(DEFINITIONS), ...rules].map(([name, meaning]) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>{meaning}</dd>

@@ -3,27 +3,31 @@ import { PlayButton } from '../../../ui/PlayButton.tsx'
 import { StepButtons } from '../../../ui/StepButtons.tsx'
 import { usePagePlayback } from '../../../ui/usePlayback.ts'
 import styles from './HopBar.module.css'
-import { Lanes } from './Lanes.tsx'
-import type { Race } from './race.ts'
+import { DhtLookupLanes } from './Lanes.tsx'
+import type { DhtLookupComparison } from './race.ts'
 
 /** How long playback shows each step. */
-const REST_ms = 1100
+const STEP_DURATION_ms = 1100
 
 /** The playback controls and the slider, which move all five lookups together. */
-export function HopBar({
+export function DhtCompareTimeline({
   race,
   step,
   onGo,
   children,
 }: {
-  race: Race
+  race: DhtLookupComparison
   step: number
   onGo(step: number): void
   children: ReactNode
 }) {
   const stops = Array.from({ length: race.end + 1 }, (_, i) => i)
   const milestones = stops.filter((stop) => race.runs.some(({ end }) => end === stop))
-  const { moves, playing, goTo } = usePagePlayback({ stops, milestones, now: step, last: race.end }, REST_ms, onGo)
+  const { moves, playing, goTo } = usePagePlayback(
+    { stops, milestones, now: step, last: race.end },
+    STEP_DURATION_ms,
+    onGo,
+  )
   return (
     <section className={styles.bar} aria-label="Timeline" data-aside>
       <div className={styles.moves}>
@@ -35,7 +39,7 @@ export function HopBar({
         </StepButtons>
       </div>
       <div className={styles.track}>
-        <Lanes race={race} step={step} />
+        <DhtLookupLanes race={race} step={step} />
         <input
           type="range"
           aria-label="Step"

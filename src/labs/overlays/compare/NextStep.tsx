@@ -1,23 +1,29 @@
 import { ArrowRight } from 'lucide-react'
 import { Button } from '../../../ui/Button.tsx'
 import styles from './ComparePage.module.css'
-import { type Place, withNodes } from './place.ts'
-import { READINGS } from './readings.ts'
+import { type DhtCompareState, withDhtCompareNodeCount } from './place.ts'
+import { DHT_DESCRIPTIONS } from './readings.ts'
 
 const MANY_NODES = 1000
 
 /** Appears after the last step, with a suggested experiment and a link to the next lesson. */
-export function NextStep({ place, onPlace }: { place: Place; onPlace(place: Place): void }) {
+export function DhtCompareSuggestion({
+  place,
+  onPlace,
+}: {
+  place: DhtCompareState
+  onPlace(place: DhtCompareState): void
+}) {
   return (
     <div className={styles.next} data-aside>
       {place.nodes < MANY_NODES ? (
-        <Button onClick={() => onPlace(withNodes(place, MANY_NODES))}>Try 1,000 nodes</Button>
+        <Button onClick={() => onPlace(withDhtCompareNodeCount(place, MANY_NODES))}>Try 1,000 nodes</Button>
       ) : (
         place.fail === 0 && (
           <Button onClick={() => onPlace({ ...place, fail: 50, step: 0 })}>Crash half of the nodes</Button>
         )
       )}
-      <a href={`#${READINGS.can.lessonPath}`}>
+      <a href={`#${DHT_DESCRIPTIONS.can.lessonPath}`}>
         Next: Routing in CAN
         <ArrowRight size={16} aria-hidden="true" />
       </a>

@@ -2,23 +2,29 @@ import type { SVGProps } from 'react'
 import type { ComparedDhtName } from '../../../experiments/overlays/contenders.ts'
 import { type BezierCurve, curveSection, curveToSvgPath, distance, pointOnCurve } from '../../../scene/geometry.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import type { Trip } from './race.ts'
-import { prefixSketch } from './sketch/prefix.ts'
-import { ringSketch } from './sketch/ring.ts'
-import type { Arrow, Pill, Shape, Sketcher, Word } from './sketch/sketch.ts'
-import { treeSketch } from './sketch/tree.ts'
-import { zonesSketch } from './sketch/zones.ts'
+import type { DhtLookupRun } from './race.ts'
+import { layOutPrefixDiagram } from './sketch/prefix.ts'
+import { layOutChordDiagram } from './sketch/ring.ts'
+import type {
+  DhtDiagramArrow,
+  DhtDiagramLabel,
+  DhtDiagramLayoutFunction,
+  DhtDiagramPill,
+  DhtDiagramShape,
+} from './sketch/sketch.ts'
+import { layOutKademliaDiagram } from './sketch/tree.ts'
+import { layOutCanDiagram } from './sketch/zones.ts'
 
-const SKETCHERS: Readonly<Record<ComparedDhtName, Sketcher>> = {
-  chord: ringSketch,
-  can: zonesSketch,
-  pastry: prefixSketch,
-  tapestry: prefixSketch,
-  kademlia: treeSketch,
+const LAYOUT_BY_DHT: Readonly<Record<ComparedDhtName, DhtDiagramLayoutFunction>> = {
+  chord: layOutChordDiagram,
+  can: layOutCanDiagram,
+  pastry: layOutPrefixDiagram,
+  tapestry: layOutPrefixDiagram,
+  kademlia: layOutKademliaDiagram,
 }
 
 // Styles are SVG attributes instead of classes, because the guided tour shows these diagrams without this page's CSS.
-const SHAPES: Readonly<Record<Shape['kind'], SVGProps<SVGPathElement>>> = {
+const SHAPE_STYLES: Readonly<Record<DhtDiagramShape['kind'], SVGProps<SVGPathElement>>> = {
   band: { stroke: 'var(--band-a)', strokeWidth: 10 },
   line: { stroke: 'var(--line-2)' },
   mesh: { stroke: 'var(--line)', strokeWidth: 0.75 },
@@ -31,56 +37,56 @@ const SHAPES: Readonly<Record<Shape['kind'], SVGProps<SVGPathElement>>> = {
   vacant: { fill: 'url(#hatch-fail)', opacity: 0.4 },
   cross: { stroke: 'var(--fail)', strokeWidth: 1.75 },
 }
-const WORDS: Readonly<Record<Word['kind'], SVGProps<SVGTextElement>>> = {
+const LABEL_STYLES: Readonly<Record<DhtDiagramLabel['kind'], SVGProps<SVGTextElement>>> = {
   plain: { fill: 'var(--ink-2)' },
   failed: { fill: 'var(--fail-ink)', textDecoration: 'line-through' },
   digit: { fill: 'var(--ink-2)', fontFamily: 'var(--font-code)', fontSize: 14 },
   keyDigit: { fill: 'var(--key-ink)', fontFamily: 'var(--font-code)', fontSize: 14, fontWeight: 700 },
 }
 /** The distance in pixels from the vertical center of a label to its baseline. */
-const DROP = 4.7
+const BASELINE_OFFSET = 4.7
 /** In networks up to this size, there is space to label every node. */
-const NAMED = 16
+const MAX_LABELED_NODES = 16
 
 /**
  * Draws the lookup in one DHT at a step. Earlier hops are gray, the current hop is colored, and later hops are pale.
  */
-export function Picture({
+export function DhtDiagram({
   trip,
   step,
   size,
-  isNamed = trip.workload.nodes <= NAMED,
+  isNamed = trip.workload.nodes <= MAX_LABELED_NODES,
 }: {
-  trip: Trip
+  trip: DhtLookupRun
   step: number
   size: ElementSize
   isNamed?: boolean
 }) {
-  const { shapes, arrows, words, pills } = SKETCHERS[trip.name](trip, step, size, isNamed)
-  const layer = ({ leg }: Arrow) => (leg.step === step ? 2 : Number(leg.step < step))
+  const { shapes, arrows, words, pills } = LAYOUT_BY_DHT[trip.name](trip, step, size, isNamed)
+  const layer = ({ leg }: DhtDiagramArrow) => (leg.step === step ? 2 : Number(leg.step < step))
   return (
     <g fill="none" fontSize={13} textAnchor="middle" strokeLinejoin="round">
       {shapes.map(({ kind, path }, i) => (
-        <path key={i} d={path} {...SHAPES[kind]} />
+        <path key={i} d={path} {...SHAPE_STYLES[kind]} />
       ))}
       {arrows
         .toSorted((a, b) => layer(a) - layer(b))
         .map((arrow) => (
-          <LegMark key={`${arrow.leg.step} ${arrow.leg.to}`} arrow={arrow} step={step} />
+          <HopArrow key={`${arrow.leg.step} ${arrow.leg.to}`} arrow={arrow} step={step} />
         ))}
       {words.map(({ kind, text, at, anchor }, i) => (
-        <text key={i} x={at.x} y={at.y + DROP} textAnchor={anchor} {...WORDS[kind]}>
+        <text key={i} x={at.x} y={at.y + BASELINE_OFFSET} textAnchor={anchor} {...LABEL_STYLES[kind]}>
           {text}
         </text>
       ))}
       {pills.map((pill, i) => (
-        <NodeMark key={i} pill={pill} trip={trip} step={step} />
+        <NodePill key={i} pill={pill} trip={trip} step={step} />
       ))}
     </g>
   )
 }
 
-function LegMark({ arrow: { leg, curves }, step }: { arrow: Arrow; step: number }) {
+function HopArrow({ arrow: { leg, curves }, step }: { arrow: DhtDiagramArrow; step: number }) {
   const d = curves.map(curveToSvgPath).join('')
   const length = curves.reduce((sum, curve) => sum + 2 * distance(curve.from, pointOnCurve(curve, 0.5)), 0)
   const head = (name: string) => (length > 24 && !leg.isUnanswered ? `url(#head-${name})` : undefined)
@@ -115,7 +121,15 @@ function LegMark({ arrow: { leg, curves }, step }: { arrow: Arrow; step: number 
   )
 }
 
-function NodeMark({ pill: { id, at, width, height }, trip, step }: { pill: Pill; trip: Trip; step: number }) {
+function NodePill({
+  pill: { id, at, width, height },
+  trip,
+  step,
+}: {
+  pill: DhtDiagramPill
+  trip: DhtLookupRun
+  step: number
+}) {
   const hasFailed = trip.testbed.failed.has(id)
   const isAnswer = step >= trip.end && id === trip.owner
   const tone = hasFailed ? 'fail' : isAnswer ? 'key' : undefined
@@ -131,7 +145,7 @@ function NodeMark({ pill: { id, at, width, height }, trip, step }: { pill: Pill;
         stroke={`var(--${tone ?? 'ink'})`}
         strokeWidth={id === trip.from || isAnswer ? 2.25 : 1.25}
       />
-      <text y={DROP} fontWeight={650} fill="var(--ink)" {...(hasFailed && WORDS.failed)}>
+      <text y={BASELINE_OFFSET} fontWeight={650} fill="var(--ink)" {...(hasFailed && LABEL_STYLES.failed)}>
         {id}
       </text>
     </g>

@@ -1,26 +1,26 @@
 import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
 import { DataTable } from '../../../ui/TwinTable.tsx'
-import { countsOf } from './counts.ts'
-import { MANY, type Means } from './field.ts'
-import type { Race } from './race.ts'
-import { READINGS } from './readings.ts'
-import { deedAt, stopAt } from './words.ts'
+import { getDhtLookupMetrics } from './counts.ts'
+import { type DhtMeanMetrics, SAMPLE_LOOKUP_COUNT } from './field.ts'
+import type { DhtLookupComparison } from './race.ts'
+import { DHT_DESCRIPTIONS } from './readings.ts'
+import { describeDhtLookupStep, formatDhtStepLabel } from './words.ts'
 
 /** The table view of the five diagrams, up to the given step. */
-export function RaceTable({
+export function DhtCompareTables({
   race: { runs },
   step,
   means,
 }: {
-  race: Race
+  race: DhtLookupComparison
   step: number
-  means: readonly Means[] | undefined
+  means: readonly DhtMeanMetrics[] | undefined
 }) {
   const titles = runs.map(({ name }) => comparedDhtTitle(name))
-  const counts = runs.map((trip, i) => countsOf(trip, means?.[i]))
+  const counts = runs.map((trip, i) => getDhtLookupMetrics(trip, means?.[i]))
   return (
     <>
-      <DataTable caption={`This lookup and the mean of ${MANY} lookups`} titles={['Metric', ...titles]}>
+      <DataTable caption={`This lookup and the mean of ${SAMPLE_LOOKUP_COUNT} lookups`} titles={['Metric', ...titles]}>
         {counts[0]?.map(({ id, label }, row) => (
           <tr key={id} data-count={id}>
             <th scope="row">{label}</th>
@@ -37,11 +37,11 @@ export function RaceTable({
           <tr key={at}>
             <th scope="row">{at}</th>
             {runs.map((trip) => {
-              const { measure, distance } = READINGS[trip.name]
+              const { measure, distance } = DHT_DESCRIPTIONS[trip.name]
               return (
                 <td key={trip.name}>
-                  {at < trip.end && `${stopAt(trip, at)} (${measure} ${distance(trip, at)})`}
-                  {at === trip.end && deedAt(trip, at)}
+                  {at < trip.end && `${formatDhtStepLabel(trip, at)} (${measure} ${distance(trip, at)})`}
+                  {at === trip.end && describeDhtLookupStep(trip, at)}
                 </td>
               )
             })}

@@ -7,41 +7,41 @@ import { linkToScenario } from '../../../store/linkToRun.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { LabeledSelect } from '../../../ui/Choice.tsx'
 import { MoreActionsMenu } from '../../../ui/MoreActions.tsx'
-import { scenarioOf } from './asRun.ts'
-import { Counting } from './Counting.tsx'
-import { LONGEST_NAME, needOf, type Place, withNodes } from './place.ts'
-import type { Race } from './race.ts'
+import { createLookupScenario } from './asRun.ts'
+import { DhtMetricDefinitions } from './Counting.tsx'
+import { type DhtCompareState, MAX_ID_NAME_LENGTH, validateIdOrName, withDhtCompareNodeCount } from './place.ts'
+import type { DhtLookupComparison } from './race.ts'
 import styles from './Settings.module.css'
-import { FAILURES, SIZES, workloadFor } from './sizes.ts'
+import { createDhtCompareWorkload, DHT_COMPARE_NODE_COUNTS, DHT_FAILURE_LABELS } from './sizes.ts'
 
-const SIZE_WORDS = Object.fromEntries(SIZES.map((nodes) => [nodes, nodes.toLocaleString('en')]))
+const SIZE_LABELS = Object.fromEntries(DHT_COMPARE_NODE_COUNTS.map((nodes) => [nodes, nodes.toLocaleString('en')]))
 
 /** The controls for the start node, the key, the network size and the percentage of crashed nodes. */
-export function Settings({
+export function DhtCompareSettings({
   place,
   race,
   onPlace,
   children,
 }: {
-  place: Place
-  race: Race | undefined
-  onPlace(place: Place): void
+  place: DhtCompareState
+  race: DhtLookupComparison | undefined
+  onPlace(place: DhtCompareState): void
   children: ReactNode
 }) {
   const { nodes } = place
-  const another = `key ${Number(/^key (\d{1,9})$/.exec(place.key)?.[1] ?? 0) + 1}`
+  const nextKey = `key ${Number(/^key (\d{1,9})$/.exec(place.key)?.[1] ?? 0) + 1}`
   return (
     <div className={styles.settings} data-aside>
-      <Button onClick={() => onPlace({ ...place, key: another })}>Look up another key</Button>
+      <Button onClick={() => onPlace({ ...place, key: nextKey })}>Look up another key</Button>
       <LabeledSelect
         label="Nodes"
-        options={SIZE_WORDS}
+        options={SIZE_LABELS}
         value={String(nodes)}
-        onChange={(chosen) => onPlace(withNodes(place, Number(chosen)))}
+        onChange={(chosen) => onPlace(withDhtCompareNodeCount(place, Number(chosen)))}
       />
       <LabeledSelect
         label="Crashed nodes"
-        options={FAILURES as Record<string, string>}
+        options={DHT_FAILURE_LABELS as Record<string, string>}
         value={String(place.fail)}
         onChange={(percent) => onPlace({ ...place, fail: Number(percent) })}
       />
@@ -64,13 +64,15 @@ export function Settings({
           <Button
             key={trip.name}
             data-open-run={trip.name}
-            onClick={() => location.assign(linkToScenario(scenarioOf(trip, race.networks.fail)) ?? location.hash)}
+            onClick={() =>
+              location.assign(linkToScenario(createLookupScenario(trip, race.networks.fail)) ?? location.hash)
+            }
           >
             Step through this lookup in {comparedDhtTitle(trip.name)}
           </Button>
         ))}
       </MoreActionsMenu>
-      <Counting trips={race?.runs ?? []} />
+      <DhtMetricDefinitions trips={race?.runs ?? []} />
       {children}
     </div>
   )
@@ -94,10 +96,10 @@ function NameField({
 }) {
   const [draft, setDraft] = useState<string>()
   const note = useId()
-  const need = draft === undefined ? undefined : needOf(draft.trim(), nodes)
+  const expected = draft === undefined ? undefined : validateIdOrName(draft.trim(), nodes)
   // The page itself suggests names such as "node 2" and "key 1", so they need no warning.
   const isClear = isNumeral(text) || /^(?:node|key) \d+$/.test(text)
-  const lookalike = isClear ? undefined : findIdentifierLookalike(text, { bits: workloadFor(nodes).bits })
+  const lookalike = isClear ? undefined : findIdentifierLookalike(text, { bits: createDhtCompareWorkload(nodes).bits })
   const intended = lookalike?.intended?.text
   return (
     <div className={styles.name}>
@@ -106,26 +108,26 @@ function NameField({
         <input
           type="text"
           value={draft ?? text}
-          maxLength={LONGEST_NAME}
+          maxLength={MAX_ID_NAME_LENGTH}
           autoCapitalize="off"
           spellCheck={false}
-          aria-invalid={need !== undefined}
+          aria-invalid={expected !== undefined}
           aria-describedby={note}
           onBlur={() => setDraft(undefined)}
           onChange={({ target: { value } }) => {
             setDraft(value)
-            if (needOf(value.trim(), nodes) === undefined) onText(value.trim())
+            if (validateIdOrName(value.trim(), nodes) === undefined) onText(value.trim())
           }}
         />
       </label>
       <span id={note}>
-        {need === undefined ? (
+        {expected === undefined ? (
           id !== undefined && String(id) !== text && `→ ${id}`
         ) : (
-          <span role="alert">Enter {need}.</span>
+          <span role="alert">Enter {expected}.</span>
         )}
       </span>
-      {need === undefined && lookalike !== undefined && (
+      {expected === undefined && lookalike !== undefined && (
         <div className={styles.question} role="status">
           “{text}” is treated as a name and hashed to an ID.
           {intended !== undefined && (

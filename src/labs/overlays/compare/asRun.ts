@@ -1,9 +1,9 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
-import type { Trip } from './race.ts'
+import type { DhtLookupRun } from './race.ts'
 
 /** Returns a scenario that runs the same lookup in the DHT's own lab, with the same routing tables and failed nodes. */
-export function scenarioOf({ name, from, key, testbed, workload }: Trip, percent: number): Scenario {
+export function createLookupScenario({ name, from, key, testbed, workload }: DhtLookupRun, percent: number): Scenario {
   const failure = { do: 'failPart', percent, seed: workload.seed }
   const lookup = { do: 'lookup', from, key }
   return {

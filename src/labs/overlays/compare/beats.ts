@@ -1,46 +1,50 @@
 import { createYieldControl } from '../../../experiments/experiment.ts'
-import type { PageBeats } from '../../lab.ts'
-import { percentRight } from './counts.ts'
-import { fieldOf, type Means, meansOf } from './field.ts'
-import { FIRST, formatPlace, type Place, readPlace } from './place.ts'
-import { type Race, raceOf } from './race.ts'
-import { READINGS } from './readings.ts'
+import type { LabPageKeySteps } from '../../lab.ts'
+import { getPercentCorrect } from './counts.ts'
+import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeans } from './field.ts'
+import { DEFAULT_DHT_COMPARE_STATE, type DhtCompareState, formatDhtCompareUrl, parseDhtCompareUrl } from './place.ts'
+import { compareDhtLookups, type DhtLookupComparison } from './race.ts'
+import { DHT_DESCRIPTIONS } from './readings.ts'
 
-const at = (place: Partial<Place>): string => formatPlace({ ...FIRST, ...place })
-const all = (facts: Readonly<Record<string, number | string | boolean>>) =>
+const urlFor = (place: Partial<DhtCompareState>): string =>
+  formatDhtCompareUrl({ ...DEFAULT_DHT_COMPARE_STATE, ...place })
+const expectFacts = (facts: Readonly<Record<string, number | string | boolean>>) =>
   Object.entries(facts).map(([path, equals]) => ({ path, equals }))
 
 /** A step number beyond the end of any lookup. It is clamped to the last step. */
-const END = 9999
+const LAST_STEP = 9999
 /** Claims are checked on the main thread, so the computation must still yield to keep the page responsive. */
-const UNWATCHED = { progress: () => {}, cancelled: () => false }
+const NO_PROGRESS_REPORTS = { progress: () => {}, cancelled: () => false }
 
-async function raceAt(rest: string): Promise<{ race: Race; step: number }> {
-  const { place } = readPlace(rest)
-  const race = raceOf(await fieldOf(place.nodes, place.fail, createYieldControl(UNWATCHED)), place)
-  return { race, step: Math.min(place.step, race.end) }
+async function loadComparison(rest: string): Promise<{ race: DhtLookupComparison; step: number }> {
+  const { place } = parseDhtCompareUrl(rest)
+  const comparison = compareDhtLookups(
+    await buildDhtNetworks(place.nodes, place.fail, createYieldControl(NO_PROGRESS_REPORTS)),
+    place,
+  )
+  return { race: comparison, step: Math.min(place.step, comparison.end) }
 }
 
 /** The key steps first show the similarities of the five DHTs, and then the costs of each. */
-export const compareBeats: PageBeats = {
+export const dhtCompareKeySteps: LabPageKeySteps = {
   beats: [
     {
-      rest: at({}),
+      rest: urlFor({}),
       claim: 'Five DHTs have the same 16 nodes and look up key 40. Each DHT *arranges the IDs in its own way*.',
-      check: all({ 'chord.key': '40', 'pastry.key': '220', 'kademlia.key': '101000' }),
+      check: expectFacts({ 'chord.key': '40', 'pastry.key': '220', 'kademlia.key': '101000' }),
       notes: 'Key 40 is the hash of “tulip”. In all five DHTs, a node knows only some of the other nodes.',
     },
     {
-      rest: at({ step: 1 }),
+      rest: urlFor({ step: 1 }),
       claim: 'Each lookup moves to a node that is closer to the key, but *each DHT measures distance differently*.',
-      check: all({ 'chord.distance': 15, 'can.distance': 13, 'pastry.distance': 1, 'kademlia.distance': 6 }),
+      check: expectFacts({ 'chord.distance': 15, 'can.distance': 13, 'pastry.distance': 1, 'kademlia.distance': 6 }),
       question: 'Will all five lookups end at the same node?',
     },
     {
-      rest: at({ step: END }),
+      rest: urlFor({ step: LAST_STEP }),
       claim:
         'Four lookups end at node 43, but *the CAN lookup ends at node 12*. All are correct: each DHT assigns keys by its own rule.',
-      check: all({
+      check: expectFacts({
         'chord.owner': 43,
         'pastry.owner': 43,
         'tapestry.owner': 43,
@@ -51,10 +55,10 @@ export const compareBeats: PageBeats = {
       question: 'How many hops will a lookup take with 1,000 nodes?',
     },
     {
-      rest: at({ nodes: 1000, key: 'rose', step: END }),
+      rest: urlFor({ nodes: 1000, key: 'rose', step: LAST_STEP }),
       claim:
         'With 1,000 nodes, a lookup takes about *13 hops* in CAN and *2 hops* in Kademlia, where each node knows many more nodes.',
-      check: all({
+      check: expectFacts({
         'can.mean.entries': 5,
         'can.mean.hops': 13,
         'kademlia.mean.entries': 63,
@@ -64,33 +68,33 @@ export const compareBeats: PageBeats = {
         'On average, a CAN node knows 5 nodes and a Kademlia node knows 63. Larger routing tables give shorter paths. However, Kademlia queries several nodes per hop, so compare the message counts too.',
     },
     {
-      rest: at({ nodes: 1000, fail: 50, key: 'rose', step: END }),
+      rest: urlFor({ nodes: 1000, fail: 50, key: 'rose', step: LAST_STEP }),
       claim:
         'Half of the nodes crash. Before any repair, *98%* of the lookups are correct in Chord, but only *3%* in CAN.',
-      check: all({ 'chord.mean.right': 98, 'can.mean.right': 3 }),
+      check: expectFacts({ 'chord.mean.right': 98, 'can.mean.right': 3 }),
       notes:
         'About half of CAN’s space now has no owner. Most lookups for keys in the other half also fail. A CAN node has few neighbors, so often no live neighbor is closer to the key. The CAN paper describes remedies, but these lookups do not use them.',
     },
   ],
   async facts(rest) {
-    const { race, step } = await raceAt(rest)
-    const means = await meansOf(race.networks, createYieldControl(UNWATCHED))
+    const { race, step } = await loadComparison(rest)
+    const means = await measureDhtMeans(race.networks, createYieldControl(NO_PROGRESS_REPORTS))
     return Object.fromEntries(
       race.runs.map((trip, i) => {
         const { name, key, workload, owner, isCorrect } = trip
-        const { keyText, distance } = READINGS[name]
-        const many = means[i] as Means
+        const { keyText, distance } = DHT_DESCRIPTIONS[name]
+        const many = means[i] as DhtMeanMetrics
         const mean = {
           hops: Math.round(many.hops),
           entries: Math.round(many.entries),
-          right: percentRight(many),
+          right: getPercentCorrect(many),
         }
         return [name, { key: keyText(key, workload), distance: distance(trip, step), owner, isRight: isCorrect, mean }]
       }),
     )
   },
   async draw(rest, size) {
-    const { race, step } = await raceAt(rest)
-    return (await import('./drawSmall.tsx')).drawSmall(race, step, size)
+    const { race, step } = await loadComparison(rest)
+    return (await import('./drawSmall.tsx')).drawDhtCompareThumbnail(race, step, size)
   },
 }

@@ -3,21 +3,27 @@ import { getPastryNextHop, type PastryState } from '../../../protocols/overlays/
 import { getIdDigit } from '../../../protocols/overlays/prefix/digits.ts'
 import type { PrefixRoutingPeer } from '../../../protocols/overlays/prefix/repair.ts'
 import { getPrefixSlot } from '../../../protocols/overlays/prefix/table.ts'
-import { type Leg, reachedBy, type Trip } from './race.ts'
+import { type DhtLookupHop, type DhtLookupRun, getNodesReachedByStep } from './race.ts'
 
 /** The part of a Pastry or Tapestry node's routing state from which the next hop was chosen. */
-export interface Choice {
+export interface PrefixRoutingChoice {
   readonly title: string
   /** The node in each entry. Undefined means that the entry is empty. */
   readonly cells: readonly (DhtId | undefined)[]
 }
 
-export function choiceOf(trip: Trip, { from, to, step }: Leg): Choice {
-  const { name, testbed, queries, key, workload } = trip
+export function getPrefixRoutingChoice(run: DhtLookupRun, { from, to, step }: DhtLookupHop): PrefixRoutingChoice {
+  const { name, testbed, queries, key, workload } = run
   const n = testbed.tables.get(from) as PrefixRoutingPeer
   if (name === 'pastry') {
     const dead = queries.filter((leg) => leg.isUnanswered && leg.step < step).map((leg) => leg.to)
-    const { by } = getPastryNextHop(n as PastryState, from, key, dead, reachedBy(trip, step - 1).slice(0, -1))
+    const { by } = getPastryNextHop(
+      n as PastryState,
+      from,
+      key,
+      dead,
+      getNodesReachedByStep(run, step - 1).slice(0, -1),
+    )
     if (by === 'leaves') return { title: 'leaf set', cells: sortIdsAscending((n as PastryState).leaves) }
     if (by === 'rare') return { title: 'closer node', cells: [to] }
   }

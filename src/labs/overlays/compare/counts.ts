@@ -1,8 +1,8 @@
-import type { Means } from './field.ts'
-import type { Trip } from './race.ts'
+import type { DhtMeanMetrics } from './field.ts'
+import type { DhtLookupRun } from './race.ts'
 
 /** One metric, with its value for the current lookup (`own`) and its mean over many lookups. */
-export interface Count {
+export interface DhtLookupMetric {
   readonly id: keyof typeof LABELS
   readonly label: string
   readonly own: string
@@ -17,29 +17,30 @@ const LABELS = {
   right: 'Correct',
 }
 
-const NOT_YET = '…'
+const PENDING_TEXT = '…'
 
 /** Returns the metrics of a lookup. Timeouts and correctness are included only if some nodes have failed. */
-export function countsOf(trip: Trip, means: Means | undefined): Count[] {
-  const count = (id: 'hops' | 'messages' | 'timeouts' | 'entries', own: number | null): Count => ({
+export function getDhtLookupMetrics(run: DhtLookupRun, means: DhtMeanMetrics | undefined): DhtLookupMetric[] {
+  const count = (id: 'hops' | 'messages' | 'timeouts' | 'entries', own: number | null): DhtLookupMetric => ({
     id,
     label: LABELS[id],
     own: String(own ?? '–'),
-    mean: means?.[id].toFixed(1) ?? NOT_YET,
+    mean: means?.[id].toFixed(1) ?? PENDING_TEXT,
   })
-  const right: Count = {
+  const right: DhtLookupMetric = {
     id: 'right',
     label: LABELS.right,
-    own: trip.isCorrect ? 'yes' : 'no',
-    mean: means ? `${percentRight(means)}%` : NOT_YET,
+    own: run.isCorrect ? 'yes' : 'no',
+    mean: means ? `${getPercentCorrect(means)}%` : PENDING_TEXT,
   }
   return [
-    count('hops', trip.hops),
-    count('messages', trip.sent.length),
-    count('entries', trip.testbed.entriesOf(trip.from)),
-    ...(trip.testbed.failed.size === 0 ? [] : [count('timeouts', trip.timeouts), right]),
+    count('hops', run.hops),
+    count('messages', run.sent.length),
+    count('entries', run.testbed.entriesOf(run.from)),
+    ...(run.testbed.failed.size === 0 ? [] : [count('timeouts', run.timeouts), right]),
   ]
 }
 
 /** Returns the rounded percentage of correct lookups. The result is 100 only if every lookup was correct. */
-export const percentRight = ({ right }: Means): number => (right === 1 ? 100 : Math.min(99, Math.round(100 * right)))
+export const getPercentCorrect = ({ right }: DhtMeanMetrics): number =>
+  right === 1 ? 100 : Math.min(99, Math.round(100 * right))

@@ -6,10 +6,10 @@ import { DhtTestbed } from '../../../experiments/overlays/testbed.ts'
 import { type DhtWorkload, generateLookupRequests, workloadNodeIds } from '../../../experiments/overlays/workload.ts'
 import { arithmeticMean } from '../../../experiments/statistics.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { workloadFor } from './sizes.ts'
+import { createDhtCompareWorkload } from './sizes.ts'
 
 /** The five DHTs, built from the same nodes and with the same failed nodes. */
-export interface Field {
+export interface DhtNetworks {
   readonly workload: DhtWorkload
   readonly fail: number
   readonly live: readonly DhtId[]
@@ -17,17 +17,19 @@ export interface Field {
 }
 
 /** The routing tables for the most recently requested network size. They do not depend on which nodes fail. */
-let kept: { readonly nodes: number; readonly ids: readonly DhtId[]; readonly tables: DhtNodeStates[] } | undefined
+let cachedTables:
+  | { readonly nodes: number; readonly ids: readonly DhtId[]; readonly tables: DhtNodeStates[] }
+  | undefined
 
-export async function fieldOf(nodes: number, fail: number, rest: YieldControl): Promise<Field> {
-  const workload = workloadFor(nodes)
-  if (kept?.nodes !== nodes) kept = { nodes, ids: workloadNodeIds(workload), tables: [] }
-  const { ids, tables } = kept
+export async function buildDhtNetworks(nodes: number, fail: number, pause: YieldControl): Promise<DhtNetworks> {
+  const workload = createDhtCompareWorkload(nodes)
+  if (cachedTables?.nodes !== nodes) cachedTables = { nodes, ids: workloadNodeIds(workload), tables: [] }
+  const { ids, tables } = cachedTables
   const testbeds: DhtTestbed[] = []
   for (const [i, name] of COMPARED_DHTS.entries()) {
     const contender = createDhtAdapter(name, workload)
     tables[i] ??= await buildDhtNodeStates(contender, ids, workload, (share) =>
-      rest((i + share) / COMPARED_DHTS.length),
+      pause((i + share) / COMPARED_DHTS.length),
     )
     testbeds.push(new DhtTestbed(contender, tables[i], fail))
   }
@@ -35,24 +37,27 @@ export async function fieldOf(nodes: number, fail: number, rest: YieldControl): 
 }
 
 /** The number of lookups over which the means are computed. */
-export const MANY = 200
+export const SAMPLE_LOOKUP_COUNT = 200
 
-export interface Means extends DhtLookupStats {
+export interface DhtMeanMetrics extends DhtLookupStats {
   readonly entries: number
 }
 
 /** The means measured so far, by node count and failure percentage. The page and its key steps share this cache. */
-const measured = new Map<string, Means[]>()
+const meansCache = new Map<string, DhtMeanMetrics[]>()
 
 /** Returns the mean metrics of each DHT, in the same order as `testbeds`. */
-export async function meansOf({ workload, fail, live, testbeds }: Field, rest: YieldControl): Promise<Means[]> {
+export async function measureDhtMeans(
+  { workload, fail, live, testbeds }: DhtNetworks,
+  pause: YieldControl,
+): Promise<DhtMeanMetrics[]> {
   const name = `${workload.nodes} ${fail}`
-  const means = measured.get(name) ?? []
-  measured.set(name, means)
-  const lookups = generateLookupRequests(workload, live, MANY)
+  const means = meansCache.get(name) ?? []
+  meansCache.set(name, means)
+  const lookups = generateLookupRequests(workload, live, SAMPLE_LOOKUP_COUNT)
   for (const [i, testbed] of testbeds.entries())
     means[i] ??= {
-      ...(await collectLookupStats(testbed, lookups, rest)),
+      ...(await collectLookupStats(testbed, lookups, pause)),
       entries: arithmeticMean(live.map((id) => testbed.entriesOf(id))),
     }
   return means

@@ -2,11 +2,11 @@ import type { ComparedDhtName } from '../../../experiments/overlays/contenders.t
 import type { DhtLookupOutcome, DhtSentMessage, DhtTestbed } from '../../../experiments/overlays/testbed.ts'
 import type { DhtLookupRequest, DhtWorkload } from '../../../experiments/overlays/workload.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
-import type { Field } from './field.ts'
-import { idOfText, type Place } from './place.ts'
+import type { DhtNetworks } from './field.ts'
+import { type DhtCompareState, parseIdOrHashName } from './place.ts'
 
 /** A message that carries the lookup's query to a node. */
-export interface Leg {
+export interface DhtLookupHop {
   readonly from: DhtId
   readonly to: DhtId
   /** The step number, starting at 1. Only Kademlia sends several queries in one step. */
@@ -15,33 +15,36 @@ export interface Leg {
 }
 
 /** The lookup in one DHT, as simulated by the kernel. */
-export interface Trip extends DhtLookupRequest, DhtLookupOutcome {
+export interface DhtLookupRun extends DhtLookupRequest, DhtLookupOutcome {
   readonly name: ComparedDhtName
   readonly workload: DhtWorkload
   readonly testbed: DhtTestbed
-  readonly queries: readonly Leg[]
+  readonly queries: readonly DhtLookupHop[]
   /** The step at which the lookup finishes. */
   readonly end: number
 }
 
 /** The same lookup in all five DHTs. */
-export interface Race extends DhtLookupRequest {
-  readonly networks: Field
-  readonly runs: readonly Trip[]
+export interface DhtLookupComparison extends DhtLookupRequest {
+  readonly networks: DhtNetworks
+  readonly runs: readonly DhtLookupRun[]
   readonly end: number
 }
 
 /**
  * Runs the lookup in all five DHTs. If the start ID is not a live node, the next live node clockwise starts the lookup.
  */
-export function raceOf(field: Field, asked: Pick<Place, 'key' | 'from'>): Race {
+export function compareDhtLookups(
+  field: DhtNetworks,
+  input: Pick<DhtCompareState, 'key' | 'from'>,
+): DhtLookupComparison {
   const { workload, live, testbeds } = field
   // The old networks remain on the page while larger networks are built, so an ID may exceed their ID space.
-  const idOf = (text: string) => idOfText(text, workload.bits) % 2 ** workload.bits
-  const lookup = { key: idOf(asked.key), from: findKeyOwner(idOf(asked.from), live) as DhtId }
-  const trips = testbeds.map((testbed): Trip => {
+  const idOf = (text: string) => parseIdOrHashName(text, workload.bits) % 2 ** workload.bits
+  const lookup = { key: idOf(input.key), from: findKeyOwner(idOf(input.from), live) as DhtId }
+  const trips = testbeds.map((testbed): DhtLookupRun => {
     const outcome = testbed.lookup(lookup)
-    const legs = legsOf(outcome.sent, testbed.failed)
+    const legs = extractHops(outcome.sent, testbed.failed)
     const end = 1 + Math.max(0, ...legs.map(({ step }) => step))
     return { ...lookup, ...outcome, name: testbed.adapter.name, workload, testbed, queries: legs, end }
   })
@@ -51,7 +54,7 @@ export function raceOf(field: Field, asked: Pick<Place, 'key' | 'from'>): Race {
 /**
  * Assigns each query to a step. A Kademlia query comes one step after the query whose reply or timeout triggered it.
  */
-function legsOf(sent: readonly DhtSentMessage[], failed: ReadonlySet<DhtId>): Leg[] {
+function extractHops(sent: readonly DhtSentMessage[], failed: ReadonlySet<DhtId>): DhtLookupHop[] {
   const steps = new Map<number | undefined, number>()
   return sent
     .filter(({ message }) => ['query', 'route', 'find_node'].includes(message.kind))
@@ -62,10 +65,11 @@ function legsOf(sent: readonly DhtSentMessage[], failed: ReadonlySet<DhtId>): Le
     })
 }
 
-export const legsAt = ({ queries }: Trip, step: number): Leg[] => queries.filter((leg) => leg.step === step)
+export const getLookupHopsAtStep = ({ queries }: DhtLookupRun, step: number): DhtLookupHop[] =>
+  queries.filter((hop) => hop.step === step)
 
 /** Returns the nodes that have received the query by the end of a step, beginning with the start node. */
-export const reachedBy = ({ from, queries }: Trip, step: number): DhtId[] => [
+export const getNodesReachedByStep = ({ from, queries }: DhtLookupRun, step: number): DhtId[] => [
   from,
-  ...queries.filter((leg) => leg.step <= step && !leg.isUnanswered).map(({ to }) => to),
+  ...queries.filter((hop) => hop.step <= step && !hop.isUnanswered).map(({ to }) => to),
 ]

@@ -5,10 +5,10 @@ import type { CanState } from '../../../protocols/overlays/can/state.ts'
 import { distanceToZones, getCanPoint } from '../../../protocols/overlays/can/zones.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { formatIdDigits, sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
-import { reachedBy, type Trip } from './race.ts'
+import { type DhtLookupRun, getNodesReachedByStep } from './race.ts'
 
 /** Describes one DHT for the page, including how it formats a key and measures distance. */
-interface Reading {
+interface DhtDescription {
   /** One sentence that introduces the DHT by name. */
   readonly introduction: string
   /** The URL of the DHT's lookup lesson (the part after `#`). */
@@ -17,28 +17,28 @@ interface Reading {
   rule(workload: DhtWorkload): string
   keyText(key: DhtId, workload: DhtWorkload): string
   /** Returns the distance to the key at the end of a step, in this DHT's own metric. */
-  distance(trip: Trip, step: number): number
+  distance(run: DhtLookupRun, step: number): number
 }
 
-const holder = (trip: Trip, step: number): DhtId => reachedBy(trip, step).at(-1) as DhtId
+const getCurrentNode = (run: DhtLookupRun, step: number): DhtId => getNodesReachedByStep(run, step).at(-1) as DhtId
 
-const BY_PREFIX: Pick<Reading, 'measure' | 'keyText' | 'distance'> = {
+const PREFIX_METRIC: Pick<DhtDescription, 'measure' | 'keyText' | 'distance'> = {
   measure: 'Shared digits',
   keyText: formatIdDigits,
-  distance: (trip, step) => sharedPrefixLength(holder(trip, step), trip.key, trip.workload),
+  distance: (run, step) => sharedPrefixLength(getCurrentNode(run, step), run.key, run.workload),
 }
 
-export const READINGS: Readonly<Record<ComparedDhtName, Reading>> = {
+export const DHT_DESCRIPTIONS: Readonly<Record<ComparedDhtName, DhtDescription>> = {
   chord: {
     introduction: 'Chord puts the nodes on a ring and jumps along it toward the key.',
     lessonPath: '/chord/chord-lookup-37',
     measure: 'Ring distance',
     rule: ({ successors }) => `Go to the closest node before the key: a finger or one of ${successors} successors.`,
     keyText: String,
-    distance(trip, step) {
-      const size = 2 ** trip.workload.bits
-      const hasPassedKey = trip.owner !== null && step >= trip.end - 1
-      return hasPassedKey ? 0 : (trip.key - holder(trip, step) + size) % size || size
+    distance(run, step) {
+      const size = 2 ** run.workload.bits
+      const hasPassedKey = run.owner !== null && step >= run.end - 1
+      return hasPassedKey ? 0 : (run.key - getCurrentNode(run, step) + size) % size || size
     },
   },
   can: {
@@ -50,21 +50,21 @@ export const READINGS: Readonly<Record<ComparedDhtName, Reading>> = {
       `(${getCanPoint(key, workload)
         .map((at) => Number(at.toFixed(1)))
         .join(', ')})`,
-    distance(trip, step) {
-      const { zones } = trip.testbed.tables.get(holder(trip, step)) as CanState
-      return Number(distanceToZones(zones, getCanPoint(trip.key, trip.workload)).toFixed(1))
+    distance(run, step) {
+      const { zones } = run.testbed.tables.get(getCurrentNode(run, step)) as CanState
+      return Number(distanceToZones(zones, getCanPoint(run.key, run.workload)).toFixed(1))
     },
   },
   pastry: {
     introduction: 'Pastry matches one more digit of the key with each hop.',
     lessonPath: '/overlays/overlays-pastry-lookup',
-    ...BY_PREFIX,
+    ...PREFIX_METRIC,
     rule: ({ leaves }) => `Match one more digit per hop, then use the leaf set of ${leaves} nodes.`,
   },
   tapestry: {
     introduction: 'Tapestry also matches digits, but uses only its routing table.',
     lessonPath: '/overlays/overlays-tapestry-lookup',
-    ...BY_PREFIX,
+    ...PREFIX_METRIC,
     rule: () => 'Match one more digit per hop. If no node has it, try the next value.',
   },
   kademlia: {
@@ -73,6 +73,6 @@ export const READINGS: Readonly<Record<ComparedDhtName, Reading>> = {
     measure: 'XOR distance',
     rule: ({ k, alpha }) => `Query ${alpha} nodes at a time until the ${k} closest have replied.`,
     keyText: (key, { bits }) => formatIdDigits(key, { bits, digitBits: 1 }),
-    distance: (trip, step) => Math.min(...reachedBy(trip, step).map((id) => xorDistance(id, trip.key))),
+    distance: (run, step) => Math.min(...getNodesReachedByStep(run, step).map((id) => xorDistance(id, run.key))),
   },
 }

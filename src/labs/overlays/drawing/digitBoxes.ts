@@ -3,7 +3,7 @@ import type { IdDigitFormat } from '../../../protocols/overlays/prefix/digits.ts
 import { formatIdDigits, sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
 
 /** One digit of an ID, compared with the same digit of a key. */
-export interface DigitBox {
+export interface IdDigitBox {
   readonly digit: string
   /** Whether this digit and all earlier digits match the key. */
   readonly isPrefix: boolean
@@ -14,7 +14,7 @@ export interface DigitBox {
  * Returns the digits of an ID from left to right. If there are more than `maxBoxes` digits, the last box is an
  * ellipsis.
  */
-export function digitBoxes(id: DhtId, key: DhtId, digits: IdDigitFormat, most: number): DigitBox[] {
+export function compareIdDigits(id: DhtId, key: DhtId, digits: IdDigitFormat, maxBoxes: number): IdDigitBox[] {
   const wanted = formatIdDigits(key, digits)
   const shared = sharedPrefixLength(id, key, digits)
   const boxes = Array.from(formatIdDigits(id, digits), (digit, i) => ({
@@ -22,5 +22,7 @@ export function digitBoxes(id: DhtId, key: DhtId, digits: IdDigitFormat, most: n
     isPrefix: i < shared,
     differs: digit !== wanted[i],
   }))
-  return boxes.length <= most ? boxes : [...boxes.slice(0, most - 1), { digit: '…', isPrefix: false, differs: false }]
+  return boxes.length <= maxBoxes
+    ? boxes
+    : [...boxes.slice(0, maxBoxes - 1), { digit: '…', isPrefix: false, differs: false }]
 }

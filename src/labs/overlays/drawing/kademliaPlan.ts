@@ -4,14 +4,14 @@ import type { KademliaState } from '../../../protocols/overlays/kademlia/buckets
 import { getBucketRange } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { countIdsInRange, isInIdRange } from '../../../protocols/overlays/ranges.ts'
 import type { PixelRect } from '../../../scene/geometry.ts'
-import type { Picture } from '../picture/picture.ts'
-import type { PeerMark, Plan } from './plan.ts'
-import { NARROW, peerMark } from './plan.ts'
-import type { Tree } from './tree.ts'
-import { treeOf } from './tree.ts'
+import type { OverlayViewModel } from '../picture/picture.ts'
+import type { OverlayLayout, OverlayNodeShape } from './plan.ts'
+import { createOverlayNodeShape, OVERLAY_NARROW_WIDTH } from './plan.ts'
+import type { IdTreeLayout } from './tree.ts'
+import { layOutIdTree } from './tree.ts'
 
 /** The part of the tree that one k-bucket of the focused node covers. */
-export interface Band {
+export interface KademliaBucketBand {
   readonly bucket: number
   readonly box: PixelRect
   /** The number of live contacts in the bucket. `live` counts all live nodes in the bucket's range. */
@@ -20,37 +20,37 @@ export interface Band {
   readonly isChanged: boolean
 }
 
-export interface KademliaPlan extends Plan {
-  readonly tree: Tree
-  readonly bands: readonly Band[]
+export interface KademliaLayout extends OverlayLayout {
+  readonly tree: IdTreeLayout
+  readonly bands: readonly KademliaBucketBand[]
 }
 
 /**
  * @param columns The x coordinates of the root, the leaves, and the right edge of the message area.
  * @param pitch The minimum height of a row.
  */
-export function kademliaPlan(
-  picture: Picture,
-  room: PixelRect,
+export function layOutKademlia(
+  picture: OverlayViewModel,
+  bounds: PixelRect,
   [root, leaf, end]: readonly [number, number, number],
   pitch = 18,
-): KademliaPlan {
+): KademliaLayout {
   const { frame, rules, focusedNode, request, ids } = picture
   const { buckets } = picture.after as KademliaState
-  const rows = rowsOf(picture, Math.max(2, Math.floor(room.height / pitch)))
-  const box = { x: root, y: room.y, width: leaf - root, height: Math.min(room.height, rows.length * 56) }
-  const tree = treeOf(
+  const rows = chooseRows(picture, Math.max(2, Math.floor(bounds.height / pitch)))
+  const box = { x: root, y: bounds.y, width: leaf - root, height: Math.min(bounds.height, rows.length * 56) }
+  const tree = layOutIdTree(
     rows,
     rules.bits,
     box,
     request?.task.key,
-    Math.min(box.width / 2, peerMark(rows.at(-1) as DhtId, box, 22).width / 2 + 2),
+    Math.min(box.width / 2, createOverlayNodeShape(rows.at(-1) as DhtId, box, 22).width / 2 + 2),
   )
   const known = new Set([focusedNode, ...buckets.flat()])
   const marks = new Map(
     Array.from(tree.leaves, ([id, at]) => [
       id,
-      { ...peerMark(id, at, Math.min(30, tree.pitch - 2)), isUnknown: !known.has(id) },
+      { ...createOverlayNodeShape(id, at, Math.min(30, tree.pitch - 2)), isUnknown: !known.has(id) },
     ]),
   )
   const isLive = (id: DhtId) => frame.status(id) === 'up'
@@ -62,7 +62,7 @@ export function kademliaPlan(
     const old = (picture.before as KademliaState).buckets[bucket] ?? []
     return {
       bucket,
-      box: { ...room, y: room.y + first * tree.pitch + 1, height: countIdsInRange(rows, range) * tree.pitch - 2 },
+      box: { ...bounds, y: bounds.y + first * tree.pitch + 1, height: countIdsInRange(rows, range) * tree.pitch - 2 },
       known: contacts.filter(isLive).length,
       live: countIdsInRange(live, range),
       isChanged: sortIdsAscending(old).join() !== sortIdsAscending(contacts).join(),
@@ -72,14 +72,15 @@ export function kademliaPlan(
     tree,
     bands,
     marks,
-    area: { ...room, x: leaf, width: end - leaf },
-    pathBetween(from, to, bend) {
-      const beside = ({ at, width }: PeerMark) => ({ x: at.x + width / 2 + 5, y: at.y })
+    area: { ...bounds, x: leaf, width: end - leaf },
+    pathBetween(from, to, variant) {
+      const beside = ({ at, width }: OverlayNodeShape) => ({ x: at.x + width / 2 + 5, y: at.y })
       const [a, b] = [beside(from), beside(to)]
-      const x = a.x + (end - a.x) * (0.5 + 0.16 * bend)
+      const x = a.x + (end - a.x) * (0.5 + 0.16 * variant)
       return { from: a, control: { x, y: a.y }, control2: { x, y: b.y }, to: b }
     },
-    nodeAt: (point) => (Math.abs(point.x - leaf) < 30 ? rows[Math.floor((point.y - room.y) / tree.pitch)] : undefined),
+    nodeAt: (point) =>
+      Math.abs(point.x - leaf) < 30 ? rows[Math.floor((point.y - bounds.y) / tree.pitch)] : undefined,
   }
 }
 
@@ -87,24 +88,24 @@ export function kademliaPlan(
  * Chooses the nodes that get a row. If not all nodes fit, prefers the nodes involved in the event, then the closest
  * candidates, then contacts from each bucket.
  */
-function rowsOf({ allIds, featured, after, frame }: Picture, most: number): readonly DhtId[] {
-  if (allIds.length <= most) return allIds
+function chooseRows({ allIds, featured, after, frame }: OverlayViewModel, maxRows: number): readonly DhtId[] {
+  if (allIds.length <= maxRows) return allIds
   const buckets = (after as KademliaState).buckets.toReversed()
   const wanted = new Set([
     ...featured.slice(0, 3),
-    ...frame.inFlight.slice(0, most >> 2).flatMap(({ from, to }) => [from, to] as DhtId[]),
-    ...featured.slice(0, Math.ceil(most * 0.6)),
+    ...frame.inFlight.slice(0, maxRows >> 2).flatMap(({ from, to }) => [from, to] as DhtId[]),
+    ...featured.slice(0, Math.ceil(maxRows * 0.6)),
     ...buckets.flatMap((bucket) => sortIdsAscending(bucket).slice(0, 1)),
     ...featured,
     ...buckets.flatMap(sortIdsAscending),
   ])
-  return sortIdsAscending([...wanted].slice(0, most))
+  return sortIdsAscending([...wanted].slice(0, maxRows))
 }
 
 /**
  * Returns the boundaries between the columns. From left to right, these are bucket labels, tree, messages and ID bits.
  */
-export function kademliaColumns({ x, width }: PixelRect): readonly [root: number, leaf: number, end: number] {
-  if (width < NARROW) return [x + 78, x + width * 0.46, x + width - 48]
+export function getKademliaColumns({ x, width }: PixelRect): readonly [root: number, leaf: number, end: number] {
+  if (width < OVERLAY_NARROW_WIDTH) return [x + 78, x + width * 0.46, x + width - 48]
   return width < 780 ? [x + 84, x + width * 0.39, x + width * 0.66] : [x + 170, x + width * 0.43, x + width * 0.665]
 }

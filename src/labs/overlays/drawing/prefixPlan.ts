@@ -4,13 +4,13 @@ import type { PixelRect } from '../../../scene/geometry.ts'
 import { distance, lerp } from '../../../scene/geometry.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
 import { ringAngleOf, ringPointAtAngle } from '../../../scene/ring.ts'
-import type { Picture } from '../picture/picture.ts'
-import { trimmed } from './curves.ts'
-import type { PeerMark, Plan } from './plan.ts'
-import { keptApart, NARROW, peerMark } from './plan.ts'
-import { centreOf } from './torus.ts'
+import type { OverlayViewModel } from '../picture/picture.ts'
+import { trimCurveEnds } from './curves.ts'
+import type { OverlayLayout, OverlayNodeShape } from './plan.ts'
+import { createOverlayNodeShape, OVERLAY_NARROW_WIDTH, shrinkOverlappingNodes } from './plan.ts'
+import { centerOfBox } from './torus.ts'
 
-export interface PrefixPlan extends Plan {
+export interface PrefixRingLayout extends OverlayLayout {
   readonly ring: RingLayout
   /**
    * Maps an ID to its drawn position on the ring. Nodes that would touch are moved apart, and the IDs between them
@@ -22,26 +22,27 @@ export interface PrefixPlan extends Plan {
 }
 
 /** @param inset The margin around the ring, in pixels. */
-export function prefixPlan(
-  { allIds, ids, featured, rules, frame, focusedNode, request }: Picture,
-  room: PixelRect,
+export function layOutPrefixRing(
+  { allIds, ids, featured, rules, frame, focusedNode, request }: OverlayViewModel,
+  bounds: PixelRect,
   inset = 36,
-): PrefixPlan {
+): PrefixRingLayout {
   const size = 2 ** rules.bits
   const isLong = rules.bits > 16
-  const radius = Math.max(30, Math.min(room.width - (isLong ? 36 : 0), room.height) / 2 - inset)
-  const ring = { centre: centreOf(room), radius, size, zoom: 1 }
+  const radius = Math.max(30, Math.min(bounds.width - (isLong ? 36 : 0), bounds.height) / 2 - inset)
+  const ring = { centre: centerOfBox(bounds), radius, size, zoom: 1 }
   const height = radius >= 135 && allIds.length <= 20 && size <= 1024 ? 30 : 22
-  const gap = ((peerMark(allIds.at(-1) as DhtId, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
-  const hasRoom = gap * allIds.length <= size
-  const spread = hasRoom ? spreading(allIds, gap, size) : (id: number) => id
+  const gap =
+    ((createOverlayNodeShape(allIds.at(-1) as DhtId, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
+  const allNodesFit = gap * allIds.length <= size
+  const spread = allNodesFit ? createSpreadFunction(allIds, gap, size) : (id: number) => id
   const spotOf = (id: DhtId) => ringPointAtAngle(ring, ringAngleOf(ring, spread(id)))
-  const talking = frame.inFlight.flatMap(({ from, to }) => [from, to] as DhtId[])
+  const messageEndpoints = frame.inFlight.flatMap(({ from, to }) => [from, to] as DhtId[])
   // On a crowded ring, long labels would hide the short final hops. The table shows these IDs instead.
-  const named = new Set(hasRoom ? allIds : isLong ? [request?.origin ?? focusedNode] : featured)
-  const marks = keptApart(
-    Array.from(new Set([...featured, ...(hasRoom ? allIds : talking)]), (id) => ({
-      ...peerMark(id, spotOf(id), height),
+  const named = new Set(allNodesFit ? allIds : isLong ? [request?.origin ?? focusedNode] : featured)
+  const marks = shrinkOverlappingNodes(
+    Array.from(new Set([...featured, ...(allNodesFit ? allIds : messageEndpoints)]), (id) => ({
+      ...createOverlayNodeShape(id, spotOf(id), height),
       isNamed: named.has(id),
     })),
   )
@@ -51,11 +52,11 @@ export function prefixPlan(
     marks,
     crowd: ids.filter((id) => !marks.has(id)),
     area: { x: ring.centre.x - radius, y: ring.centre.y - radius, width: 2 * radius, height: 2 * radius },
-    pathBetween(from, to, bend) {
-      const inward = ({ at }: PeerMark) => lerp(at, ring.centre, 0.42 + 0.32 * bend)
+    pathBetween(from, to, variant) {
+      const inward = ({ at }: OverlayNodeShape) => lerp(at, ring.centre, 0.42 + 0.32 * variant)
       // Between adjacent nodes the curve would be a narrow spike, so widen it into a loop.
       const apart = Math.max(0, (40 / Math.max(1, distance(inward(from), inward(to))) - 1) / 2)
-      return trimmed(
+      return trimCurveEnds(
         {
           from: from.at,
           control: lerp(inward(from), inward(to), -apart),
@@ -76,19 +77,19 @@ export function prefixPlan(
 const ROUNDS = 120
 
 /** Pushes adjacent nodes on a circle apart until they are `gap` apart. Returns the mapping from ID to position. */
-function spreading(sorted: readonly DhtId[], gap: number, size: number): (id: number) => number {
+function createSpreadFunction(sorted: readonly DhtId[], gap: number, size: number): (id: number) => number {
   const { length } = sorted
   const around = (list: readonly number[], i: number) => (list.at(i % length) as number) + Math.floor(i / length) * size
-  let places = sorted
+  let positions = sorted
   for (let turn = 0; turn < ROUNDS; turn++) {
-    const old = places
+    const old = positions
     const lack = (i: number) => Math.max(0, gap - (around(old, i + 1) - around(old, i)))
-    places = old.map((place, i) => place + 0.45 * (lack(i - 1) - lack(i)))
+    positions = old.map((position, i) => position + 0.45 * (lack(i - 1) - lack(i)))
   }
   return (id) => {
     const i = sorted.findLastIndex((one) => one <= id)
     const part = (id - around(sorted, i)) / (around(sorted, i + 1) - around(sorted, i))
-    return around(places, i) + part * (around(places, i + 1) - around(places, i))
+    return around(positions, i) + part * (around(positions, i + 1) - around(positions, i))
   }
 }
 
@@ -96,14 +97,14 @@ function spreading(sorted: readonly DhtId[], gap: number, size: number): (id: nu
  * Divides the available space into the ring, the routing table and the query path. If space is short, the table and the
  * path share one box.
  */
-export function prefixRooms(room: PixelRect): { ring: PixelRect; table: PixelRect; way: PixelRect } {
-  const { x, y, width, height } = room
-  if (width < NARROW && height > width * 0.7) {
+export function getPrefixFigureRegions(bounds: PixelRect): { ring: PixelRect; table: PixelRect; way: PixelRect } {
+  const { x, y, width, height } = bounds
+  if (width < OVERLAY_NARROW_WIDTH && height > width * 0.7) {
     const under = { x, y: y + height - 136, width, height: 136 }
-    return { ring: { ...room, height: height - under.height }, table: under, way: under }
+    return { ring: { ...bounds, height: height - under.height }, table: under, way: under }
   }
-  const left = { ...room, width: Math.min(440, width * 0.47) }
-  const ring = { ...room, x: x + left.width + 12, width: width - left.width - 12 }
+  const left = { ...bounds, width: Math.min(440, width * 0.47) }
+  const ring = { ...bounds, x: x + left.width + 12, width: width - left.width - 12 }
   if (height < 300) return { ring, table: left, way: left }
   return {
     ring,

@@ -2,14 +2,14 @@ import { CAN_SIDE_LENGTH, formatCanPoint, getCanPoint } from '../../../protocols
 import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 import { estimateTextWidth } from '../../../scene/fitText.ts'
 import type { PixelRect } from '../../../scene/geometry.ts'
-import { LINE, lastThatFit, SMALL } from '../drawing/plan.ts'
-import { distanceLeft, distanceText } from '../picture/progress.ts'
-import type { Quest } from '../picture/quest.ts'
-import { soughtText } from '../picture/quest.ts'
+import { OVERLAY_FONT_SIZE, OVERLAY_LINE_HEIGHT, takeLastThatFit } from '../drawing/plan.ts'
+import { formatCanDistance, getRemainingCanDistance } from '../picture/progress.ts'
+import type { OverlayRequestProgress } from '../picture/quest.ts'
+import { formatRequestTarget } from '../picture/quest.ts'
 import styles from './figure.module.css'
-import { firstFitting, Words } from './Words.tsx'
+import { OverlayLabel, pickFittingOverlayLabel } from './Words.tsx'
 
-const PITCH = 28
+const ROW_HEIGHT = 28
 
 /** A bar chart of the distance from each node on the lookup path to the target point. */
 export function CanDistances({
@@ -17,58 +17,64 @@ export function CanDistances({
   rules,
   box: { x, y, width, height },
 }: {
-  request: Quest
+  request: OverlayRequestProgress
   rules: OverlaySettings
   box: PixelRect
 }) {
   const { task, hops } = request
-  const top = y + 3 * LINE + 22
-  const { shown, earlier } = lastThatFit(hops, (y + height - top + 16) / PITCH)
-  const names = estimateTextWidth(String(2 ** rules.bits - 1), SMALL) + 12
+  const top = y + 3 * OVERLAY_LINE_HEIGHT + 22
+  const { shown, earlier } = takeLastThatFit(hops, (y + height - top + 16) / ROW_HEIGHT)
+  const names = estimateTextWidth(String(2 ** rules.bits - 1), OVERLAY_FONT_SIZE) + 12
   const scale = Math.max(0, width - names - 36) / ((CAN_SIDE_LENGTH / 2) * Math.sqrt(rules.dimensions))
   const point = getCanPoint(task.key, rules)
   return (
     <>
-      <Words x={x} y={y + 8} tone="ofKey">
-        {soughtText(request)}
-      </Words>
-      <Words x={x} y={y + 8 + LINE} maxWidth={width}>
-        {firstFitting(
+      <OverlayLabel x={x} y={y + 8} tone="ofKey">
+        {formatRequestTarget(request)}
+      </OverlayLabel>
+      <OverlayLabel x={x} y={y + 8 + OVERLAY_LINE_HEIGHT} maxWidth={width}>
+        {pickFittingOverlayLabel(
           width,
           `maps to ${formatCanPoint(point)}`,
           `at ${formatCanPoint(point)}`,
           `≈ ${formatCanPoint(point.map(Math.round))}`,
         )}
-      </Words>
+      </OverlayLabel>
       {shown.length > 0 && (
-        <Words x={x} y={y + 16 + 2 * LINE} tone="strong">
+        <OverlayLabel x={x} y={y + 16 + 2 * OVERLAY_LINE_HEIGHT} tone="strong">
           Distance to key
-        </Words>
+        </OverlayLabel>
       )}
       {earlier > 0 && (
-        <Words x={x} y={top} tone="faint">{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</Words>
+        <OverlayLabel
+          x={x}
+          y={top}
+          tone="faint"
+        >{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</OverlayLabel>
       )}
-      {shown.map((station, i) => {
-        const left = distanceLeft(station, task)
-        const line = top + (i + Math.sign(earlier)) * PITCH
+      {shown.map((hop, i) => {
+        const remaining = getRemainingCanDistance(hop, task)
+        const line = top + (i + Math.sign(earlier)) * ROW_HEIGHT
         const isLast = i === shown.length - 1
         const tone = isLast ? 'strong' : 'plain'
         return (
-          <g key={i} data-station={station.id}>
-            <Words x={x} y={line} tone={tone}>
-              {station.id}
-            </Words>
+          <g key={i} data-station={hop.id}>
+            <OverlayLabel x={x} y={line} tone={tone}>
+              {hop.id}
+            </OverlayLabel>
             <rect
               className={isLast ? styles.lastBar : styles.bar}
               x={x + names}
               y={line - 6}
-              width={Math.max(1.5, left * scale)}
+              width={Math.max(1.5, remaining * scale)}
               height={12}
               rx={2}
             />
-            <Words x={x + names + left * scale + 7} y={line} tone={tone}>
-              {left === 0 ? firstFitting(width - names, '0 (owns the point)', '0') : distanceText(left)}
-            </Words>
+            <OverlayLabel x={x + names + remaining * scale + 7} y={line} tone={tone}>
+              {remaining === 0
+                ? pickFittingOverlayLabel(width - names, '0 (owns the point)', '0')
+                : formatCanDistance(remaining)}
+            </OverlayLabel>
           </g>
         )
       })}

@@ -1,12 +1,12 @@
-import { keyNames } from '../drawing/canKeys.ts'
-import type { CanPlan } from '../drawing/canPlan.ts'
-import { diamondPath } from '../drawing/curves.ts'
-import type { Patch } from '../drawing/plan.ts'
-import type { Picture } from '../picture/picture.ts'
-import { seeksKey } from '../picture/quest.ts'
+import { layOutCanKeyLabels } from '../drawing/canKeys.ts'
+import type { CanLayout } from '../drawing/canPlan.ts'
+import { svgDiamondPath } from '../drawing/curves.ts'
+import type { OverlayCenteredBox } from '../drawing/plan.ts'
+import type { OverlayViewModel } from '../picture/picture.ts'
+import { isRequestForKey } from '../picture/quest.ts'
 import styles from './figure.module.css'
-import { Sought } from './Sought.tsx'
-import { Words } from './Words.tsx'
+import { OverlayTargetMarker } from './Sought.tsx'
+import { OverlayLabel } from './Words.tsx'
 
 /** Draws the request's target point. If `stored` is true, also draws the points of all stored keys. */
 export function CanKeys({
@@ -15,25 +15,25 @@ export function CanKeys({
   stored,
   covered,
 }: {
-  picture: Picture
-  plan: CanPlan
+  picture: OverlayViewModel
+  plan: CanLayout
   stored: boolean
-  covered: readonly Patch[]
+  covered: readonly OverlayCenteredBox[]
 }) {
-  const sought = plan.spots.find(({ key }) => key === request?.task.key)
-  const keys = plan.spots.filter((spot) => (request && spot === sought ? seeksKey(request) : stored))
+  const target = plan.spots.find(({ key }) => key === request?.task.key)
+  const keys = plan.spots.filter((spot) => (request && spot === target ? isRequestForKey(request) : stored))
   return (
     <>
-      <path className={styles.stored} d={keys.map(({ at }) => diamondPath(at, keys.length > 80 ? 3 : 6)).join('')} />
-      {request && sought && <Sought request={request} at={sought.at} />}
-      {keyNames(
+      <path className={styles.stored} d={keys.map(({ at }) => svgDiamondPath(at, keys.length > 80 ? 3 : 6)).join('')} />
+      {request && target && <OverlayTargetMarker request={request} at={target.at} />}
+      {layOutCanKeyLabels(
         keys,
         plan.tiles.map(({ box }) => box),
         [...plan.marks.values(), ...covered],
       ).map(({ key, at }) => (
-        <Words key={key} {...at} anchor="middle" tone="ofKey">
+        <OverlayLabel key={key} {...at} anchor="middle" tone="ofKey">
           {key}
-        </Words>
+        </OverlayLabel>
       ))}
     </>
   )

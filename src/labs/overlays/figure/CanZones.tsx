@@ -4,16 +4,17 @@ import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
 import { subtractZone } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayMessage } from '../../../protocols/overlays/messages.ts'
 import { estimateTextWidth } from '../../../scene/fitText.ts'
-import type { CanPlan, Tile } from '../drawing/canPlan.ts'
-import { isInSlice, zonesOf } from '../drawing/canPlan.ts'
-import { boxPath } from '../drawing/curves.ts'
-import { isInBox, SMALL } from '../drawing/plan.ts'
-import { zoneBox } from '../drawing/torus.ts'
-import type { Picture } from '../picture/picture.ts'
+import type { CanLayout, CanZoneTile } from '../drawing/canPlan.ts'
+import { getCanZones, isZoneInSlice } from '../drawing/canPlan.ts'
+import { svgBoxPath } from '../drawing/curves.ts'
+import { isPointInBox, OVERLAY_FONT_SIZE } from '../drawing/plan.ts'
+import { projectCanZone } from '../drawing/torus.ts'
+import type { OverlayViewModel } from '../picture/picture.ts'
 import styles from './figure.module.css'
-import { Words } from './Words.tsx'
+import { OverlayLabel } from './Words.tsx'
 
-const outlines = (tiles: readonly Pick<Tile, 'box'>[]): string => tiles.map(({ box }) => boxPath(box)).join('')
+const outlines = (tiles: readonly Pick<CanZoneTile, 'box'>[]): string =>
+  tiles.map(({ box }) => svgBoxPath(box)).join('')
 
 /**
  * Draws CAN's zones. Highlights the zones of the focused node and its neighbors, zones without a live owner, and zones
@@ -24,20 +25,20 @@ export function CanZones({
   plan: { square, slice, tiles },
   neighbours,
 }: {
-  picture: Picture
-  plan: CanPlan
+  picture: OverlayViewModel
+  plan: CanLayout
   neighbours: boolean
 }) {
   const { frame, focusedNode, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)
   const beside = neighbours ? getCanNeighborIds(frame.state(focusedNode) as CanState) : []
   const drawn = (zones: readonly CanZone[]) =>
-    outlines(zones.filter((zone) => isInSlice(zone, slice)).map((zone) => ({ box: zoneBox(square, zone) })))
-  const onTheirWay = (frame.messagesInFlight() as OverlayMessage[]).flatMap((one) =>
+    outlines(zones.filter((zone) => isZoneInSlice(zone, slice)).map((zone) => ({ box: projectCanZone(square, zone) })))
+  const zonesInFlight = (frame.messagesInFlight() as OverlayMessage[]).flatMap((one) =>
     one.kind === 'zone' ? one.zone : [],
   )
-  const given = drawn(onTheirWay)
-  const gained = drawn(without(zonesOf(after), zonesOf(before)))
+  const given = drawn(zonesInFlight)
+  const gained = drawn(subtractZones(getCanZones(after), getCanZones(before)))
   return (
     <>
       <rect className={styles.vacant} {...square} />
@@ -52,21 +53,23 @@ export function CanZones({
   )
 }
 
-const without = (zones: readonly CanZone[], others: readonly CanZone[]): readonly CanZone[] =>
+const subtractZones = (zones: readonly CanZone[], others: readonly CanZone[]): readonly CanZone[] =>
   others.reduce((left, other) => left.flatMap((zone) => subtractZone(zone, other)), zones)
 
 /** A node that owns several zones is drawn in only one of them. This component labels its other zones in a corner. */
-export function FurtherZones({ plan: { tiles, marks } }: { plan: CanPlan }) {
+export function CanExtraZoneLabels({ plan: { tiles, marks } }: { plan: CanLayout }) {
   return tiles.map(({ id, zone, box, isDead }) => {
     const mark = marks.get(id)
     if (
       isDead ||
       mark === undefined ||
-      isInBox(box, mark.at) ||
+      isPointInBox(box, mark.at) ||
       box.height < 56 ||
-      estimateTextWidth(`${id}’s`, SMALL) + 8 > box.width
+      estimateTextWidth(`${id}’s`, OVERLAY_FONT_SIZE) + 8 > box.width
     )
       return null
-    return <Words key={`${id} ${zone.code}`} x={box.x + 5} y={box.y + 11} tone="strong">{`${id}’s`}</Words>
+    return (
+      <OverlayLabel key={`${id} ${zone.code}`} x={box.x + 5} y={box.y + 11} tone="strong">{`${id}’s`}</OverlayLabel>
+    )
   })
 }

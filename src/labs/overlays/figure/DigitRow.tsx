@@ -1,19 +1,19 @@
 import type { Point } from '../../../scene/geometry.ts'
-import type { DigitBox } from '../drawing/digitBoxes.ts'
+import type { IdDigitBox } from '../drawing/digitBoxes.ts'
 import styles from './figure.module.css'
 
 /**
  * Draws an ID digit by digit, vertically centered on `y`. Highlights either the prefix shared with the key or the
  * digits that differ from the key.
  */
-export function DigitRow({
+export function IdDigitRow({
   x,
   y,
   boxes,
   pitch,
   height,
   marks,
-}: Point & { boxes: readonly DigitBox[]; pitch: number; height: number; marks: 'prefix' | 'difference' }) {
+}: Point & { boxes: readonly IdDigitBox[]; pitch: number; height: number; marks: 'prefix' | 'difference' }) {
   return boxes.map(({ digit, isPrefix, differs }, i) => {
     const isMarked = marks === 'prefix' ? isPrefix : differs
     return (

@@ -1,10 +1,10 @@
-import type { HopMark } from '../drawing/traffic.ts'
-import { HOP_RADIUS } from '../drawing/traffic.ts'
+import type { OverlayHopShape } from '../drawing/traffic.ts'
+import { HOP_BADGE_RADIUS } from '../drawing/traffic.ts'
 import styles from './figure.module.css'
-import { Words } from './Words.tsx'
+import { OverlayLabel } from './Words.tsx'
 
 /** Draws the path of a query so far, as numbered arrows. */
-export function Hops({ hops }: { hops: readonly HopMark[] }) {
+export function OverlayHopArrows({ hops }: { hops: readonly OverlayHopShape[] }) {
   return (
     <g className={styles.hops}>
       {hops.map(({ number, path }) => (
@@ -14,10 +14,10 @@ export function Hops({ hops }: { hops: readonly HopMark[] }) {
         ({ number, at }) =>
           at && (
             <g key={number}>
-              <circle cx={at.x} cy={at.y} r={HOP_RADIUS} />
-              <Words {...at} anchor="middle">
+              <circle cx={at.x} cy={at.y} r={HOP_BADGE_RADIUS} />
+              <OverlayLabel {...at} anchor="middle">
                 {number}
-              </Words>
+              </OverlayLabel>
             </g>
           ),
       )}

@@ -3,14 +3,14 @@ import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 import { estimateTextWidth } from '../../../scene/fitText.ts'
 import type { PixelRect } from '../../../scene/geometry.ts'
-import { digitBoxes } from '../drawing/digitBoxes.ts'
-import { SMALL } from '../drawing/plan.ts'
-import type { Tree } from '../drawing/tree.ts'
-import { STATUS_WORDS } from '../picture/progress.ts'
-import type { Quest } from '../picture/quest.ts'
-import { soughtText } from '../picture/quest.ts'
-import { DigitRow } from './DigitRow.tsx'
-import { Words } from './Words.tsx'
+import { compareIdDigits } from '../drawing/digitBoxes.ts'
+import { OVERLAY_FONT_SIZE } from '../drawing/plan.ts'
+import type { IdTreeLayout } from '../drawing/tree.ts'
+import { CANDIDATE_STATUS_LABELS } from '../picture/progress.ts'
+import type { OverlayRequestProgress } from '../picture/quest.ts'
+import { formatRequestTarget } from '../picture/quest.ts'
+import { IdDigitRow } from './DigitRow.tsx'
+import { OverlayLabel } from './Words.tsx'
 
 const TONES = { heard: 'faint', asked: 'ofMessage', answered: 'plain', silent: 'failed' } as const
 
@@ -23,9 +23,9 @@ export function KademliaDistances({
   tree,
   box,
 }: {
-  request: Quest
+  request: OverlayRequestProgress
   rules: OverlaySettings
-  tree: Tree
+  tree: IdTreeLayout
   box: PixelRect
 }) {
   const {
@@ -35,17 +35,17 @@ export function KademliaDistances({
   } = request
   const right = box.x + box.width - 6
   // For long IDs, the leading bits are more informative than a decimal distance, so the distance column is omitted.
-  const sums = bits <= 16 ? Math.max(32, estimateTextWidth(String(2 ** bits), SMALL) + 8) : 0
-  const states = box.width > 204 ? 84 : 0
-  const room = box.width - 6 - sums - states
-  const pitch = Math.max(14, Math.min(25, room / bits))
-  const most = Math.floor(room / pitch + 0.01)
+  const distanceWidth = bits <= 16 ? Math.max(32, estimateTextWidth(String(2 ** bits), OVERLAY_FONT_SIZE) + 8) : 0
+  const statusWidth = box.width > 204 ? 84 : 0
+  const bitsWidth = box.width - 6 - distanceWidth - statusWidth
+  const pitch = Math.max(14, Math.min(25, bitsWidth / bits))
+  const maxBits = Math.floor(bitsWidth / pitch + 0.01)
   const row = (id: DhtId, y: number, marks: 'prefix' | 'difference') =>
-    most >= 4 && (
-      <DigitRow
+    maxBits >= 4 && (
+      <IdDigitRow
         x={box.x}
         y={y}
-        boxes={digitBoxes(id, key, { bits, digitBits: 1 }, most)}
+        boxes={compareIdDigits(id, key, { bits, digitBits: 1 }, maxBits)}
         pitch={pitch}
         height={Math.min(22, tree.pitch - 3)}
         marks={marks}
@@ -54,14 +54,14 @@ export function KademliaDistances({
   const best = candidates.filter(({ status }) => status !== 'silent').slice(0, k)
   return (
     <>
-      <Words x={box.x - 8} y={box.y} anchor="end" tone="ofKey">
-        {soughtText(request)}
-      </Words>
+      <OverlayLabel x={box.x - 8} y={box.y} anchor="end" tone="ofKey">
+        {formatRequestTarget(request)}
+      </OverlayLabel>
       {row(key, box.y, 'prefix')}
-      {sums > 0 && (
-        <Words x={right - states} y={box.y} anchor="end" tone="faint">
+      {distanceWidth > 0 && (
+        <OverlayLabel x={right - statusWidth} y={box.y} anchor="end" tone="faint">
           XOR
-        </Words>
+        </OverlayLabel>
       )}
       {candidates.map((one) => {
         const y = tree.leaves.get(one.id)?.y
@@ -69,15 +69,15 @@ export function KademliaDistances({
           y !== undefined && (
             <g key={one.id} data-candidate={one.id}>
               {row(one.id, y, 'difference')}
-              {sums > 0 && (
-                <Words x={right - states} y={y} anchor="end" tone={best.includes(one) ? 'strong' : 'faint'}>
+              {distanceWidth > 0 && (
+                <OverlayLabel x={right - statusWidth} y={y} anchor="end" tone={best.includes(one) ? 'strong' : 'faint'}>
                   {xorDistance(one.id, key)}
-                </Words>
+                </OverlayLabel>
               )}
-              {states > 0 && (
-                <Words x={right - states + 9} y={y} tone={TONES[one.status]}>
-                  {one.id === origin ? 'origin' : STATUS_WORDS[one.status]}
-                </Words>
+              {statusWidth > 0 && (
+                <OverlayLabel x={right - statusWidth + 9} y={y} tone={TONES[one.status]}>
+                  {one.id === origin ? 'origin' : CANDIDATE_STATUS_LABELS[one.status]}
+                </OverlayLabel>
               )}
             </g>
           )

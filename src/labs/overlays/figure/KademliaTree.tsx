@@ -1,12 +1,18 @@
-import type { Band } from '../drawing/kademliaPlan.ts'
-import type { Tree } from '../drawing/tree.ts'
-import type { Quest } from '../picture/quest.ts'
+import type { KademliaBucketBand } from '../drawing/kademliaPlan.ts'
+import type { IdTreeLayout } from '../drawing/tree.ts'
+import type { OverlayRequestProgress } from '../picture/quest.ts'
 import styles from './figure.module.css'
-import { Sought } from './Sought.tsx'
-import { firstFitting, Words } from './Words.tsx'
+import { OverlayTargetMarker } from './Sought.tsx'
+import { OverlayLabel, pickFittingOverlayLabel } from './Words.tsx'
 
 /** Draws the binary tree of IDs and highlights the path to the key. */
-export function KademliaTree({ tree: { edges, key, level }, request }: { tree: Tree; request: Quest | undefined }) {
+export function KademliaTree({
+  tree: { edges, key, level },
+  request,
+}: {
+  tree: IdTreeLayout
+  request: OverlayRequestProgress | undefined
+}) {
   return (
     <>
       <path className={styles.branches} d={edges.map(({ path }) => path).join('')} />
@@ -15,23 +21,23 @@ export function KademliaTree({ tree: { edges, key, level }, request }: { tree: T
         edges.map(({ path, bit, bitAt, leadsToKey }) => (
           <g key={path}>
             <rect className={styles.underBit} x={bitAt.x - 6} y={bitAt.y - 7} width={12} height={14} rx={3} />
-            <Words {...bitAt} anchor="middle" tone={leadsToKey ? 'ofKey' : 'faint'}>
+            <OverlayLabel {...bitAt} anchor="middle" tone={leadsToKey ? 'ofKey' : 'faint'}>
               {bit}
-            </Words>
+            </OverlayLabel>
           </g>
         ))}
-      {key && request && <Sought request={request} at={key.at} />}
+      {key && request && <OverlayTargetMarker request={request} at={key.at} />}
     </>
   )
 }
 
 /** Shades the part of the tree that each k-bucket of the focused node covers. Labels must fit in `labelWidth`. */
-export function KademliaBands({
+export function KademliaBucketBands({
   bands,
   bits,
   labelWidth,
 }: {
-  bands: readonly Band[]
+  bands: readonly KademliaBucketBand[]
   bits: number
   labelWidth: number
 }) {
@@ -43,13 +49,17 @@ export function KademliaBands({
     return (
       <g key={bucket} data-bucket={bucket}>
         <rect className={isChanged ? styles.changed : styles.band} {...box} rx={5} />
-        <Words {...at} tone="strong">
-          {firstFitting(labelWidth, isHigh ? `${name}: 1/${2 ** (bits - bucket)} of IDs` : `${name}: ${count}`, name)}
-        </Words>
+        <OverlayLabel {...at} tone="strong">
+          {pickFittingOverlayLabel(
+            labelWidth,
+            isHigh ? `${name}: 1/${2 ** (bits - bucket)} of IDs` : `${name}: ${count}`,
+            name,
+          )}
+        </OverlayLabel>
         {isHigh && (
-          <Words x={at.x} y={at.y + 17}>
-            {firstFitting(labelWidth, `knows ${count} live nodes`, `knows ${count} nodes`, count)}
-          </Words>
+          <OverlayLabel x={at.x} y={at.y + 17}>
+            {pickFittingOverlayLabel(labelWidth, `knows ${count} live nodes`, `knows ${count} nodes`, count)}
+          </OverlayLabel>
         )}
       </g>
     )

@@ -2,24 +2,32 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
 import { formatSvgPoint } from '../../../scene/geometry.ts'
 import { lossCrossPath } from '../../../scene/spaceTime.ts'
-import { diamondPath } from '../drawing/curves.ts'
-import type { PeerMark, Plan } from '../drawing/plan.ts'
-import { nameSize } from '../drawing/plan.ts'
-import type { Picture } from '../picture/picture.ts'
-import { seeksKey } from '../picture/quest.ts'
-import type { Standing } from '../picture/standing.ts'
-import { standingOf } from '../picture/standing.ts'
+import { svgDiamondPath } from '../drawing/curves.ts'
+import type { OverlayLayout, OverlayNodeShape } from '../drawing/plan.ts'
+import { getOverlayNodeFontSize } from '../drawing/plan.ts'
+import type { OverlayViewModel } from '../picture/picture.ts'
+import { isRequestForKey } from '../picture/quest.ts'
+import type { OverlayNodeStatus } from '../picture/standing.ts'
+import { getOverlayNodeStatus } from '../picture/standing.ts'
 import styles from './figure.module.css'
 
 /** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
-export function Peers({ picture, plan, badges }: { picture: Picture; plan: Plan; badges: boolean }) {
+export function OverlayNodes({
+  picture,
+  plan,
+  badges,
+}: {
+  picture: OverlayViewModel
+  plan: OverlayLayout
+  badges: boolean
+}) {
   return [...plan.marks.values()]
     .sort((a, b) => Number(a.isNamed) - Number(b.isNamed) || a.id - b.id)
     .map((mark) => (
       <PeerShape
         key={mark.id}
         mark={mark}
-        status={standingOf(picture.frame, mark.id)}
+        status={getOverlayNodeStatus(picture.frame, mark.id)}
         isActive={mark.id === picture.focusedNode || picture.focus.nodes.includes(mark.id)}
         isChosen={mark.id === picture.chosen}
         badge={badges ? badgeOf(picture, mark.id) : undefined}
@@ -29,10 +37,10 @@ export function Peers({ picture, plan, badges }: { picture: Picture; plan: Plan;
 
 type Badge = 'stored' | 'pointer' | undefined
 
-function badgeOf({ frame, request }: Picture, id: DhtId): Badge {
+function badgeOf({ frame, request }: OverlayViewModel, id: DhtId): Badge {
   const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryState>
   const has = (record: object) =>
-    request && seeksKey(request) ? request.task.key in record : Object.keys(record).length > 0
+    request && isRequestForKey(request) ? request.task.key in record : Object.keys(record).length > 0
   return has(keys) ? 'stored' : has(pointers) ? 'pointer' : undefined
 }
 
@@ -43,8 +51,8 @@ function PeerShape({
   isChosen,
   badge,
 }: {
-  mark: PeerMark
-  status: Standing
+  mark: OverlayNodeShape
+  status: OverlayNodeStatus
   isActive: boolean
   isChosen: boolean
   badge: Badge
@@ -67,12 +75,16 @@ function PeerShape({
       <rect className={styles.disc} {...pill(0)} />
       {status === 'down' && <path className={styles.cross} d={lossCrossPath({ x: 0, y: 0 }, height / 2)} />}
       {isNamed && (
-        <text dy="0.35em" fontSize={nameSize(height)}>
+        <text dy="0.35em" fontSize={getOverlayNodeFontSize(height)}>
           {id}
         </text>
       )}
       {badge && (
-        <path className={styles[badge]} d={diamondPath({ x: -width / 2 - 2, y: -height / 4 }, 6)} data-badge={badge} />
+        <path
+          className={styles[badge]}
+          d={svgDiamondPath({ x: -width / 2 - 2, y: -height / 4 }, 6)}
+          data-badge={badge}
+        />
       )}
     </g>
   )

@@ -1,57 +1,63 @@
 import { formatIdDigits, getDigitBase } from '../../../protocols/overlays/prefix/digits.ts'
 import type { PixelRect } from '../../../scene/geometry.ts'
-import { LINE } from '../drawing/plan.ts'
-import { centreOf } from '../drawing/torus.ts'
-import type { GridRow } from '../picture/grid.ts'
-import { gridOf } from '../picture/grid.ts'
-import type { Picture } from '../picture/picture.ts'
+import { OVERLAY_LINE_HEIGHT } from '../drawing/plan.ts'
+import { centerOfBox } from '../drawing/torus.ts'
+import type { PrefixTableRow } from '../picture/grid.ts'
+import { buildPrefixTableModel } from '../picture/grid.ts'
+import type { OverlayViewModel } from '../picture/picture.ts'
 import styles from './figure.module.css'
-import { firstFitting, Words } from './Words.tsx'
+import { OverlayLabel, pickFittingOverlayLabel } from './Words.tsx'
 
-const NAMES = 60
+const LABEL_WIDTH = 60
 
 /**
  * Draws the focused node's routing table. If not all rows fit, the visible rows include the row that was used or
  * changed.
  */
-export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture: Picture; box: PixelRect }) {
+export function PrefixTableGrid({
+  picture,
+  box: { x, y, width, height },
+}: {
+  picture: OverlayViewModel
+  box: PixelRect
+}) {
   const { rules, focusedNode } = picture
-  const { rows, more } = gridOf(picture)
-  const top = y + 2 * LINE + 4
-  const room = y + height - top - 4
-  const most = Math.max(1, Math.floor(room / 22) - 1)
+  const { rows, more } = buildPrefixTableModel(picture)
+  const top = y + 2 * OVERLAY_LINE_HEIGHT + 4
+  const availableHeight = y + height - top - 4
+  const maxRows = Math.max(1, Math.floor(availableHeight / 22) - 1)
   const first = Math.max(
     0,
-    rows.findIndex(({ cells }) => cells.some(({ look }) => look === 'used' || look === 'changed')) - most + 1,
+    rows.findIndex(({ cells }) => cells.some(({ look }) => look === 'used' || look === 'changed')) - maxRows + 1,
   )
-  const shown = rows.slice(first, first + most)
-  const pitch = Math.min(38, room / (shown.length + 1))
+  const shown = rows.slice(first, first + maxRows)
+  const pitch = Math.min(38, availableHeight / (shown.length + 1))
   const base = getDigitBase(rules)
   const name = `Table of node ${focusedNode}`
   const part = shown.length < rows.length ? `, ${shown.length} of ${rows.length} rows` : ''
   return (
     <g data-table-of={focusedNode}>
-      <Words x={x} y={y + 10} tone="strong">
-        {firstFitting(
+      <OverlayLabel x={x} y={y + 10} tone="strong">
+        {pickFittingOverlayLabel(
           width,
           `Routing table of node ${focusedNode} = ${formatIdDigits(focusedNode, rules)}${part}`,
           `${name} = ${formatIdDigits(focusedNode, rules)}${part}`,
           name + part,
         )}
-      </Words>
-      <Words x={x} y={top - 10} tone="faint">
+      </OverlayLabel>
+      <OverlayLabel x={x} y={top - 10} tone="faint">
         digit
-      </Words>
+      </OverlayLabel>
       {Array.from({ length: base }, (_, digit) => (
-        <Words
+        <OverlayLabel
           key={digit}
-          x={x + NAMES + ((digit + 0.5) * (width - NAMES)) / base}
+          x={x + LABEL_WIDTH + ((digit + 0.5) * (width - LABEL_WIDTH)) / base}
           y={top - 10}
           anchor="middle"
           tone="faint"
         >
           {digit.toString(base).toUpperCase()}
-        </Words>
+        </OverlayLabel>
       ))}
       {shown.map((row, i) => (
         <Row key={row.id} row={row} box={{ x, y: top + i * pitch, width, height: pitch - 3 }} columns={base} />
@@ -65,21 +71,29 @@ export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture:
   )
 }
 
-function Row({ row: { id, label, cells, isUsed }, box, columns }: { row: GridRow; box: PixelRect; columns: number }) {
-  const pitch = (box.width - NAMES) / columns
-  const { y } = centreOf(box)
+function Row({
+  row: { id, label, cells, isUsed },
+  box,
+  columns,
+}: {
+  row: PrefixTableRow
+  box: PixelRect
+  columns: number
+}) {
+  const pitch = (box.width - LABEL_WIDTH) / columns
+  const { y } = centerOfBox(box)
   return (
     <g data-grid-row={id}>
-      <Words x={box.x} y={y} tone={isUsed ? 'ofMessage' : 'faint'}>
+      <OverlayLabel x={box.x} y={y} tone={isUsed ? 'ofMessage' : 'faint'}>
         {label}
-      </Words>
+      </OverlayLabel>
       {cells.length === 0 && (
-        <Words x={box.x + NAMES + 8} y={y} tone="faint">
+        <OverlayLabel x={box.x + LABEL_WIDTH + 8} y={y} tone="faint">
           none
-        </Words>
+        </OverlayLabel>
       )}
       {cells.map(({ labels, look, isDead }, i) => {
-        const cell = { ...box, x: box.x + NAMES + i * pitch + 1.5, width: Math.max(1, pitch - 3) }
+        const cell = { ...box, x: box.x + LABEL_WIDTH + i * pitch + 1.5, width: Math.max(1, pitch - 3) }
         return (
           <g key={i} data-look={look}>
             <rect
@@ -87,17 +101,17 @@ function Row({ row: { id, label, cells, isUsed }, box, columns }: { row: GridRow
               {...cell}
               rx={4}
             />
-            <Words
-              {...centreOf(cell)}
+            <OverlayLabel
+              {...centerOfBox(cell)}
               anchor="middle"
               tone={isDead ? 'failed' : look === 'used' ? 'ofMessage' : look === 'itself' ? 'faint' : 'plain'}
             >
-              {firstFitting(
+              {pickFittingOverlayLabel(
                 cell.width - 2,
                 ...labels.map((one) => (isDead ? `✕ ${one}` : one)),
                 isDead ? '✕' : (labels.at(-1) ?? ''),
               )}
-            </Words>
+            </OverlayLabel>
           </g>
         )
       })}

@@ -3,11 +3,11 @@ import { getLeafSetRange } from '../../../protocols/overlays/pastry/routing.ts'
 import { formatIdDigits, getDigitBase } from '../../../protocols/overlays/prefix/digits.ts'
 import { distance, formatSvgPoint } from '../../../scene/geometry.ts'
 import { ringAngleOf, ringBandPath, ringPointAtAngle } from '../../../scene/ring.ts'
-import type { PrefixPlan } from '../drawing/prefixPlan.ts'
-import type { Picture } from '../picture/picture.ts'
+import type { PrefixRingLayout } from '../drawing/prefixPlan.ts'
+import type { OverlayViewModel } from '../picture/picture.ts'
 import styles from './figure.module.css'
-import { Sought } from './Sought.tsx'
-import { Words } from './Words.tsx'
+import { OverlayTargetMarker } from './Sought.tsx'
+import { OverlayLabel } from './Words.tsx'
 
 /**
  * Draws the ID ring, divided by first digit, with the range of the focused node's leaf set and the request's target.
@@ -17,8 +17,8 @@ export function PrefixRing({
   plan: { ring, spread, crowd, marks },
   leaves,
 }: {
-  picture: Picture
-  plan: PrefixPlan
+  picture: OverlayViewModel
+  plan: PrefixRingLayout
   leaves: boolean
 }) {
   const spotOf = (id: number, offset = 0) => ringPointAtAngle(ring, ringAngleOf(ring, spread(id)), offset)
@@ -30,7 +30,7 @@ export function PrefixRing({
       .filter((id) => (frame.status(id) === 'up') === isUp)
       .map((id) => `M${formatSvgPoint(spotOf(id, isUp ? -6 : -13))}L${formatSvgPoint(spotOf(id, isUp ? 6 : -6))}`)
       .join('')
-  const sought = request && spotOf(request.task.key, 25)
+  const target = request && spotOf(request.task.key, 25)
   return (
     <>
       <g transform={`translate(${formatSvgPoint(ring.centre)})`}>
@@ -53,15 +53,20 @@ export function PrefixRing({
       {firsts.map((first) => {
         const at = spotOf(first + part / 2, 32)
         const isFree =
-          (sought === undefined || distance(at, sought) > 20) &&
+          (target === undefined || distance(at, target) > 20) &&
           [...marks.values()].every((one) => one.width < 34 || distance(one.at, at) > one.width / 2 + 14)
         return (
           isFree && (
-            <Words key={first} {...at} anchor="middle" tone="faint">{`${formatIdDigits(first, rules)[0]}…`}</Words>
+            <OverlayLabel
+              key={first}
+              {...at}
+              anchor="middle"
+              tone="faint"
+            >{`${formatIdDigits(first, rules)[0]}…`}</OverlayLabel>
           )
         )
       })}
-      {request && sought && <Sought request={request} at={sought} />}
+      {request && target && <OverlayTargetMarker request={request} at={target} />}
     </>
   )
 }

@@ -3,39 +3,39 @@ import { getDigitBase, getIdDigitCount } from '../../../protocols/overlays/prefi
 import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 import { estimateTextWidth } from '../../../scene/fitText.ts'
 import type { PixelRect } from '../../../scene/geometry.ts'
-import { digitBoxes } from '../drawing/digitBoxes.ts'
-import { lastThatFit, SMALL } from '../drawing/plan.ts'
-import type { Quest } from '../picture/quest.ts'
-import { soughtText } from '../picture/quest.ts'
-import { reasonOf } from '../picture/reason.ts'
-import { DigitRow } from './DigitRow.tsx'
+import { compareIdDigits } from '../drawing/digitBoxes.ts'
+import { OVERLAY_FONT_SIZE, takeLastThatFit } from '../drawing/plan.ts'
+import type { OverlayRequestProgress } from '../picture/quest.ts'
+import { formatRequestTarget } from '../picture/quest.ts'
+import { getPrefixRoutingReason } from '../picture/reason.ts'
+import { IdDigitRow } from './DigitRow.tsx'
 import styles from './figure.module.css'
-import { firstFitting, Words } from './Words.tsx'
+import { OverlayLabel, pickFittingOverlayLabel } from './Words.tsx'
 
 /** Lists the key's digits and, below them, the digits of each node on the path and the reason for its next hop. */
-export function PrefixWay({
+export function PrefixLookupPath({
   request,
   rules,
   box: { x, y, width, height },
 }: {
-  request: Quest
+  request: OverlayRequestProgress
   rules: OverlaySettings
   box: PixelRect
 }) {
   const { task, hops } = request
   const line = Math.max(24, Math.min(36, height / 5.2))
-  const { shown, earlier } = lastThatFit(hops, height / line - 1)
-  const names = estimateTextWidth(`key ${2 ** rules.bits - 1}`, SMALL) + 14
-  const room = Math.max(60, width - names - 116)
-  const pitch = Math.max(15, Math.min(line - 4, room / getIdDigitCount(rules)))
-  const most = Math.min(getIdDigitCount(rules), Math.floor(room / pitch + 0.01))
-  const reasons = x + names + most * pitch + 10
+  const { shown, earlier } = takeLastThatFit(hops, height / line - 1)
+  const names = estimateTextWidth(`key ${2 ** rules.bits - 1}`, OVERLAY_FONT_SIZE) + 14
+  const digitsWidth = Math.max(60, width - names - 116)
+  const pitch = Math.max(15, Math.min(line - 4, digitsWidth / getIdDigitCount(rules)))
+  const maxDigits = Math.min(getIdDigitCount(rules), Math.floor(digitsWidth / pitch + 0.01))
+  const reasons = x + names + maxDigits * pitch + 10
   const yOf = (row: number) => y + (row + 0.5) * line
   const digits = (id: DhtId, row: number) => (
-    <DigitRow
+    <IdDigitRow
       x={x + names}
       y={yOf(row)}
-      boxes={digitBoxes(id, task.key, rules, most)}
+      boxes={compareIdDigits(id, task.key, rules, maxDigits)}
       pitch={pitch}
       height={line - 7}
       marks="prefix"
@@ -43,34 +43,38 @@ export function PrefixWay({
   )
   return (
     <>
-      <Words x={x} y={yOf(0)} tone="ofKey">
-        {soughtText(request)}
-      </Words>
+      <OverlayLabel x={x} y={yOf(0)} tone="ofKey">
+        {formatRequestTarget(request)}
+      </OverlayLabel>
       {digits(task.key, 0)}
-      <Words x={reasons} y={yOf(0)} tone="faint">{`in base ${getDigitBase(rules)}`}</Words>
+      <OverlayLabel x={reasons} y={yOf(0)} tone="faint">{`in base ${getDigitBase(rules)}`}</OverlayLabel>
       <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
       {earlier > 0 && (
-        <Words x={x} y={yOf(1)} tone="faint">{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</Words>
+        <OverlayLabel
+          x={x}
+          y={yOf(1)}
+          tone="faint"
+        >{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</OverlayLabel>
       )}
-      {shown.map((station, i) => {
+      {shown.map((hop, i) => {
         const row = i + 1 + Math.sign(earlier)
-        const { label } = reasonOf(station, task)
-        const { id, forwarded } = station
+        const { label } = getPrefixRoutingReason(hop, task)
+        const { id, forwarded } = hop
         const left = x + width - reasons
         return (
           <g key={i} data-station={id}>
-            <Words x={x} y={yOf(row)} tone="strong">
+            <OverlayLabel x={x} y={yOf(row)} tone="strong">
               {id}
-            </Words>
+            </OverlayLabel>
             {digits(id, row)}
-            <Words
+            <OverlayLabel
               x={reasons}
               y={yOf(row)}
               maxWidth={left + 12}
               tone={forwarded === undefined ? 'ofKey' : i === shown.length - 1 ? 'ofMessage' : 'plain'}
             >
-              {forwarded ? firstFitting(left, `${label} → ${forwarded.to}`, label) : label}
-            </Words>
+              {forwarded ? pickFittingOverlayLabel(left, `${label} → ${forwarded.to}`, label) : label}
+            </OverlayLabel>
           </g>
         )
       })}

@@ -1,13 +1,13 @@
 import type { Point } from '../../../scene/geometry.ts'
-import { diamondPath } from '../drawing/curves.ts'
-import type { Quest } from '../picture/quest.ts'
-import { seeksKey } from '../picture/quest.ts'
+import { svgDiamondPath } from '../drawing/curves.ts'
+import type { OverlayRequestProgress } from '../picture/quest.ts'
+import { isRequestForKey } from '../picture/quest.ts'
 import styles from './figure.module.css'
 
 /** Marks the target of a request, with a diamond for a key or a small circle for any other ID. */
-export function Sought({ request, at }: { request: Quest; at: Point }) {
-  return seeksKey(request) ? (
-    <path className={styles.sought} d={diamondPath(at, 7.5)} />
+export function OverlayTargetMarker({ request, at }: { request: OverlayRequestProgress; at: Point }) {
+  return isRequestForKey(request) ? (
+    <path className={styles.sought} d={svgDiamondPath(at, 7.5)} />
   ) : (
     <circle className={styles.pointer} cx={at.x} cy={at.y} r={4} />
   )

@@ -1,10 +1,10 @@
 import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import { SMALL } from '../drawing/plan.ts'
+import { OVERLAY_FONT_SIZE } from '../drawing/plan.ts'
 import styles from './figure.module.css'
 
 /** One line of text, vertically centered on `y`. Text wider than `maxWidth` is truncated. */
-export function Words({
+export function OverlayLabel({
   x,
   y,
   tone = 'plain',
@@ -21,11 +21,11 @@ export function Words({
     <text className={`${styles.words} ${styles[tone] ?? ''}`} x={x} y={y} dy="0.35em" textAnchor={anchor}>
       {maxWidth === undefined
         ? children
-        : fitText(String(children), maxWidth, SMALL * (tone === 'plain' || tone === 'faint' ? 0.93 : 1))}
+        : fitText(String(children), maxWidth, OVERLAY_FONT_SIZE * (tone === 'plain' || tone === 'faint' ? 0.93 : 1))}
     </text>
   )
 }
 
 /** Returns the first alternative that fits in `maxWidth`, or the last alternative if none fits. */
-export const firstFitting = (room: number, ...wordings: string[]): string =>
-  wordings.find((one) => estimateTextWidth(one, SMALL) <= room) ?? (wordings.at(-1) as string)
+export const pickFittingOverlayLabel = (maxWidth: number, ...alternatives: string[]): string =>
+  alternatives.find((one) => estimateTextWidth(one, OVERLAY_FONT_SIZE) <= maxWidth) ?? (alternatives.at(-1) as string)

@@ -4,7 +4,7 @@ import { useSession } from '../../../store/session.ts'
 import { InvariantsPane } from '../../../ui/Checks.tsx'
 
 /** Lists the invariants of the current overlay and hides those of the other overlays. */
-export function OverlayChecks() {
+export function OverlayInvariants() {
   const config = useSession((session) => session.opened?.scenario.config) as OverlayConfig | undefined
   return config && <InvariantsPane hidden={getOtherOverlayProperties(config.overlay)} />
 }

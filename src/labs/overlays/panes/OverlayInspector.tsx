@@ -6,21 +6,21 @@ import pane from '../../../ui/Inspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
 import { NodeChip } from '../../../ui/NodeId.tsx'
 import { useNodeChipStyle } from '../../../ui/useNodeTone.ts'
-import { NameList } from '../../dht/NameList.tsx'
-import { StoredKeys } from '../../dht/StoredKeys.tsx'
+import { HashedNameList } from '../../dht/NameList.tsx'
+import { StoredKeyList } from '../../dht/StoredKeys.tsx'
 import { OverlayActions } from '../OverlayActions.tsx'
-import { peerActions } from '../peerActions.ts'
-import type { Entry } from '../picture/entries.ts'
-import { entriesOf, whereabouts } from '../picture/entries.ts'
-import { inspected } from '../picture/picture.ts'
-import { usePicture } from '../usePicture.ts'
+import { getOverlayNodeActions } from '../peerActions.ts'
+import type { OverlayRoutingEntry } from '../picture/entries.ts'
+import { describeOverlayPosition, listOverlayRoutingEntries } from '../picture/entries.ts'
+import { getOverlayInspectorModel } from '../picture/picture.ts'
+import { useOverlayViewModel } from '../usePicture.ts'
 import styles from './OverlayInspector.module.css'
 
 /** The approximate number of ID digits that fit on one line of the pane. The table view shows the full lists. */
-const DIGITS = 20
-const MOST_LINES = 16
+const DIGITS_PER_LINE = 20
+const MAX_LINES = 16
 
-const valuesText = (keys: OverlayPeer['keys']): string =>
+const formatValues = (keys: OverlayPeer['keys']): string =>
   Object.entries(keys)
     .map(([key, { value }]) => `${key}: ${value}`)
     .join(', ')
@@ -30,14 +30,15 @@ const valuesText = (keys: OverlayPeer['keys']): string =>
  * the entries that change, unless the user has selected the node.
  */
 export function OverlayInspector() {
-  const picture = usePicture()
+  const picture = useOverlayViewModel()
   const toneOf = useNodeChipStyle()
   const isSelected = useView((view) => view.selected !== undefined)
   if (picture === undefined) return null
-  const { frame, focusedNode, before, after, focus } = inspected(picture)
-  const [was, is] = [whereabouts(focusedNode, before), whereabouts(focusedNode, after)]
-  const [old, now] = [entriesOf(before), entriesOf(after)]
-  const nodesOf = (entries: readonly Entry[], id: string) => entries.find((one) => one.id === id)?.nodes ?? []
+  const { frame, focusedNode, before, after, focus } = getOverlayInspectorModel(picture)
+  const [was, is] = [describeOverlayPosition(focusedNode, before), describeOverlayPosition(focusedNode, after)]
+  const [old, now] = [listOverlayRoutingEntries(before), listOverlayRoutingEntries(after)]
+  const nodesOf = (entries: readonly OverlayRoutingEntry[], id: string) =>
+    entries.find((one) => one.id === id)?.nodes ?? []
   const rows = [...new Map([...now, ...old].map(({ id, label }) => [id, label]))].filter(
     ([id]) => isSelected || nodesOf(old, id).join() !== nodesOf(now, id).join(),
   )
@@ -46,27 +47,27 @@ export function OverlayInspector() {
       address={focusedNode}
       tone={toneOf(focusedNode)}
       title={`Node ${focusedNode}`}
-      actions={peerActions(focusedNode, frame)}
+      actions={getOverlayNodeActions(focusedNode, frame)}
       smallScreenActions={<OverlayActions picture={picture} />}
     >
-      <NameList />
+      <HashedNameList />
       <InspectorField title={is.label} name="position">
         <span className={styles.place}>
           {was.text === is.text ? is.text : <ValueDiff before={was.text} after={is.text} />}
         </span>
       </InspectorField>
-      {rows.slice(0, MOST_LINES).map(([id, label]) => (
+      {rows.slice(0, MAX_LINES).map(([id, label]) => (
         <InspectorField key={id} title={label} name={id} wraps>
           <Contacts before={nodesOf(old, id)} after={nodesOf(now, id)} />
         </InspectorField>
       ))}
-      {rows.length > MOST_LINES && (
+      {rows.length > MAX_LINES && (
         <InspectorField title="and" name="more">
-          {rows.length - MOST_LINES} more entries
+          {rows.length - MAX_LINES} more entries
         </InspectorField>
       )}
       <InspectorField title="stored keys" name="keys">
-        <StoredKeys id={focusedNode} keys={after.keys} focus={focus} formatTooltip={valuesText} />
+        <StoredKeyList id={focusedNode} keys={after.keys} focus={focus} formatTooltip={formatValues} />
       </InspectorField>
     </NodeInspector>
   )
@@ -77,8 +78,8 @@ function Contacts({ before, after }: { before: readonly DhtId[]; after: readonly
   const toneOf = useNodeChipStyle()
   const all = [...new Set([...after, ...before])]
   const stays = (id: DhtId) => before.includes(id) && after.includes(id)
-  const most = Math.floor(DIGITS / (String(Math.max(...all)).length + 0.5))
-  const shown = all.filter((id, i) => i < most || !stays(id))
+  const maxIds = Math.floor(DIGITS_PER_LINE / (String(Math.max(...all)).length + 0.5))
+  const shown = all.filter((id, i) => i < maxIds || !stays(id))
   return (
     <>
       {shown.map((id) =>

@@ -8,14 +8,14 @@ import { formatIdDigits } from '../../../protocols/overlays/prefix/digits.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
 
 /** One line of a node's routing state, such as a k-bucket, a table row or the leaf set. */
-export interface Entry {
+export interface OverlayRoutingEntry {
   readonly id: string
   readonly label: string
   readonly nodes: readonly DhtId[]
 }
 
 /** Returns a node's routing state line by line, omitting empty lines. */
-export function entriesOf(state: OverlayPeer): Entry[] {
+export function listOverlayRoutingEntries(state: OverlayPeer): OverlayRoutingEntry[] {
   const {
     neighbours = [],
     buckets = [],
@@ -26,7 +26,7 @@ export function entriesOf(state: OverlayPeer): Entry[] {
   return [
     { id: 'neighbors', label: 'neighbors', nodes: neighbours.map(({ id }) => id) },
     ...buckets.map((nodes, i) => ({ id: `bucket-${i}`, label: `bucket ${i}`, nodes })).reverse(),
-    { id: 'leaves', label: 'leaf set', nodes: leavesInOrder(leaves) },
+    { id: 'leaves', label: 'leaf set', nodes: orderLeafSet(leaves) },
     ...table.map((row, i) => ({ id: `row-${i}`, label: `row ${i}`, nodes: row.flat() })),
     ...Object.entries(pointers).map(([key, nodes]) => ({
       id: `pointer-${key}`,
@@ -37,13 +37,16 @@ export function entriesOf(state: OverlayPeer): Entry[] {
 }
 
 /** Orders a leaf set clockwise from the farthest smaller leaf, as in the Pastry paper. */
-export function leavesInOrder(leaves: readonly DhtId[]): DhtId[] {
+export function orderLeafSet(leaves: readonly DhtId[]): DhtId[] {
   const half = Math.ceil(leaves.length / 2)
   return [...leaves.slice(half), ...leaves.slice(0, half)]
 }
 
 /** Describes a node's position in its overlay: its zones, or its ID in digits or bits. */
-export function whereabouts(id: DhtId, state: OverlayPeer): { readonly label: string; readonly text: string } {
+export function describeOverlayPosition(
+  id: DhtId,
+  state: OverlayPeer,
+): { readonly label: string; readonly text: string } {
   const { overlay, bits } = state.rules
   if (overlay === 'can')
     return { label: 'zone', text: (state as CanState).zones.map(formatCanZone).join('; ') || 'none' }

@@ -4,45 +4,45 @@ import { formatIdDigits, getDigitBase, getIdDigit, getIdDigitCount } from '../..
 import type { PrefixRoutingPeer } from '../../../protocols/overlays/prefix/repair.ts'
 import { getPrefixEntry } from '../../../protocols/overlays/prefix/table.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
-import { leavesInOrder } from './entries.ts'
-import type { Picture } from './picture.ts'
-import type { Reason } from './reason.ts'
-import { reasonOf } from './reason.ts'
+import { orderLeafSet } from './entries.ts'
+import type { OverlayViewModel } from './picture.ts'
+import type { PrefixRoutingReason } from './reason.ts'
+import { getPrefixRoutingReason } from './reason.ts'
 
-export interface Cell {
+export interface PrefixTableCell {
   /** Alternative texts for the cell, from longest to shortest. */
   readonly labels: readonly string[]
   readonly look: 'plain' | 'itself' | 'used' | 'changed'
   readonly isDead: boolean
 }
 
-export interface GridRow {
+export interface PrefixTableRow {
   readonly id: string
   readonly label: string
-  readonly cells: readonly Cell[]
+  readonly cells: readonly PrefixTableCell[]
   /** Whether the next hop was chosen from this row. */
   readonly isUsed: boolean
 }
 
 /** Returns the focused node's routing table, plus one more row for its leaf set (Pastry) or its pointers (Tapestry). */
-export function gridOf({ frame, rules, focusedNode, before, after, request, focus }: Picture): {
-  rows: GridRow[]
-  more: GridRow
+export function buildPrefixTableModel({ frame, rules, focusedNode, before, after, request, focus }: OverlayViewModel): {
+  rows: PrefixTableRow[]
+  more: PrefixTableRow
 } {
-  const station = request?.hops.findLast(({ id }) => id === focusedNode)
-  const isDeciding = station === request?.hops.at(-1) || focus.lastStep?.node !== focusedNode
-  const source = request && station && isDeciding ? reasonOf(station, request.task).source : undefined
-  const next = station?.forwarded?.to as DhtId
+  const hop = request?.hops.findLast(({ id }) => id === focusedNode)
+  const isDeciding = hop === request?.hops.at(-1) || focus.lastStep?.node !== focusedNode
+  const source = request && hop && isDeciding ? getPrefixRoutingReason(hop, request.task).source : undefined
+  const next = hop?.forwarded?.to as DhtId
   const cell = (
-    from: Reason['source'],
+    from: PrefixRoutingReason['source'],
     now: readonly DhtId[],
     old: readonly DhtId[],
-    word: (id: DhtId) => string[],
-  ): Cell => {
+    labelsOf: (id: DhtId) => string[],
+  ): PrefixTableCell => {
     const isUsed = from !== undefined && from === source && now.includes(next)
     const id = isUsed ? next : now[0]
     return {
-      labels: id === undefined ? [''] : [...word(id), '•'],
+      labels: id === undefined ? [''] : [...labelsOf(id), '•'],
       look: isUsed ? 'used' : now.join() === old.join() ? 'plain' : 'changed',
       isDead: id !== undefined && frame.status(id) !== 'up',
     }
@@ -52,7 +52,7 @@ export function gridOf({ frame, rules, focusedNode, before, after, request, focu
     id: `${row}`,
     label: `row ${row}`,
     isUsed: row === source,
-    cells: Array.from({ length: getDigitBase(rules) }, (_, digit): Cell => {
+    cells: Array.from({ length: getDigitBase(rules) }, (_, digit): PrefixTableCell => {
       if (digit === getIdDigit(focusedNode, row, rules))
         return { labels: ['itself', ''], look: 'itself', isDead: false }
       const entry = getPrefixEntry(table, row, digit)
@@ -67,7 +67,7 @@ export function gridOf({ frame, rules, focusedNode, before, after, request, focu
   }))
   if (rules.overlay === 'pastry') {
     const old = (before as PastryState).leaves
-    const cells = leavesInOrder((after as PastryState).leaves).map((id) =>
+    const cells = orderLeafSet((after as PastryState).leaves).map((id) =>
       cell(
         'leaves',
         [id],
@@ -90,7 +90,7 @@ export function gridOf({ frame, rules, focusedNode, before, after, request, focu
         (id) => [`key ${key} → ${id}`, `${key} → ${id}`, `→ ${id}`],
       ),
     )
-  const rest: Cell = { labels: [`${cells.length - 2} more`], look: 'itself', isDead: false }
+  const rest: PrefixTableCell = { labels: [`${cells.length - 2} more`], look: 'itself', isDead: false }
   return {
     rows,
     more: {

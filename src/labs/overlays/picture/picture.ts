@@ -8,11 +8,11 @@ import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 import type { FrameFocus } from '../../../scene/focus.ts'
 import { frameFocus } from '../../../scene/focus.ts'
-import type { Quest } from './quest.ts'
-import { questOf } from './quest.ts'
+import type { OverlayRequestProgress } from './quest.ts'
+import { findOverlayRequest } from './quest.ts'
 
 /** The data needed to draw one frame of any of the four overlays. */
-export interface Picture {
+export interface OverlayViewModel {
   readonly frame: Frame<OverlayPeer>
   readonly rules: OverlaySettings
   readonly focus: FrameFocus
@@ -23,7 +23,7 @@ export interface Picture {
    * they join.
    */
   readonly allIds: readonly DhtId[]
-  readonly request: Quest | undefined
+  readonly request: OverlayRequestProgress | undefined
   readonly chosen: DhtId | undefined
   /** The node whose routing tables are shown. */
   readonly focusedNode: DhtId
@@ -34,30 +34,30 @@ export interface Picture {
   readonly featured: readonly DhtId[]
 }
 
-export function pictureOf(frame: Frame<OverlayPeer>, selected?: Address): Picture {
+export function buildOverlayViewModel(frame: Frame<OverlayPeer>, selected?: Address): OverlayViewModel {
   const ids = sortIdsAscending(frame.addresses as DhtId[])
   const { rules } = frame.state(ids[0] as DhtId) as OverlayPeer
   const focus = frameFocus(frame)
-  const quest = questOf(frame, rules)
+  const request = findOverlayRequest(frame, rules)
   const exists = (id: Address | null | undefined): id is DhtId => id != null && frame.status(id) !== undefined
   const chosen = exists(selected) ? selected : undefined
-  const subject = [chosen, actorOf(focus, quest, rules), ...focus.nodes, ids[0]].find(exists) as DhtId
-  const state = frame.state(subject) as OverlayPeer
+  const focusedNode = [chosen, findActingNode(focus, request, rules), ...focus.nodes, ids[0]].find(exists) as DhtId
+  const state = frame.state(focusedNode) as OverlayPeer
   const event = focus.lastStep
-  const own = event?.node === subject ? (event as Step<OverlayPeer>) : undefined
-  const sought = [...(quest?.hops.toReversed() ?? []), ...(quest?.candidates ?? [])].map(({ id }) => id)
+  const own = event?.node === focusedNode ? (event as Step<OverlayPeer>) : undefined
+  const contacted = [...(request?.hops.toReversed() ?? []), ...(request?.candidates ?? [])].map(({ id }) => id)
   return {
     frame,
     rules,
     focus,
     ids,
-    request: quest,
+    request,
     chosen,
-    focusedNode: subject,
+    focusedNode,
     allIds: sortIdsAscending(frame.recording.addressesAt(Number.POSITIVE_INFINITY) as DhtId[]),
     before: own?.before ?? state,
     after: own?.after ?? state,
-    featured: [...new Set([subject, ...focus.nodes, quest?.origin, ...sought].filter(exists))],
+    featured: [...new Set([focusedNode, ...focus.nodes, request?.origin, ...contacted].filter(exists))],
   }
 }
 
@@ -65,13 +65,13 @@ export function pictureOf(frame: Frame<OverlayPeer>, selected?: Address): Pictur
  * Returns the node that runs the Kademlia lookup, the node that just chose the next hop, or otherwise the node whose
  * state changed.
  */
-function actorOf(
+function findActingNode(
   { lastStep, changes }: FrameFocus,
-  quest: Quest | undefined,
+  request: OverlayRequestProgress | undefined,
   { overlay }: OverlaySettings,
 ): Address | null | undefined {
-  if (overlay === 'kademlia' && quest) return quest.origin
-  const last = quest?.hops.at(-1)
+  if (overlay === 'kademlia' && request) return request.origin
+  const last = request?.hops.at(-1)
   if (overlay !== 'can' && last?.forwarded && last.id === lastStep?.node) return last.id
   return changes[0]?.node ?? (lastStep?.kind === 'lost' ? lastStep.from : lastStep?.node)
 }
@@ -80,10 +80,10 @@ function actorOf(
  * Returns the view model for the inspector. In Kademlia, the tree stays focused on the node that runs the lookup, but
  * the inspector shows the node that gains a key or a contact.
  */
-export function inspected(picture: Picture): Picture {
+export function getOverlayInspectorModel(picture: OverlayViewModel): OverlayViewModel {
   const { frame, focus, chosen, rules } = picture
   if (chosen !== undefined || rules.overlay !== 'kademlia') return picture
   const count = (buckets: unknown) => (buckets as KademliaState['buckets'] | null)?.flat().length
-  const news = focus.changes.find(({ field, before, after }) => field !== 'buckets' || count(before) !== count(after))
-  return news === undefined ? picture : pictureOf(frame, news.node)
+  const change = focus.changes.find(({ field, before, after }) => field !== 'buckets' || count(before) !== count(after))
+  return change === undefined ? picture : buildOverlayViewModel(frame, change.node)
 }

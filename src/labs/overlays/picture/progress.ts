@@ -5,10 +5,10 @@ import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { OverlayTask } from '../../../protocols/overlays/peer.ts'
 import { sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
-import type { Quest, Station } from './quest.ts'
-import { reasonOf } from './reason.ts'
+import type { OverlayRequestHop, OverlayRequestProgress } from './quest.ts'
+import { getPrefixRoutingReason } from './reason.ts'
 
-export const STATUS_WORDS: Readonly<Record<KademliaCandidate['status'], string>> = {
+export const CANDIDATE_STATUS_LABELS: Readonly<Record<KademliaCandidate['status'], string>> = {
   heard: 'not queried',
   asked: 'queried',
   answered: 'replied',
@@ -16,15 +16,15 @@ export const STATUS_WORDS: Readonly<Record<KademliaCandidate['status'], string>>
 }
 
 /** Returns the distance from the zones of a node on the path to the target point. */
-export const distanceLeft = ({ state }: Station, { key }: OverlayTask): number =>
+export const getRemainingCanDistance = ({ state }: OverlayRequestHop, { key }: OverlayTask): number =>
   distanceToZones((state as CanState).zones, getCanPoint(key, state.rules))
 
-export const distanceText = (left: number): string =>
-  left >= 1 ? left.toFixed(1) : String(Number(left.toPrecision(1)))
+export const formatCanDistance = (distance: number): string =>
+  distance >= 1 ? distance.toFixed(1) : String(Number(distance.toPrecision(1)))
 
 /** Returns the progress of a request as a table, with column titles and one row per node. */
-export function progressOf(
-  { task, hops, candidates, origin }: Quest,
+export function buildOverlayProgressTable(
+  { task, hops, candidates, origin }: OverlayRequestProgress,
   rules: OverlaySettings,
 ): { titles: string[]; rows: (string | number)[][] } {
   if (rules.overlay === 'kademlia')
@@ -34,20 +34,20 @@ export function progressOf(
         id,
         xorDistance(id, task.key),
         via,
-        id === origin ? 'asks' : STATUS_WORDS[status],
+        id === origin ? 'asks' : CANDIDATE_STATUS_LABELS[status],
       ]),
     }
   if (rules.overlay === 'can')
     return {
       titles: ['Node', 'Distance', 'Next hop'],
-      rows: hops.map((one) => [one.id, distanceText(distanceLeft(one, task)), one.forwarded?.to ?? '']),
+      rows: hops.map((one) => [one.id, formatCanDistance(getRemainingCanDistance(one, task)), one.forwarded?.to ?? '']),
     }
   return {
     titles: ['Node', 'Shared digits', 'Reason', 'Next hop'],
     rows: hops.map((one) => [
       one.id,
       sharedPrefixLength(one.id, task.key, rules),
-      reasonOf(one, task).label,
+      getPrefixRoutingReason(one, task).label,
       one.forwarded?.to ?? '',
     ]),
   }

@@ -8,7 +8,7 @@ import type { OverlayPeer, OverlayQuery, OverlayTask } from '../../../protocols/
 import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 
 /** A node that a query has visited. */
-export interface Station {
+export interface OverlayRequestHop {
   readonly id: DhtId
   /** The node's state when it made its routing decision. */
   readonly state: OverlayPeer
@@ -17,26 +17,32 @@ export interface Station {
 }
 
 /** The request that a frame shows, and its progress up to that frame. */
-export interface Quest {
+export interface OverlayRequestProgress {
   readonly task: OverlayTask
   readonly origin: DhtId
   /** The nodes visited by a query that is forwarded from node to node. Empty for Kademlia. */
-  readonly hops: readonly Station[]
+  readonly hops: readonly OverlayRequestHop[]
   /** The candidates of a Kademlia lookup, the closest first. */
   readonly candidates: readonly KademliaCandidate[]
 }
 
 /** The effects of a request follow within this many steps. Searching further back would slow down every step. */
-const LOOK_BACK = 64
+const MAX_LOOK_BACK_STEPS = 64
 
-export function questOf(frame: Frame<OverlayPeer>, { overlay }: OverlaySettings): Quest | undefined {
-  if (frame.last === undefined) return frame.next && askedIn(frame.next)
-  if (overlay === 'kademlia') return searchAt(frame)
-  const flying = frame.inFlight.find(({ message }) => queryIn(message) !== undefined)
-  return queryAt(frame, frame.last) ?? (flying && queryAt(frame, frame.recording.step(flying.sentStep)))
+export function findOverlayRequest(
+  frame: Frame<OverlayPeer>,
+  { overlay }: OverlaySettings,
+): OverlayRequestProgress | undefined {
+  if (frame.last === undefined) return frame.next && getRequestStartedIn(frame.next)
+  if (overlay === 'kademlia') return findKademliaLookup(frame)
+  const inFlight = frame.inFlight.find(({ message }) => queryIn(message) !== undefined)
+  return (
+    traceRoutedQuery(frame, frame.last) ??
+    (inFlight && traceRoutedQuery(frame, frame.recording.step(inFlight.sentStep)))
+  )
 }
 
-function askedIn({ kind, input, node }: Step<OverlayPeer>): Quest | undefined {
+function getRequestStartedIn({ kind, input, node }: Step<OverlayPeer>): OverlayRequestProgress | undefined {
   const command = input as OverlayCommand
   if (kind !== 'command' || command.do === 'repair') return undefined
   const origin = node as DhtId
@@ -51,11 +57,11 @@ function askedIn({ kind, input, node }: Step<OverlayPeer>): Quest | undefined {
 const queryIn = (message: unknown): OverlayQuery | undefined =>
   (message as Partial<OverlayMessageOf<'route'>> | null)?.query
 
-function passedIn(
+function findForwardedQuery(
   { recording }: Frame<OverlayPeer>,
   { sent }: Step<OverlayPeer>,
   origin?: OverlayQuery,
-): Station['forwarded'] {
+): OverlayRequestHop['forwarded'] {
   for (const id of sent) {
     const record = recording.message(id)
     const query = queryIn(record?.message)
@@ -65,7 +71,7 @@ function passedIn(
 }
 
 /** Yields a step, then the step that caused it, and so on. */
-function* causes(
+function* causalChain(
   { recording }: Frame<OverlayPeer>,
   first: Step<OverlayPeer> | undefined,
 ): Generator<Step<OverlayPeer>> {
@@ -82,36 +88,39 @@ function discardsDuplicate({ kind, before, input, from }: Step<OverlayPeer>): bo
   return sequence !== undefined && hasReceivedSequence(before, from as DhtId, sequence)
 }
 
-function queryAt(frame: Frame<OverlayPeer>, last: Step<OverlayPeer> | undefined): Quest | undefined {
-  const stations: Station[] = []
+function traceRoutedQuery(
+  frame: Frame<OverlayPeer>,
+  last: Step<OverlayPeer> | undefined,
+): OverlayRequestProgress | undefined {
+  const hops: OverlayRequestHop[] = []
   let query: OverlayQuery | undefined
-  for (const step of causes(frame, last)) {
+  for (const step of causalChain(frame, last)) {
     // A node that discards a duplicate forwards nothing, and would otherwise be drawn as the owner of the key.
     if (discardsDuplicate(step)) continue
     const id = step.node as DhtId
-    const passed = passedIn(frame, step, query)
+    const passed = findForwardedQuery(frame, step, query)
     query ??= passed?.query ?? (step.kind === 'message' ? queryIn(step.input) : undefined)
     if (query === undefined) {
-      const asked = askedIn(step)
-      if (asked && step.before?.isMember) return { ...asked, hops: [{ id, state: step.before }] }
+      const started = getRequestStartedIn(step)
+      if (started && step.before?.isMember) return { ...started, hops: [{ id, state: step.before }] }
       continue
     }
     const isNewcomer = query.errand.do === 'join' && id === query.origin
     // After a timeout, a node chooses a next hop again. Only its latest choice is shown.
-    if (step.before?.isMember && !isNewcomer && stations[0]?.id !== id)
-      stations.unshift({ id, state: step.before, forwarded: passed })
+    if (step.before?.isMember && !isNewcomer && hops[0]?.id !== id)
+      hops.unshift({ id, state: step.before, forwarded: passed })
     if (id === query.origin && passed?.query.path.length === 1) break
   }
-  return query && { task: query.errand, origin: query.origin, hops: stations, candidates: [] }
+  return query && { task: query.errand, origin: query.origin, hops, candidates: [] }
 }
 
-function searchAt({ recording, cursor }: Frame<OverlayPeer>): Quest | undefined {
+function findKademliaLookup({ recording, cursor }: Frame<OverlayPeer>): OverlayRequestProgress | undefined {
   const latest = (state: OverlayPeer | undefined) => (state as KademliaState | undefined)?.underWay?.at(-1)
-  for (let index = cursor; index > Math.max(0, cursor - LOOK_BACK); index--) {
+  for (let index = cursor; index > Math.max(0, cursor - MAX_LOOK_BACK_STEPS); index--) {
     const step = recording.step(index) as Step<OverlayPeer>
     const running = latest(step.after)
     const search = running ?? latest(step.before)
-    if (search === undefined && step.kind === 'command') return askedIn(step)
+    if (search === undefined && step.kind === 'command') return getRequestStartedIn(step)
     if (search === undefined) continue
     // A finished lookup is removed from the node's state. Rebuild it from the previous state and the final reply or
     // timeout.
@@ -128,6 +137,8 @@ function searchAt({ recording, cursor }: Frame<OverlayPeer>): Quest | undefined 
 }
 
 /** Returns whether the request's target is a key, as opposed to the ID of a join or a refresh. */
-export const seeksKey = ({ task }: Quest): boolean => task.do !== 'join' && task.do !== 'refresh'
+export const isRequestForKey = ({ task }: OverlayRequestProgress): boolean =>
+  task.do !== 'join' && task.do !== 'refresh'
 
-export const soughtText = (quest: Quest): string => `${seeksKey(quest) ? 'key ' : ''}${quest.task.key}`
+export const formatRequestTarget = (request: OverlayRequestProgress): string =>
+  `${isRequestForKey(request) ? 'key ' : ''}${request.task.key}`

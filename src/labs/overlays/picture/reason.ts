@@ -4,16 +4,19 @@ import type { OverlayTask } from '../../../protocols/overlays/peer.ts'
 import { getIdDigit } from '../../../protocols/overlays/prefix/digits.ts'
 import { getPrefixSlot } from '../../../protocols/overlays/prefix/table.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
-import type { Station } from './quest.ts'
+import type { OverlayRequestHop } from './quest.ts'
 
 /** The reason why a Pastry or Tapestry node chose its next hop. */
-export interface Reason {
+export interface PrefixRoutingReason {
   readonly label: string
   /** The origin of the next hop: a routing table row (by number), the leaf set, or the pointers. */
   readonly source?: number | 'leaves' | 'pointers'
 }
 
-export function reasonOf({ id, state, forwarded }: Station, errand: OverlayTask): Reason {
+export function getPrefixRoutingReason(
+  { id, state, forwarded }: OverlayRequestHop,
+  errand: OverlayTask,
+): PrefixRoutingReason {
   const { rules } = state
   const isPastry = rules.overlay === 'pastry'
   if (forwarded === undefined) {

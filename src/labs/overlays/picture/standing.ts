@@ -2,9 +2,9 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 
-export type Standing = 'member' | 'joining' | 'down' | 'absent'
+export type OverlayNodeStatus = 'member' | 'joining' | 'down' | 'absent'
 
-export function standingOf(world: World<unknown>, id: Address): Standing {
+export function getOverlayNodeStatus(world: World<unknown>, id: Address): OverlayNodeStatus {
   const status = world.status(id)
   if (status === undefined) return 'absent'
   if (status !== 'up') return 'down'

@@ -3,15 +3,15 @@ import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { QuorumClientState, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { getQuorumOutcome } from '../../../protocols/quorum/result.ts'
-import type { OutcomeLabel } from '../picture/outcomeLabel.ts'
-import { lastOf, type ShownGet, type ShownPut } from '../picture/shown.ts'
-import { missedBy, whereText } from '../picture/staleness.ts'
-import { answerText, cut, outcomeText } from '../words.ts'
-import type { BoxPlace } from './layout.ts'
-import type { Scene } from './replicaMarks.ts'
+import type { OutcomeBadgeKind } from '../picture/outcomeLabel.ts'
+import { type DisplayedGet, type DisplayedPut, lastOperationOfClient } from '../picture/shown.ts'
+import { findMissedPut, summarizeMissedPut } from '../picture/staleness.ts'
+import { formatGetResult, formatPutStatus, truncateLabel } from '../words.ts'
+import type { ClientBoxBounds } from './layout.ts'
+import type { QuorumScene } from './replicaMarks.ts'
 
 /** A client's box, showing its latest operation. */
-export interface BoxMark extends BoxPlace {
+export interface QuorumClientShape extends ClientBoxBounds {
   readonly name: QuorumNodeName
   /** The name, truncated to fit. */
   readonly shortName: string
@@ -23,7 +23,7 @@ export interface BoxMark extends BoxPlace {
   readonly outcome: string
   readonly tone: 'plain' | 'failed' | 'down'
   /** The outcome badge, shown in runs that have a network partition. */
-  readonly label: OutcomeLabel | undefined
+  readonly label: OutcomeBadgeKind | undefined
   /** The side of the box that faces away from the replicas. */
   readonly outside: 'above' | 'below'
   /** Whether the last step produced the outcome. */
@@ -32,54 +32,55 @@ export interface BoxMark extends BoxPlace {
   readonly selected: boolean
 }
 
-export function boxMark(name: QuorumNodeName, place: BoxPlace, scene: Scene): BoxMark {
+export function layOutQuorumClient(name: QuorumNodeName, box: ClientBoxBounds, scene: QuorumScene): QuorumClientShape {
   const { frame, shown, focus, selected, cast, labelled = false } = scene
   const isDown = frame.status(name) === 'crashed'
-  const asked = lastOf(frame, name, shown.key)
+  const lastOperation = lastOperationOfClient(frame, name, shown.key)
   // In a run with a partition, keep an old result, because it is the latest result on the client's side.
-  const last = asked !== undefined && isOver(asked, scene) && !labelled ? undefined : asked
-  const missed = last === undefined || isPut(last) ? undefined : missedBy(frame, last)
+  const last =
+    lastOperation !== undefined && precedesShownPut(lastOperation, scene) && !labelled ? undefined : lastOperation
+  const missed = last === undefined || isPut(last) ? undefined : findMissedPut(frame, last)
   const isStale = missed !== undefined
   const operation = last && findOperationById(frame.operations, last.id)
   const label = (labelled && operation && getQuorumOutcome(operation)) || undefined
-  const letters = lettersIn(place)
-  const most = last === undefined ? letters : Math.max(LEAST_NAME, Math.floor(letters / 2))
-  const shortName = cut(name, Math.min(letters, most))
-  const whole =
+  const maxChars = maxCharsIn(box)
+  const maxNameChars = last === undefined ? maxChars : Math.max(MIN_NAME_CHARS, Math.floor(maxChars / 2))
+  const shortName = truncateLabel(name, Math.min(maxChars, maxNameChars))
+  const fullOutcome =
     last === undefined || last.status === 'pending'
       ? ''
       : isStale && label === undefined
-        ? `stale ${cut(outcomeWords(last), 8)}`
-        : cut(outcomeWords(last), 14)
-  const outcome = fitted(whole, letters - shortName.length - ARROW)
-  const room = letters - shortName.length - (outcome === '' ? 0 : outcome.length + ARROW)
+        ? `stale ${truncateLabel(formatOutcome(last), 8)}`
+        : truncateLabel(formatOutcome(last), 14)
+  const outcome = fitOrOmit(fullOutcome, maxChars - shortName.length - ARROW_CHARS)
+  const availableChars = maxChars - shortName.length - (outcome === '' ? 0 : outcome.length + ARROW_CHARS)
   return {
-    ...place,
+    ...box,
     name,
     shortName,
-    inset: insetOf(place),
+    inset: insetOf(box),
     title: [
       name,
       isDown ? ', down' : '',
-      last ? `: ${callOf(last)}` : '',
-      whole && ` → ${whole}`,
-      isStale ? `: ${whereText(missed)}` : '',
+      last ? `: ${formatCall(last)}` : '',
+      fullOutcome && ` → ${fullOutcome}`,
+      isStale ? `: ${summarizeMissedPut(missed)}` : '',
     ].join(''),
-    call: last === undefined ? '' : shortest(last, room),
+    call: last === undefined ? '' : fitCall(last, availableChars),
     outcome,
     label,
     outside: cast.top.includes(name) ? 'above' : 'below',
     tone: isDown ? 'down' : isStale || last?.status === 'failed' || last?.status === 'unavailable' ? 'failed' : 'plain',
-    changed: last !== undefined && frame.last?.node === name && hasReturned(frame.last, last.id),
+    changed: last !== undefined && frame.last?.node === name && completesOperation(frame.last, last.id),
     active: focus.nodes.includes(name),
     selected: name === selected,
   }
 }
 
 /** Whether a get returned before the displayed put started, which makes the get irrelevant to that put. */
-function isOver(asked: Asked, { frame, shown }: Scene): boolean {
-  if (isPut(asked) || asked.id === shown.get?.id || shown.put === undefined) return false
-  const returned_us = findOperationById(frame.operations, asked.id)?.returned_us
+function precedesShownPut(lastOperation: ShownOperation, { frame, shown }: QuorumScene): boolean {
+  if (isPut(lastOperation) || lastOperation.id === shown.get?.id || shown.put === undefined) return false
+  const returned_us = findOperationById(frame.operations, lastOperation.id)?.returned_us
   const begun_us = findOperationById(frame.operations, shown.put.id)?.invoked_us ?? 0
   return returned_us !== undefined && returned_us <= begun_us
 }
@@ -87,50 +88,53 @@ function isOver(asked: Asked, { frame, shown }: Scene): boolean {
 /** The normal height of a box, its total horizontal padding, and the width of one character. */
 const BOX_HEIGHT = 42
 const PADDING = 34
-const LETTER = 9.2
+const CHAR_WIDTH = 9.2
 /** The smaller padding and character width for boxes narrower than `below`. */
 const NARROW = { below: 160, padding: 18, letter: 9 } as const
 /** The width of the arrow before the outcome, in characters. */
-const ARROW = 3
+const ARROW_CHARS = 3
 /** An outcome with fewer characters than this is omitted. */
-const LEAST = 2
+const MIN_TEXT_CHARS = 2
 /** Names up to this length are not truncated to make space for the operation. */
-const LEAST_NAME = 10
+const MIN_NAME_CHARS = 10
 
-const scaleOf = ({ height }: BoxPlace) => Math.max(1, height / BOX_HEIGHT)
-const isNarrow = (place: BoxPlace) => place.width < NARROW.below * scaleOf(place)
+const scaleOf = ({ height }: ClientBoxBounds) => Math.max(1, height / BOX_HEIGHT)
+const isNarrow = (box: ClientBoxBounds) => box.width < NARROW.below * scaleOf(box)
 
-const insetOf = (place: BoxPlace): number => (isNarrow(place) ? NARROW.padding : PADDING) / 2
+const insetOf = (box: ClientBoxBounds): number => (isNarrow(box) ? NARROW.padding : PADDING) / 2
 
-function lettersIn(place: BoxPlace): number {
-  const { padding, letter } = isNarrow(place) ? NARROW : { padding: PADDING, letter: LETTER }
-  return Math.floor((place.width - padding) / (letter * scaleOf(place)))
+function maxCharsIn(box: ClientBoxBounds): number {
+  const { padding, letter } = isNarrow(box) ? NARROW : { padding: PADDING, letter: CHAR_WIDTH }
+  return Math.floor((box.width - padding) / (letter * scaleOf(box)))
 }
 
 /** Truncates a text to fit. Returns an empty string if too little would remain. */
-const fitted = (text: string, room: number): string => (room < LEAST ? '' : cut(text, room))
+const fitOrOmit = (text: string, availableChars: number): string =>
+  availableChars < MIN_TEXT_CHARS ? '' : truncateLabel(text, availableChars)
 
-type Asked = ShownPut | ShownGet
+type ShownOperation = DisplayedPut | DisplayedGet
 
-const isPut = (one: Asked): one is ShownPut => 'value' in one
+const isPut = (operation: ShownOperation): operation is DisplayedPut => 'value' in operation
 
-function callOf(one: Asked, longest = Number.POSITIVE_INFINITY): string {
-  const key = cut(one.key, longest)
-  return isPut(one) ? `put(${key}, ${cut(one.value, longest)})` : `get(${key})`
+function formatCall(operation: ShownOperation, longest = Number.POSITIVE_INFINITY): string {
+  const key = truncateLabel(operation.key, longest)
+  return isPut(operation) ? `put(${key}, ${truncateLabel(operation.value, longest)})` : `get(${key})`
 }
 
 /** Returns the longest form of the call that fits: with its key and value, only its name, or nothing. */
-function shortest(one: Asked, room: number): string {
-  const found = [callOf(one), callOf(one, 8), callOf(one, 5)].find((text) => text.length <= room)
-  return found ?? (room < 'put'.length ? '' : isPut(one) ? 'put' : 'get')
+function fitCall(operation: ShownOperation, availableChars: number): string {
+  const found = [formatCall(operation), formatCall(operation, 8), formatCall(operation, 5)].find(
+    (text) => text.length <= availableChars,
+  )
+  return found ?? (availableChars < 'put'.length ? '' : isPut(operation) ? 'put' : 'get')
 }
 
-function outcomeWords(one: Asked): string {
-  return isPut(one) ? outcomeText(one.status) : answerText(one.status, one.copy)
+function formatOutcome(operation: ShownOperation): string {
+  return isPut(operation) ? formatPutStatus(operation.status) : formatGetResult(operation.status, operation.copy)
 }
 
 /** Whether the client's operation returned in this step. */
-function hasReturned({ before, after }: Step<unknown>, id: OperationId): boolean {
+function completesOperation({ before, after }: Step<unknown>, id: OperationId): boolean {
   const last = (state: unknown) => (state as Partial<QuorumClientState> | undefined)?.returned?.at(-1)
   return last(after) === id && last(before) !== id
 }

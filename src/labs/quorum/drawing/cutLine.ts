@@ -1,9 +1,9 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { distance, type Point } from '../../../scene/geometry.ts'
-import type { StageLayout } from './layout.ts'
+import type { QuorumStageLayout } from './layout.ts'
 
 /** A shorter line is treated as accidental. */
-const SHORTEST = 40
+const MIN_LINE_LENGTH = 40
 
 /**
  * Splits the nodes into the two groups on either side of a line, which is extended infinitely. Returns undefined if the
@@ -11,13 +11,13 @@ const SHORTEST = 40
  *
  * @param clients The clients. Those that currently have no box join the first group.
  */
-export function groupsBeside(
+export function splitNodesByLine(
   from: Point,
   to: Point,
-  { positions, boxes }: Pick<StageLayout, 'positions' | 'boxes'>,
+  { positions, boxes }: Pick<QuorumStageLayout, 'positions' | 'boxes'>,
   clients: readonly QuorumNodeName[],
 ): [QuorumNodeName[], QuorumNodeName[]] | undefined {
-  if (distance(from, to) < SHORTEST) return undefined
+  if (distance(from, to) < MIN_LINE_LENGTH) return undefined
   // Orient the line downward, so that the first group is on the left.
   const [top, end] = from.y <= to.y ? [from, to] : [to, from]
   const isLeft = ({ x, y }: Point) => (end.x - top.x) * (y - top.y) - (end.y - top.y) * (x - top.x) >= 0

@@ -1,10 +1,10 @@
 import type { HandoffHint } from '../../../protocols/quorum/messages.ts'
 import { formatReplicaValue } from '../../../protocols/quorum/messages.ts'
-import { cut } from '../words.ts'
-import type { StageLayout } from './layout.ts'
+import { truncateLabel } from '../words.ts'
+import type { QuorumStageLayout } from './layout.ts'
 
 /** The writes that a fallback node stores for hinted handoff, drawn as a ticket with a dashed outline. */
-export interface HintMark {
+export interface HandoffHintShape {
   readonly text: string
   /** The full text of all hints. */
   readonly title: string
@@ -12,23 +12,26 @@ export interface HintMark {
 }
 
 /** The width of one character in a ticket and the ticket's padding, before zoom. */
-const LETTER = 8
+const CHAR_WIDTH = 8
 const PADDING = 22
 /** If replicas are closer together than this, the ticket shows only a symbol. */
-const LEAST = 60
+const MIN_TICKET_SPACING = 60
 
 /** Returns the ticket for a node's hints, or undefined if it has none. */
-export function hintMark(hints: readonly HandoffHint[], { spacing, dense, zoom }: StageLayout): HintMark | undefined {
+export function layOutHandoffHint(
+  hints: readonly HandoffHint[],
+  { spacing, dense, zoom }: QuorumStageLayout,
+): HandoffHintShape | undefined {
   const [first] = hints
   if (first === undefined) return undefined
   const all = hints.map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)
   const more = hints.length > 1 ? ` +${hints.length - 1}` : ''
-  const room = Math.floor((spacing / zoom - PADDING) / LETTER) - more.length
-  const isSmall = dense || spacing < LEAST * zoom
-  const text = isSmall ? '◇' : `${cut(all[0] as string, Math.max(4, room))}${more}`
+  const maxChars = Math.floor((spacing / zoom - PADDING) / CHAR_WIDTH) - more.length
+  const isSmall = dense || spacing < MIN_TICKET_SPACING * zoom
+  const text = isSmall ? '◇' : `${truncateLabel(all[0] as string, Math.max(4, maxChars))}${more}`
   return {
     text,
     title: `stores hints: ${all.join(', ')}`,
-    width: (isSmall ? 18 : text.length * LETTER + PADDING) * zoom,
+    width: (isSmall ? 18 : text.length * CHAR_WIDTH + PADDING) * zoom,
   }
 }

@@ -1,28 +1,28 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
-import { schemeNotes } from '../picture/schemeNotes.ts'
-import { latestVersions, readSet, writeSet } from '../picture/shown.ts'
-import { missedBy } from '../picture/staleness.ts'
-import { type BoxMark, boxMark } from './boxMarks.ts'
-import { capsules, roomsOf } from './capsules.ts'
-import { type CutMark, cutMarks } from './cutMarks.ts'
-import type { StageLayout } from './layout.ts'
-import { type ReplicaMark, replicaMark, type Scene } from './replicaMarks.ts'
-import { type OverlapMark, overlapMarks, type SetMark, setMarks } from './setMarks.ts'
-import { type WayMark, wayMarks } from './ways.ts'
+import { replicationSchemeNotes } from '../picture/schemeNotes.ts'
+import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../picture/shown.ts'
+import { findMissedPut } from '../picture/staleness.ts'
+import { layOutQuorumClient, type QuorumClientShape } from './boxMarks.ts'
+import { layOutQuorumMessages, messageBounds } from './capsules.ts'
+import { layOutPartitionLines, type PartitionLineShape } from './cutMarks.ts'
+import type { QuorumStageLayout } from './layout.ts'
+import { layOutQuorumReplica, type QuorumReplicaShape, type QuorumScene } from './replicaMarks.ts'
+import { layOutQuorumOverlaps, layOutQuorumSets, type QuorumOverlapShape, type QuorumSetShape } from './setMarks.ts'
+import { layOutPastMessages, type PastMessageShape } from './ways.ts'
 
-export interface QuorumMarks {
-  readonly replicas: readonly ReplicaMark[]
-  readonly boxes: readonly BoxMark[]
-  readonly sets: readonly SetMark[]
-  readonly overlaps: readonly OverlapMark[]
-  readonly pastMessages: readonly WayMark[]
+export interface QuorumShapes {
+  readonly replicas: readonly QuorumReplicaShape[]
+  readonly boxes: readonly QuorumClientShape[]
+  readonly sets: readonly QuorumSetShape[]
+  readonly overlaps: readonly QuorumOverlapShape[]
+  readonly pastMessages: readonly PastMessageShape[]
   readonly messages: readonly DrawnMessage[]
-  readonly partitionLines: readonly CutMark[]
-  readonly layout: StageLayout
+  readonly partitionLines: readonly PartitionLineShape[]
+  readonly layout: QuorumStageLayout
 }
 
-export interface Layers {
+export interface QuorumFigureLayers {
   readonly sets: boolean
   readonly ways: boolean
 }
@@ -31,42 +31,42 @@ export interface Layers {
 const BORDER = 4
 
 /** Returns all shapes on the stage for one frame. */
-export function quorumMarks(scene: Scene, layers: Layers): QuorumMarks {
+export function layOutQuorumShapes(scene: QuorumScene, layers: QuorumFigureLayers): QuorumShapes {
   const { frame, shown, cast, layout, read = 'none', scheme = 'quorum' } = scene
-  const inWrite = new Set(writeSet(shown.put))
-  const inRead = new Set(readSet(shown.get))
-  const sets = layers.sets && !layout.dense ? setMarks(shown, inWrite, inRead, layout) : []
+  const inWrite = new Set(writeQuorumOf(shown.put))
+  const inRead = new Set(readQuorumOf(shown.get))
+  const sets = layers.sets && !layout.dense ? layOutQuorumSets(shown, inWrite, inRead, layout) : []
   // Messages and their labels must avoid the quorum labels and the client boxes.
   const taken = [
     ...sets.map(({ labelAt }) => labelAt),
     ...[...layout.boxes.values()].map(({ at, width, height }) => ({ ...at, width, height: height - BORDER })),
   ]
-  const messages = capsules(frame, layout, taken, read)
-  const latest = latestVersions(frame, shown.key)
-  const missed = missedBy(frame, shown.get)
-  const notes = schemeNotes(frame, scheme, cast.replicas, shown.key)
-  const ringsOf = (name: QuorumNodeName): ReplicaMark['rings'] => {
+  const messages = layOutQuorumMessages(frame, layout, taken, read)
+  const latest = latestVersionsOfKey(frame, shown.key)
+  const missed = findMissedPut(frame, shown.get)
+  const notes = replicationSchemeNotes(frame, scheme, cast.replicas, shown.key)
+  const ringsOf = (name: QuorumNodeName): QuorumReplicaShape['rings'] => {
     if (!layers.sets || !layout.dense) return []
     return [...(inWrite.has(name) ? (['write'] as const) : []), ...(inRead.has(name) ? (['read'] as const) : [])]
   }
   const replicas = [...cast.replicas, ...cast.others].map((name) => ({
-    ...replicaMark(name, scene, latest, missed, notes.get(name)),
+    ...layOutQuorumReplica(name, scene, latest, missed, notes.get(name)),
     rings: ringsOf(name),
   }))
   // A replica that responded before it stored the put is in both quorums, but the get did not see the put there.
-  const met = new Set(
+  const effectiveReadQuorum = new Set(
     replicas.flatMap(({ name, readStatus }) => (inRead.has(name) && readStatus !== 'updatedSince' ? [name] : [])),
   )
   return {
     replicas,
-    boxes: [...layout.boxes].map(([name, place]) => boxMark(name, place, scene)),
+    boxes: [...layout.boxes].map(([name, place]) => layOutQuorumClient(name, place, scene)),
     sets,
-    overlaps: overlapMarks(sets, inWrite, met, layout),
+    overlaps: layOutQuorumOverlaps(sets, inWrite, effectiveReadQuorum, layout),
     pastMessages: layers.ways
-      ? wayMarks(frame, shown, layout, read, [...taken, ...roomsOf(messages, layout.zoom)])
+      ? layOutPastMessages(frame, shown, layout, read, [...taken, ...messageBounds(messages, layout.zoom)])
       : [],
     messages,
-    partitionLines: cutMarks(cast.sides, layout),
+    partitionLines: layOutPartitionLines(cast.sides, layout),
     layout,
   }
 }

@@ -6,16 +6,21 @@ import { listVersions, type ReplicaValue, type WriteVersion } from '../../../pro
 import { fitText } from '../../../scene/fitText.ts'
 import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import type { Cast } from '../picture/row.ts'
-import type { SchemeNote } from '../picture/schemeNotes.ts'
-import { type Age, ageOf, formatAge, type Shown } from '../picture/shown.ts'
+import type { QuorumParticipants } from '../picture/row.ts'
+import type { ReplicationSchemeNote } from '../picture/schemeNotes.ts'
+import {
+  type DisplayedOperations,
+  formatReplicaFreshness,
+  type ReplicaFreshness,
+  replicaFreshnessOf,
+} from '../picture/shown.ts'
 import type { MissedPut } from '../picture/staleness.ts'
-import { STANDING_LABELS, type Standing, standingOf } from '../picture/standing.ts'
-import { cut, type ReadPolicy } from '../words.ts'
-import { type HintMark, hintMark } from './hintMarks.ts'
-import type { StageLayout } from './layout.ts'
+import { REPLICA_READ_STATUS_LABELS, type ReplicaReadStatus, replicaReadStatusOf } from '../picture/standing.ts'
+import { type ReadPolicy, truncateLabel } from '../words.ts'
+import { type HandoffHintShape, layOutHandoffHint } from './hintMarks.ts'
+import type { QuorumStageLayout } from './layout.ts'
 
-export interface ReplicaMark {
+export interface QuorumReplicaShape {
   readonly name: QuorumNodeName
   /** The name, truncated to fit. */
   readonly label: string
@@ -26,9 +31,9 @@ export interface ReplicaMark {
   /** The text in the circle: the value, or one line per sibling. */
   readonly lines: readonly string[]
   /** The replica's role and the updates that it has applied. Used only in the leader and unordered schemes. */
-  readonly note: SchemeNote | undefined
+  readonly note: ReplicationSchemeNote | undefined
   /** The writes that the node stores for hinted handoff. */
-  readonly hint: HintMark | undefined
+  readonly hint: HandoffHintShape | undefined
   /** The value before the last step, if that step changed it. */
   readonly before: string | undefined
   /** Whether the last step changed the replica's data. */
@@ -36,12 +41,12 @@ export interface ReplicaMark {
   readonly look: 'value' | 'nil' | 'down' | 'other'
   /** The status label, such as whether the replica has the newest value. */
   readonly word: string
-  readonly age: Age['kind'] | undefined
+  readonly age: ReplicaFreshness['kind'] | undefined
   /** Why the displayed get did not return this replica's value. */
-  readonly readStatus: Standing['kind'] | undefined
+  readonly readStatus: ReplicaReadStatus['kind'] | undefined
   /** Whether the replica had the value that the get should have returned, but no response from it arrived in time. */
   readonly missed: boolean
-  readonly words: StageLayout['statusPosition']
+  readonly words: QuorumStageLayout['statusPosition']
   readonly refuses: boolean
   readonly active: boolean
   readonly selected: boolean
@@ -50,19 +55,19 @@ export interface ReplicaMark {
 }
 
 /** The smallest font size of a value, and the value's maximum width as a multiple of the circle's radius. */
-const SMALLEST = 13
-export const VALUE_WIDTH = 1.8
+const MIN_FONT_SIZE = 13
+export const VALUE_WIDTH_PER_RADIUS = 1.8
 /** The maximum width of a name, as a fraction of the spacing between replicas. */
 const NAME_WIDTH = 0.86
-const NOTE_LETTER = 7.2
+const NOTE_CHAR_WIDTH = 7.2
 
 /** A frame with the derived data that all shapes need. */
-export interface Scene {
+export interface QuorumScene {
   readonly frame: Frame<unknown>
   readonly focus: FrameFocus
-  readonly shown: Shown
-  readonly cast: Cast
-  readonly layout: StageLayout
+  readonly shown: DisplayedOperations
+  readonly cast: QuorumParticipants
+  readonly layout: QuorumStageLayout
   readonly selected: Address | undefined
   /** The read repair policy, which determines the labels of repair messages. */
   readonly read?: ReadPolicy
@@ -72,26 +77,27 @@ export interface Scene {
   readonly labelled?: boolean
 }
 
-export function replicaMark(
+export function layOutQuorumReplica(
   name: QuorumNodeName,
-  { frame, focus, shown, cast, layout, selected, scheme }: Scene,
+  { frame, focus, shown, cast, layout, selected, scheme }: QuorumScene,
   latest: readonly WriteVersion[],
   missed: MissedPut | undefined,
-  note: SchemeNote | undefined,
-): Omit<ReplicaMark, 'rings'> {
+  note: ReplicationSchemeNote | undefined,
+): Omit<QuorumReplicaShape, 'rings'> {
   const { key } = shown
   const state = frame.state(name) as QuorumReplicaState | undefined
   const isOther = !cast.replicas.includes(name)
   const isDown = frame.status(name) === 'crashed'
   const copy = key === undefined ? undefined : state?.copies[key]
-  const standing = isDown || isOther ? undefined : standingOf(frame, shown.get, missed, name, copy)
-  const age = ageOf(copy, latest)
-  const isMissed = standing?.isMissed ?? false
+  const readStatus = isDown || isOther ? undefined : replicaReadStatusOf(frame, shown.get, missed, name, copy)
+  const age = replicaFreshnessOf(copy, latest)
+  const isMissed = readStatus?.isMissed ?? false
   const change = isOther ? undefined : findFocusedChange(focus, name, 'copies')
   const old = key === undefined ? undefined : (change?.before as Record<string, ReplicaValue> | undefined)?.[key]
-  const hint = hintMark(state?.hints ?? [], layout)
-  const fitted = (value: string) => fitText(value, VALUE_WIDTH * layout.radius, SMALLEST * Math.max(1, layout.zoom))
-  const noteLetters = Math.max(6, Math.floor(layout.spacing / (NOTE_LETTER * layout.zoom)))
+  const hint = layOutHandoffHint(state?.hints ?? [], layout)
+  const fitted = (value: string) =>
+    fitText(value, VALUE_WIDTH_PER_RADIUS * layout.radius, MIN_FONT_SIZE * Math.max(1, layout.zoom))
+  const maxNoteChars = Math.max(6, Math.floor(layout.spacing / (NOTE_CHAR_WIDTH * layout.zoom)))
   return {
     name,
     label: fitText(name, NAME_WIDTH * layout.spacing, 16 * Math.max(1, layout.zoom)),
@@ -106,7 +112,7 @@ export function replicaMark(
     value: fitted(formatReplicaValue(copy)),
     lines: linesOf(copy, fitted),
     hint,
-    note: note && !layout.dense && !isDown ? { ...note, text: cut(note.text, noteLetters) } : undefined,
+    note: note && !layout.dense && !isDown ? { ...note, text: truncateLabel(note.text, maxNoteChars) } : undefined,
     before: change && listVersions(copy).length < 2 ? fitted(formatReplicaValue(old)) : undefined,
     changed: change !== undefined,
     look: isDown ? 'down' : isOther ? 'other' : copy === undefined ? 'nil' : 'value',
@@ -116,15 +122,15 @@ export function replicaMark(
         ? hint
           ? 'fallback'
           : 'other keys'
-        : standing
-          ? STANDING_LABELS[standing.kind]
+        : readStatus
+          ? REPLICA_READ_STATUS_LABELS[readStatus.kind]
           : note?.differs
             ? 'differs'
             : scheme === 'everyone'
               ? ''
-              : formatAge(age),
+              : formatReplicaFreshness(age),
     age: age?.kind,
-    readStatus: standing?.kind,
+    readStatus: readStatus?.kind,
     missed: isMissed,
     words: layout.statusPosition,
     refuses: !isDown && (state?.refusing ?? 0) > 0,
@@ -134,13 +140,11 @@ export function replicaMark(
 }
 
 /** More siblings than this do not fit in a circle. */
-const MOST_LINES = 2
+const MAX_LINES = 2
 
 /** Returns one line for each sibling. If there are too many, the last line is a count such as "+2". */
 function linesOf(copy: ReplicaValue | undefined, fitted: (value: string) => string): string[] {
   const values = listVersions(copy).map(({ value }) => fitted(value))
   if (values.length === 0) return ['NIL']
-  return values.length <= MOST_LINES
-    ? values
-    : [...values.slice(0, MOST_LINES - 1), `+${values.length - MOST_LINES + 1}`]
+  return values.length <= MAX_LINES ? values : [...values.slice(0, MAX_LINES - 1), `+${values.length - MAX_LINES + 1}`]
 }

@@ -1,10 +1,10 @@
 import type { Point } from '../../../scene/geometry.ts'
 
 /** A rectangle, given by its center and size. */
-export interface Room extends Point {
+export interface CenteredBox extends Point {
   readonly width: number
   readonly height: number
 }
 
-export const covers = (a: Room, b: Room) =>
+export const centeredBoxesOverlap = (a: CenteredBox, b: CenteredBox) =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2

@@ -1,12 +1,12 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import { readSet, type Shown, type ShownGet, type ShownPut } from '../picture/shown.ts'
-import type { StageLayout } from './layout.ts'
-import type { Room } from './room.ts'
-import { outlineOf, runsOf, type SetOutline } from './setOutlines.ts'
-import { wayBetween } from './wayBetween.ts'
+import { type DisplayedGet, type DisplayedOperations, type DisplayedPut, readQuorumOf } from '../picture/shown.ts'
+import type { QuorumStageLayout } from './layout.ts'
+import type { CenteredBox } from './room.ts'
+import { contiguousMemberRanges, layOutQuorumOutline, type QuorumOutline } from './setOutlines.ts'
+import { quorumMessagePath } from './wayBetween.ts'
 
-export interface SetMark extends SetOutline {
+export interface QuorumSetShape extends QuorumOutline {
   readonly kind: 'write' | 'read'
   /** The number of replicas that have replied or were asked. `needed` is the quorum size, W or R. */
   readonly members: number
@@ -16,11 +16,11 @@ export interface SetMark extends SetOutline {
    * The label is on the outline, away from the messages: at the bottom for the write quorum, and at the top for the
    * read quorum.
    */
-  readonly labelAt: Room
+  readonly labelAt: CenteredBox
 }
 
 /** A range of neighboring replicas that are in both quorums. */
-export interface OverlapMark {
+export interface QuorumOverlapShape {
   readonly left: number
   readonly right: number
   readonly top: number
@@ -28,16 +28,16 @@ export interface OverlapMark {
 }
 
 /** Returns the outlines of the write quorum and the read quorum. A quorum without members is omitted. */
-export function setMarks(
-  { put, get }: Shown,
+export function layOutQuorumSets(
+  { put, get }: DisplayedOperations,
   inWrite: ReadonlySet<QuorumNodeName>,
   inRead: ReadonlySet<QuorumNodeName>,
-  layout: StageLayout,
-): SetMark[] {
+  layout: QuorumStageLayout,
+): QuorumSetShape[] {
   // Fallback nodes can be members too, so the row includes all storage nodes.
   const row = layout.row.map((name) => layout.positions.get(name) as Point)
-  const outline = (kind: SetMark['kind'], members: ReadonlySet<QuorumNodeName>) =>
-    outlineOf(kind, row, (i) => members.has(layout.row[i] as QuorumNodeName), layout)
+  const outline = (kind: QuorumSetShape['kind'], members: ReadonlySet<QuorumNodeName>) =>
+    layOutQuorumOutline(kind, row, (i) => members.has(layout.row[i] as QuorumNodeName), layout)
   const write = outline('write', inWrite)
   const read = outline('read', inRead)
   return [
@@ -48,7 +48,7 @@ export function setMarks(
             kind: 'write' as const,
             members: memberCount(put),
             needed: put.need,
-            ...labelled(write, labelOf(write, 'Write quorum', 'W', put, layout), 'left', layout),
+            ...positionLabel(write, labelOf(write, 'Write quorum', 'W', put, layout), 'left', layout),
           },
         ]
       : []),
@@ -59,15 +59,15 @@ export function setMarks(
             kind: 'read' as const,
             members: memberCount(get),
             needed: get.need,
-            ...labelled(read, labelOf(read, 'Read quorum', 'R', get, layout), 'right', layout),
+            ...positionLabel(read, labelOf(read, 'Read quorum', 'R', get, layout), 'right', layout),
           },
         ]
       : []),
   ]
 }
 
-const memberCount = (operation: ShownPut | ShownGet): number =>
-  'acks' in operation ? operation.acks.length : readSet(operation).length
+const memberCount = (operation: DisplayedPut | DisplayedGet): number =>
+  'acks' in operation ? operation.acks.length : readQuorumOf(operation).length
 
 /** The distance from the corner of an outline to its label. */
 const INSET = 26
@@ -75,47 +75,47 @@ const INSET = 26
  * The width of one character of a label, and the length of outline that must stay visible beside the label, before
  * zoom.
  */
-const LETTER = 8
-const BESIDE = 44
+const CHAR_WIDTH = 8
+const LABEL_MARGIN = 44
 /** The height of a label, its horizontal padding, and half the width of an arrow. */
-const LINE = 14
+const LABEL_HEIGHT = 14
 const GAP = 6
 const ARROW = 4
 /** The distance that a label may extend beyond the corner of a narrow outline. */
-const OVER = 12
+const MAX_OVERHANG = 12
 
 /**
  * Positions a label at one end of its outline. On a short stage, messages come close to the outline, so the label moves
  * to avoid the paths between clients and replicas.
  */
-function labelled(
-  { left, right, top, bottom }: SetOutline,
+function positionLabel(
+  { left, right, top, bottom }: QuorumOutline,
   label: string,
   end: 'left' | 'right',
-  layout: StageLayout,
-): Pick<SetMark, 'label' | 'labelAt'> {
+  layout: QuorumStageLayout,
+): Pick<QuorumSetShape, 'label' | 'labelAt'> {
   const { zoom } = layout
-  const [width, height] = [(label.length * LETTER + GAP) * zoom, LINE * zoom]
+  const [width, height] = [(label.length * CHAR_WIDTH + GAP) * zoom, LABEL_HEIGHT * zoom]
   const [y, edge, inwards] = end === 'left' ? [bottom, left, 1] : [top, right, -1]
-  const usual = edge + inwards * Math.min((right - left) / 2, INSET * zoom + width / 2)
-  const count = layout.low ? Math.ceil(Math.max(0, right - left - width + 2 * OVER * zoom)) : 0
-  const others = Array.from({ length: count }, (_, i) => edge + inwards * (width / 2 - OVER * zoom + i))
-  const passing = passingAt(y, height, layout)
+  const defaultX = edge + inwards * Math.min((right - left) / 2, INSET * zoom + width / 2)
+  const count = layout.low ? Math.ceil(Math.max(0, right - left - width + 2 * MAX_OVERHANG * zoom)) : 0
+  const others = Array.from({ length: count }, (_, i) => edge + inwards * (width / 2 - MAX_OVERHANG * zoom + i))
+  const passing = pathCrossingsAt(y, height, layout)
   const covered = (x: number) =>
-    Math.max(0, ...passing.map((way) => (width + way.width) / 2 + ARROW * zoom - Math.abs(way.x - x)))
+    Math.max(0, ...passing.map((path) => (width + path.width) / 2 + ARROW * zoom - Math.abs(path.x - x)))
   const x = others
-    .sort((a, b) => Math.abs(a - usual) - Math.abs(b - usual))
-    .reduce((best, one) => (covered(one) < covered(best) ? one : best), usual)
+    .sort((a, b) => Math.abs(a - defaultX) - Math.abs(b - defaultX))
+    .reduce((best, one) => (covered(one) < covered(best) ? one : best), defaultX)
   return { label, labelAt: { x, y, width, height } }
 }
 
 /** Returns the horizontal ranges in which the paths between clients and replicas cross a line of text at `y`. */
-function passingAt(y: number, height: number, layout: StageLayout): { x: number; width: number }[] {
+function pathCrossingsAt(y: number, height: number, layout: QuorumStageLayout): { x: number; width: number }[] {
   return [...layout.boxes.keys()].flatMap((client) =>
     layout.row.flatMap((replica) => {
-      const way = wayBetween(client, replica, layout)
-      if (way === undefined) return []
-      const { from, to } = way
+      const path = quorumMessagePath(client, replica, layout)
+      if (path === undefined) return []
+      const { from, to } = path
       const [high, low] = [Math.min(from.y, to.y), Math.max(from.y, to.y)]
       if (y + height / 2 < high || y - height / 2 > low) return []
       const xAt = (at: number) =>
@@ -131,34 +131,35 @@ function passingAt(y: number, height: number, layout: StageLayout): { x: number;
  * progress.
  */
 function labelOf(
-  { left, right }: SetOutline,
-  words: string,
+  { left, right }: QuorumOutline,
+  name: string,
   letter: string,
-  operation: ShownPut | ShownGet,
-  { zoom, low }: StageLayout,
+  operation: DisplayedPut | DisplayedGet,
+  { zoom, low }: QuorumStageLayout,
 ): string {
   const { need } = operation
   const have = memberCount(operation)
   if (have < need) return `${have} of ${letter} = ${need}`
-  const whole = `${words}, ${letter} = ${need}`
-  const fits = !low && (whole.length * LETTER + BESIDE) * zoom <= right - left
-  return fits ? whole : `${letter} = ${need}`
+  const fullLabel = `${name}, ${letter} = ${need}`
+  const fits = !low && (fullLabel.length * CHAR_WIDTH + LABEL_MARGIN) * zoom <= right - left
+  return fits ? fullLabel : `${letter} = ${need}`
 }
 
 /** Returns the shaded areas: the replicas of the write quorum at which the get has seen the put or may still see it. */
-export function overlapMarks(
-  sets: readonly SetMark[],
+export function layOutQuorumOverlaps(
+  sets: readonly QuorumSetShape[],
   inWrite: ReadonlySet<QuorumNodeName>,
-  met: ReadonlySet<QuorumNodeName>,
-  layout: StageLayout,
-): OverlapMark[] {
+  effectiveReadQuorum: ReadonlySet<QuorumNodeName>,
+  layout: QuorumStageLayout,
+): QuorumOverlapShape[] {
   const write = sets.find(({ kind }) => kind === 'write')
   const read = sets.find(({ kind }) => kind === 'read')
   if (write === undefined || read === undefined) return []
   const { row } = layout
-  const isInBoth = (i: number) => inWrite.has(row[i] as QuorumNodeName) && met.has(row[i] as QuorumNodeName)
+  const isInBoth = (i: number) =>
+    inWrite.has(row[i] as QuorumNodeName) && effectiveReadQuorum.has(row[i] as QuorumNodeName)
   const half = layout.spacing * 0.43
-  return runsOf(row.length, isInBoth).map(([from, to]) => ({
+  return contiguousMemberRanges(row.length, isInBoth).map(([from, to]) => ({
     left: (layout.positions.get(row[from] as QuorumNodeName) as Point).x - half,
     right: (layout.positions.get(row[to] as QuorumNodeName) as Point).x + half,
     top: read.top,

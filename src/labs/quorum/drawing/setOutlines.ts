@@ -1,9 +1,9 @@
 import { formatSvgPoint, type Point } from '../../../scene/geometry.ts'
-import type { StageLayout } from './layout.ts'
-import { reachOf } from './setReach.ts'
+import type { QuorumStageLayout } from './layout.ts'
+import { quorumOutlinePadding } from './setReach.ts'
 
 /** The outline around a quorum of replicas in a row. */
-export interface SetOutline {
+export interface QuorumOutline {
   readonly path: string
   /** The outer edges of the outline. */
   readonly left: number
@@ -20,20 +20,20 @@ const CORNER = 18
  * Returns an outline around the members of a quorum, or undefined if it has none. The outline bypasses non-members with
  * a narrow band: above them for the write quorum, and below them for the read quorum.
  */
-export function outlineOf(
+export function layOutQuorumOutline(
   kind: 'write' | 'read',
   row: readonly Point[],
   isMember: (index: number) => boolean,
-  { radius, spacing, below: name, zoom, low }: Pick<StageLayout, 'radius' | 'spacing' | 'below' | 'zoom' | 'low'>,
-): SetOutline | undefined {
-  const runs = runsOf(row.length, isMember)
+  { radius, spacing, below: name, zoom, low }: Pick<QuorumStageLayout, 'radius' | 'spacing' | 'below' | 'zoom' | 'low'>,
+): QuorumOutline | undefined {
+  const ranges = contiguousMemberRanges(row.length, isMember)
   const first = row[0]
-  if (first === undefined || runs.length === 0) return undefined
-  const { above, below, side } = reachOf(low)[kind]
+  if (first === undefined || ranges.length === 0) return undefined
+  const { above, below, side } = quorumOutlinePadding(low)[kind]
   const half = spacing * side
   const top = first.y - radius - above * zoom
   const bottom = first.y + radius + name + below * zoom
-  const spans = runs.map(([from, to]) => ({
+  const spans = ranges.map(([from, to]) => ({
     left: (row[from] as Point).x - half,
     right: (row[to] as Point).x + half,
   }))
@@ -51,35 +51,35 @@ export function outlineOf(
       ...(i === spans.length - 1 ? [] : [{ x: from, y: corridor }]),
     ])
   const points = [{ x: left, y: straight }, { x: right, y: straight }, ...edge]
-  return { path: rounded(points, corner), left, right, top, bottom }
+  return { path: roundedPolygonPath(points, corner), left, right, top, bottom }
 }
 
 /** Returns the first and last index of each range of neighboring members. */
-export function runsOf(count: number, isMember: (index: number) => boolean): [number, number][] {
-  const runs: [number, number][] = []
+export function contiguousMemberRanges(count: number, isMember: (index: number) => boolean): [number, number][] {
+  const ranges: [number, number][] = []
   for (let i = 0; i < count; i++) {
     if (!isMember(i)) continue
-    const last = runs.at(-1)
+    const last = ranges.at(-1)
     if (last !== undefined && last[1] === i - 1) last[1] = i
-    else runs.push([i, i])
+    else ranges.push([i, i])
   }
-  return runs
+  return ranges
 }
 
 /** Returns a closed SVG path through the points, with corners rounded as far as space allows. */
-function rounded(points: readonly Point[], radius: number): string {
+function roundedPolygonPath(points: readonly Point[], radius: number): string {
   const parts = points.map((point, i) => {
     const before = points[(i - 1 + points.length) % points.length] as Point
     const after = points[(i + 1) % points.length] as Point
-    const start = towards(point, before, radius)
-    return `${i === 0 ? 'M' : 'L'}${formatSvgPoint(start)}Q${formatSvgPoint(point)} ${formatSvgPoint(towards(point, after, radius))}`
+    const start = pointToward(point, before, radius)
+    return `${i === 0 ? 'M' : 'L'}${formatSvgPoint(start)}Q${formatSvgPoint(point)} ${formatSvgPoint(pointToward(point, after, radius))}`
   })
   return `${parts.join('')}Z`
 }
 
 /** Returns the point `by` pixels from `from` toward `to`, but no further than the midpoint. */
-function towards(from: Point, to: Point, by: number): Point {
-  const whole = Math.hypot(to.x - from.x, to.y - from.y)
-  const share = whole === 0 ? 0 : Math.min(0.5, by / whole)
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }
+function pointToward(from: Point, to: Point, by: number): Point {
+  const distance = Math.hypot(to.x - from.x, to.y - from.y)
+  const fraction = distance === 0 ? 0 : Math.min(0.5, by / distance)
+  return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction }
 }

@@ -1,12 +1,16 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { type BezierCurve, lerp, type Point, pointBeforeEnd } from '../../../scene/geometry.ts'
-import type { BoxPlace, StageLayout } from './layout.ts'
+import type { ClientBoxBounds, QuorumStageLayout } from './layout.ts'
 
 /**
  * Returns the path of a message from its sender to its receiver: between a client and a replica, or between two
  * replicas.
  */
-export function wayBetween(from: QuorumNodeName, to: QuorumNodeName, layout: StageLayout): BezierCurve | undefined {
+export function quorumMessagePath(
+  from: QuorumNodeName,
+  to: QuorumNodeName,
+  layout: QuorumStageLayout,
+): BezierCurve | undefined {
   const { positions, boxes } = layout
   const [start, end] = [positions.get(from), positions.get(to)]
   if (start !== undefined && end !== undefined) return arcBetween(start, end, layout)
@@ -14,9 +18,9 @@ export function wayBetween(from: QuorumNodeName, to: QuorumNodeName, layout: Sta
   const box = boxes.get(fromClient ? from : to)
   const replica = positions.get(fromClient ? to : from)
   if (box === undefined || replica === undefined) return undefined
-  const door = doorOf(box, replica)
-  const shore = shoreOf(replica, door, layout)
-  const [first, last] = fromClient ? [door, shore] : [shore, door]
+  const clientPoint = clientAnchor(box, replica)
+  const replicaPoint = replicaAnchor(replica, clientPoint, layout)
+  const [first, last] = fromClient ? [clientPoint, replicaPoint] : [replicaPoint, clientPoint]
   return { from: first, control: lerp(first, last, 0.5), to: last }
 }
 
@@ -29,14 +33,14 @@ const CAPSULE = 17
 /**
  * Returns an arc over the replicas in between. The right-to-left arc is flatter, so that both directions stay visible.
  */
-function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }: StageLayout): BezierCurve {
-  const [right, apart] = [to.x >= from.x, Math.abs(to.x - from.x)]
+function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }: QuorumStageLayout): BezierCurve {
+  const [right, distanceX] = [to.x >= from.x, Math.abs(to.x - from.x)]
   const lean = 0.6 * radius * (right ? 1 : -1)
   const top = 0.86 * radius
-  const between = Math.max(0, apart / spacing - 1)
+  const between = Math.max(0, distanceX / spacing - 1)
   // Keep the arc and its capsule below the client boxes.
-  const most = Math.max(4, 2 * (clientGap - CAPSULE * zoom))
-  const rise = Math.min(most, (RISE.least + RISE.each * between + (right ? 24 : 0)) * zoom)
+  const maxOffset = Math.max(4, 2 * (clientGap - CAPSULE * zoom))
+  const rise = Math.min(maxOffset, (RISE.least + RISE.each * between + (right ? 24 : 0)) * zoom)
   return {
     from: { x: from.x + lean, y: from.y - top },
     control: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 - radius - rise },
@@ -45,19 +49,19 @@ function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }
 }
 
 /** Returns the point at which a path meets a replica. A path from below ends under the replica's name. */
-function shoreOf(replica: Point, door: Point, { radius, below, zoom }: StageLayout): Point {
-  if (door.y < replica.y) return pointBeforeEnd(door, replica, radius + 4 * zoom)
+function replicaAnchor(replica: Point, clientPoint: Point, { radius, below, zoom }: QuorumStageLayout): Point {
+  if (clientPoint.y < replica.y) return pointBeforeEnd(clientPoint, replica, radius + 4 * zoom)
   const under = { x: replica.x, y: replica.y + radius + below }
-  return pointBeforeEnd(door, under, 2 * zoom)
+  return pointBeforeEnd(clientPoint, under, 2 * zoom)
 }
 
 /**
  * Returns the point at which a path leaves a client's box: on the edge that faces the replicas, shifted toward the
  * target.
  */
-function doorOf({ at, width, height }: BoxPlace, towards: Point): Point {
+function clientAnchor({ at, width, height }: ClientBoxBounds, towards: Point): Point {
   const side = Math.sign(towards.y - at.y) || 1
-  const most = width / 2 - 18
-  const x = at.x + Math.max(-most, Math.min(most, (towards.x - at.x) * 0.42))
+  const maxOffset = width / 2 - 18
+  const x = at.x + Math.max(-maxOffset, Math.min(maxOffset, (towards.x - at.x) * 0.42))
   return { x, y: at.y + (side * height) / 2 }
 }

@@ -4,16 +4,16 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { type BezierCurve, type Point, pointOnCurve } from '../../../scene/geometry.ts'
-import { messagesOf } from '../picture/operationMessages.ts'
-import type { Shown } from '../picture/shown.ts'
-import { type ReadPolicy, shortLabel } from '../words.ts'
-import type { StageLayout } from './layout.ts'
-import { covers, type Room } from './room.ts'
-import { outermost } from './setReach.ts'
-import { wayBetween } from './wayBetween.ts'
+import { messagesOfQuorumOperation } from '../picture/operationMessages.ts'
+import type { DisplayedOperations } from '../picture/shown.ts'
+import { type ReadPolicy, shortQuorumMessageLabel } from '../words.ts'
+import type { QuorumStageLayout } from './layout.ts'
+import { type CenteredBox, centeredBoxesOverlap } from './room.ts'
+import { maxOutlinePadding } from './setReach.ts'
+import { quorumMessagePath } from './wayBetween.ts'
 
 /** The arrow of a message that has arrived or was lost. */
-export interface WayMark {
+export interface PastMessageShape {
   readonly name: string
   /** The id of the message. */
   readonly message: MessageId
@@ -32,100 +32,111 @@ export interface WayMark {
   readonly repairs?: true
 }
 
-const REPLY_SIGNS = { acked: '✓', refused: '✕' } as const
+const REPLY_SYMBOLS = { acked: '✓', refused: '✕' } as const
 
 /** The positions of the labels and of the end of a lost message, as fractions of the path. */
 const ACK_AT = 0.5
 const ANSWER_AT = 0.55
 const LOST_AFTER = 0.4
 /** The distance from a quorum outline, which may carry a label, to the center of a label on an arrow. */
-const WORDS = 10
+const LABEL_CLEARANCE = 10
 /** Arrows that are closer together or shorter than these limits show only a symbol instead of text. */
-const WORDY = 96
-const ROOM = 50
+const MIN_SPACING_FOR_LABELS = 96
+const MIN_LENGTH_FOR_LABELS = 50
 
 /** Returns the arrows for the past messages of the displayed put and get. */
-export function wayMarks(
+export function layOutPastMessages(
   frame: Frame<unknown>,
-  { put, get }: Shown,
-  layout: StageLayout,
+  { put, get }: DisplayedOperations,
+  layout: QuorumStageLayout,
   read: ReadPolicy,
-  taken: readonly Room[],
-): WayMark[] {
-  const isWordy = layout.spacing >= WORDY * layout.zoom && layout.clientGap >= ROOM * layout.zoom
-  const records = [put, get].flatMap((one) => (one === undefined ? [] : messagesOf(frame, one.id)))
+  taken: readonly CenteredBox[],
+): PastMessageShape[] {
+  const showsText =
+    layout.spacing >= MIN_SPACING_FOR_LABELS * layout.zoom && layout.clientGap >= MIN_LENGTH_FOR_LABELS * layout.zoom
+  const records = [put, get].flatMap((one) => (one === undefined ? [] : messagesOfQuorumOperation(frame, one.id)))
   const replies = repliesTo(records, frame)
   // A client's put and get use the same paths, which have space for the labels of only one operation.
   const isOver = put !== undefined && put.status !== 'pending' && put.client === get?.client
   const hidden = isOver && put.id < get.id ? put.id : undefined
   // A message in flight draws its own line, so skip its path.
-  const busy = new Set(frame.inFlight.map(endsOf))
-  const marks = new Map<string, WayMark>()
+  const busy = new Set(frame.inFlight.map(undirectedLinkKey))
+  const shapes = new Map<string, PastMessageShape>()
   for (const record of records) {
     const name = `${record.from} ${record.to} ${(record.message as QuorumMessage).kind}`
-    const curve = wayBetween(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
-    if (curve === undefined || marks.has(name) || busy.has(endsOf(record)) || !isAsked(record, layout)) continue
+    const curve = quorumMessagePath(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
+    if (
+      curve === undefined ||
+      shapes.has(name) ||
+      busy.has(undirectedLinkKey(record)) ||
+      !isClientMessage(record, layout)
+    )
+      continue
     // Hide a message that was sent before the partition, because it would appear to cross the partition.
-    if (record.lost !== 'partition' && cutOn(curve, layout) !== undefined) continue
-    const mark = isLost(record, frame)
-      ? lostMark(record, curve, layout, isWordy)
+    if (record.lost !== 'partition' && partitionCrossingX(curve, layout) !== undefined) continue
+    const shape = isLost(record, frame)
+      ? lostMessageShape(record, curve, layout, showsText)
       : hasArrived(record, frame) && !layout.dense
-        ? arrivedMark(record, curve, layout, isWordy, replies.get(replyName(record, record.to)), read)
+        ? deliveredMessageShape(record, curve, layout, showsText, replies.get(replyKey(record, record.to)), read)
         : undefined
-    if (mark === undefined) continue
+    if (shape === undefined) continue
     const isPast = hidden !== undefined && (record.message as QuorumMessage).operation === hidden
-    marks.set(name, { name, message: record.id, curve, ...mark, ...(isPast ? { label: '' } : {}) })
+    shapes.set(name, { name, message: record.id, curve, ...shape, ...(isPast ? { label: '' } : {}) })
   }
   // If a get repaired a replica, the repair's label replaces the label of that replica's response.
-  for (const { name, repairs } of marks.values()) {
-    const answer = repairs && marks.get(`${name.split(' ').slice(0, 2).reverse().join(' ')} answer`)
-    if (answer) marks.set(answer.name, { ...answer, label: '' })
+  for (const { name, repairs } of shapes.values()) {
+    const answer = repairs && shapes.get(`${name.split(' ').slice(0, 2).reverse().join(' ')} answer`)
+    if (answer) shapes.set(answer.name, { ...answer, label: '' })
   }
-  thinOut(marks, layout, taken)
+  removeOverlappingLabels(shapes, layout, taken)
   // Hide the labels while messages between replicas are in flight, because their arcs cross the labels.
-  const isQuiet = frame.inFlight.some((record) => !isAsked(record, layout))
-  return [...marks.values()].map((mark) => (isQuiet ? { ...mark, label: '' } : mark))
+  const isQuiet = frame.inFlight.some((record) => !isClientMessage(record, layout))
+  return [...shapes.values()].map((shape) => (isQuiet ? { ...shape, label: '' } : shape))
 }
 
 /** The width of one character and the height of a label, before zoom. */
-const LETTER = 7.6
-const LINE = 17
+const CHAR_WIDTH = 7.6
+const LINE_HEIGHT = 17
 
 /**
  * Removes overlapping labels, keeping the label of the later message. An ack's label is first shortened to its symbol.
  * Labels also avoid the `taken` areas.
  */
-function thinOut(marks: Map<string, WayMark>, layout: StageLayout, taken: readonly Room[]): void {
-  const kept: WayMark[] = []
-  const roomOf = ({ label, labelAt }: WayMark): Room => ({
+function removeOverlappingLabels(
+  shapes: Map<string, PastMessageShape>,
+  layout: QuorumStageLayout,
+  taken: readonly CenteredBox[],
+): void {
+  const kept: PastMessageShape[] = []
+  const boundsOf = ({ label, labelAt }: PastMessageShape): CenteredBox => ({
     ...labelAt,
-    width: LETTER * label.length * layout.zoom,
-    height: LINE * layout.zoom,
+    width: CHAR_WIDTH * label.length * layout.zoom,
+    height: LINE_HEIGHT * layout.zoom,
   })
-  const isCrowded = (mark: WayMark) =>
-    taken.some((room) => covers(room, roomOf(mark))) ||
+  const isCrowded = (shape: PastMessageShape) =>
+    taken.some((bounds) => centeredBoxesOverlap(bounds, boundsOf(shape))) ||
     kept.some(
       ({ labelAt, label }) =>
-        Math.abs(labelAt.y - mark.labelAt.y) < LINE * layout.zoom &&
-        Math.abs(labelAt.x - mark.labelAt.x) <
-          (LETTER * (label.length + mark.label.length) * layout.zoom) / 2 + 3 * LETTER,
+        Math.abs(labelAt.y - shape.labelAt.y) < LINE_HEIGHT * layout.zoom &&
+        Math.abs(labelAt.x - shape.labelAt.x) <
+          (CHAR_WIDTH * (label.length + shape.label.length) * layout.zoom) / 2 + 3 * CHAR_WIDTH,
     )
-  for (const mark of [...marks.values()].reverse()) {
-    if (mark.label === '') continue
-    const shorter = [mark.label, ...(mark.reply ? [REPLY_SIGNS[mark.reply]] : []), '']
-    const label = shorter.find((text) => text === '' || !isCrowded({ ...mark, label: text })) as string
-    const thinned = { ...mark, label }
-    if (label !== mark.label) marks.set(mark.name, thinned)
+  for (const shape of [...shapes.values()].reverse()) {
+    if (shape.label === '') continue
+    const shorter = [shape.label, ...(shape.reply ? [REPLY_SYMBOLS[shape.reply]] : []), '']
+    const label = shorter.find((text) => text === '' || !isCrowded({ ...shape, label: text })) as string
+    const thinned = { ...shape, label }
+    if (label !== shape.label) shapes.set(shape.name, thinned)
     if (label !== '') kept.push(thinned)
   }
 }
 
 /** Whether a message is between a client and a replica. */
-export const isAsked = ({ from, to }: MessageRecord, { boxes }: StageLayout): boolean =>
+export const isClientMessage = ({ from, to }: MessageRecord, { boxes }: QuorumStageLayout): boolean =>
   boxes.has(from as QuorumNodeName) || boxes.has(to as QuorumNodeName)
 
 /** Returns a key for the two ends of a message that is the same in both directions. */
-export const endsOf = ({ from, to }: MessageRecord): string => [from, to].map(String).sort().join(' ')
+export const undirectedLinkKey = ({ from, to }: MessageRecord): string => [from, to].map(String).sort().join(' ')
 
 /** Returns each replica's ack or refusal, if the client has received it. */
 function repliesTo(records: readonly MessageRecord[], frame: Frame<unknown>): Map<string, 'acked' | 'refused'> {
@@ -133,84 +144,94 @@ function repliesTo(records: readonly MessageRecord[], frame: Frame<unknown>): Ma
     records.flatMap((record) => {
       const { kind } = record.message as QuorumMessage
       const isReply = (kind === 'ack' || kind === 'refused') && hasArrived(record, frame)
-      return isReply ? [[replyName(record, record.from), kind === 'ack' ? 'acked' : kind] as const] : []
+      return isReply ? [[replyKey(record, record.from), kind === 'ack' ? 'acked' : kind] as const] : []
     }),
   )
 }
 
 /** Returns the key for a replica's reply to an operation. */
-const replyName = ({ message }: MessageRecord, replica: Address) => `${(message as QuorumMessage).operation} ${replica}`
+const replyKey = ({ message }: MessageRecord, replica: Address) => `${(message as QuorumMessage).operation} ${replica}`
 
-type Mark = Omit<WayMark, 'name' | 'message' | 'curve'>
+type ShapeDetails = Omit<PastMessageShape, 'name' | 'message' | 'curve'>
 
 /** Returns the x coordinate at which a path crosses a line of the current partition, if any. */
-export const cutOn = ({ from, to }: BezierCurve, { partitionXs }: StageLayout): number | undefined =>
+export const partitionCrossingX = ({ from, to }: BezierCurve, { partitionXs }: QuorumStageLayout): number | undefined =>
   partitionXs.find((at) => Math.sign(at - from.x) === -Math.sign(at - to.x))
 
-function lostMark(record: MessageRecord, curve: BezierCurve, layout: StageLayout, isWordy: boolean): Mark {
+function lostMessageShape(
+  record: MessageRecord,
+  curve: BezierCurve,
+  layout: QuorumStageLayout,
+  showsText: boolean,
+): ShapeDetails {
   const { x } = curve.to
-  const cut = cutOn(curve, layout)
+  const crossingX = partitionCrossingX(curve, layout)
   // The zigzag line already explains the loss, so no label is needed.
-  if (cut !== undefined && record.lost === 'partition')
+  if (crossingX !== undefined && record.lost === 'partition')
     return {
       tone: 'lost',
       label: '',
-      labelAt: pointOnCurve(curve, (cut - curve.from.x) / (x - curve.from.x)),
+      labelAt: pointOnCurve(curve, (crossingX - curve.from.x) / (x - curve.from.x)),
       labelTone: 'lost',
     }
   const message = record.message as QuorumMessage
-  const words = message.kind === 'request' ? 'request' : shortLabel(message)
-  const label = isWordy ? `${words} lost` : ''
-  const labelAt = clearOfOutline(curve, LOST_AFTER, replicaOf(record, layout), layout)
+  const text = message.kind === 'request' ? 'request' : shortQuorumMessageLabel(message)
+  const label = showsText ? `${text} lost` : ''
+  const labelAt = clearOfOutline(curve, LOST_AFTER, replicaEndOfMessage(record, layout), layout)
   return { tone: 'lost', label, labelAt, labelTone: 'lost' }
 }
 
 /** Returns the point on the path at the fraction that `fractionClearOfOutlines` computes. */
-function clearOfOutline(curve: BezierCurve, part: number, replica: QuorumNodeName, layout: StageLayout): Point {
-  return pointOnCurve(curve, clearPart(curve, part, replica, layout))
+function clearOfOutline(
+  curve: BezierCurve,
+  fraction: number,
+  replica: QuorumNodeName,
+  layout: QuorumStageLayout,
+): Point {
+  return pointOnCurve(curve, fractionClearOfOutlines(curve, fraction, replica, layout))
 }
 
 /**
  * Adjusts a position on a path between a client and a replica. The position moves toward the client until an item there
  * is clear of the quorum outlines. `half` is half the item's height.
  */
-export function clearPart(
+export function fractionClearOfOutlines(
   { from, to }: BezierCurve,
-  part: number,
+  fraction: number,
   replica: QuorumNodeName,
-  { positions, radius, below, zoom, low }: StageLayout,
-  half: number = WORDS,
+  { positions, radius, below, zoom, low }: QuorumStageLayout,
+  half: number = LABEL_CLEARANCE,
 ): number {
   const { y } = positions.get(replica) as Point
-  const outline = outermost(low)
+  const outline = maxOutlinePadding(low)
   const isBelow = Math.max(from.y, to.y) > y + radius
   const edge = isBelow ? y + radius + below + (outline.below + half) * zoom : y - radius - (outline.above + half) * zoom
   const limit = (edge - from.y) / (to.y - from.y || 1)
   const isFromReplica = isBelow === from.y < to.y
-  return isFromReplica ? Math.min(0.9, Math.max(part, limit)) : Math.max(0.1, Math.min(part, limit))
+  return isFromReplica ? Math.min(0.9, Math.max(fraction, limit)) : Math.max(0.1, Math.min(fraction, limit))
 }
 
-export const replicaOf = ({ from, to }: MessageRecord, { positions }: StageLayout) =>
+export const replicaEndOfMessage = ({ from, to }: MessageRecord, { positions }: QuorumStageLayout) =>
   (positions.has(to as QuorumNodeName) ? to : from) as QuorumNodeName
 
 /**
  * Returns the arrow for a write with its outcome, a request, or a response with its value. Other messages, such as
  * acks, get no arrow of their own.
  */
-function arrivedMark(
+function deliveredMessageShape(
   record: MessageRecord,
   curve: BezierCurve,
-  layout: StageLayout,
-  isWordy: boolean,
+  layout: QuorumStageLayout,
+  showsText: boolean,
   reply: 'acked' | 'refused' | undefined,
   read: ReadPolicy,
-): Mark | undefined {
+): ShapeDetails | undefined {
   const message = record.message as QuorumMessage
   if (message.kind === 'write' || message.kind === 'repair') {
     const isRepair = message.kind === 'repair'
     const done = !isRepair ? 'acked' : read === 'writeBack' ? 'written back' : 'repaired'
-    const word = isWordy ? ` ${reply === 'acked' ? done : 'refused'}` : ''
-    const label = reply === undefined ? '' : `${REPLY_SIGNS[reply]}${word}`
+    const word = showsText ? ` ${reply === 'acked' ? done : 'refused'}` : ''
+    const label = reply === undefined ? '' : `${REPLY_SYMBOLS[reply]}${word}`
     const labelTone = reply === 'refused' ? 'refused' : 'plain'
     return {
       tone: 'plain',
@@ -225,7 +246,7 @@ function arrivedMark(
     return { tone: 'plain', label: '', labelAt: pointOnCurve(curve, ACK_AT), labelTone: 'plain' }
   if (message.kind !== 'answer' && message.kind !== 'reply') return undefined
   const labelAt = clearOfOutline(curve, ANSWER_AT, record.from as QuorumNodeName, layout)
-  return { tone: 'plain', label: shortLabel(message), labelAt, labelTone: 'plain' }
+  return { tone: 'plain', label: shortQuorumMessageLabel(message), labelAt, labelTone: 'plain' }
 }
 
 const hasArrived = ({ endStep, lost }: MessageRecord, { cursor }: Frame<unknown>) =>

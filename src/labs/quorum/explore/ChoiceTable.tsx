@@ -1,29 +1,35 @@
-import { type GridCell, MAX_WIDE_COLUMNS, SizesGrid } from '../SizesGrid.tsx'
+import { MAX_WIDE_COLUMNS, type QuorumSizesCell, QuorumSizesGrid } from '../SizesGrid.tsx'
 import styles from './ChoiceTable.module.css'
-import type { Choice } from './choice.ts'
-import { figureOf } from './figures.ts'
+import type { QuorumExploreSettings } from './choice.ts'
+import { quorumMetricById } from './figures.ts'
 
 /** Shows the selected metric for each W and R. */
-export function ChoiceTable({
+export function QuorumMetricTable({
   choice,
   onChoose,
 }: {
-  choice: Choice
+  choice: QuorumExploreSettings
   onChoose(sizes: { readonly w: number; readonly r: number }): void
 }) {
-  const figure = figureOf(choice.figure)
-  const cellOf = (w: number, r: number): GridCell => {
+  const metric = quorumMetricById(choice.figure)
+  const cellOf = (w: number, r: number): QuorumSizesCell => {
     // A write quorum cannot lose more replicas than it has.
-    const value = figure.of({ ...choice, w, r, lost: Math.min(choice.lost, w) })
+    const value = metric.of({ ...choice, w, r, lost: Math.min(choice.lost, w) })
     return {
-      text: (figure.short ?? figure.text)(value),
-      label: `${figure.name} ${figure.text(value)}`,
-      risk: figure.id === 'stale' ? value : 0,
+      text: (metric.short ?? metric.text)(value),
+      label: `${metric.name} ${metric.text(value)}`,
+      risk: metric.id === 'stale' ? value : 0,
     }
   }
   return (
     <div className={styles.table}>
-      <SizesGrid name={figure.name} sizes={choice} maxSize={MAX_WIDE_COLUMNS} cellOf={cellOf} onChoose={onChoose} />
+      <QuorumSizesGrid
+        name={metric.name}
+        sizes={choice}
+        maxSize={MAX_WIDE_COLUMNS}
+        cellOf={cellOf}
+        onChoose={onChoose}
+      />
     </div>
   )
 }

@@ -1,24 +1,24 @@
 import { type KeyboardEvent, memo, type PointerEvent, useRef } from 'react'
 import { maskToIndices, type QuorumOverlapMatrix } from '../../../protocols/quorum/subsets.ts'
 import { useElementSize } from '../../../ui/useSize.ts'
-import { type Cell, movedCell } from './grid.ts'
+import { type GridCellPosition, gridCellAfterKey } from './grid.ts'
 import styles from './Matrix.module.css'
-import { namesText, pairOf, pairText } from './pair.ts'
+import { describeQuorumPair, formatReplicaIndices, quorumPairFromBitmasks } from './pair.ts'
 
 /** The size of a cell, in pixels. */
 const CELL = { most: 30, least: 7 } as const
 /** The size of the dot for one replica in a row or column header. */
-const BEAD = { most: 10, least: 4 } as const
+const DOT_SIZE = { most: 10, least: 4 } as const
 /** The gap between cells. It must match QuorumPairMatrix.module.css. */
 const GAP_px = 1
 /** Cells of at least this size show a symbol or number in addition to their color. */
-const ROOMY = 15
+const MIN_CELL_SIZE_FOR_TEXT = 15
 
 /**
  * A matrix of every write quorum (rows) against every read quorum (columns). The pointer or the arrow keys select a
  * cell. For screen readers, the matrix is one control that describes the selected cell.
  */
-export function Matrix({
+export function QuorumPairMatrix({
   n,
   lost,
   sets,
@@ -28,22 +28,22 @@ export function Matrix({
   n: number
   lost: number
   sets: QuorumOverlapMatrix
-  at: Cell
-  onChoose(cell: Cell): void
+  at: GridCellPosition
+  onChoose(cell: GridCellPosition): void
 }) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width || 480
   const { writeSets, held, readSets } = sets
   // Dots are no wider than cells, so that the headers line up with their columns.
   const narrow = Math.floor((width - 12) / (n + readSets.length)) - GAP_px
-  const bead = Math.max(BEAD.least, Math.min(BEAD.most, narrow))
+  const bead = Math.max(DOT_SIZE.least, Math.min(DOT_SIZE.most, narrow))
   const head = n * bead + 8
-  const room = (width - head - 4) / readSets.length - GAP_px
-  const size = Math.max(CELL.least, Math.min(CELL.most, Math.floor(room)))
+  const availableCellWidth = (width - head - 4) / readSets.length - GAP_px
+  const size = Math.max(CELL.least, Math.min(CELL.most, Math.floor(availableCellWidth)))
 
   const press = (event: KeyboardEvent) => {
     if (event.altKey || event.metaKey) return
-    const to = movedCell(event, at, writeSets.length, readSets.length)
+    const to = gridCellAfterKey(event, at, writeSets.length, readSets.length)
     if (to === undefined) return
     event.preventDefault()
     event.stopPropagation()
@@ -55,7 +55,7 @@ export function Matrix({
     const [row = 0, column = 0] = (cell.dataset.cell ?? '').split(' ').map(Number)
     if (row !== at.row || column !== at.column) onChoose({ row, column })
   }
-  const chosen = pairOf(writeSets[at.row] ?? 0, readSets[at.column] ?? 0, lost)
+  const chosen = quorumPairFromBitmasks(writeSets[at.row] ?? 0, readSets[at.column] ?? 0, lost)
   return (
     <div ref={box} className={styles.box}>
       <div
@@ -67,7 +67,7 @@ export function Matrix({
         aria-valuemin={1}
         aria-valuemax={writeSets.length * readSets.length}
         aria-valuenow={at.row * readSets.length + at.column + 1}
-        aria-valuetext={`Write quorum ${namesText(chosen.write)}; read quorum ${namesText(chosen.read)}. ${pairText(chosen)}`}
+        aria-valuetext={`Write quorum ${formatReplicaIndices(chosen.write)}; read quorum ${formatReplicaIndices(chosen.read)}. ${describeQuorumPair(chosen)}`}
         onKeyDown={press}
         onPointerOver={point}
         onPointerDown={point}
@@ -75,7 +75,7 @@ export function Matrix({
         <div style={{ height: head }} />
         {readSets.map((read, column) => (
           <div key={read} className={styles.column} data-at={column === at.column}>
-            <Beads n={n} set={read} held={read} size={bead} upright />
+            <MemberDots n={n} set={read} held={read} size={bead} upright />
           </div>
         ))}
         {writeSets.map((write, row) => (
@@ -119,20 +119,20 @@ const MatrixRow = memo(function MatrixRow({
   return (
     <>
       <div className={styles.rowHead} data-at={at !== undefined}>
-        <Beads n={n} set={write} held={held} size={bead} />
+        <MemberDots n={n} set={write} held={held} size={bead} />
       </div>
       {readSets.map((read, column) => {
-        const met = maskToIndices(held & read).length
+        const overlapCount = maskToIndices(held & read).length
         return (
           <div
             key={read}
-            className={`${styles.cell} ${met === 0 ? styles.stale : styles.fresh}`}
+            className={`${styles.cell} ${overlapCount === 0 ? styles.stale : styles.fresh}`}
             style={{ height: size }}
             data-cell={`${row} ${column}`}
-            data-stale={met === 0}
+            data-stale={overlapCount === 0}
             data-at={column === at}
           >
-            {size >= ROOMY && (met === 0 ? '✕' : met)}
+            {size >= MIN_CELL_SIZE_FOR_TEXT && (overlapCount === 0 ? '✕' : overlapCount)}
           </div>
         )
       })}
@@ -141,7 +141,7 @@ const MatrixRow = memo(function MatrixRow({
 })
 
 /** Draws a quorum as one dot per replica. Filled dots are members, and crosses are members that lost their data. */
-function Beads({
+function MemberDots({
   n,
   set,
   held,
@@ -156,12 +156,12 @@ function Beads({
 }) {
   const [width, height] = upright ? [size, n * size] : [n * size, size]
   const r = size * 0.36
-  const places = Array.from({ length: n }, (_, i) => {
-    const along = (i + 0.5) * size
-    return upright ? { x: size / 2, y: along, bit: 1 << i } : { x: along, y: size / 2, bit: 1 << i }
+  const positions = Array.from({ length: n }, (_, i) => {
+    const offset = (i + 0.5) * size
+    return upright ? { x: size / 2, y: offset, bit: 1 << i } : { x: offset, y: size / 2, bit: 1 << i }
   })
   const shapes = (of: (bit: number) => boolean, shape: (x: number, y: number) => string) =>
-    places.map(({ x, y, bit }) => (of(bit) ? shape(x, y) : '')).join('')
+    positions.map(({ x, y, bit }) => (of(bit) ? shape(x, y) : '')).join('')
   return (
     <svg width={width} height={height} aria-hidden="true">
       <path className={styles.other} d={shapes((bit) => (set & bit) === 0, disc(r * 0.45))} />

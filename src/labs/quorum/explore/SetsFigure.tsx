@@ -1,15 +1,22 @@
 import { useRef } from 'react'
 import { useElementSize } from '../../../ui/useSize.ts'
-import { outlineOf, runsOf } from '../drawing/setOutlines.ts'
-import { meeting, namesText, pairText, replicaName, type SetPair, shared } from './pair.ts'
+import { contiguousMemberRanges, layOutQuorumOutline } from '../drawing/setOutlines.ts'
+import {
+  describeQuorumPair,
+  formatReplicaIndices,
+  type QuorumPair,
+  replicaNameAt,
+  sharedReplicas,
+  sharedReplicasWithValue,
+} from './pair.ts'
 import styles from './SetsFigure.module.css'
 
 /** With more replicas than this, their names do not fit. */
-const MOST_NAMED = 14
+const MAX_LABELED_REPLICAS = 14
 const HEIGHT_px = 148
 const CIRCLE = { most: 25, share: 0.3, spacing: 104 } as const
 /** The space below a circle for its name. */
-const BELOW = 24
+const NAME_HEIGHT = 24
 /**
  * Half the width of the read quorum's outline per replica, as a fraction of the spacing. It must match
  * outlinePadding.ts.
@@ -20,11 +27,11 @@ const TINT_SIDE = 0.43
  * Draws the replicas in a row, with v2 on those that the put reached. The write quorum has a solid outline, the read
  * quorum has a dashed outline, and their overlap is shaded.
  */
-export function SetsFigure({ n, pair, label }: { n: number; pair: SetPair; label: string }) {
+export function QuorumPairFigure({ n, pair, label }: { n: number; pair: QuorumPair; label: string }) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width || 640
-  const description = `${label}: write quorum ${namesText(pair.write)}; read quorum ${namesText(pair.read)}. ${pairText(pair)}`
-  const isMany = n > MOST_NAMED
+  const description = `${label}: write quorum ${formatReplicaIndices(pair.write)}; read quorum ${formatReplicaIndices(pair.read)}. ${describeQuorumPair(pair)}`
+  const isMany = n > MAX_LABELED_REPLICAS
   return (
     <div ref={box} className={styles.box} style={{ height: HEIGHT_px }}>
       <svg width={width} height={HEIGHT_px} role="img" aria-label={description} className={styles.figure}>
@@ -34,25 +41,25 @@ export function SetsFigure({ n, pair, label }: { n: number; pair: SetPair; label
   )
 }
 
-interface Drawn {
+interface ReplicaRowProps {
   readonly n: number
-  readonly pair: SetPair
+  readonly pair: QuorumPair
   readonly width: number
 }
 
-function FewReplicas({ n, pair, width }: Drawn) {
+function FewReplicas({ n, pair, width }: ReplicaRowProps) {
   const spacing = Math.min(CIRCLE.spacing, (width - 8) / n)
   const radius = Math.min(CIRCLE.most, spacing * CIRCLE.share)
-  const layout = { spacing, radius, below: BELOW, zoom: 1, low: false }
+  const layout = { spacing, radius, below: NAME_HEIGHT, zoom: 1, low: false }
   const left = (width - spacing * n) / 2
   const row = Array.from({ length: n }, (_, i) => ({ x: left + spacing * (i + 0.5), y: HEIGHT_px / 2 - 10 }))
-  const write = outlineOf('write', row, (i) => pair.write.includes(i), layout)
-  const read = outlineOf('read', row, (i) => pair.read.includes(i), layout)
-  const both = shared(pair)
-  const held = meeting(pair)
+  const write = layOutQuorumOutline('write', row, (i) => pair.write.includes(i), layout)
+  const read = layOutQuorumOutline('read', row, (i) => pair.read.includes(i), layout)
+  const both = sharedReplicas(pair)
+  const held = sharedReplicasWithValue(pair)
   return (
     <>
-      {runsOf(n, (i) => both.includes(i)).map(([from, to]) => (
+      {contiguousMemberRanges(n, (i) => both.includes(i)).map(([from, to]) => (
         <rect
           key={from}
           className={styles.overlap}
@@ -66,14 +73,14 @@ function FewReplicas({ n, pair, width }: Drawn) {
       {read && <path className={styles.read} d={read.path} />}
       {row.map(({ x, y }, i) => (
         <g key={i} transform={`translate(${x} ${y})`}>
-          <Copy radius={radius} state={stateOf(i, pair)} isMet={held.includes(i)} />
+          <ReplicaCircle radius={radius} state={stateOf(i, pair)} isMet={held.includes(i)} />
           <text className={styles.name} y={radius + 17}>
-            {replicaName(i)}
+            {replicaNameAt(i)}
           </text>
         </g>
       ))}
       {write && (
-        <Name
+        <QuorumLabel
           x={write.left + 14}
           y={write.bottom}
           anchor="start"
@@ -83,7 +90,7 @@ function FewReplicas({ n, pair, width }: Drawn) {
         />
       )}
       {read && (
-        <Name
+        <QuorumLabel
           x={read.right - 14}
           y={read.top}
           anchor="end"
@@ -98,13 +105,13 @@ function FewReplicas({ n, pair, width }: Drawn) {
 
 type State = 'new' | 'lost' | 'old'
 
-function stateOf(index: number, { write, lost }: SetPair): State {
+function stateOf(index: number, { write, lost }: QuorumPair): State {
   if (lost.includes(index)) return 'lost'
   return write.includes(index) ? 'new' : 'old'
 }
 
 /** Draws a replica with the new value, the old value, or a cross if it lost its data. */
-function Copy({ radius, state, isMet }: { radius: number; state: State; isMet: boolean }) {
+function ReplicaCircle({ radius, state, isMet }: { radius: number; state: State; isMet: boolean }) {
   const arm = Math.min(7, radius * 0.5)
   return (
     <>
@@ -121,7 +128,7 @@ function Copy({ radius, state, isMet }: { radius: number; state: State; isMet: b
 }
 
 /** Draws a quorum's label on its outline. Shows only the size if the full label does not fit. */
-function Name({
+function QuorumLabel({
   x,
   y,
   anchor,
@@ -146,18 +153,18 @@ function Name({
 }
 
 /** A compact drawing without names: a row of dots, with the write quorum marked above and the read quorum below. */
-function ManyReplicas({ n, pair, width }: Drawn) {
+function ManyReplicas({ n, pair, width }: ReplicaRowProps) {
   const spacing = Math.min(CIRCLE.spacing / 3, (width - 16) / n)
   const radius = Math.min(8, spacing * 0.36)
   const left = (width - spacing * n) / 2
   const y = HEIGHT_px / 2
   const x = (i: number) => left + spacing * (i + 0.5)
   const spans = (members: readonly number[]) =>
-    runsOf(n, (i) => members.includes(i)).map(([from, to]) => ({
+    contiguousMemberRanges(n, (i) => members.includes(i)).map(([from, to]) => ({
       from: x(from) - spacing / 2,
       to: x(to) + spacing / 2,
     }))
-  const both = shared(pair)
+  const both = sharedReplicas(pair)
   const reach = radius + 12
   return (
     <>

@@ -1,18 +1,24 @@
 import { useId } from 'react'
 import { ParameterSlider } from '../../../ui/Slider.tsx'
 import box from '../panes/Verdict.module.css'
-import { type Choice, SIZES, withSizes } from './choice.ts'
-import { FIGURES, type Figure, type FigureId, type System } from './figures.ts'
+import { EXPLORE_N_LIMITS, type QuorumExploreSettings, withExploreSizes } from './choice.ts'
+import { QUORUM_METRICS, type QuorumMetric, type QuorumMetricId, type QuorumSystemParameters } from './figures.ts'
 import styles from './Settings.module.css'
 
 /** The slider's values for N: every small N, and then a selection up to the maximum. */
-const NS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 20, 25, 30, 40, 50, 60, 80, SIZES.most] as const
-const PS = [0, 0.0001, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5] as const
+const N_VALUES = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 20, 25, 30, 40, 50, 60, 80, EXPLORE_N_LIMITS.most] as const
+const FAILURE_PROBABILITIES = [0, 0.0001, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5] as const
 
 /** The sliders and the resulting value of each metric. The selected metric is shown in the table. */
-export function Settings({ choice, onChange }: { choice: Choice; onChange(choice: Choice): void }) {
+export function QuorumExploreControls({
+  choice,
+  onChange,
+}: {
+  choice: QuorumExploreSettings
+  onChange(choice: QuorumExploreSettings): void
+}) {
   const { n, w, r, lost, p } = choice
-  const set = (sizes: Partial<System>) => onChange(withSizes(choice, sizes))
+  const set = (sizes: Partial<QuorumSystemParameters>) => onChange(withExploreSizes(choice, sizes))
   return (
     <div className={styles.settings}>
       <section aria-label="Quorum sizes">
@@ -20,10 +26,10 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
           letter="N"
           description="replicas"
           min={0}
-          max={NS.length - 1}
-          value={nearest(NS, n)}
+          max={N_VALUES.length - 1}
+          value={indexOfNearest(N_VALUES, n)}
           text={String(n)}
-          onChange={(at) => set({ n: NS[at] ?? n })}
+          onChange={(at) => set({ n: N_VALUES[at] ?? n })}
         />
         <ParameterSlider letter="W" description="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
         <ParameterSlider letter="R" description="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
@@ -39,10 +45,10 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
           letter="p"
           description="failure chance"
           min={0}
-          max={PS.length - 1}
-          value={nearest(PS, p)}
+          max={FAILURE_PROBABILITIES.length - 1}
+          value={indexOfNearest(FAILURE_PROBABILITIES, p)}
           text={String(p)}
-          onChange={(at) => set({ p: PS[at] ?? p })}
+          onChange={(at) => set({ p: FAILURE_PROBABILITIES[at] ?? p })}
         />
         <p className={`${box.verdict} ${w + r > n ? '' : box.apart}`} data-overlaps={w + r > n}>
           <b>
@@ -53,13 +59,13 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
       </section>
       <fieldset className={styles.figures}>
         <legend>Metric to show in the table</legend>
-        {FIGURES.map((figure) => (
-          <FigureRow
+        {QUORUM_METRICS.map((figure) => (
+          <MetricOption
             key={figure.id}
             figure={figure}
             system={choice}
             chosen={choice.figure === figure.id}
-            onChoose={() => onChange({ ...choice, figure: figure.id satisfies FigureId })}
+            onChoose={() => onChange({ ...choice, figure: figure.id satisfies QuorumMetricId })}
           />
         ))}
       </fieldset>
@@ -67,14 +73,14 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
   )
 }
 
-function FigureRow({
+function MetricOption({
   figure,
   system,
   chosen,
   onChoose,
 }: {
-  figure: Figure
-  system: System
+  figure: QuorumMetric
+  system: QuorumSystemParameters
   chosen: boolean
   onChoose(): void
 }) {
@@ -88,7 +94,7 @@ function FigureRow({
   )
 }
 
-function nearest(values: readonly number[], wanted: number): number {
+function indexOfNearest(values: readonly number[], wanted: number): number {
   return values.reduce(
     (best, value, i) => (Math.abs(value - wanted) < Math.abs((values[best] ?? 0) - wanted) ? i : best),
     0,

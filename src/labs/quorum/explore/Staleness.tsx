@@ -5,17 +5,23 @@ import {
 } from '../../../protocols/quorum/subsets.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { formatChartNumber } from '../../../ui/chart/picture.ts'
-import type { System } from './figures.ts'
+import type { QuorumSystemParameters } from './figures.ts'
 import styles from './Staleness.module.css'
-import { DRAWN_PAIRS, type Drawing, useSubsets } from './useSubsets.ts'
+import { SIMULATED_QUORUM_PAIRS, type StalenessSimulationState, useStalenessSimulation } from './useSubsets.ts'
 
-const PAIRS = DRAWN_PAIRS.toLocaleString('en')
+const PAIRS = SIMULATED_QUORUM_PAIRS.toLocaleString('en')
 
 /** Compares the chance of a stale read as computed by exact counting, by formula and by simulation. */
-export function Staleness({ system, sets }: { system: System; sets: QuorumOverlapMatrix | undefined }) {
+export function StalenessEstimates({
+  system,
+  sets,
+}: {
+  system: QuorumSystemParameters
+  sets: QuorumOverlapMatrix | undefined
+}) {
   const { n, w, r, lost } = system
-  const [drawing, start] = useSubsets(system)
-  const summary = drawing.state === 'done' ? drawing.summary : undefined
+  const [simulation, start] = useStalenessSimulation(system)
+  const summary = simulation.state === 'done' ? simulation.summary : undefined
   const pairs = sets === undefined ? 0 : sets.writeSets.length * sets.readSets.length
   const losses = lost === 0 ? 'N − W' : 'N − W + k'
   return (
@@ -73,28 +79,28 @@ export function Staleness({ system, sets }: { system: System; sets: QuorumOverla
         </tbody>
       </table>
       <div className={styles.actions}>
-        <Button disabled={drawing.state === 'running'} onClick={start}>
+        <Button disabled={simulation.state === 'running'} onClick={start}>
           Simulate {PAIRS} pairs
         </Button>
         <progress
           aria-label="Simulation progress"
           max={1}
-          value={drawing.state === 'running' ? drawing.share : 0}
-          data-running={drawing.state === 'running'}
+          value={simulation.state === 'running' ? simulation.share : 0}
+          data-running={simulation.state === 'running'}
         />
         <a href={`#/quorum/experiments/subsets/n=${n}&w=${w}&r=${r}&lost=${lost}`}>Open in Experiments</a>
       </div>
       <p className={styles.note} role="status">
-        {statusText(drawing)}
+        {statusText(simulation)}
       </p>
     </section>
   )
 }
 
-function statusText(drawing: Drawing): string {
-  if (drawing.state === 'failed') return `The simulation failed: ${drawing.why}.`
-  if (drawing.state !== 'done') return ''
-  const { simulated = 0, simulatedLow = 0, simulatedHigh = 0, probability = 0 } = drawing.summary
+function statusText(simulation: StalenessSimulationState): string {
+  if (simulation.state === 'failed') return `The simulation failed: ${simulation.why}.`
+  if (simulation.state !== 'done') return ''
+  const { simulated = 0, simulatedLow = 0, simulatedHigh = 0, probability = 0 } = simulation.summary
   const isIn = probability >= simulatedLow && probability <= simulatedHigh
   return `The simulation gives ${formatChartNumber(simulated)}. The formula’s result is ${isIn ? 'within' : 'outside'} the simulation’s 95% confidence interval.`
 }

@@ -1,8 +1,8 @@
-import type { System } from './figures.ts'
+import type { QuorumSystemParameters } from './figures.ts'
 import styles from './Why.module.css'
 
 /** Explains how lost disks and network partitions affect quorums, with examples and links to scenarios. */
-export function Why({ onTry }: { onTry(sizes: Partial<System>): void }) {
+export function QuorumExplanations({ onTry }: { onTry(sizes: Partial<QuorumSystemParameters>): void }) {
   return (
     <div className={styles.why} data-aside>
       <section aria-labelledby="why-more">

@@ -4,7 +4,7 @@ import { toleratedFailures, worstMissProbability } from '../../../protocols/quor
 import { formatChartNumber } from '../../../ui/chart/picture.ts'
 
 /** The parameters of the quorum system on the Explore page. */
-export interface System {
+export interface QuorumSystemParameters {
   readonly n: number
   readonly w: number
   readonly r: number
@@ -15,28 +15,28 @@ export interface System {
 }
 
 /** A property of a quorum system that is computed exactly from a formula. */
-export interface Figure {
+export interface QuorumMetric {
   /** The metric's name in the URL. */
   readonly id: string
   readonly name: string
   /** A one-sentence definition, with the formula and unit. */
   readonly meaning: string
-  of(system: System): number
+  of(system: QuorumSystemParameters): number
   text(value: number): string
   /** A shorter format for table cells. */
   readonly short?: (value: number) => string
 }
 
 /** The metrics in display order. */
-export const FIGURES = [
+export const QUORUM_METRICS = [
   {
     id: 'stale',
     name: 'Chance of a stale read',
     meaning:
       'The chance that a random read quorum has no replica with the latest write, assuming that the write reached exactly W replicas.',
     of: ({ n, w, r, lost }) => worstMissProbability(n, w, r, Math.min(lost, w)),
-    text: chanceText,
-    short: (value) => (value === 0 ? '✓' : chanceText(Number(value.toPrecision(2)))),
+    text: formatPreciseChance,
+    short: (value) => (value === 0 ? '✓' : formatPreciseChance(Number(value.toPrecision(2)))),
   },
   {
     id: 'putTolerates',
@@ -56,26 +56,26 @@ export const FIGURES = [
     id: 'putAvailable',
     name: 'Write availability',
     meaning: 'The probability that at least W of N replicas are up, when each is down with probability p.',
-    of: ({ n, w, p }) => unavailable(n, w, p),
-    text: availabilityText,
-    short: shortAvailability,
+    of: ({ n, w, p }) => probabilityUnavailable(n, w, p),
+    text: formatAvailability,
+    short: formatShortAvailability,
   },
   {
     id: 'getAvailable',
     name: 'Read availability',
     meaning: 'The probability that at least R of N replicas are up, when each is down with probability p.',
-    of: ({ n, r, p }) => unavailable(n, r, p),
-    text: availabilityText,
-    short: shortAvailability,
+    of: ({ n, r, p }) => probabilityUnavailable(n, r, p),
+    text: formatAvailability,
+    short: formatShortAvailability,
   },
   {
     id: 'bothAvailable',
     name: 'Read and write availability',
     meaning:
       'The probability that enough replicas are up for both reads and writes. The number of replicas needed is the larger of W and R.',
-    of: ({ n, w, r, p }) => unavailable(n, Math.max(w, r), p),
-    text: availabilityText,
-    short: shortAvailability,
+    of: ({ n, w, r, p }) => probabilityUnavailable(n, Math.max(w, r), p),
+    text: formatAvailability,
+    short: formatShortAvailability,
   },
   {
     id: 'load',
@@ -91,7 +91,7 @@ export const FIGURES = [
     meaning:
       'The mean time until W acknowledgments have arrived. The unit is the mean delay of one message; delays are exponentially distributed.',
     of: ({ n, w }) => meanWait(w, n),
-    text: waitText,
+    text: formatWait,
   },
   {
     id: 'getWaits',
@@ -99,54 +99,54 @@ export const FIGURES = [
     meaning:
       'The mean time until R responses have arrived. The unit is the mean delay of one message; delays are exponentially distributed.',
     of: ({ n, r }) => meanWait(r, n),
-    text: waitText,
+    text: formatWait,
   },
-] as const satisfies readonly Figure[]
+] as const satisfies readonly QuorumMetric[]
 
-export type FigureId = (typeof FIGURES)[number]['id']
+export type QuorumMetricId = (typeof QUORUM_METRICS)[number]['id']
 
-export function figureOf(id: FigureId): Figure {
-  return FIGURES.find((one) => one.id === id) ?? FIGURES[0]
+export function quorumMetricById(id: QuorumMetricId): QuorumMetric {
+  return QUORUM_METRICS.find((one) => one.id === id) ?? QUORUM_METRICS[0]
 }
 
 /**
  * Returns the probability that fewer than `need` of n replicas are up. Unlike 1 minus the availability, it stays
  * precise when it is small.
  */
-function unavailable(n: number, need: number, p: number): number {
+function probabilityUnavailable(n: number, need: number, p: number): number {
   return binomialAtLeast(n - need + 1, n, p)
 }
 
-const waits = new Map<string, number>()
+const meanWaitCache = new Map<string, number>()
 
 /** The result is cached, because the integral is slow for 100 replicas and a table shows each value several times. */
 function meanWait(k: number, n: number): number {
   const name = `${k} of ${n}`
-  const known = waits.get(name) ?? meanTimeOfKthReply(k, n, 2)
-  waits.set(name, known)
+  const known = meanWaitCache.get(name) ?? meanTimeOfKthReply(k, n, 2)
+  meanWaitCache.set(name, known)
   return known
 }
 
-function waitText(value: number): string {
+function formatWait(value: number): string {
   return value.toFixed(value < 10 ? 3 : 2)
 }
 
 /** Formats a probability compactly: `33.3%`, `1.88e-6`, `0%`. */
-export function chanceText(probability: number): string {
+export function formatPreciseChance(probability: number): string {
   if (probability === 0 || probability === 1) return `${100 * probability}%`
   if (probability < 0.001) return formatChartNumber(Number(probability.toPrecision(3)))
   return `${Number((100 * probability).toPrecision(3))}%`
 }
 
 /** Formats the availability with three digits after the leading nines: `99.9702%`. */
-function availabilityText(unavailability: number): string {
+function formatAvailability(unavailability: number): string {
   if (unavailability === 0) return '100%'
   if (unavailability < 1e-9) return `1 − ${formatChartNumber(Number(unavailability.toPrecision(3)))}`
   return `${(100 * (1 - unavailability)).toFixed(Math.max(1, Math.ceil(-Math.log10(unavailability))))}%`
 }
 
 /** Formats the availability with one digit after the leading nines: `99.97%`, `1−1e-5`. */
-function shortAvailability(unavailability: number): string {
+function formatShortAvailability(unavailability: number): string {
   if (unavailability < 1e-9) return unavailability === 0 ? '100%' : '≈100%'
   if (unavailability < 1e-4) return `1−${Number(unavailability.toPrecision(1)).toExponential()}`
   return `${(100 * (1 - unavailability)).toFixed(Math.max(0, Math.ceil(-Math.log10(unavailability)) - 2))}%`

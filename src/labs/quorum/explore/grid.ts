@@ -1,4 +1,4 @@
-export interface Cell {
+export interface GridCellPosition {
   readonly row: number
   readonly column: number
 }
@@ -6,13 +6,13 @@ export interface Cell {
 /**
  * Returns the cell that a key moves to in a grid of `rows` by `columns`, or undefined if it is not a navigation key.
  */
-export function movedCell(
+export function gridCellAfterKey(
   { key, ctrlKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey'>,
-  { row, column }: Cell,
+  { row, column }: GridCellPosition,
   rows: number,
   columns: number,
-): Cell | undefined {
-  const moves: Readonly<Record<string, Cell>> = {
+): GridCellPosition | undefined {
+  const moves: Readonly<Record<string, GridCellPosition>> = {
     ArrowRight: { row, column: column + 1 },
     ArrowLeft: { row, column: column - 1 },
     ArrowDown: { row: row + 1, column },
@@ -23,7 +23,7 @@ export function movedCell(
     PageDown: { row: rows - 1, column },
   }
   const to = Object.hasOwn(moves, key) ? moves[key] : undefined
-  return to && { row: within(to.row, rows), column: within(to.column, columns) }
+  return to && { row: clampIndex(to.row, rows), column: clampIndex(to.column, columns) }
 }
 
-const within = (value: number, count: number) => Math.max(0, Math.min(count - 1, value))
+const clampIndex = (value: number, count: number) => Math.max(0, Math.min(count - 1, value))

@@ -5,45 +5,45 @@ import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quor
 import { mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
 import { formatReplyProgress } from '../../../protocols/quorum/words.ts'
 import { ValueDiff } from '../../../ui/Diff.tsx'
-import { messagesOf } from '../picture/operationMessages.ts'
-import type { Shown, ShownGet, ShownPut } from '../picture/shown.ts'
-import { missedBy } from '../picture/staleness.ts'
-import { cut, outcomeText } from '../words.ts'
+import { messagesOfQuorumOperation } from '../picture/operationMessages.ts'
+import type { DisplayedGet, DisplayedOperations, DisplayedPut } from '../picture/shown.ts'
+import { findMissedPut } from '../picture/staleness.ts'
+import { formatPutStatus, truncateLabel } from '../words.ts'
 import styles from './Answers.module.css'
 
 /** More replies than this do not fit in one row. */
-const MOST = 6
+const MAX_COLUMNS = 6
 
 /** Shows the replicas' replies to the current operation, and the operation's result. */
-export function Answers({
+export function QuorumRepliesTable({
   frame,
   shown,
   replicas = [],
 }: {
   frame: Frame<unknown>
-  shown: Shown
+  shown: DisplayedOperations
   /** The replicas that get a column even before they reply. */
   replicas?: readonly QuorumNodeName[] | undefined
 }) {
   const { put, get, current } = shown
-  if (current === 'get' && get !== undefined) return <OfGet frame={frame} get={get} replicas={replicas} />
-  return put === undefined ? null : <OfPut frame={frame} put={put} replicas={replicas} />
+  if (current === 'get' && get !== undefined) return <GetReplies frame={frame} get={get} replicas={replicas} />
+  return put === undefined ? null : <PutReplies frame={frame} put={put} replicas={replicas} />
 }
 
-function OfGet({
+function GetReplies({
   frame,
   get,
   replicas,
 }: {
   frame: Frame<unknown>
-  get: ShownGet
+  get: DisplayedGet
   replicas: readonly QuorumNodeName[]
 }) {
   const copies = get.answers.map(({ copy }) => copy)
   const best = formatReplicaValue(mergeNewestVersions(copies))
   const before = formatReplicaValue(mergeNewestVersions(copies.slice(0, -1)))
-  const isNews = arrivedNow(frame, get.id) && copies.length > 1 && best !== before
-  const missed = missedBy(frame, get)
+  const hasJustChanged = arrivedNow(frame, get.id) && copies.length > 1 && best !== before
+  const missed = findMissedPut(frame, get)
   // The get is writing the newest value to outdated replicas before it returns.
   const isRepairing = get.status === 'pending' && (get.repair?.need ?? 0) > 0
   const outcome = get.status === 'unavailable' ? 'unavailable' : copies.length === 0 ? 'waiting' : best
@@ -58,33 +58,34 @@ function OfGet({
         isRepairing ? (
           <b>{formatReplyProgress(get.repair?.acks.length ?? 0, get.repair?.need ?? 0, 'replica')}</b>
         ) : missed ? (
-          <b className={styles.stale}>{cut(best, 12)}, stale</b>
-        ) : isNews ? (
-          <ValueDiff before={cut(before, 12)} after={cut(best, 12)} />
+          <b className={styles.stale}>{truncateLabel(best, 12)}, stale</b>
+        ) : hasJustChanged ? (
+          <ValueDiff before={truncateLabel(before, 12)} after={truncateLabel(best, 12)} />
         ) : (
-          <b>{cut(outcome, 16)}</b>
+          <b>{truncateLabel(outcome, 16)}</b>
         )
       }
     />
   )
 }
 
-function OfPut({
+function PutReplies({
   frame,
   put,
   replicas,
 }: {
   frame: Frame<unknown>
-  put: ShownPut
+  put: DisplayedPut
   replicas: readonly QuorumNodeName[]
 }) {
   const replies = [
     ...put.acks.map((from) => ({ from, text: '✓' })),
     ...put.refused.map((from) => ({ from, text: 'refused' })),
   ]
-  const isNews = put.status !== 'pending' && arrivedNow(frame, put.id) && put.acks.length + put.refused.length > 0
+  const hasJustChanged =
+    put.status !== 'pending' && arrivedNow(frame, put.id) && put.acks.length + put.refused.length > 0
   const text =
-    put.status === 'pending' ? formatReplyProgress(put.acks.length, put.need, 'ack') : outcomeText(put.status)
+    put.status === 'pending' ? formatReplyProgress(put.acks.length, put.need, 'ack') : formatPutStatus(put.status)
   return (
     <Replies
       title="Reply from"
@@ -92,7 +93,7 @@ function OfPut({
       replicas={replicas}
       replies={replies}
       result={put.status === 'pending' ? 'Received' : 'Write returns'}
-      outcome={isNews ? <mark>{text}</mark> : <b>{text}</b>}
+      outcome={hasJustChanged ? <mark>{text}</mark> : <b>{text}</b>}
     />
   )
 }
@@ -100,7 +101,7 @@ function OfPut({
 /** Whether the last step delivered one of an operation's messages to its client. */
 function arrivedNow(frame: Frame<unknown>, id: number): boolean {
   const operation = findOperationById(frame.operations, id)
-  return messagesOf(frame, id).some(
+  return messagesOfQuorumOperation(frame, id).some(
     ({ endStep, to, lost }) => endStep === frame.cursor && to === operation?.node && lost === undefined,
   )
 }
@@ -122,22 +123,22 @@ function Replies({
 }) {
   const others = replies.filter(({ from }) => !replicas.includes(from))
   const all = [...replicas.map((from) => replies.find((reply) => reply.from === from) ?? { from, text: '' }), ...others]
-  const listed = all.slice(0, MOST)
+  const listed = all.slice(0, MAX_COLUMNS)
   return (
     <table
       className={styles.table}
       aria-label="Replies"
-      style={{ '--replies': Math.min(all.length, MOST + 1) } as CSSProperties}
+      style={{ '--replies': Math.min(all.length, MAX_COLUMNS + 1) } as CSSProperties}
     >
       <thead>
         <tr>
           <th scope="row">{title}</th>
           {listed.map(({ from }) => (
             <th key={from} scope="col">
-              {cut(from, 10)}
+              {truncateLabel(from, 10)}
             </th>
           ))}
-          {all.length > MOST && <th scope="col">+{all.length - MOST}</th>}
+          {all.length > MAX_COLUMNS && <th scope="col">+{all.length - MAX_COLUMNS}</th>}
           <th scope="col">{result}</th>
         </tr>
       </thead>
@@ -145,9 +146,9 @@ function Replies({
         <tr>
           <th scope="row">{row}</th>
           {listed.map(({ from, text }) => (
-            <td key={from}>{cut(text, 10)}</td>
+            <td key={from}>{truncateLabel(text, 10)}</td>
           ))}
-          {all.length > MOST && <td>…</td>}
+          {all.length > MAX_COLUMNS && <td>…</td>}
           <td className={styles.outcome}>{outcome}</td>
         </tr>
       </tbody>

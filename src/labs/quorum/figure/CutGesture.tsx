@@ -3,17 +3,17 @@ import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { formatSvgPoint, type Point } from '../../../scene/geometry.ts'
 import { performAction } from '../../../store/perform.ts'
 import { useSession } from '../../../store/session.ts'
-import { useCutting } from '../cutting.ts'
-import { groupsBeside } from '../drawing/cutLine.ts'
-import type { StageLayout } from '../drawing/layout.ts'
+import { usePartitionGesture } from '../cutting.ts'
+import { splitNodesByLine } from '../drawing/cutLine.ts'
+import type { QuorumStageLayout } from '../drawing/layout.ts'
 import styles from './CutGesture.module.css'
 
 /**
  * An overlay on which the user draws a line to partition the network. It is active while the partition form is open.
  */
-export function CutGesture({ layout }: { layout: StageLayout }) {
-  const armed = useCutting((cutting) => cutting.armed)
-  const arm = useCutting((cutting) => cutting.arm)
+export function PartitionGestureOverlay({ layout }: { layout: QuorumStageLayout }) {
+  const armed = usePartitionGesture((gesture) => gesture.armed)
+  const arm = usePartitionGesture((gesture) => gesture.arm)
   const [line, setLine] = useState<{ from: Point; to: Point }>()
   if (!armed && line === undefined) return null
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): Point => {
@@ -25,7 +25,7 @@ export function CutGesture({ layout }: { layout: StageLayout }) {
     setLine(undefined)
     if (line === undefined || frame === undefined) return
     const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !layout.positions.has(name))
-    const groups = groupsBeside(line.from, to, layout, clients)
+    const groups = splitNodesByLine(line.from, to, layout, clients)
     if (groups !== undefined) performAction({ do: 'partition', groups })
     arm(false)
   }

@@ -1,8 +1,8 @@
-import type { CutMark } from '../drawing/cutMarks.ts'
+import type { PartitionLineShape } from '../drawing/cutMarks.ts'
 import styles from './CutLine.module.css'
 
 /** Draws the zigzag line of a network partition, with the labels of the two sides. */
-export function CutLine({ cut, size, zoom }: { cut: CutMark; size: number; zoom: number }) {
+export function QuorumPartitionLine({ cut, size, zoom }: { cut: PartitionLineShape; size: number; zoom: number }) {
   const { x, y } = cut.labelAt
   return (
     <g data-cut={`${cut.left}, ${cut.right}`}>

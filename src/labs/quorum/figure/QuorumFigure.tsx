@@ -1,15 +1,15 @@
 import { memo } from 'react'
 import { curveToSvgPath, formatSvgPoint } from '../../../scene/geometry.ts'
 import { useView } from '../../../store/view.ts'
-import type { BoxMark } from '../drawing/boxMarks.ts'
-import type { QuorumMarks } from '../drawing/marks.ts'
-import type { OverlapMark, SetMark } from '../drawing/setMarks.ts'
-import type { WayMark } from '../drawing/ways.ts'
-import { ReadSetGrips } from '../hands/ReadSetGrips.tsx'
-import { OUTCOME_SIGNS, OUTCOME_TEXTS, type OutcomeLabel } from '../picture/outcomeLabel.ts'
-import { CutLine } from './CutLine.tsx'
+import type { QuorumClientShape } from '../drawing/boxMarks.ts'
+import type { QuorumShapes } from '../drawing/marks.ts'
+import type { QuorumOverlapShape, QuorumSetShape } from '../drawing/setMarks.ts'
+import type { PastMessageShape } from '../drawing/ways.ts'
+import { ReadQuorumHandles } from '../hands/ReadSetGrips.tsx'
+import { OUTCOME_BADGE_SYMBOLS, OUTCOME_BADGE_TEXTS, type OutcomeBadgeKind } from '../picture/outcomeLabel.ts'
+import { QuorumPartitionLine } from './CutLine.tsx'
 import styles from './QuorumFigure.module.css'
-import { Replica } from './Replica.tsx'
+import { QuorumReplica } from './Replica.tsx'
 
 /** Draws the static parts of the figure: clients, replicas, quorum outlines and past messages. */
 export const QuorumFigure = memo(function QuorumFigure({
@@ -17,7 +17,7 @@ export const QuorumFigure = memo(function QuorumFigure({
   zoom,
   hasGrips = false,
 }: {
-  marks: QuorumMarks
+  marks: QuorumShapes
   zoom: number
   /** Whether the read quorum can be dragged. */
   hasGrips?: boolean
@@ -34,42 +34,42 @@ export const QuorumFigure = memo(function QuorumFigure({
         ))}
       </g>
       <g>
-        {marks.partitionLines.map((cut) => (
-          <CutLine key={cut.labelAt.x} cut={cut} size={small} zoom={zoom} />
+        {marks.partitionLines.map((line) => (
+          <QuorumPartitionLine key={line.labelAt.x} cut={line} size={small} zoom={zoom} />
         ))}
       </g>
       <g>
-        {marks.pastMessages.map((way) => (
-          <Way key={way.name} way={way} zoom={zoom} />
+        {marks.pastMessages.map((arrow) => (
+          <PastMessageArrow key={arrow.name} way={arrow} zoom={zoom} />
         ))}
       </g>
       {marks.sets.map((set) => (
-        <SetLabel key={set.kind} set={set} size={small} zoom={zoom} />
+        <QuorumLabel key={set.kind} set={set} size={small} zoom={zoom} />
       ))}
-      {hasGrips && <ReadSetGrips marks={marks} />}
+      {hasGrips && <ReadQuorumHandles marks={marks} />}
       <g>
         {marks.replicas.map((replica) => (
-          <Replica key={replica.name} replica={replica} zoom={zoom} />
+          <QuorumReplica key={replica.name} replica={replica} zoom={zoom} />
         ))}
       </g>
       <g>
         {marks.boxes.map((box) => (
-          <Box key={box.name} box={box} zoom={zoom} />
+          <ClientBox key={box.name} box={box} zoom={zoom} />
         ))}
       </g>
       <g>
         {marks.pastMessages.map(
-          (way) =>
-            way.label !== '' && (
+          (arrow) =>
+            arrow.label !== '' && (
               <text
-                key={way.name}
-                className={`${styles.wayLabel} ${styles[way.labelTone]} ${way.tone === 'lost' ? styles.afterCross : ''}`}
-                x={way.labelAt.x + (way.tone === 'lost' ? 13 * zoom : 0)}
-                y={way.labelAt.y}
+                key={arrow.name}
+                className={`${styles.wayLabel} ${styles[arrow.labelTone]} ${arrow.tone === 'lost' ? styles.afterCross : ''}`}
+                x={arrow.labelAt.x + (arrow.tone === 'lost' ? 13 * zoom : 0)}
+                y={arrow.labelAt.y}
                 fontSize={small}
                 dy="0.34em"
               >
-                {way.label}
+                {arrow.label}
               </text>
             ),
         )}
@@ -78,7 +78,7 @@ export const QuorumFigure = memo(function QuorumFigure({
   )
 })
 
-function Overlap({ overlap, zoom }: { overlap: OverlapMark; zoom: number }) {
+function Overlap({ overlap, zoom }: { overlap: QuorumOverlapShape; zoom: number }) {
   return (
     <rect
       className={styles.overlap}
@@ -91,7 +91,7 @@ function Overlap({ overlap, zoom }: { overlap: OverlapMark; zoom: number }) {
   )
 }
 
-function SetLabel({ set, size, zoom }: { set: SetMark; size: number; zoom: number }) {
+function QuorumLabel({ set, size, zoom }: { set: QuorumSetShape; size: number; zoom: number }) {
   return (
     <text
       className={styles.setLabel}
@@ -106,7 +106,7 @@ function SetLabel({ set, size, zoom }: { set: SetMark; size: number; zoom: numbe
   )
 }
 
-function Way({ way, zoom }: { way: WayMark; zoom: number }) {
+function PastMessageArrow({ way, zoom }: { way: PastMessageShape; zoom: number }) {
   const marked = useView((view) => view.markedMessages.has(way.message)) || undefined
   if (way.tone === 'plain') {
     return (
@@ -134,7 +134,7 @@ function Way({ way, zoom }: { way: WayMark; zoom: number }) {
   )
 }
 
-function Box({ box, zoom }: { box: BoxMark; zoom: number }) {
+function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
   const { at, width, height, name, call, outcome, tone, changed, active, selected } = box
   const size = Math.max(13, 15 * zoom)
   const outcomeTone = `${changed ? styles.changed : ''} ${tone === 'failed' ? styles.failedText : ''}`
@@ -181,15 +181,15 @@ function Box({ box, zoom }: { box: BoxMark; zoom: number }) {
           </tspan>
         )}
       </text>
-      {box.label && <Label label={box.label} box={box} zoom={zoom} />}
+      {box.label && <OutcomeBadge label={box.label} box={box} zoom={zoom} />}
     </g>
   )
 }
 
 /** Draws the outcome of a client's request at the outer edge of its box. */
-function Label({ label, box, zoom }: { label: OutcomeLabel; box: BoxMark; zoom: number }) {
+function OutcomeBadge({ label, box, zoom }: { label: OutcomeBadgeKind; box: QuorumClientShape; zoom: number }) {
   const size = Math.max(13, 13 * zoom)
-  const text = `${OUTCOME_SIGNS[label]} ${OUTCOME_TEXTS[label]}`
+  const text = `${OUTCOME_BADGE_SYMBOLS[label]} ${OUTCOME_BADGE_TEXTS[label]}`
   const width = text.length * size * 0.58 + 14 * zoom
   const height = size * 1.5
   const y = (box.outside === 'above' ? -1 : 1) * (box.height / 2 + 4 * zoom)

@@ -1,19 +1,19 @@
 import { estimateTextWidth } from '../../../scene/fitText.ts'
-import type { HintMark } from '../drawing/hintMarks.ts'
-import { type ReplicaMark, VALUE_WIDTH } from '../drawing/replicaMarks.ts'
+import type { HandoffHintShape } from '../drawing/hintMarks.ts'
+import { type QuorumReplicaShape, VALUE_WIDTH_PER_RADIUS } from '../drawing/replicaMarks.ts'
 import styles from './QuorumFigure.module.css'
 
 /** Draws a replica: a circle with its value, its name and its status label. */
-export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number }) {
+export function QuorumReplica({ replica, zoom }: { replica: QuorumReplicaShape; zoom: number }) {
   const { name, at, radius, look, word, active, selected, before, lines, hint } = replica
   const isLarge = radius >= 26 * zoom
-  const least = Math.max(13, 13 * zoom)
+  const minFontSize = Math.max(13, 13 * zoom)
   // A long value uses a smaller font, so that it fits in the circle.
   const size = Math.max(
-    least,
-    Math.min(22 * zoom, radius * 0.55, (VALUE_WIDTH * radius) / estimateTextWidth(replica.value, 1)),
+    minFontSize,
+    Math.min(22 * zoom, radius * 0.55, (VALUE_WIDTH_PER_RADIUS * radius) / estimateTextWidth(replica.value, 1)),
   )
-  const labelSize = isLarge ? Math.max(14, 16 * zoom) : least
+  const labelSize = isLarge ? Math.max(14, 16 * zoom) : minFontSize
   const isTiny = radius < 11
   const { note } = replica
   const wordTone = replica.missed || note?.differs ? styles.missed : undefined
@@ -36,7 +36,7 @@ export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number 
         <circle key={ring} className={styles[ring]} r={radius + (ring === 'write' ? 3 : 6)} strokeWidth={2} />
       ))}
       {look === 'down' ? (
-        <DownSign radius={radius} zoom={zoom} />
+        <DownSymbol radius={radius} zoom={zoom} />
       ) : (
         look !== 'other' &&
         !isTiny && (
@@ -50,7 +50,7 @@ export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number 
                     className={styles.before}
                     data-value-is="old"
                     y={-radius * 0.36}
-                    fontSize={Math.max(least, size * 0.68)}
+                    fontSize={Math.max(minFontSize, size * 0.68)}
                     dy="0.34em"
                   >
                     {before}
@@ -80,7 +80,7 @@ export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number 
           </tspan>
         )}
         {replica.words === 'under' && word !== '' && (
-          <tspan className={wordTone} x={0} dy="1.1em" fontSize={least}>
+          <tspan className={wordTone} x={0} dy="1.1em" fontSize={minFontSize}>
             {word}
           </tspan>
         )}
@@ -89,16 +89,16 @@ export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number 
         <text
           className={`${styles.note} ${note.leads ? styles.leads : ''} ${note.differs ? styles.missed : ''}`}
           y={noteAt}
-          fontSize={least}
+          fontSize={minFontSize}
         >
           {note.text}
         </text>
       )}
       {hint && (
-        <Ticket hint={hint} zoom={zoom} y={look === 'other' ? -radius - 24 * zoom : radius + labelSize * 2.75} />
+        <HintTicket hint={hint} zoom={zoom} y={look === 'other' ? -radius - 24 * zoom : radius + labelSize * 2.75} />
       )}
       {replica.refuses && (
-        <text className={styles.refuses} y={-radius * 0.62} fontSize={least} dy="0.34em">
+        <text className={styles.refuses} y={-radius * 0.62} fontSize={minFontSize} dy="0.34em">
           {isLarge ? 'refuses' : '!'}
         </text>
       )}
@@ -107,7 +107,7 @@ export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number 
 }
 
 /** Draws concurrent versions one below the other, separated by a line. */
-function Siblings({ replica: { lines, radius, changed }, zoom }: { replica: ReplicaMark; zoom: number }) {
+function Siblings({ replica: { lines, radius, changed }, zoom }: { replica: QuorumReplicaShape; zoom: number }) {
   const longest = Math.max(...lines.map((line) => line.length))
   const size = Math.max(zoom > 1 ? 13 * zoom : 11, Math.min(17 * zoom, radius * 0.42, (2.5 * radius) / longest))
   const width = longest * size * 0.62 + 10 * zoom
@@ -130,7 +130,7 @@ function Siblings({ replica: { lines, radius, changed }, zoom }: { replica: Repl
 }
 
 /** Draws the writes that a fallback node stores for hinted handoff, in the shape of a ticket. */
-function Ticket({ hint, zoom, y }: { hint: HintMark; zoom: number; y: number }) {
+function HintTicket({ hint, zoom, y }: { hint: HandoffHintShape; zoom: number; y: number }) {
   const [half, height, notch] = [hint.width / 2, 22 * zoom, 4 * zoom]
   const side = height / 2 - notch
   return (
@@ -158,7 +158,7 @@ function Highlight({ text, size, zoom, dy }: { text: string; size: number; zoom:
   )
 }
 
-function DownSign({ radius, zoom }: { radius: number; zoom: number }) {
+function DownSymbol({ radius, zoom }: { radius: number; zoom: number }) {
   const half = Math.min(19 * zoom, radius * 0.55)
   const arm = half * 0.36
   return (

@@ -1,17 +1,17 @@
-import type { QuorumMarks } from '../drawing/marks.ts'
+import type { QuorumShapes } from '../drawing/marks.ts'
 import styles from './ReadSetGrips.module.css'
 
 /** The width of the draggable area along the outline, in pixels. */
-const FINGER = 44
+const HIT_AREA_WIDTH = 44
 
 /** Makes the whole outline of the read quorum draggable, and draws a handle at each end. */
-export function ReadSetGrips({ marks: { sets, layout } }: { marks: QuorumMarks }) {
+export function ReadQuorumHandles({ marks: { sets, layout } }: { marks: QuorumShapes }) {
   const read = sets.find(({ kind }) => kind === 'read')
   if (read === undefined) return null
   return (
     <g className={styles.grips} data-grip="read">
       <title>Drag the read quorum to other replicas</title>
-      <path d={read.path} strokeWidth={FINGER} />
+      <path d={read.path} strokeWidth={HIT_AREA_WIDTH} />
       {[read.left, read.right].map((x) => (
         <rect
           key={x}

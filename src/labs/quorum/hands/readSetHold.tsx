@@ -12,19 +12,19 @@ import { startDrag } from '../../../store/hand.ts'
 import { DragGhostLine, DragGhostRing } from '../../../ui/hands/Ghost.tsx'
 import type { DragBehavior } from '../../../ui/hands/hold.ts'
 import type { MenuItem } from '../../../ui/Menu.tsx'
-import type { StageLayout } from '../drawing/layout.ts'
-import { outlineOf } from '../drawing/setOutlines.ts'
-import { readSet, type Shown, writeSet } from '../picture/shown.ts'
-import { setBeside, setPulled } from './readSets.ts'
+import type { QuorumStageLayout } from '../drawing/layout.ts'
+import { layOutQuorumOutline } from '../drawing/setOutlines.ts'
+import { type DisplayedOperations, readQuorumOf, writeQuorumOf } from '../picture/shown.ts'
+import { adjacentReadQuorum, draggedReadQuorum } from './readSets.ts'
 
 /** More replicas than this are shown as a count instead of by name. */
-const MOST_NAMED = 5
+const MAX_LISTED_NAMES = 5
 const LIST = new Intl.ListFormat('en-GB')
-const listed = (names: readonly QuorumNodeName[]) =>
-  names.length > MOST_NAMED ? `${names.length} replicas` : LIST.format(names)
+const formatNames = (names: readonly QuorumNodeName[]) =>
+  names.length > MAX_LISTED_NAMES ? `${names.length} replicas` : LIST.format(names)
 
 /** The item in the reader's menu that starts moving the read quorum. */
-export const MOVE_READ_SET: MenuItem = {
+export const MOVE_READ_QUORUM_ITEM: MenuItem = {
   label: 'Move the read quorum',
   hint: 'Repeat the read on other replicas. You can also drag the dashed outline',
   run: () => startDrag({ grip: 'read' }),
@@ -34,25 +34,25 @@ export const MOVE_READ_SET: MenuItem = {
  * Returns the drag behavior of a complete read quorum, or undefined if no other quorum of that size exists. Dropping
  * repeats the read on the new quorum.
  */
-export function readSetHold(
-  { get, put }: Shown,
+export function createReadQuorumDrag(
+  { get, put }: DisplayedOperations,
   replicas: readonly QuorumNodeName[],
-  layout: StageLayout,
+  layout: QuorumStageLayout,
 ): DragBehavior<readonly QuorumNodeName[]> | undefined {
   const row = layout.row.filter((name) => replicas.includes(name))
-  const start = row.filter((name) => readSet(get).includes(name))
+  const start = row.filter((name) => readQuorumOf(get).includes(name))
   if (get === undefined || start.length < get.need || start.length === row.length) return undefined
   const { zoom, radius } = layout
   const at = (name: QuorumNodeName) => layout.positions.get(name) as Point
   return {
-    title: MOVE_READ_SET.label,
+    title: MOVE_READ_QUORUM_ITEM.label,
     start,
     targetAt: ({ from, to }) =>
-      setPulled(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
-    adjacentTarget: (set, side) => setBeside(row, set, side),
+      draggedReadQuorum(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
+    adjacentTarget: (set, side) => adjacentReadQuorum(row, set, side),
     preview(set) {
       const isMember = (i: number) => set.includes(layout.row[i] as QuorumNodeName)
-      const outline = layout.dense ? undefined : outlineOf('read', layout.row.map(at), isMember, layout)
+      const outline = layout.dense ? undefined : layOutQuorumOutline('read', layout.row.map(at), isMember, layout)
       const ghost = (
         <>
           {outline && <DragGhostLine path={outline.path} zoom={zoom} />}
@@ -63,12 +63,12 @@ export function readSetHold(
       )
       if (set.every((name) => start.includes(name)))
         return {
-          description: say`The read quorum is ${listed(set)}. Move it to other replicas; its size stays the same.`,
+          description: say`The read quorum is ${formatNames(set)}. Move it to other replicas; its size stays the same.`,
           actions: [],
           ghost,
         }
       return {
-        description: say`Release to make ${nodeSegment(get.client)} repeat the read of ${keySegment(get.key)} ${changeSegment(`from ${listed(set)}`)}.${meeting(set, writeSet(put))}`,
+        description: say`Release to make ${nodeSegment(get.client)} repeat the read of ${keySegment(get.key)} ${changeSegment(`from ${formatNames(set)}`)}.${describeOverlap(set, writeQuorumOf(put))}`,
         actions: [{ do: 'get', client: get.client, key: get.key, from: set }],
         ghost,
       }
@@ -76,10 +76,10 @@ export function readSetHold(
   }
 }
 
-function meeting(read: readonly QuorumNodeName[], write: readonly QuorumNodeName[]): Sentence {
+function describeOverlap(read: readonly QuorumNodeName[], write: readonly QuorumNodeName[]): Sentence {
   if (write.length === 0) return []
   const both = read.filter((name) => write.includes(name))
   return both.length === 0
     ? say` This quorum ${errorSegment('does not overlap the write quorum')}.`
-    : say` This quorum overlaps the write quorum in ${listed(both)}.`
+    : say` This quorum overlaps the write quorum in ${formatNames(both)}.`
 }

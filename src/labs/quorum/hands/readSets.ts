@@ -4,16 +4,16 @@ import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
  * Returns the next or previous quorum of the same size. Repeated calls visit each quorum once, from leftmost to
  * rightmost.
  */
-export function setBeside(
+export function adjacentReadQuorum(
   row: readonly QuorumNodeName[],
   set: readonly QuorumNodeName[],
   side: -1 | 1,
 ): readonly QuorumNodeName[] {
   // The previous quorum is the complement of the quorum that follows this quorum's complement.
-  const marks = row.map((name) => set.includes(name) === side > 0)
-  const last = marks.findLastIndex((mark, i) => mark && marks[i + 1] === false)
+  const flags = row.map((name) => set.includes(name) === side > 0)
+  const last = flags.findLastIndex((flag, i) => flag && flags[i + 1] === false)
   if (last < 0) return set
-  const next = [...marks.slice(0, last), false, true, ...marks.slice(last + 2).reverse()]
+  const next = [...flags.slice(0, last), false, true, ...flags.slice(last + 2).reverse()]
   return row.filter((_, i) => next[i] === side > 0)
 }
 
@@ -21,7 +21,7 @@ export function setBeside(
  * Adds the replicas that the outline is dragged across, and removes the members farthest from the pointer to keep the
  * size.
  */
-export function setPulled(
+export function draggedReadQuorum(
   row: readonly QuorumNodeName[],
   set: readonly QuorumNodeName[],
   xOf: (name: QuorumNodeName) => number,

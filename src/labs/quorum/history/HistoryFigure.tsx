@@ -1,17 +1,17 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { cut } from '../words.ts'
+import { truncateLabel } from '../words.ts'
 import styles from './HistoryFigure.module.css'
-import { type HistoryMarks, type OperationMark, ROW } from './marks.ts'
+import { HISTORY_ROW, type HistoryOperationShape, type KeyHistoryShapes } from './marks.ts'
 
 /** The minimum distance between the cursor and the edges of the visible area when the figure scrolls, in pixels. */
-const SIGHT = 60
+const SCROLL_MARGIN = 60
 
 /**
  * Draws a history as intervals, with one lane per client. The figure is one tab stop: the up and down keys move between
  * operations, and Enter selects one.
  */
-export function HistoryFigure({
+export function OperationHistoryFigure({
   marks,
   available,
   label,
@@ -19,7 +19,7 @@ export function HistoryFigure({
   onSelect,
   onPoint,
 }: {
-  marks: HistoryMarks
+  marks: KeyHistoryShapes
   /** The visible width, in pixels. It is 0 while the pane is hidden. */
   available: number
   /** The figure's name for screen readers. */
@@ -34,25 +34,30 @@ export function HistoryFigure({
   useEffect(() => {
     const box = scroll.current
     if (box === null || available === 0) return
-    const [least, most] = [now + SIGHT - box.clientWidth, now - SIGHT]
-    if (box.scrollLeft < least) box.scrollLeft = least
-    else if (box.scrollLeft > most) box.scrollLeft = most
+    const [minScroll, maxScroll] = [now + SCROLL_MARGIN - box.clientWidth, now - SCROLL_MARGIN]
+    if (box.scrollLeft < minScroll) box.scrollLeft = minScroll
+    else if (box.scrollLeft > maxScroll) box.scrollLeft = maxScroll
     // A hidden pane cannot scroll, so the effect runs again when the pane gets a width.
   }, [now, available])
   // Scroll to the lane of the latest operation, which may be out of view if there are many clients. Do not scroll if
   // there is a violation, so that its explanation above the figure stays visible.
-  const isExplained = !operations.some(({ violates }) => violates)
+  const hasNoViolation = !operations.some(({ violates }) => violates)
   const row = operations.findLast(({ status }) => status !== 'future')?.y ?? 0
   useEffect(() => {
-    if (scroll.current !== null && available > 0 && isExplained) showRow(scroll.current, row)
-  }, [row, available, isExplained])
-  const stop = operations.some(({ id }) => id === selected) ? selected : operations[0]?.id
+    if (scroll.current !== null && available > 0 && hasNoViolation) scrollRowIntoView(scroll.current, row)
+  }, [row, available, hasNoViolation])
+  const tabStop = operations.some(({ id }) => id === selected) ? selected : operations[0]?.id
   return (
     <div className={styles.figure}>
-      <svg className={styles.names} width={NAMES} height={height} aria-hidden="true">
+      <svg className={styles.names} width={CLIENT_COLUMN_WIDTH} height={height} aria-hidden="true">
         {marks.lanes.map(({ name, y }) => (
-          <text key={name} className={styles.name} x={NAMES - 8} y={y + ROW.bar + ROW.barHeight / 2}>
-            {cut(name, 9)}
+          <text
+            key={name}
+            className={styles.name}
+            x={CLIENT_COLUMN_WIDTH - 8}
+            y={y + HISTORY_ROW.bar + HISTORY_ROW.barHeight / 2}
+          >
+            {truncateLabel(name, 9)}
           </text>
         ))}
       </svg>
@@ -62,17 +67,17 @@ export function HistoryFigure({
           height={height}
           role="group"
           aria-label={`${label}. Use the up and down arrow keys to move between operations, and Enter to show details.`}
-          onKeyDown={(event) => chooseByKey(event, operations, onSelect)}
+          onKeyDown={(event) => handleKeyDown(event, operations, onSelect)}
         >
           {marks.lanes.slice(1).map(({ name, y }) => (
             <path key={name} className={styles.lane} d={`M0 ${y - 0.5}H${width}`} />
           ))}
-          {operations.map((mark) => (
-            <Operation
-              key={mark.id}
-              mark={mark}
-              isStop={mark.id === stop}
-              isSelected={mark.id === selected}
+          {operations.map((shape) => (
+            <OperationBar
+              key={shape.id}
+              mark={shape}
+              isStop={shape.id === tabStop}
+              isSelected={shape.id === selected}
               onSelect={onSelect}
               onPoint={onPoint}
             />
@@ -82,8 +87,8 @@ export function HistoryFigure({
             ({ id, point, y }) =>
               point && (
                 <g key={id} className={styles.point} transform={`translate(${point.x.toFixed(1)} ${y})`}>
-                  <circle cy={ROW.bar + ROW.barHeight / 2} r={9} />
-                  <text y={ROW.bar + ROW.barHeight / 2}>{point.number}</text>
+                  <circle cy={HISTORY_ROW.bar + HISTORY_ROW.barHeight / 2} r={9} />
+                  <text y={HISTORY_ROW.bar + HISTORY_ROW.barHeight / 2}>{point.number}</text>
                 </g>
               ),
           )}
@@ -94,41 +99,41 @@ export function HistoryFigure({
 }
 
 /** Scrolls the pane, but not the page, until a row of the figure is visible. */
-function showRow(figure: Element, y: number): void {
+function scrollRowIntoView(figure: Element, y: number): void {
   let pane = figure.parentElement
   while (pane !== null && !/auto|scroll/.test(getComputedStyle(pane).overflowY)) pane = pane.parentElement
   if (pane === null) return
-  const seen = pane.getBoundingClientRect()
+  const viewport = pane.getBoundingClientRect()
   const top = figure.getBoundingClientRect().top + y
-  const below = top + ROW.height - seen.bottom
+  const below = top + HISTORY_ROW.height - viewport.bottom
   if (below > 0) pane.scrollTop += below
-  else if (top < seen.top) pane.scrollTop += top - seen.top
+  else if (top < viewport.top) pane.scrollTop += top - viewport.top
 }
 
 /** The width of the column of client names, in pixels. */
-export const NAMES = 62
+export const CLIENT_COLUMN_WIDTH = 62
 
-function Operation({
+function OperationBar({
   mark,
   isStop,
   isSelected,
   onSelect,
   onPoint,
 }: {
-  mark: OperationMark
+  mark: HistoryOperationShape
   isStop: boolean
   isSelected: boolean
   onSelect: (id: OperationId) => void
   onPoint: (id: OperationId | undefined) => void
 }) {
   const { id, x1, x2, labelX: wordsAt, y, status, label, title, tailTo, violates, isNow, point } = mark
-  const words = violates ? `${title}, part of the linearizability violation` : title
-  const middle = y + ROW.bar + ROW.barHeight / 2
+  const description = violates ? `${title}, part of the linearizability violation` : title
+  const middle = y + HISTORY_ROW.bar + HISTORY_ROW.barHeight / 2
   return (
     <g
       role="button"
       tabIndex={isStop ? 0 : -1}
-      aria-label={point ? `${words}, position ${point.number} in the linearization order` : words}
+      aria-label={point ? `${description}, position ${point.number} in the linearization order` : description}
       aria-pressed={isSelected}
       className={styles.operation}
       data-operation={id}
@@ -142,8 +147,8 @@ function Operation({
       onFocus={() => onPoint(id)}
       onBlur={() => onPoint(undefined)}
     >
-      <rect className={styles.target} x={x1} y={y} width={Math.max(24, x2 - x1)} height={ROW.height} />
-      <text className={styles.words} x={wordsAt + 1} y={y + ROW.words}>
+      <rect className={styles.target} x={x1} y={y} width={Math.max(24, x2 - x1)} height={HISTORY_ROW.height} />
+      <text className={styles.words} x={wordsAt + 1} y={y + HISTORY_ROW.words}>
         {label}
       </text>
       {tailTo !== undefined && tailTo > x2 && (
@@ -151,7 +156,7 @@ function Operation({
       )}
       <path
         className={styles.bar}
-        d={status === 'pending' ? openBar(x1, x2, y + ROW.bar) : closedBar(x1, x2, y + ROW.bar)}
+        d={status === 'pending' ? openBar(x1, x2, y + HISTORY_ROW.bar) : closedBar(x1, x2, y + HISTORY_ROW.bar)}
       />
     </g>
   )
@@ -160,19 +165,19 @@ function Operation({
 const CORNER = 3
 
 function closedBar(x1: number, x2: number, y: number): string {
-  const [c, h] = [CORNER, ROW.barHeight]
+  const [c, h] = [CORNER, HISTORY_ROW.barHeight]
   return `M${x1 + c} ${y}H${x2 - c}q${c} 0 ${c} ${c}V${y + h - c}q0 ${c} ${-c} ${c}H${x1 + c}q${-c} 0 ${-c} ${-c}V${y + c}q0 ${-c} ${c} ${-c}Z`
 }
 
 /** The bar of a pending operation is open on the right. */
 function openBar(x1: number, x2: number, y: number): string {
-  const [c, h] = [CORNER, ROW.barHeight]
+  const [c, h] = [CORNER, HISTORY_ROW.barHeight]
   return `M${x2} ${y}H${x1 + c}q${-c} 0 ${-c} ${c}V${y + h - c}q0 ${c} ${c} ${c}H${x2}`
 }
 
-function chooseByKey(
+function handleKeyDown(
   event: KeyboardEvent<SVGSVGElement>,
-  operations: readonly OperationMark[],
+  operations: readonly HistoryOperationShape[],
   onSelect: (id: OperationId) => void,
 ): void {
   const focused = (event.target as Element).closest<SVGElement>('[data-operation]')
@@ -184,6 +189,6 @@ function chooseByKey(
     event.currentTarget.querySelector<SVGElement>(`[data-operation="${next?.id}"]`)?.focus()
   } else if ((event.key === 'Enter' || event.key === ' ') && here >= 0) {
     event.preventDefault()
-    onSelect((operations[here] as OperationMark).id)
+    onSelect((operations[here] as HistoryOperationShape).id)
   }
 }

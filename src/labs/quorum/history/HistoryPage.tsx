@@ -3,10 +3,10 @@ import { HISTORY_LIMITS } from '../../../engine/check/readHistory.ts'
 import { useNotices } from '../../../store/notices.ts'
 import { readTextFile } from '../../../store/readTextFile.ts'
 import { Button } from '../../../ui/Button.tsx'
-import type { PageProps } from '../../lab.ts'
+import type { LabPageProps } from '../../lab.ts'
 import styles from './HistoryPage.module.css'
-import { JudgedHistory } from './JudgedHistory.tsx'
-import { addressOf, historyAt, type OwnHistory } from './ownHistory.ts'
+import { UserHistoryResult } from './JudgedHistory.tsx'
+import { decodeHistoryUrlState, encodeHistoryUrlState, type UserHistory } from './ownHistory.ts'
 
 const EXAMPLE = `{"client": "a", "do": "put", "value": 1, "call": 1, "return": 6}
 {"client": "b", "do": "get", "value": 1, "call": 2, "return": 3}
@@ -22,7 +22,7 @@ const JEPSEN_EXAMPLE = `{:process 0, :type :invoke, :f :write, :value 1}
 `
 
 /** The lines are short enough for a phone. */
-const SAMPLE = `{
+const PLACEHOLDER = `{
   "client": "a", "do": "put",
   "value": 1, "call": 1, "return": 2
 }`
@@ -31,16 +31,16 @@ const SAMPLE = `{
 let draft = ''
 
 /** A page that checks a user's history for linearizability, draws it, and marks the operations of any violation. */
-export function HistoryPage({ lab, urlState }: PageProps) {
-  const found = useMemo(() => historyAt(urlState), [urlState])
+export function HistoryCheckPage({ lab, urlState }: LabPageProps) {
+  const found = useMemo(() => decodeHistoryUrlState(urlState), [urlState])
   const own = typeof found === 'object' ? found : undefined
-  const show = (history: OwnHistory) => {
+  const show = (history: UserHistory) => {
     // Create a browser history entry, so that Back returns to the previous history.
-    location.hash = `/${lab}/history/${addressOf(history)}`
+    location.hash = `/${lab}/history/${encodeHistoryUrlState(history)}`
   }
   return (
     <div className={styles.page} data-projected>
-      <Setup key={urlState} own={own} onShow={show} />
+      <HistoryForm key={urlState} own={own} onShow={show} />
       <div className={styles.result}>
         {typeof found === 'string' && (
           <section role="alert">
@@ -54,18 +54,18 @@ export function HistoryPage({ lab, urlState }: PageProps) {
             between its call and its return?
           </p>
         )}
-        {own && <JudgedHistory key={urlState} own={own} />}
+        {own && <UserHistoryResult key={urlState} own={own} />}
       </div>
     </div>
   )
 }
 
 /** A longer text is not put into the text field, because editing would be slow. */
-const EDITABLE = 100_000
+const MAX_EDITABLE_LENGTH = 100_000
 
-function Setup({ own, onShow }: { own: OwnHistory | undefined; onShow: (history: OwnHistory) => void }) {
-  const isEditable = own === undefined || own.text.length <= EDITABLE
-  const judge = (event: FormEvent<HTMLFormElement>) => {
+function HistoryForm({ own, onShow }: { own: UserHistory | undefined; onShow: (history: UserHistory) => void }) {
+  const isEditable = own === undefined || own.text.length <= MAX_EDITABLE_LENGTH
+  const handleSubmit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     const data = new FormData(event.currentTarget)
     const textIn = (name: string) => {
@@ -89,7 +89,7 @@ function Setup({ own, onShow }: { own: OwnHistory | undefined; onShow: (history:
     )
   }
   return (
-    <form className={styles.setup} onSubmit={judge} data-aside={own && ''}>
+    <form className={styles.setup} onSubmit={handleSubmit} data-aside={own && ''}>
       <h1>Check your own history</h1>
       <label>
         <span>Operations (put, get or compare-and-set), as JSON lines or in Jepsen format</span>
@@ -100,7 +100,7 @@ function Setup({ own, onShow }: { own: OwnHistory | undefined; onShow: (history:
           required={isEditable}
           spellCheck={false}
           defaultValue={isEditable ? (own?.text ?? draft) : ''}
-          placeholder={isEditable ? SAMPLE : `${own.name} is too long to edit here.`}
+          placeholder={isEditable ? PLACEHOLDER : `${own.name} is too long to edit here.`}
           onChange={(event) => {
             draft = event.target.value
           }}

@@ -10,19 +10,19 @@ import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
 import { measureTextWidth } from '../../../ui/timeline/measureText.ts'
 import { useFontsLoaded } from '../../../ui/timeline/useFonts.ts'
 import { useElementSize } from '../../../ui/useSize.ts'
-import { messagesOf } from '../picture/operationMessages.ts'
-import { shownOf } from '../picture/shown.ts'
-import { cut } from '../words.ts'
-import { HistoryFigure, NAMES } from './HistoryFigure.tsx'
+import { messagesOfQuorumOperation } from '../picture/operationMessages.ts'
+import { displayedOperationsAt } from '../picture/shown.ts'
+import { truncateLabel } from '../words.ts'
+import { CLIENT_COLUMN_WIDTH, OperationHistoryFigure } from './HistoryFigure.tsx'
 import styles from './HistoryPane.module.css'
-import { drawnOperations, historyLayout, historyMarks } from './marks.ts'
-import { OperationMessages, ToStep } from './OperationMessages.tsx'
-import { type HistoryOperation, keysOf, operationsOf, standingOf } from './operations.ts'
-import { type KeyVerdict, verdictOf } from './verdict.ts'
-import { intervalText, whyText } from './words.ts'
+import { keyHistoryShapes, layOutKeyHistory, selectVisibleOperations } from './marks.ts'
+import { OperationMessagesTable, SeekStepButton } from './OperationMessages.tsx'
+import { historyOperationsOfKey, type KeyHistoryOperation, keysOfRecording, operationStatusAt } from './operations.ts'
+import { type KeyLinearizabilityVerdict, keyVerdictAt } from './verdict.ts'
+import { describeHistoryInterval, explainHistoryViolation } from './words.ts'
 
 /** Shows the run's operations for each key, and whether they are linearizable. */
-export function HistoryPane() {
+export function QuorumHistoryPane() {
   const opened = useSession((session) => session.opened)
   if (opened === undefined) return null
   return <Histories opened={opened} />
@@ -32,7 +32,7 @@ function Histories({ opened }: { opened: OpenRun }) {
   const { recording, length, frame, cursor } = opened
   const [chosen, setChosen] = useState<string>()
   // Recomputed when the recording grows, not at every step.
-  const keys = useMemo(() => (length < 0 ? [] : keysOf(recording)), [recording, length])
+  const keys = useMemo(() => (length < 0 ? [] : keysOfRecording(recording)), [recording, length])
   if (keys.length === 0) {
     return (
       <section className={styles.pane} aria-label="History">
@@ -40,66 +40,68 @@ function Histories({ opened }: { opened: OpenRun }) {
       </section>
     )
   }
-  const key = keys.find((one) => one === chosen) ?? shownOf(frame).key ?? (keys[0] as string)
-  const isViolated = (one: string) => verdictOf(recording, one, cursor).linearizable === false
+  const key = keys.find((one) => one === chosen) ?? displayedOperationsAt(frame).key ?? (keys[0] as string)
+  const isViolated = (one: string) => keyVerdictAt(recording, one, cursor).linearizable === false
   return (
     <section className={styles.pane} aria-label="History">
       {keys.length > 1 && (
         <div className={styles.keys} role="group" aria-label="Keys">
-          {listed(keys, key, isViolated).map((one) => (
+          {listedKeys(keys, key, isViolated).map((one) => (
             <button
               key={one}
               type="button"
               aria-pressed={one === key}
               onClick={() => setChosen(one === chosen ? undefined : one)}
             >
-              <InvariantStatusIcon state={stateOf(verdictOf(recording, one, cursor))} />
-              {cut(one, 12)}
+              <InvariantStatusIcon state={invariantStatusOf(keyVerdictAt(recording, one, cursor))} />
+              {truncateLabel(one, 12)}
             </button>
           ))}
         </div>
       )}
-      <OfKey key={key} opened={opened} historyKey={key} />
+      <KeyHistoryView key={key} opened={opened} historyKey={key} />
     </section>
   )
 }
 
 /** Further keys are listed only if they are selected or have a violation. */
-const MOST_KEYS = 16
+const MAX_LISTED_KEYS = 16
 
-function listed(keys: readonly string[], shown: string, isViolated: (key: string) => boolean): string[] {
-  return keys.filter((one, i) => i < MOST_KEYS || one === shown || isViolated(one))
+function listedKeys(keys: readonly string[], shown: string, isViolated: (key: string) => boolean): string[] {
+  return keys.filter((one, i) => i < MAX_LISTED_KEYS || one === shown || isViolated(one))
 }
 
 /** The font of the label above an interval, and the label's horizontal padding. */
 const FONT = '600 13px "JetBrains Mono"'
-const AROUND = 10
+const LABEL_PADDING = 10
 
-function OfKey({ opened, historyKey: key }: { opened: OpenRun; historyKey: string }) {
+function KeyHistoryView({ opened, historyKey: key }: { opened: OpenRun; historyKey: string }) {
   const { recording, length, cursor, scenario } = opened
   const [selection, select] = useState<{ of: Scenario; id: OperationId }>()
   // An operation id stays valid across branches, but not across scenarios.
   const selected = selection?.of === scenario ? selection.id : undefined
-  const point = usePointing(opened)
+  const point = useMessageHighlight(opened)
   const box = useRef<HTMLDivElement>(null)
-  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - NAMES)
+  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - CLIENT_COLUMN_WIDTH)
   const fontsReady = useFontsLoaded()
-  const all = useMemo(() => (length < 0 ? [] : operationsOf(recording, key)), [recording, length, key])
-  const verdict = verdictOf(recording, key, cursor)
+  const all = useMemo(() => (length < 0 ? [] : historyOperationsOfKey(recording, key)), [recording, length, key])
+  const verdict = keyVerdictAt(recording, key, cursor)
   const fit = maxIntervalsInWidth(available)
-  const drawn = useMemo(() => drawnOperations(all, verdict, cursor, fit), [all, verdict, cursor, fit])
+  const drawn = useMemo(() => selectVisibleOperations(all, verdict, cursor, fit), [all, verdict, cursor, fit])
   const layout = useMemo(
-    () => historyLayout(drawn, available, (words) => measureTextWidth(words, FONT, fontsReady) + AROUND),
+    () => layOutKeyHistory(drawn, available, (text) => measureTextWidth(text, FONT, fontsReady) + LABEL_PADDING),
     [drawn, available, fontsReady],
   )
-  const marks = historyMarks(drawn, layout, verdict, cursor, (one, standing) => intervalText(one, standing, recording))
+  const shapes = keyHistoryShapes(drawn, layout, verdict, cursor, (one, status) =>
+    describeHistoryInterval(one, status, recording),
+  )
   const one = all.find(({ id }) => id === selected)
   return (
     <>
-      <Verdict verdict={verdict} operations={all} />
+      <VerdictSummary verdict={verdict} operations={all} />
       <div ref={box}>
-        <HistoryFigure
-          marks={marks}
+        <OperationHistoryFigure
+          marks={shapes}
           available={available}
           label={`History of key ${key}`}
           selected={selected}
@@ -113,9 +115,9 @@ function OfKey({ opened, historyKey: key }: { opened: OpenRun; historyKey: strin
         </p>
       )}
       {one && (
-        <OperationMessages
-          title={intervalText(one, standingOf(one, cursor), recording)}
-          messages={messagesOf(recording.frame(recording.length), one.id)}
+        <OperationMessagesTable
+          title={describeHistoryInterval(one, operationStatusAt(one, cursor), recording)}
+          messages={messagesOfQuorumOperation(recording.frame(recording.length), one.id)}
           cursor={cursor}
         />
       )}
@@ -124,30 +126,36 @@ function OfKey({ opened, historyKey: key }: { opened: OpenRun; historyKey: strin
 }
 
 /** Highlights the messages of the hovered operation on the stage and the timeline. */
-function usePointing({ recording }: OpenRun): (id: OperationId | undefined) => void {
+function useMessageHighlight({ recording }: OpenRun): (id: OperationId | undefined) => void {
   const mark = useView((view) => view.markMessages)
   // Clear the highlight when the operations are no longer shown.
   // biome-ignore lint/correctness/useExhaustiveDependencies: with the recording its operations go
   useEffect(() => () => mark([]), [mark, recording])
   return (id) => {
     const end = recording.frame(recording.length)
-    mark(id === undefined ? [] : messagesOf(end, id).map((record) => record.id))
+    mark(id === undefined ? [] : messagesOfQuorumOperation(end, id).map((record) => record.id))
   }
 }
 
-function stateOf({ linearizable }: KeyVerdict): InvariantStatus {
+function invariantStatusOf({ linearizable }: KeyLinearizabilityVerdict): InvariantStatus {
   return linearizable === null ? 'pending' : linearizable ? 'holds' : 'violated'
 }
 
-function Verdict({ verdict, operations }: { verdict: KeyVerdict; operations: readonly HistoryOperation[] }) {
+function VerdictSummary({
+  verdict,
+  operations,
+}: {
+  verdict: KeyLinearizabilityVerdict
+  operations: readonly KeyHistoryOperation[]
+}) {
   return (
     <div className={styles.verdict} data-linearizable={String(verdict.linearizable)}>
       <h2>
-        <InvariantStatusIcon state={stateOf(verdict)} />
+        <InvariantStatusIcon state={invariantStatusOf(verdict)} />
         {verdict.linearizable === null ? 'Undecided' : verdict.linearizable ? 'Linearizable' : 'Not linearizable'}{' '}
         {verdict.linearizable === false && (
           <span>
-            since step <ToStep step={verdict.since} what="where linearizability is first violated" />
+            since step <SeekStepButton step={verdict.since} what="where linearizability is first violated" />
           </span>
         )}
       </h2>
@@ -156,12 +164,12 @@ function Verdict({ verdict, operations }: { verdict: KeyVerdict; operations: rea
   )
 }
 
-function verdictText(verdict: KeyVerdict, operations: readonly HistoryOperation[]): string {
+function verdictText(verdict: KeyLinearizabilityVerdict, operations: readonly KeyHistoryOperation[]): string {
   switch (verdict.linearizable) {
     case true:
       return orderText(verdict.order.length)
     case false:
-      return whyText(verdict.violation, operations)
+      return explainHistoryViolation(verdict.violation, operations)
     case null:
       return `The linearizability check stopped without a result after ${verdict.bound.toLocaleString('en')} search states.`
   }

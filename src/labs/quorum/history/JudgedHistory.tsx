@@ -5,17 +5,22 @@ import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
 import { measureTextWidth } from '../../../ui/timeline/measureText.ts'
 import { useFontsLoaded } from '../../../ui/timeline/useFonts.ts'
 import { useElementSize } from '../../../ui/useSize.ts'
-import { cut } from '../words.ts'
-import { HistoryFigure, NAMES } from './HistoryFigure.tsx'
+import { truncateLabel } from '../words.ts'
+import { CLIENT_COLUMN_WIDTH, OperationHistoryFigure } from './HistoryFigure.tsx'
 import styles from './HistoryPage.module.css'
-import { drawnOperations, historyLayout } from './marks.ts'
-import type { OwnHistory } from './ownHistory.ts'
-import { type KeyHistory, operationText, ownMarks, reasonOf } from './ownOperations.ts'
-import { useJudging } from './useJudging.ts'
+import { layOutKeyHistory, selectVisibleOperations } from './marks.ts'
+import type { UserHistory } from './ownHistory.ts'
+import {
+  type CheckedKeyHistory,
+  describeUserOperation,
+  explainKeyViolation,
+  userHistoryShapes,
+} from './ownOperations.ts'
+import { useHistoryCheck } from './useJudging.ts'
 
 /** Checks a user's history, and shows the verdict and a figure for the selected key. */
-export function JudgedHistory({ own }: { own: OwnHistory }) {
-  const { checkState, cancel, retry } = useJudging(own)
+export function UserHistoryResult({ own }: { own: UserHistory }) {
+  const { checkState, cancel, retry } = useHistoryCheck(own)
   const [chosen, choose] = useState(0)
   switch (checkState.kind) {
     case 'working':
@@ -56,27 +61,35 @@ export function JudgedHistory({ own }: { own: OwnHistory }) {
   if (history === undefined) return <p className={styles.voice}>{own.name} has no operations.</p>
   return (
     <>
-      <Verdict name={own.name} count={count} histories={histories} />
+      <VerdictSummary name={own.name} count={count} histories={histories} />
       {histories.length > 1 && (
         <label className={styles.initial}>
           <span>Key</span>
           <select value={chosen} onChange={(event) => choose(Number(event.target.value))}>
             {histories.map(({ key, verdict }, i) => (
               <option key={key} value={i}>
-                {cut(key, 40)}
+                {truncateLabel(key, 40)}
                 {verdict.linearizable === false ? ': not linearizable' : verdict.linearizable ? '' : ': undecided'}
               </option>
             ))}
           </select>
         </label>
       )}
-      <OfKey key={chosen} history={history} />
+      <KeyHistoryView key={chosen} history={history} />
     </>
   )
 }
 
-function Verdict({ name, count, histories }: { name: string; count: number; histories: readonly KeyHistory[] }) {
-  const first = (histories[0] as KeyHistory).verdict.linearizable
+function VerdictSummary({
+  name,
+  count,
+  histories,
+}: {
+  name: string
+  count: number
+  histories: readonly CheckedKeyHistory[]
+}) {
+  const first = (histories[0] as CheckedKeyHistory).verdict.linearizable
   const broken = histories.filter(({ verdict }) => verdict.linearizable === false).length
   const keys = histories.length === 1 ? '' : ` on ${histories.length.toLocaleString('en')} keys`
   return (
@@ -96,25 +109,29 @@ function Verdict({ name, count, histories }: { name: string; count: number; hist
 
 /** The font of the label above an interval, and the label's horizontal padding. */
 const FONT = '600 13px "JetBrains Mono"'
-const AROUND = 10
+const LABEL_PADDING = 10
 
 /** The number of operations that the Earlier and Later buttons move by. */
-const PAGE = 40
+const PAGE_SIZE = 40
 
-function OfKey({ history }: { history: KeyHistory }) {
+function KeyHistoryView({ history }: { history: CheckedKeyHistory }) {
   const { key, operations, verdict } = history
   const broken = verdict.linearizable === false ? operations.findLastIndex(({ call }) => call <= verdict.since) : 0
   const [at, goTo] = useState(broken)
   const [selected, select] = useState<number>()
   const box = useRef<HTMLDivElement>(null)
-  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - NAMES)
+  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - CLIENT_COLUMN_WIDTH)
   const fontsReady = useFontsLoaded()
-  const marks = useMemo(() => {
-    const near = drawnOperations(operations, verdict, operations[at]?.call ?? 0, maxIntervalsInWidth(available))
+  const shapes = useMemo(() => {
+    const near = selectVisibleOperations(operations, verdict, operations[at]?.call ?? 0, maxIntervalsInWidth(available))
     const ids = new Set(near.map(({ id }) => id))
     const drawn = operations.filter(({ id }) => ids.has(id))
-    const layout = historyLayout(drawn, available, (words) => measureTextWidth(words, FONT, fontsReady) + AROUND)
-    return ownMarks(drawn, layout, verdict)
+    const layout = layOutKeyHistory(
+      drawn,
+      available,
+      (text) => measureTextWidth(text, FONT, fontsReady) + LABEL_PADDING,
+    )
+    return userHistoryShapes(drawn, layout, verdict)
   }, [operations, verdict, at, available, fontsReady])
   const listed = new Set(verdict.linearizable === false ? verdict.violation : [])
   if (selected !== undefined) listed.add(selected)
@@ -122,14 +139,14 @@ function OfKey({ history }: { history: KeyHistory }) {
     <section aria-label={`History of ${key}`}>
       <p className={styles.voice}>
         {verdict.linearizable === false
-          ? reasonOf(history)
+          ? explainKeyViolation(history)
           : verdict.linearizable
             ? 'If the operations take effect in the numbered order, every read returns the latest write.'
             : `The check stopped without a result after ${verdict.bound.toLocaleString('en')} search states. The command-line tool has a higher limit.`}
       </p>
       <div ref={box} className={styles.figure}>
-        <HistoryFigure
-          marks={marks}
+        <OperationHistoryFigure
+          marks={shapes}
           available={available}
           label={`History of ${key}`}
           selected={selected}
@@ -137,17 +154,17 @@ function OfKey({ history }: { history: KeyHistory }) {
           onPoint={() => {}}
         />
       </div>
-      {marks.operations.length < operations.length && (
+      {shapes.operations.length < operations.length && (
         <div className={styles.buttons}>
           <span>
-            Showing {marks.operations.length} of {operations.length.toLocaleString('en')} operations.
+            Showing {shapes.operations.length} of {operations.length.toLocaleString('en')} operations.
           </span>
-          <Button disabled={at === 0} onClick={() => goTo(Math.max(0, at - PAGE))}>
+          <Button disabled={at === 0} onClick={() => goTo(Math.max(0, at - PAGE_SIZE))}>
             Earlier
           </Button>
           <Button
             disabled={at >= operations.length - 1}
-            onClick={() => goTo(Math.min(operations.length - 1, at + PAGE))}
+            onClick={() => goTo(Math.min(operations.length - 1, at + PAGE_SIZE))}
           >
             Later
           </Button>
@@ -158,7 +175,7 @@ function OfKey({ history }: { history: KeyHistory }) {
           .filter(({ id }) => listed.has(id))
           .map((one) => (
             <li key={one.id} data-line={one.source.line}>
-              {operationText(one)}
+              {describeUserOperation(one)}
             </li>
           ))}
       </ul>

@@ -3,13 +3,13 @@ import { formatQuorumMessage, type QuorumMessage } from '../../../protocols/quor
 import { usePlayer } from '../../../store/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/useStepNumber.ts'
-import { cut } from '../words.ts'
+import { truncateLabel } from '../words.ts'
 import styles from './OperationMessages.module.css'
 
 /**
  * Lists the messages of an operation, with the steps at which they were sent and arrived. Each step number is a link.
  */
-export function OperationMessages({
+export function OperationMessagesTable({
   title,
   messages,
   cursor,
@@ -40,16 +40,16 @@ export function OperationMessages({
             onPointerLeave={() => hoverMessage(undefined)}
           >
             <th scope="row">
-              <code>{cut(formatQuorumMessage(record.message as QuorumMessage), 10)}</code>
+              <code>{truncateLabel(formatQuorumMessage(record.message as QuorumMessage), 10)}</code>
             </th>
             <td>
-              {cut(String(record.from), 9)} → {cut(String(record.to), 9)}
+              {truncateLabel(String(record.from), 9)} → {truncateLabel(String(record.to), 9)}
             </td>
             <td>
-              <ToStep step={record.sentStep} what="where the message is sent" />
+              <SeekStepButton step={record.sentStep} what="where the message is sent" />
             </td>
             <td>
-              <End record={record} />
+              <MessageOutcome record={record} />
             </td>
           </tr>
         ))}
@@ -58,18 +58,21 @@ export function OperationMessages({
   )
 }
 
-function End({ record: { endStep, lost } }: { record: MessageRecord }) {
+function MessageOutcome({ record: { endStep, lost } }: { record: MessageRecord }) {
   if (!Number.isFinite(endStep)) return <span className={styles.none}>in flight</span>
   return (
     <>
-      <ToStep step={endStep} what={lost === undefined ? 'where the message arrives' : 'where the message is lost'} />
+      <SeekStepButton
+        step={endStep}
+        what={lost === undefined ? 'where the message arrives' : 'where the message is lost'}
+      />
       {lost !== undefined && <span className={styles.lost}> ✕ lost</span>}
     </>
   )
 }
 
 /** A button that moves the player to a step. */
-export function ToStep({ step, what }: { step: number; what: string }) {
+export function SeekStepButton({ step, what }: { step: number; what: string }) {
   const number = useStepNumberFormatter()(step)
   return (
     <button

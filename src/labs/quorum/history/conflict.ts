@@ -1,13 +1,13 @@
-import type { HistoryOperation } from './operations.ts'
+import type { KeyHistoryOperation } from './operations.ts'
 
 /** The fields needed to explain a violation. A put that did not return ok has an infinite `end`. */
 export type ConflictOperation = Pick<
-  HistoryOperation,
+  KeyHistoryOperation,
   'client' | 'verb' | 'place' | 'value' | 'valueText' | 'call' | 'end'
 >
 
 /** The reason why some operations on one key are not linearizable. */
-export type Conflict =
+export type LinearizabilityConflict =
   /** A get returned a value that was never written. */
   | { readonly kind: 'invented'; readonly get: ConflictOperation }
   /** A get returned a value before its put began. */
@@ -18,16 +18,16 @@ export type Conflict =
    * For two values, an operation on each value returned before an operation on the other began. So each value would
    * have to precede the other.
    */
-  | { readonly kind: 'crossed'; readonly one: Precedence; readonly other: Precedence }
+  | { readonly kind: 'crossed'; readonly one: RealTimePrecedence; readonly other: RealTimePrecedence }
 
 /** A pair of operations in which `done` returned before `next` began. */
-export interface Precedence {
+export interface RealTimePrecedence {
   readonly done: ConflictOperation
   readonly next: ConflictOperation
 }
 
 /** The put of a value and the gets that returned it. They are adjacent in every linearization. */
-interface Cluster {
+interface ValueCluster {
   readonly put: ConflictOperation | undefined
   readonly gets: readonly ConflictOperation[]
   /** The operation that returns first. `last` is the operation that is called last. */
@@ -41,7 +41,9 @@ interface Cluster {
  * each of two values has an operation that returned before an operation on the other began. Returns undefined if there
  * is no conflict, a value was written twice, or the history has a compare-and-set.
  */
-export function conflictOf(operations: readonly ConflictOperation[]): Conflict | undefined {
+export function findLinearizabilityConflict(
+  operations: readonly ConflictOperation[],
+): LinearizabilityConflict | undefined {
   if (operations.some(({ verb }) => verb === 'cas')) return undefined
   const values = new Map<string | null, ConflictOperation[]>()
   for (const one of operations) {
@@ -49,14 +51,14 @@ export function conflictOf(operations: readonly ConflictOperation[]): Conflict |
     if (others === undefined) values.set(one.value, [one])
     else others.push(one)
   }
-  const clusters: Cluster[] = []
+  const clusters: ValueCluster[] = []
   for (const [value, members] of values) {
     const puts = members.filter(({ verb }) => verb === 'put')
     if (puts.length > 1) return undefined
     const cluster = clusterOf(members)
     if (value !== null) {
-      const wrong = outOfNowhere(cluster)
-      if (wrong !== undefined) return wrong
+      const conflict = findReadWithoutWrite(cluster)
+      if (conflict !== undefined) return conflict
     }
     clusters.push(cluster)
   }
@@ -64,7 +66,7 @@ export function conflictOf(operations: readonly ConflictOperation[]): Conflict |
   const others = clusters.filter((one) => one !== nil)
   // NIL precedes every other value, so any operation on another value that returns before a get of NIL is a conflict.
   if (nil !== undefined) {
-    const before = earliest(others.map(({ first }) => first))
+    const before = firstToReturn(others.map(({ first }) => first))
     if (before !== undefined && before.end < nil.last.call) return { kind: 'nil', done: before, get: nil.last }
   }
   for (const [i, one] of others.entries()) {
@@ -81,23 +83,23 @@ export function conflictOf(operations: readonly ConflictOperation[]): Conflict |
   return undefined
 }
 
-function clusterOf(members: readonly ConflictOperation[]): Cluster {
+function clusterOf(members: readonly ConflictOperation[]): ValueCluster {
   return {
     put: members.find(({ verb }) => verb === 'put'),
     gets: members.filter(({ verb }) => verb === 'get'),
-    first: earliest(members) as ConflictOperation,
+    first: firstToReturn(members) as ConflictOperation,
     last: members.reduce((late, one) => (one.call > late.call ? one : late)),
   }
 }
 
-function outOfNowhere({ put, gets }: Cluster): Conflict | undefined {
-  const get = earliest(gets)
+function findReadWithoutWrite({ put, gets }: ValueCluster): LinearizabilityConflict | undefined {
+  const get = firstToReturn(gets)
   if (get === undefined) return undefined
   if (put === undefined) return { kind: 'invented', get }
   return get.end < put.call ? { kind: 'early', get, put } : undefined
 }
 
-function earliest(members: readonly ConflictOperation[]): ConflictOperation | undefined {
+function firstToReturn(members: readonly ConflictOperation[]): ConflictOperation | undefined {
   return members.reduce<ConflictOperation | undefined>(
     (first, one) => (first === undefined || one.end < first.end ? one : first),
     undefined,

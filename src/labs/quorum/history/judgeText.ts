@@ -1,37 +1,44 @@
 import { parseHistoryScalar } from '../../../engine/check/historyOperation.ts'
 import { readHistory } from '../../../engine/check/readHistory.ts'
 import { formatErrorLines } from '../../../engine/scenario/fault.ts'
-import { type KeyHistory, keyHistories } from './ownOperations.ts'
+import { type CheckedKeyHistory, checkHistoriesByKey } from './ownOperations.ts'
 
 /** The text of a history and the initial value of each key, as the user typed them. */
-export interface HistoryText {
+export interface HistoryCheckRequest {
   readonly text: string
   readonly initial: string
 }
 
 /** The result of checking a user's history. */
-export type JudgedText =
-  | { readonly kind: 'judged'; readonly count: number; readonly histories: readonly KeyHistory[] }
+export type HistoryTextResult =
+  | { readonly kind: 'judged'; readonly count: number; readonly histories: readonly CheckedKeyHistory[] }
   /** The history is invalid. `lines` holds the first validation errors, and `more` counts the others. */
   | { readonly kind: 'refused'; readonly lines: readonly string[]; readonly more: number }
 
 /** A message from the worker that checks a history. */
-export type JudgingReport = JudgedText | { readonly kind: 'progress'; readonly share: number }
+export type HistoryWorkerMessage = HistoryTextResult | { readonly kind: 'progress'; readonly share: number }
 
 /** Further validation errors are shown only as a count. */
-const MAX_FAULTS = 12
+const MAX_ERRORS = 12
 
 /** Parses a history and checks it for linearizability. */
-export function judgeText({ text, initial }: HistoryText, progress: (share: number) => void): JudgedText {
+export function checkUserHistory(
+  { text, initial }: HistoryCheckRequest,
+  onProgress: (share: number) => void,
+): HistoryTextResult {
   const read = readHistory(text)
   if (!read.ok) {
     const lines = formatErrorLines(read.faults)
     return {
       kind: 'refused',
-      lines: lines.slice(0, MAX_FAULTS),
-      more: Math.max(0, lines.length - MAX_FAULTS),
+      lines: lines.slice(0, MAX_ERRORS),
+      more: Math.max(0, lines.length - MAX_ERRORS),
     }
   }
-  const histories = keyHistories(read.operations, initial === '' ? null : parseHistoryScalar(initial), progress)
+  const histories = checkHistoriesByKey(
+    read.operations,
+    initial === '' ? null : parseHistoryScalar(initial),
+    onProgress,
+  )
   return { kind: 'judged', count: read.operations.length, histories }
 }

@@ -2,17 +2,17 @@ import { linearizationPoints } from '../../../engine/check/linearizationPoints.t
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { type IntervalLayout, layOutIntervals } from '../../../scene/intervals.ts'
-import { type HistoryOperation, type Standing, standingOf } from './operations.ts'
-import type { KeyVerdict } from './verdict.ts'
+import { type HistoryOperationStatus, type KeyHistoryOperation, operationStatusAt } from './operations.ts'
+import type { KeyLinearizabilityVerdict } from './verdict.ts'
 
 /** An operation in the history figure. */
-export interface OperationMark {
+export interface HistoryOperationShape {
   readonly id: OperationId
   readonly client: QuorumNodeName
   readonly label: string
   /** The description for screen readers, including the step numbers. */
   readonly title: string
-  readonly status: Standing
+  readonly status: HistoryOperationStatus
   readonly x1: number
   readonly x2: number
   /** The x coordinate at which the label starts. */
@@ -32,42 +32,43 @@ export interface OperationMark {
 }
 
 /** The shapes for the history of one key. */
-export interface HistoryMarks extends Pick<IntervalLayout, 'width' | 'height' | 'lanes'> {
-  readonly operations: readonly OperationMark[]
+export interface KeyHistoryShapes extends Pick<IntervalLayout, 'width' | 'height' | 'lanes'> {
+  readonly operations: readonly HistoryOperationShape[]
   /** The x coordinate of the cursor. */
   readonly now: number
 }
 
 /** The height of a row, and the vertical offsets of its label and its bar. */
-export const ROW = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
+export const HISTORY_ROW = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
 
 /** The maximum number of operations that are drawn, and how many of them may be in the future. */
-const MOST = { drawn: 60, ahead: 12 } as const
+const MAX_OPERATIONS = { drawn: 60, ahead: 12 } as const
 /** The minimum width of a pending operation, in pixels. */
-const SHORTEST = 12
+const MIN_PENDING_WIDTH = 12
 
 /** At least this many other operations are drawn, to give a violation some context. */
-const LEAST = 8
+const MIN_CONTEXT_OPERATIONS = 8
 
 /**
  * Selects the operations to draw: all of them, or those nearest to the cursor and those in a violation. If there is a
  * violation, the total is limited to about `fit` operations, so that the violation stays in view. `operations` must be
  * sorted by call time.
  */
-export function drawnOperations(
-  operations: readonly HistoryOperation[],
-  verdict: KeyVerdict,
+export function selectVisibleOperations(
+  operations: readonly KeyHistoryOperation[],
+  verdict: KeyLinearizabilityVerdict,
   cursor: number,
-  fit: number = MOST.drawn,
-): readonly HistoryOperation[] {
+  fit: number = MAX_OPERATIONS.drawn,
+): readonly KeyHistoryOperation[] {
   const kept = new Set(verdict.linearizable === false ? verdict.violation : [])
-  const near = kept.size > 0 && fit < operations.length ? Math.max(LEAST, fit - kept.size) : MOST.drawn
-  const most = Math.min(MOST.drawn, near)
-  if (operations.length <= most) return operations
+  const near =
+    kept.size > 0 && fit < operations.length ? Math.max(MIN_CONTEXT_OPERATIONS, fit - kept.size) : MAX_OPERATIONS.drawn
+  const maxCount = Math.min(MAX_OPERATIONS.drawn, near)
+  if (operations.length <= maxCount) return operations
   const called = operations.filter(({ call }) => call <= cursor).length
-  const ahead = Math.min(MOST.ahead, Math.floor(most / 5))
-  const end = Math.min(operations.length, Math.max(most, called + ahead))
-  return operations.filter(({ id }, i) => kept.has(id) || (i >= end - most && i < end))
+  const ahead = Math.min(MAX_OPERATIONS.ahead, Math.floor(maxCount / 5))
+  const end = Math.min(operations.length, Math.max(maxCount, called + ahead))
+  return operations.filter(({ id }, i) => kept.has(id) || (i >= end - maxCount && i < end))
 }
 
 /**
@@ -75,52 +76,52 @@ export function drawnOperations(
  *
  * @param widthOf Returns the width of a label, in pixels.
  */
-export function historyLayout(
-  operations: readonly HistoryOperation[],
+export function layOutKeyHistory(
+  operations: readonly KeyHistoryOperation[],
   available: number,
-  roomOf: (words: string) => number,
+  widthOf: (text: string) => number,
 ): IntervalLayout {
   const intervals = operations.map(({ id, client, call, end, label }) => ({
     id,
     lane: client,
     from: call,
     to: end,
-    labelWidth: roomOf(label),
+    labelWidth: widthOf(label),
   }))
   const clients = [...new Set(operations.map(({ client }) => client))]
-  return layOutIntervals(intervals, clients, { available, rowHeight: ROW.height })
+  return layOutIntervals(intervals, clients, { available, rowHeight: HISTORY_ROW.height })
 }
 
 /** Returns the shapes of a history after `cursor` steps. */
-export function historyMarks(
-  operations: readonly HistoryOperation[],
+export function keyHistoryShapes(
+  operations: readonly KeyHistoryOperation[],
   layout: IntervalLayout,
-  verdict: KeyVerdict,
+  verdict: KeyLinearizabilityVerdict,
   cursor: number,
-  describe: (one: HistoryOperation, standing: Standing) => string,
-): HistoryMarks {
+  describe: (operation: KeyHistoryOperation, status: HistoryOperationStatus) => string,
+): KeyHistoryShapes {
   const now = layout.x(cursor)
-  const points = pointsOf(operations, layout, verdict)
+  const points = layOutLinearizationPoints(operations, layout, verdict)
   const violation = new Set(verdict.linearizable === false ? verdict.violation : [])
-  const marks = operations.flatMap((one): OperationMark[] => {
-    const mark = layout.marks.get(one.id)
+  const marks = operations.flatMap((operation): HistoryOperationShape[] => {
+    const mark = layout.marks.get(operation.id)
     if (mark === undefined) return []
-    const standing = standingOf(one, cursor)
+    const status = operationStatusAt(operation, cursor)
     return [
       {
-        id: one.id,
-        client: one.client,
-        label: standing === 'future' || standing === 'pending' ? one.asked : one.label,
-        title: describe(one, standing),
-        status: standing,
+        id: operation.id,
+        client: operation.client,
+        label: status === 'future' || status === 'pending' ? operation.asked : operation.label,
+        title: describe(operation, status),
+        status,
         x1: mark.x1,
-        x2: standing === 'pending' ? Math.max(mark.x1 + SHORTEST, Math.min(now, mark.x2)) : mark.x2,
+        x2: status === 'pending' ? Math.max(mark.x1 + MIN_PENDING_WIDTH, Math.min(now, mark.x2)) : mark.x2,
         labelX: mark.labelX,
         y: mark.y,
-        tailTo: standing === 'unknown' && one.verb === 'put' ? now : undefined,
-        point: points.get(one.id),
-        violates: violation.has(one.id),
-        isNow: cursor > 0 && (one.call === cursor || one.end === cursor),
+        tailTo: status === 'unknown' && operation.verb === 'put' ? now : undefined,
+        point: points.get(operation.id),
+        violates: violation.has(operation.id),
+        isNow: cursor > 0 && (operation.call === cursor || operation.end === cursor),
       },
     ]
   })
@@ -129,22 +130,22 @@ export function historyMarks(
 }
 
 /** Returns the linearization point of each operation, numbered in linearization order. */
-function pointsOf(
-  operations: readonly HistoryOperation[],
+function layOutLinearizationPoints(
+  operations: readonly KeyHistoryOperation[],
   layout: IntervalLayout,
-  verdict: KeyVerdict,
+  verdict: KeyLinearizabilityVerdict,
 ): Map<OperationId, { x: number; number: number }> {
   if (verdict.linearizable !== true) return new Map()
-  const byId = new Map(operations.map((one) => [one.id, one]))
+  const byId = new Map(operations.map((operation) => [operation.id, operation]))
   const order = verdict.order.flatMap((id, i) => {
-    const one = byId.get(id)
-    return one === undefined ? [] : [{ one, number: i + 1 }]
+    const operation = byId.get(id)
+    return operation === undefined ? [] : [{ one: operation, number: i + 1 }]
   })
-  const places = linearizationPoints(
+  const positions = linearizationPoints(
     order.map(({ one }) => ({
       call: layout.rankOf(one.call),
       return: one.ok ? layout.rankOf(one.end) : null,
     })),
   )
-  return new Map(order.map(({ one, number }, i) => [one.id, { x: layout.xOfRank(places[i] as number), number }]))
+  return new Map(order.map(({ one, number }, i) => [one.id, { x: layout.xOfRank(positions[i] as number), number }]))
 }

@@ -8,10 +8,10 @@ import {
   type QuorumNodeName,
   type QuorumRequest,
 } from '../../../protocols/quorum/messages.ts'
-import { cut, ordinal } from '../words.ts'
+import { formatOrdinal, truncateLabel } from '../words.ts'
 
 /** An operation of a recording, as an interval in the history of its key. */
-export interface HistoryOperation {
+export interface KeyHistoryOperation {
   readonly id: OperationId
   readonly client: QuorumNodeName
   readonly key: string
@@ -36,7 +36,7 @@ export interface HistoryOperation {
 }
 
 /** Longer values are truncated. */
-const VALUE = 12
+const MAX_VALUE_LENGTH = 12
 
 /** The operations of a recording, grouped by key. The index is extended as the recording grows. */
 interface Index {
@@ -64,38 +64,43 @@ function indexOf(recording: Recording<unknown>): Index['byKey'] {
 }
 
 /** Returns the recorded operations on one key, in call order. */
-export function recordsOf(recording: Recording<unknown>, key: string): readonly OperationRecord[] {
+export function operationRecordsOfKey(recording: Recording<unknown>, key: string): readonly OperationRecord[] {
   return indexOf(recording).get(key) ?? []
 }
 
 /** Returns the operations on one key as history intervals, in call order. */
-export function operationsOf(recording: Recording<unknown>, key: string): HistoryOperation[] {
-  const records = recordsOf(recording, key)
+export function historyOperationsOfKey(recording: Recording<unknown>, key: string): KeyHistoryOperation[] {
+  const records = operationRecordsOfKey(recording, key)
   const all = records.map(({ operation }) => operation)
-  const places = placesOfGets(all)
+  const ordinals = ordinalsOfGets(all)
   return records.map(({ operation, invokedStep, returnedStep }) => {
-    const asked = operation.description as QuorumRequest
+    const request = operation.description as QuorumRequest
     const ok = hasReturnedOk(operation)
     const copy = (operation.result as Partial<QuorumGetResult> | undefined)?.copy
-    const call = asked.do === 'put' ? `put ${cut(asked.value, VALUE)}` : 'get'
+    const call = request.do === 'put' ? `put ${truncateLabel(request.value, MAX_VALUE_LENGTH)}` : 'get'
     return {
       id: operation.id,
       client: operation.node as QuorumNodeName,
       key,
-      verb: asked.do,
-      place: places.get(operation.id),
-      value: asked.do === 'put' ? asked.value : getRegisterValue(copy ?? null, all),
+      verb: request.do,
+      place: ordinals.get(operation.id),
+      value: request.do === 'put' ? request.value : getRegisterValue(copy ?? null, all),
       call: invokedStep,
       end: returnedStep,
       ok,
       asked: call,
-      label: labelOf(call, operation, ok, asked.do === 'get' ? cut(formatReplicaValue(copy), VALUE) : undefined),
+      label: labelOf(
+        call,
+        operation,
+        ok,
+        request.do === 'get' ? truncateLabel(formatReplicaValue(copy), MAX_VALUE_LENGTH) : undefined,
+      ),
     }
   })
 }
 
 /** Numbers the gets of each client that has more than one get. */
-function placesOfGets(operations: readonly UserOperation[]): Map<OperationId, string> {
+function ordinalsOfGets(operations: readonly UserOperation[]): Map<OperationId, string> {
   const gets = new Map<Address, OperationId[]>()
   for (const { id, node, description } of operations) {
     if ((description as QuorumRequest).do !== 'get') continue
@@ -104,7 +109,7 @@ function placesOfGets(operations: readonly UserOperation[]): Map<OperationId, st
     else known.push(id)
   }
   const several = [...gets.values()].filter((ids) => ids.length > 1)
-  return new Map(several.flatMap((ids) => ids.map((id, i) => [id, ordinal(i + 1)] as const)))
+  return new Map(several.flatMap((ids) => ids.map((id, i) => [id, formatOrdinal(i + 1)] as const)))
 }
 
 function labelOf(call: string, operation: UserOperation, ok: boolean, answer: string | undefined): string {
@@ -115,14 +120,14 @@ function labelOf(call: string, operation: UserOperation, ok: boolean, answer: st
 }
 
 /** Returns the keys of a recording's operations, in order of first use. */
-export function keysOf(recording: Recording<unknown>): string[] {
+export function keysOfRecording(recording: Recording<unknown>): string[] {
   return [...indexOf(recording).keys()]
 }
 
 /** The status of an operation at a given step. */
-export type Standing = 'future' | 'pending' | 'ok' | 'unknown'
+export type HistoryOperationStatus = 'future' | 'pending' | 'ok' | 'unknown'
 
-export function standingOf({ call, end, ok }: HistoryOperation, cursor: number): Standing {
+export function operationStatusAt({ call, end, ok }: KeyHistoryOperation, cursor: number): HistoryOperationStatus {
   if (call > cursor) return 'future'
   if (end > cursor) return 'pending'
   return ok ? 'ok' : 'unknown'

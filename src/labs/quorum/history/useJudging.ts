@@ -1,45 +1,45 @@
 import { useEffect, useState } from 'react'
-import type { HistoryText, JudgedText, JudgingReport } from './judgeText.ts'
+import type { HistoryCheckRequest, HistoryTextResult, HistoryWorkerMessage } from './judgeText.ts'
 
-export type Judging =
-  | JudgedText
+export type HistoryCheckState =
+  | HistoryTextResult
   | { readonly kind: 'working'; readonly share: number }
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'failed'; readonly why: string }
 
-const BEGUN: Judging = { kind: 'working', share: 0 }
+const INITIAL_STATE: HistoryCheckState = { kind: 'working', share: 0 }
 
 /** Checks a history in a worker, so that the page stays responsive even for a large history. */
-export function useJudging({ text, initial }: HistoryText): {
-  readonly checkState: Judging
+export function useHistoryCheck({ text, initial }: HistoryCheckRequest): {
+  readonly checkState: HistoryCheckState
   readonly cancel: () => void
   readonly retry: () => void
 } {
-  const [judging, setJudging] = useState(BEGUN)
+  const [checkState, setCheckState] = useState(INITIAL_STATE)
   const [attempt, setAttempt] = useState(1)
-  const isWanted = judging.kind !== 'cancelled'
+  const isWanted = checkState.kind !== 'cancelled'
   // biome-ignore lint/correctness/useExhaustiveDependencies: another attempt is another thread.
   useEffect(() => {
     if (!isWanted) return
     const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
-    worker.addEventListener('message', ({ data }: MessageEvent<JudgingReport>) => {
-      setJudging(data.kind === 'progress' ? { kind: 'working', share: data.share } : data)
+    worker.addEventListener('message', ({ data }: MessageEvent<HistoryWorkerMessage>) => {
+      setCheckState(data.kind === 'progress' ? { kind: 'working', share: data.share } : data)
     })
     worker.addEventListener('error', (event) => {
       event.preventDefault()
-      setJudging({
+      setCheckState({
         kind: 'failed',
         why: event.message || 'The checker could not be loaded. Check your network connection',
       })
     })
-    worker.postMessage({ text, initial } satisfies HistoryText)
+    worker.postMessage({ text, initial } satisfies HistoryCheckRequest)
     return () => worker.terminate()
   }, [text, initial, attempt, isWanted])
   return {
-    checkState: judging,
-    cancel: () => setJudging({ kind: 'cancelled' }),
+    checkState,
+    cancel: () => setCheckState({ kind: 'cancelled' }),
     retry: () => {
-      setJudging(BEGUN)
+      setCheckState(INITIAL_STATE)
       setAttempt(attempt + 1)
     },
   }

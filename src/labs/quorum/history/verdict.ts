@@ -2,10 +2,10 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import { checkQuorumHistory, MAX_LIVE_SEARCH_STATES } from '../../../protocols/quorum/history.ts'
 import type { QuorumRequest } from '../../../protocols/quorum/messages.ts'
-import { recordsOf } from './operations.ts'
+import { operationRecordsOfKey } from './operations.ts'
 
 /** The result of checking the history of one key. */
-export type KeyVerdict =
+export type KeyLinearizabilityVerdict =
   /** `order` is a valid linearization. It is empty until an operation has returned. */
   | { readonly linearizable: true; readonly order: readonly OperationId[] }
   /**
@@ -15,57 +15,57 @@ export type KeyVerdict =
   /** The search stopped after `bound` search states. */
   | { readonly linearizable: null; readonly bound: number }
 
-type Violated = Extract<KeyVerdict, { linearizable: false }>
+type Violated = Extract<KeyLinearizabilityVerdict, { linearizable: false }>
 
 /** The verdicts computed for a recording. They stay valid as the recording grows. */
-interface Judged {
+interface VerdictCache {
   /** Keyed by step and key. */
-  readonly verdicts: Map<string, KeyVerdict>
+  readonly verdicts: Map<string, KeyLinearizabilityVerdict>
   /** The first violation of each key, once it is known. */
   readonly broken: Map<string, Violated>
 }
 
-const judged = new WeakMap<Recording<unknown>, Judged>()
+const verdictCaches = new WeakMap<Recording<unknown>, VerdictCache>()
 
-function judgedOf(recording: Recording<unknown>): Judged {
-  const known = judged.get(recording) ?? { verdicts: new Map(), broken: new Map() }
-  judged.set(recording, known)
+function verdictCacheOf(recording: Recording<unknown>): VerdictCache {
+  const known = verdictCaches.get(recording) ?? { verdicts: new Map(), broken: new Map() }
+  verdictCaches.set(recording, known)
   return known
 }
 
-const NOTHING: KeyVerdict = { linearizable: true, order: [] }
+const EMPTY_HISTORY_VERDICT: KeyLinearizabilityVerdict = { linearizable: true, order: [] }
 
 /**
  * Returns the verdict on the operations of a key after `cursor` steps. Only returns can change the verdict, because a
  * new put cannot explain an earlier response. After a violation, the verdict always reports that first violation.
  */
-export function verdictOf(recording: Recording<unknown>, key: string, cursor: number): KeyVerdict {
-  const known = judgedOf(recording).broken.get(key)
+export function keyVerdictAt(recording: Recording<unknown>, key: string, cursor: number): KeyLinearizabilityVerdict {
+  const known = verdictCacheOf(recording).broken.get(key)
   if (known !== undefined && known.since <= cursor) return known
-  const returns = recordsOf(recording, key)
+  const returns = operationRecordsOfKey(recording, key)
     .filter(({ returnedStep }) => returnedStep <= cursor)
     .map(({ returnedStep }) => returnedStep)
     .sort((a, b) => a - b)
   const last = returns.at(-1)
-  if (last === undefined) return NOTHING
-  const now = judgeAt(recording, key, last)
+  if (last === undefined) return EMPTY_HISTORY_VERDICT
+  const now = cachedVerdictAt(recording, key, last)
   if (now.linearizable === true) return now
-  const first = firstWhere(returns, (step) => judgeAt(recording, key, step).linearizable !== true)
-  const broken = judgeAt(recording, key, first)
-  if (broken.linearizable !== false) return now
-  judgedOf(recording).broken.set(key, broken)
-  return broken
+  const first = firstWhere(returns, (step) => cachedVerdictAt(recording, key, step).linearizable !== true)
+  const violation = cachedVerdictAt(recording, key, first)
+  if (violation.linearizable !== false) return now
+  verdictCacheOf(recording).broken.set(key, violation)
+  return violation
 }
 
-function judgeAt(recording: Recording<unknown>, key: string, step: number): KeyVerdict {
-  const { verdicts } = judgedOf(recording)
-  const place = `${step} ${key}`
-  const found = verdicts.get(place) ?? judge(recording, key, step)
-  verdicts.set(place, found)
+function cachedVerdictAt(recording: Recording<unknown>, key: string, step: number): KeyLinearizabilityVerdict {
+  const { verdicts } = verdictCacheOf(recording)
+  const cacheKey = `${step} ${key}`
+  const found = verdicts.get(cacheKey) ?? checkKey(recording, key, step)
+  verdicts.set(cacheKey, found)
   return found
 }
 
-function judge(recording: Recording<unknown>, key: string, step: number): KeyVerdict {
+function checkKey(recording: Recording<unknown>, key: string, step: number): KeyLinearizabilityVerdict {
   const operations = recording
     .operationsAt(step)
     .filter(({ description }) => (description as QuorumRequest).key === key)

@@ -1,8 +1,8 @@
 import { getMerkleLevel } from '../../../protocols/quorum/sync/merkle.ts'
 import { DataTable } from '../../../ui/TwinTable.tsx'
-import type { ShownComparison } from './comparison.ts'
-import { treeMarks } from './treeMarks.ts'
-import { fullText, spentText } from './words.ts'
+import type { MerkleComparisonView } from './comparison.ts'
+import { layOutMerkleTrees } from './treeMarks.ts'
+import { formatAntiEntropyCost, formatFullExchangeCost } from './words.ts'
 
 const OUTCOMES = {
   same: '✓ equal',
@@ -12,14 +12,14 @@ const OUTCOMES = {
 } as const
 
 /** The table view of two Merkle trees. It lists each tree node with both hashes. */
-export function ComparisonTable({ shown }: { shown: ShownComparison }) {
-  const nodes = treeMarks(shown, 0, 0).trees[0]?.nodes ?? []
+export function MerkleComparisonTable({ shown }: { shown: MerkleComparisonView }) {
+  const nodes = layOutMerkleTrees(shown, 0, 0).trees[0]?.nodes ?? []
   const ordered = nodes.toSorted(
     (a, b) => getMerkleLevel(a.path) - getMerkleLevel(b.path) || (a.path < b.path ? -1 : 1),
   )
   return (
     <DataTable
-      caption={`Merkle trees of ${shown.by} and ${shown.other}. Sent: ${spentText(shown)}, ${fullText(shown)}`}
+      caption={`Merkle trees of ${shown.by} and ${shown.other}. Sent: ${formatAntiEntropyCost(shown)}, ${formatFullExchangeCost(shown)}`}
       titles={['Tree node', shown.by, shown.other, 'Result', 'Keys']}
     >
       {ordered.map(({ path, outcome }) => (

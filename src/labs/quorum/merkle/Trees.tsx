@@ -1,18 +1,18 @@
 import { formatSvgPoint } from '../../../scene/geometry.ts'
 import { NodeChip } from '../../../ui/NodeId.tsx'
-import type { ShownComparison } from './comparison.ts'
+import type { MerkleComparisonView } from './comparison.ts'
 import styles from './Trees.module.css'
-import { type TreeNode, treeMarks } from './treeMarks.ts'
-import { fullText, spentText } from './words.ts'
+import { layOutMerkleTrees, type MerkleNodeShape } from './treeMarks.ts'
+import { formatAntiEntropyCost, formatFullExchangeCost } from './words.ts'
 
 /** Draws the Merkle trees of two replicas facing each other, with the cost of their comparison so far. */
-export function Trees({
+export function MerkleTrees({
   shown,
   zoom,
   width,
   height,
 }: {
-  shown: ShownComparison
+  shown: MerkleComparisonView
   /** The zoom of the stage. A zoom below 1 does not shrink the text. */
   zoom: number
   width: number
@@ -20,18 +20,18 @@ export function Trees({
   height: number
 }) {
   const scale = Math.max(1, zoom)
-  const [wide, high] = [width / scale, height / scale]
-  const { trees, keys, radius } = treeMarks(shown, wide, high)
+  const [viewWidth, viewHeight] = [width / scale, height / scale]
+  const { trees, keys, radius } = layOutMerkleTrees(shown, viewWidth, viewHeight)
   return (
     <figure className={styles.trees} data-comparison={`${shown.by} ${shown.other}`}>
       <figcaption className={styles.head}>
         <NodeChip address={shown.by} tone="plain" />
         <span className={styles.cost}>
-          <b>{spentText(shown)}</b>, {fullText(shown)}
+          <b>{formatAntiEntropyCost(shown)}</b>, {formatFullExchangeCost(shown)}
         </span>
         <NodeChip address={shown.other} tone="plain" />
       </figcaption>
-      <svg width={width} height={height} viewBox={`0 0 ${wide} ${high}`} aria-hidden="true">
+      <svg width={width} height={height} viewBox={`0 0 ${viewWidth} ${viewHeight}`} aria-hidden="true">
         {trees.map(({ nodes, edges }, side) => (
           <g key={side}>
             {edges.map(({ from, to, seen }) => (
@@ -42,7 +42,7 @@ export function Trees({
               />
             ))}
             {nodes.map((node) => (
-              <Node key={node.path} node={node} radius={radius} />
+              <MerkleTreeNode key={node.path} node={node} radius={radius} />
             ))}
           </g>
         ))}
@@ -56,7 +56,7 @@ export function Trees({
   )
 }
 
-function Node({ node: { path, at, outcome, hash }, radius }: { node: TreeNode; radius: number }) {
+function MerkleTreeNode({ node: { path, at, outcome, hash }, radius }: { node: MerkleNodeShape; radius: number }) {
   const arm = radius * 0.5
   return (
     <g

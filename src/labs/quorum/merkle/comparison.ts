@@ -6,16 +6,16 @@ import { getMerkleLeaf } from '../../../protocols/quorum/sync/merkle.ts'
 import type { MerkleComparison } from '../../../protocols/quorum/sync/messages.ts'
 
 /** The result of comparing one tree node. `asked`: its hash is in flight. `unseen`: it has not been compared. */
-export type NodeOutcome = 'same' | 'different' | 'asked' | 'unseen'
+export type MerkleNodeOutcome = 'same' | 'different' | 'asked' | 'unseen'
 
 /** A key in a leaf, and whether the two replicas had different values for it. */
-export interface ComparedKey {
+export interface MerkleLeafKey {
   readonly key: string
   readonly differs: boolean
 }
 
 /** The view model of a Merkle tree comparison, combined from the states of both replicas. */
-export interface ShownComparison {
+export interface MerkleComparisonView {
   /** The replica that started the comparison. */
   readonly by: QuorumNodeName
   readonly other: QuorumNodeName
@@ -26,45 +26,45 @@ export interface ShownComparison {
   readonly messages: number
   /** The number of values that a full exchange would send. */
   readonly keys: number
-  outcome(path: string): NodeOutcome
+  outcome(path: string): MerkleNodeOutcome
   /** Returns a replica's hash for a tree node, or undefined if the replica has not joined the comparison yet. */
   hash(path: string, of: QuorumNodeName): string | undefined
-  keysOf(leaf: string): readonly ComparedKey[]
+  keysOf(leaf: string): readonly MerkleLeafKey[]
 }
 
 type StoredByBoth = (key: string, a: QuorumNodeName, b: QuorumNodeName) => boolean
 
 /** Returns a function that tests whether two replicas both store a key. Only such keys are compared. */
-export function storedByBoth(config: QuorumConfig): StoredByBoth {
+export function createSharedKeyTest(config: QuorumConfig): StoredByBoth {
   const replicasOf = createReplicaPlacement(config)
   return (key, a, b) => [a, b].every((name) => replicasOf(key).includes(name))
 }
 
 /** Returns the comparison that the last step belongs to, or else the selected replica's latest comparison. */
-export function comparisonAt(
+export function merkleComparisonAt(
   frame: Frame<unknown>,
   selected: QuorumNodeName | undefined,
   storeBoth: StoredByBoth,
-): ShownComparison | undefined {
+): MerkleComparisonView | undefined {
   const { last } = frame
   const [before, after] = [comparisonsOf(last?.before), comparisonsOf(last?.after)]
   // Several comparisons can be active at once. A step belongs to the comparison that it changed.
-  const news = after.findLast((one) => !before.includes(one))
-  const name = news === undefined ? selected : (last?.node as QuorumNodeName)
-  const mine = news ?? comparisonsOf(name && frame.state(name)).at(-1)
-  return name === undefined || mine === undefined ? undefined : shown(frame, name, mine, storeBoth)
+  const changed = after.findLast((one) => !before.includes(one))
+  const name = changed === undefined ? selected : (last?.node as QuorumNodeName)
+  const mine = changed ?? comparisonsOf(name && frame.state(name)).at(-1)
+  return name === undefined || mine === undefined ? undefined : buildComparisonView(frame, name, mine, storeBoth)
 }
 
 function comparisonsOf(state: unknown): readonly MerkleComparison[] {
   return (state as Partial<QuorumReplicaState> | undefined)?.comparisons ?? []
 }
 
-function shown(
+function buildComparisonView(
   frame: Frame<unknown>,
   name: QuorumNodeName,
   mine: MerkleComparison,
   storeBoth: StoredByBoth,
-): ShownComparison {
+): MerkleComparisonView {
   const theirs = comparisonsOf(frame.state(mine.with)).find(
     (one) => one.by === mine.by && one.round === mine.round && one.with === name,
   )

@@ -1,9 +1,9 @@
 import type { ElementSize } from '../../../ui/useSize.ts'
-import type { ShownComparison } from './comparison.ts'
+import type { MerkleComparisonView } from './comparison.ts'
 
 /** The position of the two Merkle trees on the stage, in pixels. */
-export interface TreesPlace {
-  readonly shown: ShownComparison
+export interface MerkleTreesPosition {
+  readonly shown: MerkleComparisonView
   readonly left: number
   /** The distance from the bottom of the stage. */
   readonly bottom: number
@@ -15,7 +15,7 @@ export interface TreesPlace {
 }
 
 /** How the page shows the stage: in presenter mode, or with the sidebar as tabs below it. */
-interface Mode {
+interface DisplayMode {
   readonly zoom: number
   readonly presenting: boolean
   readonly asTabs: boolean
@@ -38,25 +38,25 @@ const HEIGHT = { beside: 176, low: 116, lowBelow: 480, above: 114, head: 30 } as
  * @param footerHeight The height of the content below the figure, without the trees.
  * @returns Undefined if the trees do not fit. The state inspector then shows them.
  */
-export function treesPlace(
-  shown: ShownComparison,
+export function positionMerkleTrees(
+  shown: MerkleComparisonView,
   { width, height }: ElementSize,
-  foot: number,
-  { zoom, presenting, asTabs }: Mode,
-): TreesPlace | undefined {
+  footerHeight: number,
+  { zoom, presenting, asTabs }: DisplayMode,
+): MerkleTreesPosition | undefined {
   if (presenting) {
-    const high = HEIGHT.beside * zoom
-    const over = Math.max(0, high + (HEIGHT.head + 12) * zoom - foot)
-    return { shown, left: 48, bottom: 12, width: Math.min(width - 96, 760 * zoom), height: high, over }
+    const treeHeight = HEIGHT.beside * zoom
+    const over = Math.max(0, treeHeight + (HEIGHT.head + 12) * zoom - footerHeight)
+    return { shown, left: 48, bottom: 12, width: Math.min(width - 96, 760 * zoom), height: treeHeight, over }
   }
   if (width < ABOVE.from) return undefined
   if (width < BESIDE.from || asTabs) {
-    const wide = width - 2 * ABOVE.margin
+    const treeWidth = width - 2 * ABOVE.margin
     const over = HEIGHT.above + HEIGHT.head
-    return { shown, left: ABOVE.margin, bottom: foot + 4, width: wide, height: HEIGHT.above, over }
+    return { shown, left: ABOVE.margin, bottom: footerHeight + 4, width: treeWidth, height: HEIGHT.above, over }
   }
-  const high = height < HEIGHT.lowBelow ? HEIGHT.low : HEIGHT.beside
-  const over = Math.max(0, high + HEIGHT.head + BESIDE.bottom - foot)
+  const treeHeight = height < HEIGHT.lowBelow ? HEIGHT.low : HEIGHT.beside
+  const over = Math.max(0, treeHeight + HEIGHT.head + BESIDE.bottom - footerHeight)
   const { left, right, bottom } = BESIDE
-  return { shown, left, bottom, width: width - left - right, height: high, over }
+  return { shown, left, bottom, width: width - left - right, height: treeHeight, over }
 }

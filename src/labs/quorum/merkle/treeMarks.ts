@@ -1,17 +1,17 @@
 import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/sync/merkle.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import { cut } from '../words.ts'
-import type { NodeOutcome, ShownComparison } from './comparison.ts'
+import { truncateLabel } from '../words.ts'
+import type { MerkleComparisonView, MerkleNodeOutcome } from './comparison.ts'
 
 /** A node of one of the two trees. */
-export interface TreeNode {
+export interface MerkleNodeShape {
   readonly path: string
   readonly at: Point
-  readonly outcome: NodeOutcome
+  readonly outcome: MerkleNodeOutcome
   readonly hash: string | undefined
 }
 
-export interface TreeEdge {
+export interface MerkleEdgeShape {
   readonly from: Point
   readonly to: Point
   /** Whether the edge leads to a node that was compared. */
@@ -19,7 +19,7 @@ export interface TreeEdge {
 }
 
 /** The label that lists a leaf's keys, drawn between the two trees. */
-export interface LeafKeys {
+export interface MerkleLeafLabel {
   readonly path: string
   readonly at: Point
   readonly text: string
@@ -27,24 +27,24 @@ export interface LeafKeys {
 }
 
 /** Two mirrored trees, with the roots on the outside, the leaves on the inside and the keys in the middle. */
-export interface TreeMarks {
-  readonly trees: readonly { readonly nodes: readonly TreeNode[]; readonly edges: readonly TreeEdge[] }[]
-  readonly keys: readonly LeafKeys[]
+export interface MerkleTreeShapes {
+  readonly trees: readonly { readonly nodes: readonly MerkleNodeShape[]; readonly edges: readonly MerkleEdgeShape[] }[]
+  readonly keys: readonly MerkleLeafLabel[]
   readonly radius: number
 }
 
 /** For deeper trees, only the compared parts are drawn. */
-const WHOLE = 3
-const MOST_ROWS = 16
+const MAX_FULLY_DRAWN_DEPTH = 3
+const MAX_ROWS = 16
 /** The width of one character of a key, the width reserved for the keys, and the margin beside each root. */
-const LETTER = 7.6
+const CHAR_WIDTH = 7.6
 const MIDDLE = { part: 0.36, least: 90 } as const
 const EDGE = 14
 /** If the rows are closer together than this, the keys are not shown. */
-const WORDY = 12
+const MIN_PITCH_FOR_LABELS = 12
 
 /** Lays out both trees in a box of the given size. */
-export function treeMarks(shown: ShownComparison, width: number, height: number): TreeMarks {
+export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, height: number): MerkleTreeShapes {
   const rows = rowsOf(shown)
   const pitch = height / Math.max(1, rows.length)
   const radius = Math.max(3, Math.min(8, pitch * 0.38))
@@ -52,10 +52,10 @@ export function treeMarks(shown: ShownComparison, width: number, height: number)
   const deepest = Math.max(1, ...rows.map(getMerkleLevel))
   const step = ((width - middle) / 2 - EDGE - radius) / deepest
   const yOf = new Map(rows.map((path, i) => [path, (i + 0.5) * pitch]))
-  const ys = heights(yOf)
+  const ys = nodeYPositions(yOf)
   const placed = [...ys.keys()]
   const xOf = (path: string) => EDGE + getMerkleLevel(path) * step
-  const letters = Math.floor((middle - 2 * radius - 12) / LETTER)
+  const maxChars = Math.floor((middle - 2 * radius - 12) / CHAR_WIDTH)
   return {
     radius,
     trees: [shown.by, shown.other].map((name, side) => {
@@ -80,9 +80,9 @@ export function treeMarks(shown: ShownComparison, width: number, height: number)
       }
     }),
     keys: rows.flatMap((path) => {
-      const keys = pitch < WORDY ? [] : shown.keysOf(path)
+      const keys = pitch < MIN_PITCH_FOR_LABELS ? [] : shown.keysOf(path)
       if (keys.length === 0 || getMerkleLevel(path) < shown.depth) return []
-      const text = cut(keys.map(({ key }) => key).join(', '), letters)
+      const text = truncateLabel(keys.map(({ key }) => key).join(', '), maxChars)
       return [
         {
           path,
@@ -96,21 +96,21 @@ export function treeMarks(shown: ShownComparison, width: number, height: number)
 }
 
 /** Returns the deepest drawn nodes from top to bottom: the leaves, and the nodes whose children were not compared. */
-function rowsOf(shown: ShownComparison): string[] {
-  const isWhole = shown.depth <= WHOLE
+function rowsOf(shown: MerkleComparisonView): string[] {
+  const isWhole = shown.depth <= MAX_FULLY_DRAWN_DEPTH
   const rowsUnder = (path: string): string[] => {
     const isEnd = getMerkleLevel(path) === shown.depth || !(isWhole || shown.outcome(path) === 'different')
     return isEnd ? [path] : getMerkleChildren(path).flatMap(rowsUnder)
   }
   const rows = rowsUnder(MERKLE_ROOT_PATH)
-  if (rows.length <= MOST_ROWS) return rows
+  if (rows.length <= MAX_ROWS) return rows
   // If there are too many rows, prefer those that differ.
   const different = rows.filter((path) => shown.outcome(path) === 'different')
-  return (different.length > 0 ? different : rows).slice(0, MOST_ROWS)
+  return (different.length > 0 ? different : rows).slice(0, MAX_ROWS)
 }
 
 /** Returns the y coordinate of each node, centered on its children. */
-function heights(rows: ReadonlyMap<string, number>): Map<string, number> {
+function nodeYPositions(rows: ReadonlyMap<string, number>): Map<string, number> {
   const ys = new Map(rows)
   const levels = Math.max(...[...rows.keys()].map(getMerkleLevel))
   for (let level = levels; level > 0; level--) {

@@ -2,20 +2,20 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { toleratedFailures } from '../../../protocols/quorum/subsets.ts'
 import { formatQuorumCount } from '../../../protocols/quorum/words.ts'
 import { useSession } from '../../../store/session.ts'
-import { editSizes } from '../editSizes.ts'
-import { missText } from '../picture/chances.ts'
-import { whyNoChances } from '../picture/promise.ts'
-import { Plots } from '../plots/Plots.tsx'
+import { editQuorumSizes } from '../editSizes.ts'
+import { explainStaleReadChance } from '../picture/chances.ts'
+import { explainNoStalenessTable } from '../picture/promise.ts'
+import { WarsPlots } from '../plots/Plots.tsx'
 import { StalenessGrid } from '../StalenessGrid.tsx'
 import styles from './OddsPane.module.css'
 
 /** Shows the chance of a stale read for every W and R. */
-export function OddsPane() {
+export function StalenessPane() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario === undefined) return null
   const config = scenario.config as QuorumConfig
   const { n, w, r, scheme } = config
-  const why = whyNoChances(scheme)
+  const why = explainNoStalenessTable(scheme)
   return (
     <section className={styles.pane} aria-label="Chance of a stale read">
       <header className={styles.head}>
@@ -25,15 +25,15 @@ export function OddsPane() {
       {why === undefined ? (
         <>
           <div className={styles.table}>
-            <StalenessGrid sizes={config} onChoose={editSizes} />
-            <p className={styles.caption}>{missText(n, w, r)}</p>
+            <StalenessGrid sizes={config} onChoose={editQuorumSizes} />
+            <p className={styles.caption}>{explainStaleReadChance(n, w, r)}</p>
             <p className={styles.caption}>
               Writes tolerate {formatQuorumCount(toleratedFailures(n, w), 'failure')}, and reads tolerate{' '}
               {toleratedFailures(n, r)}.
             </p>
             <p className={`${styles.caption} ${styles.more}`}>Scroll down for latency and freshness charts</p>
           </div>
-          <Plots config={config} network={scenario.network} />
+          <WarsPlots config={config} network={scenario.network} />
         </>
       ) : (
         <p className={styles.caption}>{why}</p>

@@ -1,9 +1,9 @@
 import { InvariantsPane } from '../../../ui/Checks.tsx'
-import { violationText } from '../picture/violationText.ts'
+import { quorumViolationLabel } from '../picture/violationText.ts'
 
 /** The History pane explains violations of these invariants. */
 const EXPLAINED_BY = { Linearizable: 'History', FreshReads: 'History' } as const
 
-export function QuorumChecks() {
-  return <InvariantsPane formatViolation={violationText} explainedBy={EXPLAINED_BY} />
+export function QuorumInvariantsPane() {
+  return <InvariantsPane formatViolation={quorumViolationLabel} explainedBy={EXPLAINED_BY} />
 }

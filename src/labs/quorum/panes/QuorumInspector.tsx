@@ -19,14 +19,14 @@ import { ValueDiff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
-import { ActionBar } from '../ActionBar.tsx'
-import { Answers } from '../figure/Answers.tsx'
-import { comparisonAt, storedByBoth } from '../merkle/comparison.ts'
-import { Trees } from '../merkle/Trees.tsx'
-import { nodeActions } from '../nodeActions.ts'
-import { shownOf } from '../picture/shown.ts'
-import { missedBy, whereText } from '../picture/staleness.ts'
-import { answerText, cut, outcomeText, versionText } from '../words.ts'
+import { QuorumActionBar } from '../ActionBar.tsx'
+import { QuorumRepliesTable } from '../figure/Answers.tsx'
+import { createSharedKeyTest, merkleComparisonAt } from '../merkle/comparison.ts'
+import { MerkleTrees } from '../merkle/Trees.tsx'
+import { quorumNodeActions } from '../nodeActions.ts'
+import { displayedOperationsAt } from '../picture/shown.ts'
+import { findMissedPut, summarizeMissedPut } from '../picture/staleness.ts'
+import { formatGetResult, formatPutStatus, formatVersion, truncateLabel } from '../words.ts'
 
 /** Shows the state of one replica or client before and after the current event. */
 export function QuorumInspector() {
@@ -38,7 +38,9 @@ export function QuorumInspector() {
   const { frame } = opened
   const state = name === undefined ? undefined : (frame.state(name) as QuorumState | undefined)
   if (name === undefined || state === undefined) {
-    return <EmptyInspector hint="Click a replica or a client to see its state." smallScreenActions={<ActionBar />} />
+    return (
+      <EmptyInspector hint="Click a replica or a client to see its state." smallScreenActions={<QuorumActionBar />} />
+    )
   }
   const focus = frameFocus(frame)
   const config = opened.scenario.config as QuorumConfig
@@ -47,65 +49,68 @@ export function QuorumInspector() {
       address={name}
       tone={frame.status(name) === 'up' ? 'plain' : 'down'}
       title={state.role === 'replica' ? 'Replica' : 'Client'}
-      actions={isChosen ? nodeActions(name, frame, config).slice(0, BUTTONS) : []}
+      actions={isChosen ? quorumNodeActions(name, frame, config).slice(0, MAX_BUTTONS) : []}
       smallScreenActions={
         <>
-          <ActionBar />
-          <Answers frame={frame} shown={shownOf(frame)} />
+          <QuorumActionBar />
+          <QuorumRepliesTable frame={frame} shown={displayedOperationsAt(frame)} />
           <NarrowTrees frame={frame} config={config} name={name} />
         </>
       }
     >
       {state.role === 'replica' ? (
-        <Replica name={name} state={state} focus={focus} />
+        <ReplicaFields name={name} state={state} focus={focus} />
       ) : (
-        <Client state={state} frame={frame} />
+        <ClientFields state={state} frame={frame} />
       )}
     </NodeInspector>
   )
 }
 
 /** The size of the Merkle trees in the pane, in pixels. */
-const TREES = { width: 330, height: 150 } as const
+const TREES_SIZE = { width: 330, height: 150 } as const
 
 /** Shows a replica's latest Merkle tree comparison when the stage is too narrow for it. */
 function NarrowTrees({ frame, config, name }: { frame: Frame<unknown>; config: QuorumConfig; name: QuorumNodeName }) {
-  const found = comparisonAt(frame, name, storedByBoth(config))
-  return found && <Trees shown={found} zoom={1} {...TREES} />
+  const found = merkleComparisonAt(frame, name, createSharedKeyTest(config))
+  return found && <MerkleTrees shown={found} zoom={1} {...TREES_SIZE} />
 }
 
 /** The number of items from the node's menu that also appear here as buttons. */
-const BUTTONS = 2
+const MAX_BUTTONS = 2
 /** More keys or operations than this would make the pane too tall. */
-const MOST = 2
+const MAX_LISTED_ITEMS = 2
 
-function Replica({ name, state, focus }: { name: QuorumNodeName; state: QuorumReplicaState; focus: FrameFocus }) {
+function ReplicaFields({ name, state, focus }: { name: QuorumNodeName; state: QuorumReplicaState; focus: FrameFocus }) {
   const change = findFocusedChange(focus, name, 'copies')
   const before = (change?.before ?? state.copies) as Record<string, ReplicaValue>
   const after = (change?.after ?? state.copies) as Record<string, ReplicaValue>
   const keys = Object.keys(after)
   const isChanged = (key: string) => change !== undefined && !haveSameVersions(before[key], after[key])
-  const listed = [...keys.filter(isChanged), ...keys.filter((key) => !isChanged(key))].slice(0, MOST)
+  const listed = [...keys.filter(isChanged), ...keys.filter((key) => !isChanged(key))].slice(0, MAX_LISTED_ITEMS)
   return (
     <>
       {listed.map((key) => {
         const copy = after[key] as ReplicaValue
         return (
-          <InspectorField key={key} title={`Key ${cut(key, 8)}`} name={`copy ${key}`}>
+          <InspectorField key={key} title={`Key ${truncateLabel(key, 8)}`} name={`copy ${key}`}>
             {isChanged(key) ? (
-              <ValueDiff before={cut(formatReplicaValue(before[key]), 10)} after={cut(formatReplicaValue(copy), 14)} />
+              <ValueDiff
+                before={truncateLabel(formatReplicaValue(before[key]), 10)}
+                after={truncateLabel(formatReplicaValue(copy), 14)}
+              />
             ) : (
               <>
-                <b>{cut(formatReplicaValue(copy), 14)}</b>
-                <small className={pane.none}>{versionText(copy.version)}</small>
+                <b>{truncateLabel(formatReplicaValue(copy), 14)}</b>
+                <small className={pane.none}>{formatVersion(copy.version)}</small>
               </>
             )}
           </InspectorField>
         )
       })}
-      {keys.length > MOST && (
+      {keys.length > MAX_LISTED_ITEMS && (
         <InspectorField title="" name="more">
-          <span className={pane.none}>and {formatQuorumCount(keys.length - MOST, 'more key')}</span>
+          <span className={pane.none}>and {formatQuorumCount(keys.length - MAX_LISTED_ITEMS, 'more key')}</span>
         </InspectorField>
       )}
       {keys.length === 0 && (
@@ -118,15 +123,15 @@ function Replica({ name, state, focus }: { name: QuorumNodeName; state: QuorumRe
           ? []
           : listVersions(after[key]).map(({ value, version }) => (
               <InspectorField key={`${key} ${version.writer} ${version.seq}`} title="" name={`sibling ${value}`}>
-                <b>{cut(value, 14)}</b>
-                <small className={pane.none}>{versionText(version)}</small>
+                <b>{truncateLabel(value, 14)}</b>
+                <small className={pane.none}>{formatVersion(version)}</small>
               </InspectorField>
             )),
       )}
-      {state.hints.slice(0, MOST).map(({ home, key, copy, tries }) => (
-        <InspectorField key={`${home} ${key}`} title={`Hint for ${cut(home, 6)}`} name={`hint ${home}`}>
+      {state.hints.slice(0, MAX_LISTED_ITEMS).map(({ home, key, copy, tries }) => (
+        <InspectorField key={`${home} ${key}`} title={`Hint for ${truncateLabel(home, 6)}`} name={`hint ${home}`}>
           <b>
-            {cut(key, 8)}: {cut(formatReplicaValue(copy), 10)}
+            {truncateLabel(key, 8)}: {truncateLabel(formatReplicaValue(copy), 10)}
           </b>
           <small className={pane.none}>
             {tries === 0 ? 'not sent yet' : `sent ${formatQuorumCount(tries, 'time')}`}
@@ -142,13 +147,13 @@ function Replica({ name, state, focus }: { name: QuorumNodeName; state: QuorumRe
   )
 }
 
-function Client({ state, frame }: { state: QuorumClientState; frame: Frame<unknown> }) {
-  const listed = state.operations.slice(-MOST).reverse()
+function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame<unknown> }) {
+  const listed = state.operations.slice(-MAX_LISTED_ITEMS).reverse()
   return (
     <>
       {listed.map((one) => (
-        <InspectorField key={one.id} title={`${one.do}(${cut(one.key, 7)})`} name={`operation ${one.id}`}>
-          <Outcome one={one} frame={frame} />
+        <InspectorField key={one.id} title={`${one.do}(${truncateLabel(one.key, 7)})`} name={`operation ${one.id}`}>
+          <OperationOutcome one={one} frame={frame} />
         </InspectorField>
       ))}
       {listed.length === 0 && (
@@ -165,22 +170,22 @@ function Client({ state, frame }: { state: QuorumClientState; frame: Frame<unkno
   )
 }
 
-function Outcome({ one, frame }: { one: QuorumPutState | QuorumGetState; frame: Frame<unknown> }) {
+function OperationOutcome({ one, frame }: { one: QuorumPutState | QuorumGetState; frame: Frame<unknown> }) {
   const isPut = one.do === 'put'
   const have = isPut ? one.acks.length : one.answers.length
   const waiting = formatReplyProgress(Math.min(have, one.need), one.need, isPut ? 'ack' : 'answer')
   if (one.status === 'pending') return <span>{waiting}</span>
   const result = findOperationById(frame.operations, one.id)?.result as { copy?: ReplicaValue | null } | undefined
-  const text = isPut ? outcomeText(one.status) : answerText(one.status, result?.copy)
-  const missed = isPut ? undefined : missedBy(frame, one)
+  const text = isPut ? formatPutStatus(one.status) : formatGetResult(one.status, result?.copy)
+  const missed = isPut ? undefined : findMissedPut(frame, one)
   return (
     <>
-      <b>{cut(text, 14)}</b>
+      <b>{truncateLabel(text, 14)}</b>
       <small className={pane.none}>
         {missed
-          ? `stale: ${whereText(missed)}`
+          ? `stale: ${summarizeMissedPut(missed)}`
           : isPut
-            ? `${cut(one.value, 10)}, ${formatQuorumCount(have, 'ack')}`
+            ? `${truncateLabel(one.value, 10)}, ${formatQuorumCount(have, 'ack')}`
             : formatQuorumCount(have, 'response')}
       </small>
     </>

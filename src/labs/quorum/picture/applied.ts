@@ -42,7 +42,7 @@ function updatesOf(frame: Frame<unknown>): readonly Update[] {
 /**
  * Returns the values that each replica has stored for a key up to this frame, in the order in which it applied them.
  */
-export function appliedBy(
+export function appliedValuesByReplica(
   frame: Frame<unknown>,
   key: string | undefined,
 ): ReadonlyMap<QuorumNodeName, readonly string[]> {
@@ -59,17 +59,21 @@ export function appliedBy(
  * Returns the replicas that applied updates in a different order from most other replicas. Returns all of them if there
  * is no majority.
  */
-export function outOfOrder(applied: ReadonlyMap<QuorumNodeName, readonly string[]>): ReadonlySet<QuorumNodeName> {
+export function findOutOfOrderReplicas(
+  applied: ReadonlyMap<QuorumNodeName, readonly string[]>,
+): ReadonlySet<QuorumNodeName> {
   const all = [...applied]
   const conflicts = new Map(
-    all.map(([name, mine]) => [name, all.filter(([, other]) => isOpposite(mine, other)).length]),
+    all.map(([name, mine]) => [name, all.filter(([, other]) => hasOppositeOrder(mine, other)).length]),
   )
-  const most = Math.max(0, ...conflicts.values())
-  return new Set(most === 0 ? [] : all.flatMap(([name]) => (conflicts.get(name) === most ? [name] : [])))
+  const maxConflicts = Math.max(0, ...conflicts.values())
+  return new Set(
+    maxConflicts === 0 ? [] : all.flatMap(([name]) => (conflicts.get(name) === maxConflicts ? [name] : [])),
+  )
 }
 
 /** Whether two updates appear in both lists in opposite orders. */
-function isOpposite(a: readonly string[], b: readonly string[]): boolean {
+function hasOppositeOrder(a: readonly string[], b: readonly string[]): boolean {
   const shared = a.filter((value) => b.includes(value))
   return shared.some((value, i) => i > 0 && b.indexOf(value) < b.indexOf(shared[i - 1] as string))
 }

@@ -4,24 +4,24 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState, QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { getPlannedQuorumClients } from '../../../protocols/quorum/population.ts'
-import type { Cast } from './row.ts'
-import { sidesOf } from './sides.ts'
+import type { QuorumParticipants } from './row.ts'
+import { letteredPartitionSides } from './sides.ts'
 
-const MOST_BOXES = 4
+const MAX_CLIENTS_PER_ROW = 4
 
 /**
  * Returns the nodes to show for a key, and their order. The result is the same at every step, unless the user
  * partitions the network.
  */
-export function castOf(
+export function quorumParticipantsOf(
   frame: Frame<unknown>,
   config: QuorumConfig,
   actions: readonly ScenarioAction[],
   key: string | undefined,
-): Cast {
+): QuorumParticipants {
   const replicas = key === undefined ? config.nodes : replicasAt(frame, config, key)
   const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !config.nodes.includes(name))
-  const writers = writersOf(frame, actions)
+  const writers = findWriterClients(frame, actions)
   const others = config.nodes.filter((name) => !replicas.includes(name))
   const isNamed = key !== undefined && config.placement[key] !== undefined
   return {
@@ -37,8 +37,8 @@ export function castOf(
       clients.filter((name) => !writers.has(name)),
     ),
     hasNotes: config.scheme !== 'quorum',
-    sides: sidesOf({
-      networkPartition: frame.networkPartition ?? plannedCut(actions),
+    sides: letteredPartitionSides({
+      networkPartition: frame.networkPartition ?? plannedPartition(actions),
       addresses: frame.addresses,
     }),
     isPartitioned: frame.networkPartition !== undefined,
@@ -56,29 +56,32 @@ function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): r
   return [...new Set([...(last.description as QuorumRequest).replicas, ...holders])]
 }
 
-const plannedCut = (actions: readonly ScenarioAction[]) =>
+const plannedPartition = (actions: readonly ScenarioAction[]) =>
   actions.find((action) => action.do === 'partition')?.groups as QuorumNodeName[][] | undefined
 
 /** Returns the clients that write, either in the scenario or in user actions so far. */
-export function writersOf(frame: Frame<unknown>, actions: readonly ScenarioAction[]): ReadonlySet<QuorumNodeName> {
-  const byHand = frame.operations.flatMap(({ node, description }) =>
+export function findWriterClients(
+  frame: Frame<unknown>,
+  actions: readonly ScenarioAction[],
+): ReadonlySet<QuorumNodeName> {
+  const actualWriters = frame.operations.flatMap(({ node, description }) =>
     isPut(description) ? [node as QuorumNodeName] : [],
   )
-  return new Set([...getPlannedQuorumClients(actions).writers, ...byHand])
+  return new Set([...getPlannedQuorumClients(actions).writers, ...actualWriters])
 }
 
 const isPut = (description: unknown) => (description as { do: string }).do === 'put'
 
 /** Returns the most recently active clients that fit in a row, in their original order. */
 function mostRecent(frame: Frame<unknown>, clients: readonly QuorumNodeName[]): QuorumNodeName[] {
-  if (clients.length <= MOST_BOXES) return [...clients]
+  if (clients.length <= MAX_CLIENTS_PER_ROW) return [...clients]
   const last = (name: QuorumNodeName) => frame.operations.findLastIndex(({ node }) => node === name)
-  const chosen = new Set([...clients].sort((a, b) => last(b) - last(a)).slice(0, MOST_BOXES))
+  const chosen = new Set([...clients].sort((a, b) => last(b) - last(a)).slice(0, MAX_CLIENTS_PER_ROW))
   return clients.filter((name) => chosen.has(name))
 }
 
 /** Returns the key that the figure shows before the first operation. */
-export function firstKey(config: QuorumConfig, actions: readonly ScenarioAction[]): string | undefined {
-  const asked = actions.find(({ key }) => typeof key === 'string')?.key as string | undefined
-  return asked ?? Object.keys(config.placement)[0]
+export function initialDisplayedKey(config: QuorumConfig, actions: readonly ScenarioAction[]): string | undefined {
+  const usedKey = actions.find(({ key }) => typeof key === 'string')?.key as string | undefined
+  return usedKey ?? Object.keys(config.placement)[0]
 }

@@ -17,7 +17,7 @@ interface Index {
 const indices = new WeakMap<readonly MessageRecord[], Index>()
 
 /** Returns the messages that an operation has sent up to this frame, in sending order. */
-export function messagesOf(frame: Frame<unknown>, operation: OperationId): readonly MessageRecord[] {
+export function messagesOfQuorumOperation(frame: Frame<unknown>, operation: OperationId): readonly MessageRecord[] {
   const { messages } = frame.recording
   let index = indices.get(messages)
   if (index === undefined) {
@@ -31,6 +31,8 @@ export function messagesOf(frame: Frame<unknown>, operation: OperationId): reado
     if (known === undefined) index.byOperation.set(of, [index.sorted])
     else known.push(index.sorted)
   }
-  const places = index.byOperation.get(operation) ?? []
-  return places.map((place) => messages[place] as MessageRecord).filter(({ sentStep }) => sentStep <= frame.cursor)
+  const positions = index.byOperation.get(operation) ?? []
+  return positions
+    .map((position) => messages[position] as MessageRecord)
+    .filter(({ sentStep }) => sentStep <= frame.cursor)
 }

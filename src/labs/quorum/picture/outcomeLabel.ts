@@ -1,10 +1,10 @@
 import type { getQuorumOutcome } from '../../../protocols/quorum/result.ts'
 
 /** The outcome of a request, shown as a badge in runs with a network partition. */
-export type OutcomeLabel = NonNullable<ReturnType<typeof getQuorumOutcome>>
+export type OutcomeBadgeKind = NonNullable<ReturnType<typeof getQuorumOutcome>>
 
 /** The symbol before the badge's text. */
-export const OUTCOME_SIGNS: Readonly<Record<OutcomeLabel, string>> = {
+export const OUTCOME_BADGE_SYMBOLS: Readonly<Record<OutcomeBadgeKind, string>> = {
   stored: '✓',
   fresh: '✓',
   stale: '≠',
@@ -13,7 +13,7 @@ export const OUTCOME_SIGNS: Readonly<Record<OutcomeLabel, string>> = {
   unknown: '?',
 }
 
-export const OUTCOME_TEXTS: Readonly<Record<OutcomeLabel, string>> = {
+export const OUTCOME_BADGE_TEXTS: Readonly<Record<OutcomeBadgeKind, string>> = {
   stored: 'stored',
   fresh: 'fresh',
   stale: 'stale',

@@ -5,10 +5,10 @@ import { getPutVersion, type QuorumOperationVerdict } from '../../../protocols/q
 import type { QuorumPutResult, QuorumReadResponse, QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import { isSamePut } from '../../../protocols/quorum/versions.ts'
 import { formatQuorumCount } from '../../../protocols/quorum/words.ts'
-import { cut } from '../words.ts'
-import { verdictText } from './chances.ts'
-import type { Shown } from './shown.ts'
-import { listed } from './staleness.ts'
+import { truncateLabel } from '../words.ts'
+import { describeQuorumGuarantee } from './chances.ts'
+import type { DisplayedOperations } from './shown.ts'
+import { formatReplicaNames } from './staleness.ts'
 
 type Sizes = Pick<QuorumConfig, 'scheme' | 'n' | 'w' | 'r' | 'ackAfter'>
 
@@ -16,31 +16,36 @@ type Sizes = Pick<QuorumConfig, 'scheme' | 'n' | 'w' | 'r' | 'ackAfter'>
  * The guarantee that a scenario's sizes give. `on` is the condition, such as "2 + 2 > 3", and `kept` is whether the
  * guarantee holds.
  */
-export interface SizesPromise {
+export interface ReplicationGuarantee {
   readonly on: string
   readonly text: string
   readonly kept: boolean
 }
 
 /** Returns the number of followers that must store a put before the leader replies. It is at most N - 1. */
-export const followersFirst = ({ n, ackAfter }: Pick<Sizes, 'n' | 'ackAfter'>): number => Math.min(ackAfter, n - 1)
+export const requiredFollowerAcks = ({ n, ackAfter }: Pick<Sizes, 'n' | 'ackAfter'>): number =>
+  Math.min(ackAfter, n - 1)
 
 /**
  * Describes the guarantee of the sizes under the scenario's replication scheme, provided that the `conditions` hold.
  */
-export function promiseOf(sizes: Sizes, conditions: readonly string[] = []): SizesPromise {
+export function replicationGuaranteeOf(sizes: Sizes, conditions: readonly string[] = []): ReplicationGuarantee {
   const { scheme, n, w, r } = sizes
-  if (scheme === 'leader') return leaderPromise(n, followersFirst(sizes))
+  if (scheme === 'leader') return leaderGuarantee(n, requiredFollowerAcks(sizes))
   if (scheme === 'everyone') {
     const text = 'Writes have no versions, so quorums cannot guarantee the latest value.'
     return { on: 'Unordered', text, kept: false }
   }
-  const kept = w + r > n
-  return { on: `${w} + ${r} ${kept ? '>' : '≤'} ${n}`, text: verdictText(n, w, r, conditions), kept }
+  const isGuaranteed = w + r > n
+  return {
+    on: `${w} + ${r} ${isGuaranteed ? '>' : '≤'} ${n}`,
+    text: describeQuorumGuarantee(n, w, r, conditions),
+    kept: isGuaranteed,
+  }
 }
 
 /** Whether the quorums of the displayed put and get actually overlapped. */
-export interface OverlapOutcome {
+export interface QuorumOverlapOutcome {
   /** `disjointButFresh`: a write reached the read quorum after its put had returned. */
   readonly kind: 'putNotOk' | 'overlap' | 'disjointButFresh' | 'disjoint'
   /** The value of the put. */
@@ -53,19 +58,19 @@ export interface OverlapOutcome {
  * If W + R > N (`isGuaranteed`), reports only a put that did not return ok, which the guarantee does not cover.
  * Otherwise compares the read quorum with the write quorum of the last put before the get.
  */
-export function overlapOutcome(
+export function quorumOverlapOutcome(
   { operations }: Frame<unknown>,
-  { put: drawn, get }: Pick<Shown, 'put' | 'get'>,
-  kept: boolean,
-): OverlapOutcome | undefined {
-  if (kept) {
+  { put: drawn, get }: Pick<DisplayedOperations, 'put' | 'get'>,
+  isGuaranteed: boolean,
+): QuorumOverlapOutcome | undefined {
+  if (isGuaranteed) {
     if (drawn === undefined || drawn.status === 'pending' || drawn.status === 'ok') return undefined
     return { kind: 'putNotOk', value: drawn.value, replies: [] }
   }
   const operation = get && findOperationById(operations, get.id)
-  const judgement = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
-  if (get === undefined || judgement === undefined || judgement.newest === null) return undefined
-  const { newest } = judgement
+  const evaluation = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
+  if (get === undefined || evaluation === undefined || evaluation.newest === null) return undefined
+  const { newest } = evaluation
   const put = operations.find((one) => isPut(one) && isSamePut(getPutVersion(one), newest))
   if (put === undefined) return undefined
   const { acks } = put.result as QuorumPutResult
@@ -76,29 +81,29 @@ export function overlapOutcome(
   return { kind: late.length > 0 ? 'disjointButFresh' : 'disjoint', value, replies: late }
 }
 
-export function formatOverlapOutcome(outcome: OverlapOutcome): string {
-  const value = cut(outcome.value, LETTERS)
+export function formatOverlapOutcome(outcome: QuorumOverlapOutcome): string {
+  const value = truncateLabel(outcome.value, MAX_VALUE_LENGTH)
   switch (outcome.kind) {
     case 'putNotOk':
       return `W + R > N covers only successful writes, and the write of ${value} failed.`
     case 'overlap':
-      return `W + R ≤ N, but this time the quorums happen to overlap in ${who(outcome.replies)}.`
+      return `W + R ≤ N, but this time the quorums happen to overlap in ${formatResponders(outcome.replies)}.`
     case 'disjointButFresh':
-      return `The quorums do not overlap, but ${who(outcome.replies)} got the value ${value} before responding.`
+      return `The quorums do not overlap, but ${formatResponders(outcome.replies)} got the value ${value} before responding.`
     case 'disjoint':
       return `W + R ≤ N: this read quorum does not overlap the write quorum that stored ${value}.`
   }
 }
 
-const who = (replies: readonly QuorumReadResponse[]) =>
-  replies.length > 2 ? `${replies.length} replicas` : listed(replies.map(({ from }) => from))
+const formatResponders = (replies: readonly QuorumReadResponse[]) =>
+  replies.length > 2 ? `${replies.length} replicas` : formatReplicaNames(replies.map(({ from }) => from))
 
 /** A longer value would make the sentence exceed two lines. */
-const LETTERS = 8
+const MAX_VALUE_LENGTH = 8
 
 const isPut = ({ description }: UserOperation) => (description as QuorumRequest).do === 'put'
 
-function leaderPromise(n: number, followers: number): SizesPromise {
+function leaderGuarantee(n: number, followers: number): ReplicationGuarantee {
   const on = `F = ${followers}`
   if (followers > 0) {
     const text = `A completed write is on at least ${followers + 1} of ${formatQuorumCount(n, 'replica')}, so it survives a leader crash.`
@@ -112,7 +117,7 @@ function leaderPromise(n: number, followers: number): SizesPromise {
 }
 
 /** Explains why the chance of a stale read does not apply to a scheme. Returns undefined for quorums. */
-export function whyNoChances(scheme: QuorumConfig['scheme']): string | undefined {
+export function explainNoStalenessTable(scheme: QuorumConfig['scheme']): string | undefined {
   if (scheme === 'leader')
     return 'This table applies only to quorums. Here the leader handles every read and write of a key, so there are no read or write quorums.'
   if (scheme === 'everyone')

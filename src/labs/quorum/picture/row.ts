@@ -1,9 +1,9 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import { type Side, sideOf } from './sides.ts'
+import { findPartitionSide, type LetteredPartitionSide } from './sides.ts'
 
 /** The nodes shown on the stage. */
-export interface Cast {
+export interface QuorumParticipants {
   /** The replicas of the key, in placement order. */
   readonly replicas: readonly QuorumNodeName[]
   /** Nodes that do not store the key. */
@@ -23,7 +23,7 @@ export interface Cast {
    * The sides of the current partition, from left to right. Without a current partition, the sides of a past or future
    * one are used, so that no node moves when the partition starts. Empty if the run has no partition.
    */
-  readonly sides: readonly Side[]
+  readonly sides: readonly LetteredPartitionSide[]
   readonly isPartitioned: boolean
 }
 
@@ -32,10 +32,10 @@ export interface Cast {
  * the spacing.
  */
 const GAP = 0.45
-const CUT_GAP = 0.5
+const PARTITION_GAP = 0.5
 
 /** The storage nodes in order, each with its slot. A node's center is at its slot plus 0.5. */
-export interface Row {
+export interface ReplicaRow {
   readonly names: readonly QuorumNodeName[]
   readonly slotOf: ReadonlyMap<QuorumNodeName, number>
   readonly slots: number
@@ -44,65 +44,67 @@ export interface Row {
 }
 
 /** Orders the nodes by partition side. Within each side, the key's replicas come first. */
-export function rowOf({ replicas, order, sides }: Cast): Row {
+export function layOutReplicaRow({ replicas, order, sides }: QuorumParticipants): ReplicaRow {
   const groups = sides.length === 0 ? [undefined] : sides
   const slotOf = new Map<QuorumNodeName, number>()
-  const cuts: number[] = []
+  const partitionSlots: number[] = []
   let slots = 0
   for (const side of groups) {
     if (slots > 0) {
-      cuts.push(slots + CUT_GAP / 2)
-      slots += CUT_GAP
+      partitionSlots.push(slots + PARTITION_GAP / 2)
+      slots += PARTITION_GAP
     }
-    const here = (name: QuorumNodeName) => side === undefined || side.members.includes(name)
-    const all = order.filter(here)
-    const mine = all.filter((name) => replicas.includes(name))
+    const isOnSide = (name: QuorumNodeName) => side === undefined || side.members.includes(name)
+    const all = order.filter(isOnSide)
+    const keyReplicas = all.filter((name) => replicas.includes(name))
     const rest = all.filter((name) => !replicas.includes(name))
-    for (const name of mine) slotOf.set(name, slots++)
-    if (mine.length > 0 && rest.length > 0) slots += GAP
+    for (const name of keyReplicas) slotOf.set(name, slots++)
+    if (keyReplicas.length > 0 && rest.length > 0) slots += GAP
     for (const name of rest) slotOf.set(name, slots++)
     // Reserve a slot for a side that has only clients.
-    if (mine.length + rest.length === 0) slots++
+    if (keyReplicas.length + rest.length === 0) slots++
   }
-  return { names: [...slotOf.keys()], slotOf, slots, partitionSlots: cuts }
+  return { names: [...slotOf.keys()], slotOf, slots, partitionSlots }
 }
 
 /** Returns the x coordinate of a slot's left edge. */
-export const xOf = (slot: number, { slots }: Row, spacing: number, middle: Point): number =>
+export const replicaSlotX = (slot: number, { slots }: ReplicaRow, spacing: number, middle: Point): number =>
   middle.x + (slot - slots / 2) * spacing
 
 /** A horizontal range of the stage, and the clients that belong in it. */
-export interface Zone {
+export interface ClientZone {
   readonly left: number
   readonly right: number
   holds(name: QuorumNodeName): boolean
 }
 
 /** Returns one zone for each side of a partition, or a single full-width zone if there is no partition. */
-export function zones(
-  { sides }: Cast,
-  row: Row,
-  place: { readonly spacing: number; readonly middle: Point } | undefined,
+export function layOutClientZones(
+  { sides }: QuorumParticipants,
+  row: ReplicaRow,
+  geometry: { readonly spacing: number; readonly middle: Point } | undefined,
   width: number,
-): Zone[] {
-  if (place === undefined || sides.length === 0) return [{ left: 0, right: width, holds: () => true }]
-  const edges = [0, ...row.partitionSlots, row.slots].map((slot) => xOf(slot, row, place.spacing, place.middle))
+): ClientZone[] {
+  if (geometry === undefined || sides.length === 0) return [{ left: 0, right: width, holds: () => true }]
+  const edges = [0, ...row.partitionSlots, row.slots].map((slot) =>
+    replicaSlotX(slot, row, geometry.spacing, geometry.middle),
+  )
   return sides.map((side, i) => ({
-    left: i === 0 ? Math.max(0, (edges[0] as number) - CUT_GAP * place.spacing) : (edges[i] as number),
+    left: i === 0 ? Math.max(0, (edges[0] as number) - PARTITION_GAP * geometry.spacing) : (edges[i] as number),
     right:
       i === sides.length - 1
-        ? Math.min(width, (edges[i + 1] as number) + CUT_GAP * place.spacing)
+        ? Math.min(width, (edges[i + 1] as number) + PARTITION_GAP * geometry.spacing)
         : (edges[i + 1] as number),
-    holds: (name) => sideOf(sides, name) === side,
+    holds: (name) => findPartitionSide(sides, name) === side,
   }))
 }
 
 /** Returns the center of each storage node. */
-export function rowPlaces(row: Row, spacing: number, middle: Point): Map<QuorumNodeName, Point> {
+export function replicaRowPositions(row: ReplicaRow, spacing: number, middle: Point): Map<QuorumNodeName, Point> {
   return new Map(
     row.names.map((name) => [
       name,
-      { x: xOf((row.slotOf.get(name) as number) + 0.5, row, spacing, middle), y: middle.y },
+      { x: replicaSlotX((row.slotOf.get(name) as number) + 0.5, row, spacing, middle), y: middle.y },
     ]),
   )
 }

@@ -1,10 +1,10 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
-import { appliedBy, outOfOrder } from './applied.ts'
+import { appliedValuesByReplica, findOutOfOrderReplicas } from './applied.ts'
 
 /** The note below a replica in the leader and unordered schemes. */
-export interface SchemeNote {
+export interface ReplicationSchemeNote {
   readonly text: string
   readonly leads: boolean
   /** Whether the replica applied updates in a different order from the others. */
@@ -12,7 +12,7 @@ export interface SchemeNote {
 }
 
 /** Returns the leader of a key with the highest term. Until a replica has become leader, returns the first replica. */
-export function leaderAt(
+export function leaderOfKeyAt(
   frame: Frame<unknown>,
   replicas: readonly QuorumNodeName[],
   key: string | undefined,
@@ -26,22 +26,22 @@ export function leaderAt(
 }
 
 /** Returns the notes below the replicas of a key. The quorum scheme has none, because versions determine the order. */
-export function schemeNotes(
+export function replicationSchemeNotes(
   frame: Frame<unknown>,
   scheme: QuorumConfig['scheme'],
   replicas: readonly QuorumNodeName[],
   key: string | undefined,
-): ReadonlyMap<QuorumNodeName, SchemeNote> {
+): ReadonlyMap<QuorumNodeName, ReplicationSchemeNote> {
   if (scheme === 'quorum') return new Map()
-  const applied = appliedBy(frame, key)
-  const differing = scheme === 'everyone' ? outOfOrder(applied) : new Set<QuorumNodeName>()
-  const leader = scheme === 'leader' ? leaderAt(frame, replicas, key) : undefined
+  const applied = appliedValuesByReplica(frame, key)
+  const differing = scheme === 'everyone' ? findOutOfOrderReplicas(applied) : new Set<QuorumNodeName>()
+  const leader = scheme === 'leader' ? leaderOfKeyAt(frame, replicas, key) : undefined
   return new Map(
     replicas.map((name) => {
       const leads = leader?.name === name
       const role = leader === undefined ? '' : leads ? `leader, term ${leader.term}` : 'follower'
       const values = applied.get(name) ?? []
-      const order = leader === undefined ? orderText(values) : changesText(values)
+      const order = leader === undefined ? formatUpdateOrder(values) : formatValueChanges(values)
       return [
         name,
         { text: [role, order].filter((part) => part !== '').join(': '), leads, differs: differing.has(name) },
@@ -51,20 +51,20 @@ export function schemeNotes(
 }
 
 /** Older updates are omitted. */
-const MOST = 3
+const MAX_LISTED_UPDATES = 3
 
 /**
  * Formats a replica's successive values as "a → b". Returns an empty string for a single value, which the circle
  * already shows.
  */
-export function changesText(values: readonly string[]): string {
+export function formatValueChanges(values: readonly string[]): string {
   if (values.length < 2) return ''
-  return `${values.length > MOST ? '… ' : ''}${values.slice(-MOST).join(' → ')}`
+  return `${values.length > MAX_LISTED_UPDATES ? '… ' : ''}${values.slice(-MAX_LISTED_UPDATES).join(' → ')}`
 }
 
 /** Formats the numbered updates as "1 a, 2 b" or "… 4 d, 5 e, 6 f". */
-export function orderText(values: readonly string[]): string {
-  const first = Math.max(0, values.length - MOST)
+export function formatUpdateOrder(values: readonly string[]): string {
+  const first = Math.max(0, values.length - MAX_LISTED_UPDATES)
   const listed = values.slice(first).map((value, i) => `${first + i + 1} ${value}`)
   return `${first > 0 ? '… ' : ''}${listed.join(', ')}`
 }

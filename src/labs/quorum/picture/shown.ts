@@ -25,7 +25,7 @@ import {
 } from '../../../protocols/quorum/versions.ts'
 
 /** The view model of a put. */
-export interface ShownPut {
+export interface DisplayedPut {
   readonly id: OperationId
   readonly client: QuorumNodeName
   readonly key: string
@@ -39,7 +39,7 @@ export interface ShownPut {
 }
 
 /** The view model of a get. */
-export interface ShownGet {
+export interface DisplayedGet {
   readonly id: OperationId
   readonly client: QuorumNodeName
   readonly key: string
@@ -55,32 +55,32 @@ export interface ShownGet {
 }
 
 /** The operations that the figure shows: the current or latest put of a key, and the get that follows it. */
-export interface Shown {
+export interface DisplayedOperations {
   readonly key: string | undefined
-  readonly put: ShownPut | undefined
-  readonly get: ShownGet | undefined
+  readonly put: DisplayedPut | undefined
+  readonly get: DisplayedGet | undefined
   /** The operation that the last step belongs to. If it belongs to neither, the later operation. */
   readonly current: 'put' | 'get' | undefined
 }
 
-export function shownOf(frame: Frame<unknown>): Shown {
+export function displayedOperationsAt(frame: Frame<unknown>): DisplayedOperations {
   const { operations } = frame
   const event = eventOperation(frame)
-  const about = event ?? operations.at(-1)
-  if (about === undefined) return { key: undefined, put: undefined, get: undefined, current: undefined }
-  const { key } = about.description as QuorumRequest
+  const current = event ?? operations.at(-1)
+  if (current === undefined) return { key: undefined, put: undefined, get: undefined, current: undefined }
+  const { key } = current.description as QuorumRequest
   const ofKey = operations.filter(({ description }) => (description as QuorumRequest).key === key)
   const last = (verb: 'put' | 'get') => ofKey.findLast(({ description }) => (description as QuorumRequest).do === verb)
-  const isA = (verb: 'put' | 'get') => (about.description as QuorumRequest).do === verb
-  const put = isA('put') ? about : last('put')
-  const get = isA('get') ? about : last('get')
+  const isA = (verb: 'put' | 'get') => (current.description as QuorumRequest).do === verb
+  const put = isA('put') ? current : last('put')
+  const get = isA('get') ? current : last('get')
   // A get that finished before the put started is irrelevant to that put.
-  const isOver = get !== about && put !== undefined && get !== undefined && get.id < put.id
-  const isStale = isOver && get.returned_us !== undefined
+  const precedesPut = get !== current && put !== undefined && get !== undefined && get.id < put.id
+  const isObsolete = precedesPut && get.returned_us !== undefined
   return {
     key,
-    put: put && shownPut(frame, put),
-    get: get && !isStale ? shownGet(frame, get) : undefined,
+    put: put && toDisplayedPut(frame, put),
+    get: get && !isObsolete ? toDisplayedGet(frame, get) : undefined,
     current: isA('put') ? 'put' : 'get',
   }
 }
@@ -91,9 +91,9 @@ function eventOperation(frame: Frame<unknown>): UserOperation | undefined {
   if (step === undefined) return undefined
   const id = operationOfStep(step)
   if (id !== undefined) return findOperationById(frame.operations, id)
-  const handed = step.kind === 'command' ? gainedKey(step as Step<QuorumState>) : undefined
-  if (handed !== undefined)
-    return frame.operations.find(({ description }) => (description as QuorumRequest).key === handed)
+  const newKey = step.kind === 'command' ? gainedKey(step as Step<QuorumState>) : undefined
+  if (newKey !== undefined)
+    return frame.operations.find(({ description }) => (description as QuorumRequest).key === newKey)
   const begun = step.kind === 'command' ? frame.operations.at(-1) : undefined
   return begun?.node === step.node && begun?.invoked_us === step.time_us ? begun : undefined
 }
@@ -109,40 +109,43 @@ function operationOfStep(step: Step<unknown>): OperationId | undefined {
   return (step.input as QuorumMessage | QuorumTimer | null)?.operation
 }
 
-function clientSees(frame: Frame<unknown>, { id, node }: UserOperation): QuorumPutState | QuorumGetState | undefined {
+function clientStateOf(
+  frame: Frame<unknown>,
+  { id, node }: UserOperation,
+): QuorumPutState | QuorumGetState | undefined {
   const state = frame.state(node) as QuorumState | undefined
   return state?.role === 'client' ? state.operations.find((one) => one.id === id) : undefined
 }
 
-function shownPut(frame: Frame<unknown>, operation: UserOperation): ShownPut {
-  const asked = operation.description as QuorumRequest & { do: 'put' }
+function toDisplayedPut(frame: Frame<unknown>, operation: UserOperation): DisplayedPut {
+  const request = operation.description as QuorumRequest & { do: 'put' }
   const result = operation.result as QuorumPutResult | undefined
-  const state = clientSees(frame, operation) as QuorumPutState | undefined
+  const state = clientStateOf(frame, operation) as QuorumPutState | undefined
   return {
     id: operation.id,
     client: operation.node as QuorumNodeName,
-    key: asked.key,
-    value: asked.value,
-    version: asked.version,
+    key: request.key,
+    value: request.value,
+    version: request.version,
     status: result?.status ?? 'pending',
-    need: asked.need,
+    need: request.need,
     // For a failed put, also show the replicas that stored it later.
     acks: (result?.status === 'ok' ? result.acks : state?.acks) ?? result?.acks ?? [],
     refused: state?.refused ?? [],
   }
 }
 
-function shownGet(frame: Frame<unknown>, operation: UserOperation): ShownGet {
-  const asked = operation.description as QuorumRequest
+function toDisplayedGet(frame: Frame<unknown>, operation: UserOperation): DisplayedGet {
+  const request = operation.description as QuorumRequest
   const result = operation.result as QuorumGetResult | undefined
-  const state = clientSees(frame, operation) as QuorumGetState | undefined
+  const state = clientStateOf(frame, operation) as QuorumGetState | undefined
   const answers = result?.answers ?? state?.answers ?? []
   return {
     id: operation.id,
     client: operation.node as QuorumNodeName,
-    key: asked.key,
+    key: request.key,
     status: result?.status ?? 'pending',
-    need: asked.need,
+    need: request.need,
     asked: state?.asked ?? answers.map(({ from }) => from),
     answers,
     copy: result?.copy,
@@ -151,27 +154,30 @@ function shownGet(frame: Frame<unknown>, operation: UserOperation): ShownGet {
 }
 
 /** Returns the replicas that have acknowledged the put so far. */
-export const writeSet = (put: ShownPut | undefined): readonly QuorumNodeName[] => put?.acks ?? []
+export const writeQuorumOf = (put: DisplayedPut | undefined): readonly QuorumNodeName[] => put?.acks ?? []
 
 /**
  * Returns the replicas that responded to the get. If the get asked exactly R replicas, returns those replicas from the
  * start.
  */
-export function readSet(get: ShownGet | undefined): readonly QuorumNodeName[] {
+export function readQuorumOf(get: DisplayedGet | undefined): readonly QuorumNodeName[] {
   if (get === undefined) return []
   const isFixed = get.status === 'pending' && get.asked.length === get.need
   return isFixed ? get.asked : get.answers.map(({ from }) => from)
 }
 
 /** How a replica's value compares with the newest put of the key, or with several concurrent newest puts. */
-export type Age =
+export type ReplicaFreshness =
   | { readonly kind: 'missing' | 'old' }
   /** The replica holds only some of the latest concurrent versions. */
   | { readonly kind: 'partial'; readonly held: number; readonly latest: number }
   | { readonly kind: 'current'; readonly siblings: number }
 
 /** Returns the freshness of a replica's value, or undefined if the key has never been written. */
-export function ageOf(copy: ReplicaValue | undefined, latest: readonly WriteVersion[]): Age | undefined {
+export function replicaFreshnessOf(
+  copy: ReplicaValue | undefined,
+  latest: readonly WriteVersion[],
+): ReplicaFreshness | undefined {
   if (latest.length === 0) return undefined
   if (copy === undefined) return { kind: 'missing' }
   const held = latest.filter((version) => coversVersion(copy, version)).length
@@ -180,8 +186,8 @@ export function ageOf(copy: ReplicaValue | undefined, latest: readonly WriteVers
   return { kind: 'current', siblings: listVersions(copy).length }
 }
 
-export function formatAge(age: Age | undefined): string {
-  switch (age?.kind) {
+export function formatReplicaFreshness(freshness: ReplicaFreshness | undefined): string {
+  switch (freshness?.kind) {
     case undefined:
       return ''
     case 'missing':
@@ -189,30 +195,30 @@ export function formatAge(age: Age | undefined): string {
     case 'old':
       return 'old'
     case 'partial':
-      return `${age.held} of ${age.latest}`
+      return `${freshness.held} of ${freshness.latest}`
     case 'current':
-      return age.siblings < 2 ? 'new' : age.siblings === 2 ? 'both' : `all ${age.siblings}`
+      return freshness.siblings < 2 ? 'new' : freshness.siblings === 2 ? 'both' : `all ${freshness.siblings}`
   }
 }
 
 /** Returns the newest versions written to a key. There are several only if vector clocks detect concurrent writes. */
-export function latestVersions(frame: Frame<unknown>, key: string | undefined): WriteVersion[] {
+export function latestVersionsOfKey(frame: Frame<unknown>, key: string | undefined): WriteVersion[] {
   const puts = frame.operations.filter(({ description }) => {
-    const asked = description as QuorumRequest
-    return asked.do === 'put' && asked.key === key
+    const request = description as QuorumRequest
+    return request.do === 'put' && request.key === key
   })
   return findLatestPuts(puts).map(getPutVersion)
 }
 
 /** Returns the view model of a client's latest operation on a key. */
-export function lastOf(
+export function lastOperationOfClient(
   frame: Frame<unknown>,
   client: QuorumNodeName,
   key: string | undefined,
-): ShownPut | ShownGet | undefined {
+): DisplayedPut | DisplayedGet | undefined {
   const last = frame.operations.findLast(
     ({ node, description }) => node === client && (description as QuorumRequest).key === key,
   )
   if (last === undefined) return undefined
-  return (last.description as QuorumRequest).do === 'put' ? shownPut(frame, last) : shownGet(frame, last)
+  return (last.description as QuorumRequest).do === 'put' ? toDisplayedPut(frame, last) : toDisplayedGet(frame, last)
 }

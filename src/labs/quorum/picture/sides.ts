@@ -3,7 +3,7 @@ import { connectedComponents } from '../../../engine/network/partition.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 
 /** One side of a network partition. */
-export interface Side {
+export interface LetteredPartitionSide {
   /** "A", "B" and so on, in the order of the partition's groups. */
   readonly letter: string
   readonly members: readonly QuorumNodeName[]
@@ -13,10 +13,10 @@ export interface Side {
  * Returns the sides of the current partition, or an empty list if there is none. Overlapping groups form one side. A
  * node that is in no group forms its own side.
  */
-export function sidesOf({
+export function letteredPartitionSides({
   networkPartition,
   addresses,
-}: Pick<World<unknown>, 'networkPartition' | 'addresses'>): Side[] {
+}: Pick<World<unknown>, 'networkPartition' | 'addresses'>): LetteredPartitionSide[] {
   if (networkPartition === undefined) return []
   const names = addresses as readonly QuorumNodeName[]
   const named = new Set(networkPartition.flat())
@@ -31,5 +31,7 @@ export function sidesOf({
 const letterOf = (index: number): string => (index < 26 ? String.fromCharCode(65 + index) : String(index + 1))
 
 /** Returns the side that contains a node, or undefined if there is no partition. */
-export const sideOf = (sides: readonly Side[], name: QuorumNodeName): Side | undefined =>
-  sides.find(({ members }) => members.includes(name))
+export const findPartitionSide = (
+  sides: readonly LetteredPartitionSide[],
+  name: QuorumNodeName,
+): LetteredPartitionSide | undefined => sides.find(({ members }) => members.includes(name))

@@ -14,8 +14,8 @@ import {
 import { compareVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
 import type { StepPositions } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import { messagesOf } from './operationMessages.ts'
-import type { ShownGet } from './shown.ts'
+import { messagesOfQuorumOperation } from './operationMessages.ts'
+import type { DisplayedGet } from './shown.ts'
 
 /**
  * A put that a get should have seen: it returned ok before the get began, and it is more recent than the value that the
@@ -42,17 +42,20 @@ const REPLIES: ReadonlySet<QuorumMessage['kind']> = new Set(['ack', 'reply'])
  * Returns the put that a stale get missed, or undefined if the get is fresh or has not returned ok. This needs global
  * knowledge, because each client sees only its own messages.
  */
-export function missedBy(frame: Frame<unknown>, get: Pick<ShownGet, 'id' | 'key'> | undefined): MissedPut | undefined {
+export function findMissedPut(
+  frame: Frame<unknown>,
+  get: Pick<DisplayedGet, 'id' | 'key'> | undefined,
+): MissedPut | undefined {
   const operation = get && findOperationById(frame.operations, get.id)
-  const judgement = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
+  const evaluation = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
   if (get === undefined || operation === undefined) return undefined
-  if (judgement === undefined || judgement.fresh) return undefined
-  const { newest } = judgement
+  if (evaluation === undefined || evaluation.fresh) return undefined
+  const { newest } = evaluation
   const put = frame.operations.find((one) => {
-    const asked = one.description as QuorumRequest
+    const request = one.description as QuorumRequest
     return (
-      asked.do === 'put' &&
-      asked.key === get.key &&
+      request.do === 'put' &&
+      request.key === get.key &&
       newest !== null &&
       hasReturnedOk(one) &&
       compareVersions(getPutVersion(one), newest) === 0
@@ -60,7 +63,7 @@ export function missedBy(frame: Frame<unknown>, get: Pick<ShownGet, 'id' | 'key'
   })
   if (put === undefined) return undefined
   const { acks } = put.result as QuorumPutResult
-  const ends = messagesOf(frame, put.id).flatMap(({ message, from, endStep }) =>
+  const ends = messagesOfQuorumOperation(frame, put.id).flatMap(({ message, from, endStep }) =>
     REPLIES.has((message as QuorumMessage).kind) && acks.includes(from as QuorumNodeName) ? [endStep] : [],
   )
   return {
@@ -78,7 +81,7 @@ const isOlder = (version: WriteVersion, than: ReplicaValue | null) =>
   than !== null && version.clock === undefined && compareVersions(version, than.version) < 0
 
 /** Explains in two sentences why a get is stale. */
-export function staleText(get: ShownGet, missed: MissedPut, places: StepPositions): string {
+export function explainStaleRead(get: DisplayedGet, missed: MissedPut, places: StepPositions): string {
   const { value, acks, returnedStep, isDropped } = missed
   const step = formatStepNumber(places, returnedStep)
   const answer = formatReplicaValue(get.copy ?? undefined)
@@ -86,19 +89,22 @@ export function staleText(get: ShownGet, missed: MissedPut, places: StepPosition
     return `The write of ${value} completed at step ${step}, before this read began. The replicas discarded it, because ${answer} has a later timestamp.`
   const answered = get.answers.map(({ from }) => from)
   const lost = answered.filter((name) => acks.includes(name))
-  const reason = lost.length > 0 ? `but ${listed(lost)} had lost the value` : 'which did not have the value'
-  return `The write of ${value} completed on ${listed(acks)} at step ${step}. This later read used only ${listed(answered)}, ${reason}.`
+  const reason = lost.length > 0 ? `but ${formatReplicaNames(lost)} had lost the value` : 'which did not have the value'
+  return `The write of ${value} completed on ${formatReplicaNames(acks)} at step ${step}. This later read used only ${formatReplicaNames(answered)}, ${reason}.`
 }
 
 /** Explains in a few words why a get is stale. */
-export const whereText = ({ value, isDropped }: MissedPut): string =>
+export const summarizeMissedPut = ({ value, isDropped }: MissedPut): string =>
   isDropped ? `${value} has an older timestamp` : `missed the write of ${value}`
 
 /** Further names are shown only as a count. */
-const MOST = 3
+const MAX_LISTED_NAMES = 3
 
 /** "N1", "N1 and N2", "N1, N2 and N3", "N1, N2, N3 and 2 more". */
-export function listed(all: readonly QuorumNodeName[]): string {
-  const names = all.length > MOST + 1 ? [...all.slice(0, MOST), `${all.length - MOST} more`] : all
+export function formatReplicaNames(all: readonly QuorumNodeName[]): string {
+  const names =
+    all.length > MAX_LISTED_NAMES + 1
+      ? [...all.slice(0, MAX_LISTED_NAMES), `${all.length - MAX_LISTED_NAMES} more`]
+      : all
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 }

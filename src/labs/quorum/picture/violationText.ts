@@ -1,10 +1,10 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumOperationVerdict } from '../../../protocols/quorum/judgement.ts'
 import type { QuorumRequest } from '../../../protocols/quorum/messages.ts'
-import { cut } from '../words.ts'
+import { truncateLabel } from '../words.ts'
 
 /** The number of characters of a key that fit in an invariant's label. */
-const KEY = 6
+const MAX_KEY_LENGTH = 6
 
 /**
  * Returns the text that replaces an invariant's name while it is violated. It may identify a read by its position in
@@ -12,7 +12,11 @@ const KEY = 6
  *
  * @param where The nodes or keys that the verdict lists.
  */
-export function violationText(property: string, frame: Frame<unknown>, where: readonly unknown[]): string | undefined {
+export function quorumViolationLabel(
+  property: string,
+  frame: Frame<unknown>,
+  where: readonly unknown[],
+): string | undefined {
   switch (property) {
     case 'FreshReads':
       return staleReadsText(violatingGets(property, frame))
@@ -22,7 +26,7 @@ export function violationText(property: string, frame: Frame<unknown>, where: re
       return 'A read returned a value never written'
     case 'EveryPutOnWReplicas':
       return where.length === 1
-        ? `Key ${cut(String(where[0]), KEY)} is on too few replicas`
+        ? `Key ${truncateLabel(String(where[0]), MAX_KEY_LENGTH)} is on too few replicas`
         : 'Keys are on too few replicas'
     case 'Linearizable':
       return 'Not linearizable'

@@ -1,33 +1,33 @@
 import type { NetworkConfig } from '../../../engine/network/network.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { InteractiveChart } from '../../../ui/chart/Chart.tsx'
-import { legsOf, measuredElsewhere } from './delays.ts'
+import { stalenessExperimentLink, warsDelaysOf } from './delays.ts'
 import styles from './Plots.module.css'
-import { answeredPicture, freshPicture } from './pictures.ts'
-import { useCurves } from './useCurves.ts'
+import { readFreshnessChart, readLatencyChart } from './pictures.ts'
+import { useWarsCurves } from './useCurves.ts'
 
 const HEIGHT_px = 80
 
 /** Two small charts for the sidebar that show read latency and freshness with the scenario's delays. */
-export function Plots({ config, network }: { config: QuorumConfig; network: NetworkConfig }) {
+export function WarsPlots({ config, network }: { config: QuorumConfig; network: NetworkConfig }) {
   const { n, w, r } = config
-  const legs = legsOf(config, network)
-  const drawn = useCurves({ n, w, r, legs })
-  const { href, exact } = measuredElsewhere(config, legs)
+  const legs = warsDelaysOf(config, network)
+  const result = useWarsCurves({ n, w, r, legs })
+  const { href, exact } = stalenessExperimentLink(config, legs)
   return (
     <section className={styles.plots} aria-label="Read latency and freshness over time">
-      <div className={styles.pair} data-plots={drawn === undefined ? 'empty' : sizesOf(drawn.asked)}>
+      <div className={styles.pair} data-plots={result === undefined ? 'empty' : sizesOf(result.asked)}>
         <figure>
           <figcaption>
             <b>Reads done</b> within t ms
           </figcaption>
-          <InteractiveChart chart={answeredPicture(drawn)} height={HEIGHT_px} small />
+          <InteractiveChart chart={readLatencyChart(result)} height={HEIGHT_px} small />
         </figure>
         <figure>
           <figcaption>
             <b>Fresh reads</b> t ms after a write
           </figcaption>
-          <InteractiveChart chart={freshPicture(drawn)} height={HEIGHT_px} small />
+          <InteractiveChart chart={readFreshnessChart(result)} height={HEIGHT_px} small />
         </figure>
       </div>
       <p className={styles.note}>

@@ -4,25 +4,25 @@ import type { EmpiricalDistribution } from '../../../experiments/sample.ts'
 import type { ChartPoint } from '../../../ui/chart/picture.ts'
 
 /** The quorum sizes and delays to simulate. */
-export interface PlotsAsked extends QuorumSystemSizes {
+export interface WarsPlotRequest extends QuorumSystemSizes {
   readonly legs: WarsLegLatencies
 }
 
 /** The fraction of gets as a function of time in milliseconds, up to the end of the axis. */
-export type CurvePoints = readonly ChartPoint[]
+export type CdfPoints = readonly ChartPoint[]
 
 /** The simulated curves for read latency (`answered`) and freshness (`fresh`). */
-export interface PlotCurves {
+export interface WarsPlotCurves {
   readonly answered: {
     readonly end_ms: number
     /** The curves for R = 1, the chosen R, and R = N. */
-    readonly byR: readonly { readonly r: number; readonly points: CurvePoints }[]
+    readonly byR: readonly { readonly r: number; readonly points: CdfPoints }[]
   }
   readonly fresh: {
     readonly end_ms: number
-    readonly chosen: CurvePoints
+    readonly chosen: CdfPoints
     /** The curve for W = R = 1. */
-    readonly least: CurvePoints
+    readonly least: CdfPoints
   }
 }
 
@@ -30,15 +30,15 @@ export interface PlotCurves {
  * The number of put and get pairs simulated for each curve. It is lower than in an experiment, but enough for a small
  * chart.
  */
-export const PLOT_TRIALS = 20_000
+export const WARS_PLOT_TRIALS = 20_000
 /** All curves use the same seed, so they differ only because of their quorum sizes. */
 const SEED = 1
-const POINTS = 100
+const POINTS_PER_CURVE = 100
 /** The axes end near these percentiles, because the tail of a slow curve would compress all other curves. */
-const SEEN = { answered: 0.97, fresh: 0.98 } as const
+const VISIBLE_PERCENTILES = { answered: 0.97, fresh: 0.98 } as const
 
 /** Simulates puts and gets with a scenario's delays, using the WARS model (Bailis et al. 2012, section 4). */
-export async function plotCurves({ n, w, r, legs }: PlotsAsked, trials: number): Promise<PlotCurves> {
+export async function simulateWarsCurves({ n, w, r, legs }: WarsPlotRequest, trials: number): Promise<WarsPlotCurves> {
   const sampled = (sizes: QuorumSystemSizes) =>
     simulateWars({ ...sizes, legs, remote_ms: 0 }, trials, SEED, async () => {})
   const chosen = await sampled({ n, w, r })
@@ -49,46 +49,46 @@ export async function plotCurves({ n, w, r, legs }: PlotsAsked, trials: number):
     [n, all.read_ms],
     [r, chosen.read_ms],
   ])
-  const answeredEnd_ms = endOf([...reads.values()], SEEN.answered)
-  const freshEnd_ms = endOf([least.freshAfter_ms, chosen.freshAfter_ms], SEEN.fresh) || answeredEnd_ms
+  const answeredEnd_ms = axisEnd([...reads.values()], VISIBLE_PERCENTILES.answered)
+  const freshEnd_ms = axisEnd([least.freshAfter_ms, chosen.freshAfter_ms], VISIBLE_PERCENTILES.fresh) || answeredEnd_ms
   return {
     answered: {
       end_ms: answeredEnd_ms,
       byR: [...reads]
         .sort(([a], [b]) => a - b)
-        .map(([count, sample]) => ({ r: count, points: pointsOf(sample, answeredEnd_ms) })),
+        .map(([count, sample]) => ({ r: count, points: cdfPoints(sample, answeredEnd_ms) })),
     },
     fresh: {
       end_ms: freshEnd_ms,
-      chosen: pointsOf(chosen.freshAfter_ms, freshEnd_ms),
-      least: pointsOf(least.freshAfter_ms, freshEnd_ms),
+      chosen: cdfPoints(chosen.freshAfter_ms, freshEnd_ms),
+      least: cdfPoints(least.freshAfter_ms, freshEnd_ms),
     },
   }
 }
 
 /** An axis ends at one of these numbers times a power of ten, so that it is easy to read. */
-const ROUND = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10] as const
+const ROUND_MANTISSAS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10] as const
 
 /**
  * Returns a round number at least 10% above the given percentile of every sample. The margin keeps the step of a
  * constant delay visible.
  */
-function endOf(samples: readonly EmpiricalDistribution[], share: number): number {
-  const least = 1.1 * Math.max(...samples.map((sample) => sample.percentile(share)))
+function axisEnd(samples: readonly EmpiricalDistribution[], fraction: number): number {
+  const least = 1.1 * Math.max(...samples.map((sample) => sample.percentile(fraction)))
   if (!(least > 0)) return 0
   const power = 10 ** Math.floor(Math.log10(least))
-  return (ROUND.find((one) => one * power >= least) ?? 10) * power
+  return (ROUND_MANTISSAS.find((one) => one * power >= least) ?? 10) * power
 }
 
 /**
  * Returns the cumulative distribution from 0 to `end_ms`. The points are percentiles, so many equal values give a
  * vertical step.
  */
-function pointsOf(sample: EmpiricalDistribution, end_ms: number): CurvePoints {
+function cdfPoints(sample: EmpiricalDistribution, end_ms: number): CdfPoints {
   const points: ChartPoint[] = [[0, sample.fractionAtMost(0)]]
-  for (let i = 1; i <= POINTS; i++) {
-    const x = sample.percentile(i / POINTS)
-    if (x > 0 && x <= end_ms) points.push([x, i / POINTS])
+  for (let i = 1; i <= POINTS_PER_CURVE; i++) {
+    const x = sample.percentile(i / POINTS_PER_CURVE)
+    if (x > 0 && x <= end_ms) points.push([x, i / POINTS_PER_CURVE])
   }
   // Add a point so that each step starts at the curve's previous height.
   const upright = points.flatMap((point, i): ChartPoint[] => {

@@ -8,7 +8,7 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
  * Returns the delays of the four WARS legs. A leg without its own delay uses the network's delay. Message loss is
  * ignored.
  */
-export function legsOf({ legs }: Pick<QuorumConfig, 'legs'>, { latency_ms }: NetworkConfig): WarsLegLatencies {
+export function warsDelaysOf({ legs }: Pick<QuorumConfig, 'legs'>, { latency_ms }: NetworkConfig): WarsLegLatencies {
   return {
     W: legs.W ?? latency_ms,
     A: legs.A ?? latency_ms,
@@ -18,7 +18,7 @@ export function legsOf({ legs }: Pick<QuorumConfig, 'legs'>, { latency_ms }: Net
 }
 
 /** Returns the mean of a delay in milliseconds. It is infinite for a Pareto distribution with alpha ≤ 1. */
-export function meanOf(latency: LatencyDistribution): number {
+export function meanOfLatency(latency: LatencyDistribution): number {
   if (typeof latency === 'number') return latency
   switch (latency.kind) {
     case 'uniform':
@@ -29,7 +29,7 @@ export function meanOf(latency: LatencyDistribution): number {
       return latency.alpha > 1 ? (latency.xm * latency.alpha) / (latency.alpha - 1) : Number.POSITIVE_INFINITY
     case 'mixture': {
       const total = latency.parts.reduce((sum, { weight }) => sum + weight, 0)
-      return latency.parts.reduce((sum, part) => sum + (part.weight / total) * meanOf(part), 0)
+      return latency.parts.reduce((sum, part) => sum + (part.weight / total) * meanOfLatency(part), 0)
     }
   }
 }
@@ -38,7 +38,7 @@ export function meanOf(latency: LatencyDistribution): number {
 const RATES = { least: 0.001, most: 1000 } as const
 
 /** A link to the experiment that measures the same curves with more trials. */
-export interface MeasuredElsewhere {
+export interface StalenessExperimentLink {
   /** The URL of the experiment, including its parameters. */
   readonly href: string
   /**
@@ -49,14 +49,14 @@ export interface MeasuredElsewhere {
 }
 
 /** Returns a link to the staleness experiment with a scenario's sizes and delays. */
-export function measuredElsewhere(
+export function stalenessExperimentLink(
   { n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r'>,
   legs: WarsLegLatencies,
-): MeasuredElsewhere {
+): StalenessExperimentLink {
   const names = ['W', 'A', 'R', 'S'] as const
-  const fit = LATENCY_FITS.find((name) => name !== 'exponential' && name !== 'WAN' && isFit(name, legs))
+  const fit = LATENCY_FITS.find((name) => name !== 'exponential' && name !== 'WAN' && matchesPublishedFit(name, legs))
   const rates = names.map((leg) => {
-    const rate = 1 / meanOf(legs[leg])
+    const rate = 1 / meanOfLatency(legs[leg])
     return [`rate${leg}`, Math.max(RATES.least, Math.min(RATES.most, Number(rate.toPrecision(6))))] as const
   })
   const exact =
@@ -73,7 +73,7 @@ export function measuredElsewhere(
 }
 
 /** Whether the delays have the same parameters as one of the published distributions. */
-function isFit(fit: (typeof LATENCY_FITS)[number], legs: WarsLegLatencies): boolean {
+function matchesPublishedFit(fit: (typeof LATENCY_FITS)[number], legs: WarsLegLatencies): boolean {
   const fitted = warsDelaysForFit(fit, { W: 1, A: 1, R: 1, S: 1 }).legs
   return JSON.stringify(numbersOf(fitted)) === JSON.stringify(numbersOf(legs))
 }

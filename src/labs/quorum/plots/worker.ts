@@ -1,8 +1,9 @@
-import { PLOT_TRIALS, type PlotsAsked, plotCurves } from './curves.ts'
+import { simulateWarsCurves, WARS_PLOT_TRIALS, type WarsPlotRequest } from './curves.ts'
 
 /** The worker for one pair of charts. It receives one request and replies with the curves. */
 self.addEventListener(
   'message',
-  ({ data }: MessageEvent<PlotsAsked>) => void plotCurves(data, PLOT_TRIALS).then((curves) => self.postMessage(curves)),
+  ({ data }: MessageEvent<WarsPlotRequest>) =>
+    void simulateWarsCurves(data, WARS_PLOT_TRIALS).then((curves) => self.postMessage(curves)),
   { once: true },
 )

@@ -10,7 +10,7 @@ function keepKeys(event: KeyboardEvent): void {
 }
 
 /** A slider from 1 to `max`. All large sliders share one scale, so that W and R line up with N. */
-export function LargeSlider({
+export function LargeQuorumSlider({
   letter,
   meaning,
   value,

@@ -1,21 +1,21 @@
 import styles from './OverlapRule.module.css'
-import { RuleVerdict } from './RuleVerdict.tsx'
-import { formatOpposite } from './text.ts'
-import { oppositeSizes, type QuorumSizes, worstCase } from './worstCase.ts'
+import { QuorumRuleVerdict } from './RuleVerdict.tsx'
+import { describeOppositeSizes } from './text.ts'
+import { type QuorumSizes, sizesWithOppositeOutcome, worstCaseQuorums } from './worstCase.ts'
 
 /** The rule W + R > N, and a sketch of the nearest sizes with the opposite outcome. */
-export function OverlapRule({ sizes }: { sizes: QuorumSizes }) {
+export function QuorumOverlapRule({ sizes }: { sizes: QuorumSizes }) {
   const { n, w, r } = sizes
-  const holds = !worstCase(sizes).isStale
+  const holds = !worstCaseQuorums(sizes).isStale
   return (
     <section className={styles.rule}>
       <div className={styles.box} data-holds={holds}>
         <h2>First rule: W + R &gt; N</h2>
-        <RuleVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
+        <QuorumRuleVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
       </div>
       <div className={styles.opposite}>
-        <Sketch sizes={oppositeSizes(sizes)} />
-        <p>{formatOpposite(sizes)}</p>
+        <Sketch sizes={sizesWithOppositeOutcome(sizes)} />
+        <p>{describeOppositeSizes(sizes)}</p>
       </div>
     </section>
   )
@@ -25,7 +25,7 @@ const SKETCH = { maxWidth: 250, maxPitch: 32, height: 44 } as const
 
 function Sketch({ sizes }: { sizes: QuorumSizes }) {
   const { n, w, r } = sizes
-  const { overlap } = worstCase(sizes)
+  const { overlap } = worstCaseQuorums(sizes)
   const pitch = Math.min(SKETCH.maxPitch, SKETCH.maxWidth / n)
   const span = (first: number, count: number) => ({ x: first * pitch + 2, width: count * pitch - 3, rx: 7 })
   return (

@@ -1,14 +1,20 @@
 import { quorumMissProbability, toleratedFailures } from '../../../protocols/quorum/subsets.ts'
-import { percentText } from '../picture/chances.ts'
+import { formatWholePercent } from '../picture/chances.ts'
 import { MAX_WIDE_COLUMNS } from '../SizesGrid.tsx'
 import { StalenessGrid } from '../StalenessGrid.tsx'
 import styles from './Readouts.module.css'
-import { RuleVerdict } from './RuleVerdict.tsx'
-import { formatMajority, formatMissCount, isMajority } from './text.ts'
+import { QuorumRuleVerdict } from './RuleVerdict.tsx'
+import { describeMajorityRule, formatStaleQuorumCount, isWriteQuorumMajority } from './text.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
 /** Shows the consequences of the chosen sizes, and the chance of a stale read for every other W and R. */
-export function Readouts({ sizes, onChoose }: { sizes: QuorumSizes; onChoose(change: Partial<QuorumSizes>): void }) {
+export function QuorumSizeResults({
+  sizes,
+  onChoose,
+}: {
+  sizes: QuorumSizes
+  onChoose(change: Partial<QuorumSizes>): void
+}) {
   const { n, w, r } = sizes
   const chance = quorumMissProbability(n, w, r)
   return (
@@ -16,12 +22,12 @@ export function Readouts({ sizes, onChoose }: { sizes: QuorumSizes; onChoose(cha
       <section>
         <h2>Chance of a stale read</h2>
         <p className={styles.value} data-stale-chance={chance}>
-          <b className={chance > 0 ? styles.stale : undefined}>{percentText(chance)}</b>
+          <b className={chance > 0 ? styles.stale : undefined}>{formatWholePercent(chance)}</b>
           <small>
             = C({n - w}, {r}) / C({n}, {r})
           </small>
         </p>
-        <p className={styles.caption}>{formatMissCount(sizes)}</p>
+        <p className={styles.caption}>{formatStaleQuorumCount(sizes)}</p>
       </section>
       <section>
         <h2>Failures tolerated</h2>
@@ -35,8 +41,8 @@ export function Readouts({ sizes, onChoose }: { sizes: QuorumSizes; onChoose(cha
       </section>
       <section>
         <h2>Second rule: W &gt; N/2</h2>
-        <RuleVerdict id="majority" inequality={`${w} > ${n / 2}`} holds={isMajority(sizes)} />
-        <p className={styles.caption}>{formatMajority(sizes)}</p>
+        <QuorumRuleVerdict id="majority" inequality={`${w} > ${n / 2}`} holds={isWriteQuorumMajority(sizes)} />
+        <p className={styles.caption}>{describeMajorityRule(sizes)}</p>
       </section>
       <section className={styles.table}>
         <h2>Chance of a stale read for each W and R{n > MAX_WIDE_COLUMNS && ', in %'}</h2>

@@ -5,12 +5,12 @@ import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Narration } from '../../../ui/Narration.tsx'
 import { MAX_SLIDER_N } from '../sizes.ts'
-import { LargeSlider } from './LargeSlider.tsx'
-import { OverlapRule } from './OverlapRule.tsx'
-import { Readouts } from './Readouts.tsx'
+import { LargeQuorumSlider } from './LargeSlider.tsx'
+import { QuorumOverlapRule } from './OverlapRule.tsx'
+import { QuorumSizeResults } from './Readouts.tsx'
 import styles from './SliderScreen.module.css'
 import { setSliderSizes, watchSliderRun } from './sliderRun.ts'
-import { formatHeadline } from './text.ts'
+import { formatWorstCaseHeadline } from './text.ts'
 import { WorstCaseFigure } from './WorstCaseFigure.tsx'
 import type { QuorumSizes } from './worstCase.ts'
 
@@ -23,7 +23,7 @@ function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
 }
 
 /** The first screen of the lab: N, W and R on sliders, their worst case, and a button that plays it. */
-export function SliderScreen({ topicLine }: { topicLine: ReactNode }) {
+export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
   const sizes = useSession((session) => session.opened?.scenario.config as QuorumConfig | undefined)
   if (sizes === undefined) return null
   const { n, w, r } = sizes
@@ -33,26 +33,26 @@ export function SliderScreen({ topicLine }: { topicLine: ReactNode }) {
         <section className={styles.stage} aria-label="Figure" data-stage>
           {topicLine}
           <div className={styles.headline}>
-            <Narration sentence={formatHeadline(sizes)} />
+            <Narration sentence={formatWorstCaseHeadline(sizes)} />
           </div>
           <WorstCaseFigure sizes={sizes} />
           <div className={styles.controls}>
             <div className={styles.sliders} role="group" aria-label="Quorum sizes" data-key-object data-control>
-              <LargeSlider
+              <LargeQuorumSlider
                 letter="N"
                 meaning="replicas of each key"
                 value={n}
                 max={MAX_SLIDER_N}
                 onChange={(to) => choose({ n: to })}
               />
-              <LargeSlider
+              <LargeQuorumSlider
                 letter="W"
                 meaning="replicas that must confirm a write"
                 value={w}
                 max={n}
                 onChange={(to) => choose({ w: to })}
               />
-              <LargeSlider
+              <LargeQuorumSlider
                 letter="R"
                 meaning="replicas that must answer a read"
                 value={r}
@@ -60,7 +60,7 @@ export function SliderScreen({ topicLine }: { topicLine: ReactNode }) {
                 onChange={(to) => choose({ r: to })}
               />
             </div>
-            <OverlapRule sizes={sizes} />
+            <QuorumOverlapRule sizes={sizes} />
             <div className={styles.watch} data-control>
               <Button weight="solid" onClick={watch}>
                 <Play size={16} fill="currentColor" aria-hidden="true" />
@@ -70,7 +70,7 @@ export function SliderScreen({ topicLine }: { topicLine: ReactNode }) {
             </div>
           </div>
         </section>
-        <Readouts sizes={sizes} onChoose={choose} />
+        <QuorumSizeResults sizes={sizes} onChoose={choose} />
       </div>
     </div>
   )

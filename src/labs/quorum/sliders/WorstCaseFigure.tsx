@@ -1,10 +1,16 @@
 import { type ReactNode, useId, useRef } from 'react'
 import { type ElementSize, useElementSize } from '../../../ui/useSize.ts'
-import { replicaName } from '../explore/pair.ts'
-import { centerOf, layOutWorstCase, type Rect, type WorstCaseLayout } from './layout.ts'
-import { formatFigureLabel } from './text.ts'
+import { replicaNameAt } from '../explore/pair.ts'
+import { layOutWorstCase, rectCenterX, type WorstCaseLayout, type WorstCaseRect } from './layout.ts'
+import { describeWorstCaseFigure } from './text.ts'
 import styles from './WorstCaseFigure.module.css'
-import { KEY, NEW_VALUE, OLD_VALUE, type QuorumSizes, worstCase } from './worstCase.ts'
+import {
+  type QuorumSizes,
+  WORST_CASE_KEY,
+  WORST_CASE_NEW_VALUE,
+  WORST_CASE_OLD_VALUE,
+  worstCaseQuorums,
+} from './worstCase.ts'
 
 /** A completed write, and the read that shares the fewest replicas with it. */
 export function WorstCaseFigure({ sizes }: { sizes: QuorumSizes }) {
@@ -19,7 +25,7 @@ export function WorstCaseFigure({ sizes }: { sizes: QuorumSizes }) {
 
 function Drawing({ sizes, size }: { sizes: QuorumSizes; size: ElementSize }) {
   const marker = useId()
-  const { write, read, overlap, isStale, result } = worstCase(sizes)
+  const { write, read, overlap, isStale, result } = worstCaseQuorums(sizes)
   const layout = layOutWorstCase(sizes, size)
   const { writer, reader, writeQuorum, readQuorum, hasTwoLines } = layout
   const corner = Math.min(24, layout.pitch / 4)
@@ -28,7 +34,7 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: ElementSize }) {
   const unshared = Math.min(writeEnd, readQuorum.x) - writeQuorum.x
   const writeLabelSpan = unshared >= MIN_LABEL_SPAN ? { ...writeQuorum, width: unshared } : writeQuorum
   return (
-    <svg {...size} role="img" aria-label={formatFigureLabel(sizes)} data-worst-case={isStale ? 'stale' : 'fresh'}>
+    <svg {...size} role="img" aria-label={describeWorstCaseFigure(sizes)} data-worst-case={isStale ? 'stale' : 'fresh'}>
       <marker id={marker} viewBox="0 0 10 10" refX="8" refY="5" markerWidth="6" markerHeight="6" orient="auto">
         <path d="M1 1 9 5 1 9z" className={styles.arrowhead} />
       </marker>
@@ -66,10 +72,15 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: ElementSize }) {
       {layout.centers.map((x, i) => (
         <Replica key={i} index={i} x={x} layout={layout} isNew={write.includes(i)} isShared={overlap.includes(i)} />
       ))}
-      <Client box={writer} name="1. Writer" call={`put(${KEY}, ${NEW_VALUE})`} hasTwoLines={hasTwoLines}>
+      <Client
+        box={writer}
+        name="1. Writer"
+        call={`put(${WORST_CASE_KEY}, ${WORST_CASE_NEW_VALUE})`}
+        hasTwoLines={hasTwoLines}
+      >
         → ok
       </Client>
-      <Client box={reader} name="2. Reader" call={`get(${KEY})`} hasTwoLines={hasTwoLines}>
+      <Client box={reader} name="2. Reader" call={`get(${WORST_CASE_KEY})`} hasTwoLines={hasTwoLines}>
         <tspan className={isStale ? styles.stale : styles.fresh}>
           → {result} ({isStale ? 'stale' : 'fresh'})
         </tspan>
@@ -79,10 +90,15 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: ElementSize }) {
 }
 
 /** Returns the two ends of an arrow as "x,y": first at the client, then at the edge of the replica. */
-function arrowEnds(layout: WorstCaseLayout, client: Rect, quorum: readonly number[], replica: number): string[] {
+function arrowEnds(
+  layout: WorstCaseLayout,
+  client: WorstCaseRect,
+  quorum: readonly number[],
+  replica: number,
+): string[] {
   const { centers, centerY, radius } = layout
   const spacing = Math.min(72, (client.width - 40) / quorum.length)
-  const x = centerOf(client) + (quorum.indexOf(replica) - (quorum.length - 1) / 2) * spacing
+  const x = rectCenterX(client) + (quorum.indexOf(replica) - (quorum.length - 1) / 2) * spacing
   const y = client.y + client.height + 3
   const centerX = centers[replica] ?? 0
   // A flat arrow would cross the neighboring replicas, so every arrow ends near the top of its circle.
@@ -97,11 +113,11 @@ const CHARACTER_WIDTH = 8.3
 const MIN_LABEL_SPAN = 210
 
 /** Draws the longest label that fits on the bottom edge of an outline. */
-function QuorumLabel({ outline, names, size }: { outline: Rect; names: readonly string[]; size: string }) {
+function QuorumLabel({ outline, names, size }: { outline: WorstCaseRect; names: readonly string[]; size: string }) {
   const fits = (text: string) => text.length * CHARACTER_WIDTH + 40 <= outline.width
   const label = names.map((name) => `${name}, ${size}`).find(fits) ?? size
   const width = label.length * CHARACTER_WIDTH + 12
-  const [x, y] = [centerOf(outline), outline.y + outline.height]
+  const [x, y] = [rectCenterX(outline), outline.y + outline.height]
   return (
     <g className={styles.label}>
       <rect x={x - width / 2} y={y - 11} width={width} height={22} rx={6} />
@@ -129,13 +145,13 @@ function Replica({
   const note = pitch >= 190 && isShared ? 'in both quorums' : pitch >= 130 ? `${age} value` : age
   const fontSize = Math.max(13, radius * 0.58)
   return (
-    <g className={styles.replica} data-replica={replicaName(index)} data-age={age}>
+    <g className={styles.replica} data-replica={replicaNameAt(index)} data-age={age}>
       <circle cx={x} cy={centerY} r={radius} />
       <text className={styles.value} x={x} y={centerY + fontSize * 0.35} fontSize={fontSize}>
-        {isNew ? NEW_VALUE : OLD_VALUE}
+        {isNew ? WORST_CASE_NEW_VALUE : WORST_CASE_OLD_VALUE}
       </text>
       <text x={x} y={centerY + radius + 23} fontSize={pitch < 50 ? 13 : 15}>
-        <tspan className={styles.name}>{pitch < 36 ? index + 1 : replicaName(index)}</tspan>
+        <tspan className={styles.name}>{pitch < 36 ? index + 1 : replicaNameAt(index)}</tspan>
         {pitch >= 90 && <tspan dx={6}>{note}</tspan>}
       </text>
     </g>
@@ -149,13 +165,13 @@ function Client({
   hasTwoLines,
   children,
 }: {
-  box: Rect
+  box: WorstCaseRect
   name: string
   call: string
   hasTwoLines: boolean
   children: ReactNode
 }) {
-  const x = centerOf(box)
+  const x = rectCenterX(box)
   return (
     <g className={styles.client} fontSize={hasTwoLines ? 13 : 15.5}>
       <rect {...box} rx={9} />

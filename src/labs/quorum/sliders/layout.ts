@@ -1,7 +1,7 @@
 import type { ElementSize } from '../../../ui/useSize.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
-export interface Rect {
+export interface WorstCaseRect {
   readonly x: number
   readonly y: number
   readonly width: number
@@ -10,12 +10,12 @@ export interface Rect {
 
 /** Positions in the worst-case figure, in pixels. */
 export interface WorstCaseLayout {
-  readonly writer: Rect
-  readonly reader: Rect
+  readonly writer: WorstCaseRect
+  readonly reader: WorstCaseRect
   /** Whether a client's name and its call each need their own line. */
   readonly hasTwoLines: boolean
-  readonly writeQuorum: Rect
-  readonly readQuorum: Rect
+  readonly writeQuorum: WorstCaseRect
+  readonly readQuorum: WorstCaseRect
   /** The x coordinate of each replica's center. */
   readonly centers: readonly number[]
   readonly centerY: number
@@ -38,7 +38,7 @@ const LABEL_OVERHANG = 12
 
 const clamp = (value: number, min: number, max: number) => Math.max(min, Math.min(max, value))
 
-export const centerOf = ({ x, width }: Rect): number => x + width / 2
+export const rectCenterX = ({ x, width }: WorstCaseRect): number => x + width / 2
 
 export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: ElementSize): WorstCaseLayout {
   const pitch = Math.min(MAX_PITCH, (width - 4) / n)
@@ -50,7 +50,7 @@ export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: Ele
   const arrows = clamp(height - fixed - 2 * radius, ARROWS.min, ARROWS.max)
   const top = Math.max(1, (height - fixed - 2 * radius - arrows) / 2)
   const inset = Math.min(8, pitch * 0.05)
-  const outline = (first: number, count: number): Rect => ({
+  const outline = (first: number, count: number): WorstCaseRect => ({
     x: left + first * pitch + inset,
     y: top + clientHeight + arrows,
     width: count * pitch - 2 * inset,
@@ -68,8 +68,8 @@ export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: Ele
           height: read.height - READ_SHIFT.top + READ_SHIFT.bottom,
         }
   const clientWidth = Math.min(CLIENT_WIDTH, (width - CLIENT_GAP) / 2 - 1)
-  const client = (quorum: Rect, min: number, max: number): Rect => ({
-    x: clamp(centerOf(quorum) - clientWidth / 2, min, max),
+  const client = (quorum: WorstCaseRect, min: number, max: number): WorstCaseRect => ({
+    x: clamp(rectCenterX(quorum) - clientWidth / 2, min, max),
     y: top,
     width: clientWidth,
     height: clientHeight,

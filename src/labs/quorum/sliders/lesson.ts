@@ -1,12 +1,12 @@
 import type { Lesson } from '../../lesson.ts'
 import { setSliderSizes, watchSliderRun } from './sliderRun.ts'
 import { formatSizeChange } from './text.ts'
-import { NEW_VALUE, oppositeSizes, type QuorumSizes, worstCase } from './worstCase.ts'
+import { type QuorumSizes, sizesWithOppositeOutcome, WORST_CASE_NEW_VALUE, worstCaseQuorums } from './worstCase.ts'
 
 /** Returns the lesson for a slider run. It suggests the nearest sizes with the opposite outcome. */
-export function sliderLesson(sizes: QuorumSizes): Lesson {
-  const { isStale } = worstCase(sizes)
-  const change = formatSizeChange(sizes, oppositeSizes(sizes))
+export function quorumSliderLesson(sizes: QuorumSizes): Lesson {
+  const { isStale } = worstCaseQuorums(sizes)
+  const change = formatSizeChange(sizes, sizesWithOppositeOutcome(sizes))
   return {
     subject: 'Choosing N, W and R',
     source: 'slide 3',
@@ -14,10 +14,10 @@ export function sliderLesson(sizes: QuorumSizes): Lesson {
       ? 'If W + R ≤ N, every replica in a read quorum may have missed the latest write. The read is then stale.'
       : 'If W + R > N, every read quorum overlaps every write quorum, so every read finds the latest value.',
     suggestion: {
-      question: `Does the read ${isStale ? '' : 'still '}return ${NEW_VALUE} with ${change}?`,
+      question: `Does the read ${isStale ? '' : 'still '}return ${WORST_CASE_NEW_VALUE} with ${change}?`,
       label: `Set ${change}`,
       run: () => {
-        setSliderSizes(oppositeSizes(sizes))
+        setSliderSizes(sizesWithOppositeOutcome(sizes))
         watchSliderRun()
       },
     },

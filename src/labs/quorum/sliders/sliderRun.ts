@@ -6,17 +6,17 @@ import { builtInNameOf, type OpenRun } from '../../../store/opened.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { whenRecorded } from '../../../store/steppingMode.ts'
 import { formatSizeNames, MAX_SLIDER_N } from '../sizes.ts'
-import { SLIDER_SCENARIO, setupEndStep, sliderScenario } from './scenario.ts'
+import { buildSliderScenario, QUORUM_SLIDER_SCENARIO, sliderSetupEndStep } from './scenario.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
-scenariosWithGeneratedKeySteps.add(SLIDER_SCENARIO)
+scenariosWithGeneratedKeySteps.add(QUORUM_SLIDER_SCENARIO)
 
 /** Whether the open run is the worst case for its sizes. Any other edit or any user action makes this false. */
-export function isSliderRun(opened: OpenRun): boolean {
+export function isQuorumSliderRun(opened: OpenRun): boolean {
   const { scenario, branch } = opened
-  if (builtInNameOf(opened) !== SLIDER_SCENARIO || branch !== 0) return false
+  if (builtInNameOf(opened) !== QUORUM_SLIDER_SCENARIO || branch !== 0) return false
   const config = scenario.config as QuorumConfig
-  return config.n <= MAX_SLIDER_N && producesSameRun(scenario, sliderScenario(config))
+  return config.n <= MAX_SLIDER_N && producesSameRun(scenario, buildSliderScenario(config))
 }
 
 /**
@@ -29,7 +29,7 @@ export function setSliderSizes(change: Partial<QuorumSizes>, cursor?: number): v
     formatSizeNames(change),
     (old) => {
       const { n, w, r } = { ...(old.config as QuorumConfig), ...change }
-      const { config, actions, beats = [] } = sliderScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
+      const { config, actions, beats = [] } = buildSliderScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
       return { ...old, config, actions, beats }
     },
     cursor,
@@ -41,7 +41,7 @@ export function watchSliderRun(): void {
   void whenRecorded(({ scenario }) => {
     const { setSteppingMode, seek, play } = usePlayer.getState()
     setSteppingMode('events')
-    seek(setupEndStep((scenario.config as QuorumConfig).n))
+    seek(sliderSetupEndStep((scenario.config as QuorumConfig).n))
     play()
   })
 }

@@ -1,18 +1,19 @@
 import { changeSegment, errorSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/subsets.ts'
 import { formatQuorumCount } from '../../../protocols/quorum/words.ts'
-import { namesText } from '../explore/pair.ts'
-import { oppositeSizes, type QuorumSizes, worstCase } from './worstCase.ts'
+import { formatReplicaIndices } from '../explore/pair.ts'
+import { type QuorumSizes, sizesWithOppositeOutcome, worstCaseQuorums } from './worstCase.ts'
 
-export function formatHeadline(sizes: QuorumSizes): Sentence {
+export function formatWorstCaseHeadline(sizes: QuorumSizes): Sentence {
   const { n, w, r } = sizes
-  const { isStale, overlap } = worstCase(sizes)
+  const { isStale, overlap } = worstCaseQuorums(sizes)
   if (isStale) {
     const others = n - w
     const asked = r < others ? `${r} of the other ${others}` : `the other ${others === 1 ? 'one' : others}`
     return say`${errorSegment('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
   }
-  const asked = overlap.length === 1 ? `${namesText(overlap)}, which has` : `${overlap.length} replicas that have`
+  const asked =
+    overlap.length === 1 ? `${formatReplicaIndices(overlap)}, which has` : `${overlap.length} replicas that have`
   return say`${changeSegment('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
 }
 
@@ -24,17 +25,17 @@ export const formatSizeChange = (from: QuorumSizes, to: QuorumSizes): string =>
     .join(' and ')
 
 /** Describes the effect of a small change to the sizes. */
-export function formatOpposite(sizes: QuorumSizes): string {
-  const opposite = oppositeSizes(sizes)
+export function describeOppositeSizes(sizes: QuorumSizes): string {
+  const opposite = sizesWithOppositeOutcome(sizes)
   const changes = formatSizeChange(sizes, opposite)
-  const { isStale, overlap } = worstCase(opposite)
+  const { isStale, overlap } = worstCaseQuorums(opposite)
   return isStale
     ? `With ${changes}, the read could miss the write. Try it on the sliders.`
-    : `With ${changes}, the quorums would overlap at replica ${namesText(overlap)}.`
+    : `With ${changes}, the quorums would overlap at replica ${formatReplicaIndices(overlap)}.`
 }
 
 /** Describes the count behind the chance of a stale read: C(N − W, R) of the C(N, R) read quorums. */
-export function formatMissCount({ n, w, r }: QuorumSizes): string {
+export function formatStaleQuorumCount({ n, w, r }: QuorumSizes): string {
   const [misses, all] = [binomialCoefficient(n - w, r), binomialCoefficient(n, r)]
   if (all === 1) return 'The read asks every replica, so it cannot miss the write.'
   if (misses === 0) return `Each of the ${all} possible read quorums includes a replica with the new value.`
@@ -42,16 +43,16 @@ export function formatMissCount({ n, w, r }: QuorumSizes): string {
 }
 
 /** Whether any two write quorums overlap. */
-export const isMajority = ({ n, w }: QuorumSizes): boolean => w > n / 2
+export const isWriteQuorumMajority = ({ n, w }: QuorumSizes): boolean => w > n / 2
 
-export const formatMajority = (sizes: QuorumSizes): string =>
-  isMajority(sizes)
+export const describeMajorityRule = (sizes: QuorumSizes): string =>
+  isWriteQuorumMajority(sizes)
     ? 'Any two write quorums overlap, so only one side of a network partition can accept writes.'
     : 'Two write quorums need not overlap, so both sides of a network partition may accept writes.'
 
 /** Describes the figure for screen readers. */
-export function formatFigureLabel(sizes: QuorumSizes): string {
-  const { write, read, overlap, isStale, result } = worstCase(sizes)
-  const outcome = isStale ? 'They do not overlap' : `They overlap in ${namesText(overlap)}`
-  return `${formatQuorumCount(sizes.n, 'replica')}. The write quorum is ${namesText(write)}. The worst-case read quorum is ${namesText(read)}. ${outcome}, so the read returns ${result}.`
+export function describeWorstCaseFigure(sizes: QuorumSizes): string {
+  const { write, read, overlap, isStale, result } = worstCaseQuorums(sizes)
+  const outcome = isStale ? 'They do not overlap' : `They overlap in ${formatReplicaIndices(overlap)}`
+  return `${formatQuorumCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaIndices(write)}. The worst-case read quorum is ${formatReplicaIndices(read)}. ${outcome}, so the read returns ${result}.`
 }

@@ -1,4 +1,4 @@
-import { leastOverlap, shared } from '../explore/pair.ts'
+import { sharedReplicas, smallestOverlapPair } from '../explore/pair.ts'
 
 export interface QuorumSizes {
   readonly n: number
@@ -6,12 +6,12 @@ export interface QuorumSizes {
   readonly r: number
 }
 
-export const KEY = 'k14'
-export const OLD_VALUE = 'v1'
-export const NEW_VALUE = 'v2'
+export const WORST_CASE_KEY = 'k14'
+export const WORST_CASE_OLD_VALUE = 'v1'
+export const WORST_CASE_NEW_VALUE = 'v2'
 
 /** The write quorum and the read quorum that share the fewest replicas. Replicas are indices from 0. */
-export interface WorstCase {
+export interface WorstCaseQuorums {
   readonly write: readonly number[]
   readonly read: readonly number[]
   readonly overlap: readonly number[]
@@ -20,15 +20,21 @@ export interface WorstCase {
   readonly result: string
 }
 
-export function worstCase(sizes: QuorumSizes): WorstCase {
-  const pair = leastOverlap({ ...sizes, lost: 0 })
-  const overlap = shared(pair)
+export function worstCaseQuorums(sizes: QuorumSizes): WorstCaseQuorums {
+  const pair = smallestOverlapPair({ ...sizes, lost: 0 })
+  const overlap = sharedReplicas(pair)
   const isStale = overlap.length === 0
-  return { write: pair.write, read: pair.read, overlap, isStale, result: isStale ? OLD_VALUE : NEW_VALUE }
+  return {
+    write: pair.write,
+    read: pair.read,
+    overlap,
+    isStale,
+    result: isStale ? WORST_CASE_OLD_VALUE : WORST_CASE_NEW_VALUE,
+  }
 }
 
 /** Returns nearby sizes with the opposite outcome. It changes R if that is enough, and otherwise W or N. */
-export function oppositeSizes({ n, w, r }: QuorumSizes): QuorumSizes {
+export function sizesWithOppositeOutcome({ n, w, r }: QuorumSizes): QuorumSizes {
   if (w + r <= n) return { n, w, r: n - w + 1 }
   if (w < n) return { n, w, r: n - w }
   if (r < n) return { n, w: n - r, r }

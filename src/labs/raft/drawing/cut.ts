@@ -5,30 +5,30 @@ import {
   type NetworkPartition,
   partitionSeparates,
 } from '../../../engine/network/partition.ts'
-import type { Plan, Seat } from './plan.ts'
+import type { RaftLayout, RaftNodeBox } from './plan.ts'
 
 /**
  * Returns the y coordinates of the partition lines between rows. If the lines alone would be misleading, also returns
  * each node's group number.
  */
-export function cutOf(
-  cut: NetworkPartition | undefined,
-  { nodes: seats, top, rowHeight }: Plan,
-): { lines: number[]; sides: (Seat & { side: string })[] } {
+export function layOutRaftPartition(
+  partition: NetworkPartition | undefined,
+  { nodes: seats, top, rowHeight }: RaftLayout,
+): { lines: number[]; sides: (RaftNodeBox & { side: string })[] } {
   const nodes = [...seats].sort(([, a], [, b]) => a.row - b.row)
-  if (cut !== undefined && hasOverlappingGroups(cut)) {
+  if (partition !== undefined && hasOverlappingGroups(partition)) {
     // No line can show overlapping groups, so each node shows the numbers of its groups.
     const numbersOf = (name: Address) =>
-      groupsByNode(cut)
+      groupsByNode(partition)
         .get(name)
         ?.map((group) => group + 1)
         .join(',') ?? '✕'
-    return { lines: [], sides: nodes.map(([name, seat]) => ({ ...seat, side: numbersOf(name) })) }
+    return { lines: [], sides: nodes.map(([name, box]) => ({ ...box, side: numbersOf(name) })) }
   }
-  const firsts = nodes.map(([name]) => nodes.findIndex(([other]) => !partitionSeparates(cut, name, other)))
+  const firsts = nodes.map(([name]) => nodes.findIndex(([other]) => !partitionSeparates(partition, name, other)))
   const groups = [...new Set(firsts)]
-  const sides = nodes.map(([, seat], i) => ({
-    ...seat,
+  const sides = nodes.map(([, box], i) => ({
+    ...box,
     side: String(groups.indexOf(firsts[i] as number) + 1),
   }))
   const turns = sides.filter(({ side }, i) => i > 0 && side !== sides[i - 1]?.side)

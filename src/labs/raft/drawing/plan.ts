@@ -7,14 +7,14 @@ import type { Point } from '../../../scene/geometry.ts'
  * The longest log and the highest term in a run. The layout reserves space for them from the start, so that nothing
  * moves later.
  */
-export interface Extent {
+export interface RaftRunExtent {
   readonly entries: number
   readonly term: number
   /** The run's first network partition. Each client is drawn on its own side of the partition. */
   readonly cut?: NetworkPartition | undefined
 }
 
-export interface Seat extends Point {
+export interface RaftNodeBox extends Point {
   /** Half of the node's height. */
   readonly radius: number
   readonly width: number
@@ -22,10 +22,10 @@ export interface Seat extends Point {
   readonly row: number
 }
 
-export interface Plan {
+export interface RaftLayout {
   readonly width: number
   readonly height: number
-  readonly nodes: ReadonlyMap<Address, Seat>
+  readonly nodes: ReadonlyMap<Address, RaftNodeBox>
   /** The y coordinate of the top of the first row. */
   readonly top: number
   readonly rowHeight: number
@@ -35,34 +35,39 @@ export interface Plan {
   readonly columns: number
 }
 
-const COUNTS = 112
+const TALLY_WIDTH = 112
 
 /**
  * Places the servers around an oval, each at the height of its log. One straight line can then show a partition through
  * both the servers and the logs.
  */
-export function planOf(config: RaftConfig, extent: Extent, width: number, room: number): Plan {
+export function layOutRaftStage(
+  config: RaftConfig,
+  extent: RaftRunExtent,
+  width: number,
+  availableHeight: number,
+): RaftLayout {
   const { servers, clients } = config
   const isNarrow = width < 520
-  const top = room / (servers.length + 2) > 56 ? 40 : 32
-  const pitch = Math.min(110, (room - 2 * top) / servers.length)
-  const height = 2 * top + pitch * servers.length
+  const top = availableHeight / (servers.length + 2) > 56 ? 40 : 32
+  const rowHeight = Math.min(110, (availableHeight - 2 * top) / servers.length)
+  const height = 2 * top + rowHeight * servers.length
   const entries = Math.max(isNarrow ? 2 : 4, extent.entries)
   const heads = Math.min(400, width * (entries > 8 ? 0.3 : 0.41))
   const logs = heads + (isNarrow ? 76 : 100)
-  const counts = (width - logs - COUNTS) / entries >= 40 ? COUNTS : 0
+  const counts = (width - logs - TALLY_WIDTH) / entries >= 40 ? TALLY_WIDTH : 0
   const free = width - logs - counts
   const columns = Math.max(1, Math.min(entries, Math.floor(free / (5 + 9 * String(extent.term).length))))
-  const cell = { width: Math.min(104, free / columns), height: Math.min(46, pitch * 0.72) }
-  const radius = Math.max(12, Math.min(33, pitch / 2 - 6, heads / 8.5))
+  const cell = { width: Math.min(104, free / columns), height: Math.min(46, rowHeight * 0.72) }
+  const radius = Math.max(12, Math.min(33, rowHeight / 2 - 6, heads / 8.5))
   const middle = (heads - 10) / 2
-  const seats = new Map<Address, Seat>()
+  const nodes = new Map<Address, RaftNodeBox>()
   servers.forEach((name, row) => {
     const level = servers.length < 3 ? 0.6 : 0.93 * ((2 * row) / (servers.length - 1) - 1)
     const out = (middle - radius - 7) * (servers.length === 3 ? 0.85 : Math.sqrt(1 - level ** 2))
-    seats.set(name, {
+    nodes.set(name, {
       x: middle + (row % 2 ? out : -out),
-      y: top + (row + 0.5) * pitch,
+      y: top + (row + 0.5) * rowHeight,
       radius,
       width: 2 * radius,
       row,
@@ -78,7 +83,7 @@ export function planOf(config: RaftConfig, extent: Extent, width: number, room: 
       .forEach((name, i, { length }) => {
         const end = isNarrow || length > 1 ? logs - 10 : heads + 40
         const wide = Math.min(156, end / length - 8)
-        seats.set(name, {
+        nodes.set(name, {
           x: end - (length - i - 0.5) * (wide + 8),
           y: below ? height - 14 : 14,
           radius: 13,
@@ -89,9 +94,9 @@ export function planOf(config: RaftConfig, extent: Extent, width: number, room: 
   return {
     width,
     height,
-    nodes: seats,
+    nodes,
     top,
-    rowHeight: pitch,
+    rowHeight,
     isNarrow,
     cell,
     columns,
@@ -103,7 +108,7 @@ export function planOf(config: RaftConfig, extent: Extent, width: number, room: 
  * Returns the log indices to show. If the logs are too long, returns a window that contains `index` and scrolls in
  * steps of half its length.
  */
-export function indicesAround({ columns }: Plan, index: number): number[] {
+export function getVisibleLogIndices({ columns }: RaftLayout, index: number): number[] {
   const stride = Math.ceil(columns / 2)
   const before = Math.ceil(Math.max(0, index - columns) / stride) * stride
   return Array.from({ length: columns }, (_, i) => before + i + 1)

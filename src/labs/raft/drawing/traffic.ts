@@ -15,78 +15,82 @@ import {
 } from '../../../scene/geometry.ts'
 import { byMessageImportance, visibleMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
-import type { Picture } from '../picture/picture.ts'
-import { cutOf } from './cut.ts'
-import type { Plan, Seat } from './plan.ts'
+import type { RaftViewModel } from '../picture/picture.ts'
+import { layOutRaftPartition } from './cut.ts'
+import type { RaftLayout, RaftNodeBox } from './plan.ts'
 
 /** How far a path may curve to its right, in order of preference. The curve keeps a request and its reply apart. */
-const BOWS = [14, 44, -44, 80, -80, 120, -120]
+const CURVE_OFFSETS = [14, 44, -44, 80, -80, 120, -120]
 const PROBES = [0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85]
-const MOST_WORDED = 4
+const MAX_LABELED_MESSAGES = 4
 
-function wayOf({ nodes, x: { heads } }: Plan, sender: Address, receiver: Address): BezierCurve {
-  const ends = [nodes.get(sender), nodes.get(receiver)] as [Seat, Seat]
+function findMessagePath({ nodes, x: { heads } }: RaftLayout, sender: Address, receiver: Address): BezierCurve {
+  const ends = [nodes.get(sender), nodes.get(receiver)] as [RaftNodeBox, RaftNodeBox]
   // Messages connect to the left end of a client, away from the logs.
-  const [a, b] = ends.map((seat) => ({ ...seat, x: seat.x - seat.width / 2 + seat.radius })) as [Seat, Seat]
-  const others = [...nodes.values()].filter((seat) => !ends.includes(seat))
+  const [a, b] = ends.map((box) => ({ ...box, x: box.x - box.width / 2 + box.radius })) as [RaftNodeBox, RaftNodeBox]
+  const others = [...nodes.values()].filter((box) => !ends.includes(box))
   const [middle, length] = [lerp(a, b, 0.5), distance(a, b) || 1]
-  const ways = BOWS.map((bow) => {
+  const paths = CURVE_OFFSETS.map((bow) => {
     const control = { x: middle.x - (bow * (b.y - a.y)) / length, y: middle.y + (bow * (b.x - a.x)) / length }
     return { from: pointBeforeEnd(control, a, a.radius + 5), control, to: pointBeforeEnd(control, b, b.radius + 7) }
   })
-  const isFree = (at: Point) => at.x > 0 && at.x < heads && others.every((seat) => distance(seat, at) > seat.radius + 8)
-  return ways.find((way) => PROBES.every((t) => isFree(pointOnCurve(way, t)))) ?? (ways[0] as BezierCurve)
+  const isFree = (at: Point) => at.x > 0 && at.x < heads && others.every((box) => distance(box, at) > box.radius + 8)
+  return paths.find((path) => PROBES.every((t) => isFree(pointOnCurve(path, t)))) ?? (paths[0] as BezierCurve)
 }
 
 /** Truncates a path at the last of the given horizontal lines that it crosses. */
-function upTo(lines: readonly number[], way: BezierCurve): BezierCurve {
-  const parts = lines.map((y) => (y - way.from.y) / (way.to.y - way.from.y)).filter((t) => t > 0 && t < 1)
-  return parts.length > 0 ? curveSection(way, 0, Math.max(...parts)) : way
+function truncateAtLines(lines: readonly number[], path: BezierCurve): BezierCurve {
+  const parts = lines.map((y) => (y - path.from.y) / (path.to.y - path.from.y)).filter((t) => t > 0 && t < 1)
+  return parts.length > 0 ? curveSection(path, 0, Math.max(...parts)) : path
 }
 
 /**
  * Lays out the in-flight messages, the most important last. A heartbeat is drawn as a dot unless it is the subject of
  * the step.
  */
-export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): DrawnMessage[] {
-  const { lines } = cutOf(frame.networkPartition, plan)
+export function layOutRaftMessages(
+  { frame }: RaftViewModel,
+  layout: RaftLayout,
+  showsHeartbeats: boolean,
+): DrawnMessage[] {
+  const { lines } = layOutRaftPartition(frame.networkPartition, layout)
   const shown = visibleMessages(frame)
     .map(({ record: { id, from, to, message }, look }) => {
       const sent = message as RaftMessage
-      const words = fitText(raftMessageLabel(sent), 180, 15)
+      const text = fitText(raftMessageLabel(sent), 180, 15)
       const isQuiet = 'isBeat' in sent && sent.isBeat && look.tone !== 'told' && !look.arrives
       return {
         ...look,
         id,
         isQuiet,
-        label: words,
-        width: words.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding,
-        curve: upTo(
+        label: text,
+        width: text.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding,
+        curve: truncateAtLines(
           look.tone === 'lost' && !look.lostAtReceiver && partitionSeparates(frame.networkPartition, from, to)
             ? lines
             : [],
-          wayOf(plan, from, to),
+          findMessagePath(layout, from, to),
         ),
       }
     })
-    .filter(({ isQuiet }) => hasBeats || !isQuiet)
+    .filter(({ isQuiet }) => showsHeartbeats || !isQuiet)
     .sort(byMessageImportance)
-  const worded = shown.filter(({ isQuiet }) => !isQuiet).slice(0, plan.isNarrow ? 1 : MOST_WORDED)
+  const labeled = shown.filter(({ isQuiet }) => !isQuiet).slice(0, layout.isNarrow ? 1 : MAX_LABELED_MESSAGES)
   const places = placeCapsules(
-    worded.map(({ width, curve, tone }) => ({
+    labeled.map(({ width, curve, tone }) => ({
       width: width + (tone === 'lost' ? 18 : 0),
       curveAt: () => curve,
     })),
     {
       height: MESSAGE_CAPSULE_SIZE.height,
-      nodes: [...plan.nodes.values()].map((at) => ({ at, radius: at.radius * 0.8 })),
+      nodes: [...layout.nodes.values()].map((at) => ({ at, radius: at.radius * 0.8 })),
       neverCovers: true,
     },
   )
-  const capsules = worded.flatMap(({ id, width, curve }, i) => {
+  const capsules = labeled.flatMap(({ id, width, curve }, i) => {
     const { rest = 0.5, small } = places[i] ?? {}
     const at = pointOnCurve(curve, rest)
-    return small || at.x - width / 2 < -8 || at.x + width / 2 > plan.x.heads ? [] : [{ id, width, rest, at }]
+    return small || at.x - width / 2 < -8 || at.x + width / 2 > layout.x.heads ? [] : [{ id, width, rest, at }]
   })
   const isOpen = ({ x, y }: Point) =>
     capsules.every(
@@ -104,7 +108,7 @@ export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): Dr
     .reverse()
 }
 
-export function onScreen(message: DrawnMessage, corner: Point, zoom: number): DrawnMessage {
+export function transformMessageToScreen(message: DrawnMessage, corner: Point, zoom: number): DrawnMessage {
   const place = ({ x, y }: Point) => ({ x: corner.x + x * zoom, y: corner.y + y * zoom })
   const { from, control, to } = message.curve
   return {

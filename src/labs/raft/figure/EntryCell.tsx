@@ -3,11 +3,11 @@ import { formatRaftCommand } from '../../../protocols/raft/words.ts'
 import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../scene/geometry.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import { membersWords } from '../picture/words.ts'
+import { formatRaftMembers } from '../picture/words.ts'
 import styles from './figure.module.css'
 
 /** Draws one log entry with its term and, if there is space, its command. */
-export function EntryCell({
+export function RaftLogEntryCell({
   entry: { term, command },
   is,
   isNew = false,
@@ -20,9 +20,9 @@ export function EntryCell({
   const band = 11 + 8 * String(term).length
   const isBeside = width >= 66
   const isUnder = !isBeside && width >= 38 && height >= 32
-  const room = isBeside ? width - band - 2 : width
-  const short = command.do === 'configure' ? (command.old ? 'joint' : 'new') : fitText(whole, room, 13)
-  const words = estimateTextWidth(whole, 13) <= room ? whole : short
+  const commandWidth = isBeside ? width - band - 2 : width
+  const short = command.do === 'configure' ? (command.old ? 'joint' : 'new') : fitText(whole, commandWidth, 13)
+  const label = estimateTextWidth(whole, 13) <= commandWidth ? whole : short
   const rx = Math.min(5, width / 5)
   return (
     <g
@@ -32,7 +32,7 @@ export function EntryCell({
       data-hue={term % 6}
       data-new={isNew || undefined}
     >
-      <title>{`term ${term}: ${whole}${command.do === 'configure' ? `, ${membersWords(command)}` : ''}`}</title>
+      <title>{`term ${term}: ${whole}${command.do === 'configure' ? `, ${formatRaftMembers(command)}` : ''}`}</title>
       <rect className={styles.tint} width={is === 'open' && isBeside ? band : width} height={height} rx={rx} />
       <rect className={styles.edge} width={width} height={height} rx={rx} />
       <text className={styles.term} x={(isBeside ? band : width) / 2} y={height / 2 + (isUnder ? -3 : 4.5)}>
@@ -44,7 +44,7 @@ export function EntryCell({
           x={(width + (isBeside ? band - 2 : 0)) / 2}
           y={height / 2 + (isUnder ? 12 : 4.5)}
         >
-          {words}
+          {label}
         </text>
       )}
       {is === 'deleted' && <path className={styles.strike} d={`M0 ${height}L${width} 0`} />}

@@ -1,32 +1,32 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
-import { indicesAround, type Plan } from '../drawing/plan.ts'
-import type { Picture, Seen } from '../picture/picture.ts'
-import { countOf, machineWords, standingWords } from '../picture/words.ts'
-import { EntryCell } from './EntryCell.tsx'
+import { getVisibleLogIndices, type RaftLayout } from '../drawing/plan.ts'
+import type { RaftServerView, RaftViewModel } from '../picture/picture.ts'
+import { describeRaftMajority, formatRaftServerStatus, formatRaftStateMachine } from '../picture/words.ts'
+import { RaftLogEntryCell } from './EntryCell.tsx'
 import styles from './figure.module.css'
 
 interface RowProps {
-  readonly server: Seen
-  readonly plan: Plan
+  readonly server: RaftServerView
+  readonly plan: RaftLayout
   readonly indices: readonly number[]
 }
 
 /**
  * Draws the logs in rows, aligned by index. If they are too long, the end of the log of `focusedServer` stays visible.
  */
-export function Logs({
+export function RaftLogs({
   picture,
   plan,
   focusedServer,
 }: {
-  picture: Picture
-  plan: Plan
+  picture: RaftViewModel
+  plan: RaftLayout
   focusedServer?: Address | undefined
 }) {
   const { servers } = picture
   const { x, cell, top, rowHeight } = plan
-  const indices = indicesAround(
+  const indices = getVisibleLogIndices(
     plan,
     servers.find(({ name }) => name === focusedServer)?.log.length ?? Math.max(...servers.map(({ log }) => log.length)),
   )
@@ -41,15 +41,15 @@ export function Logs({
             </text>
           ),
       )}
-      {servers.map((seen, row) => {
-        const counted = x.counts === undefined ? undefined : countOf(seen, picture)
+      {servers.map((server, row) => {
+        const counted = x.counts === undefined ? undefined : describeRaftMajority(server, picture)
         return (
-          <g key={seen.name} transform={`translate(0 ${top + (row + 0.5) * rowHeight})`} data-log={seen.name}>
-            <Head server={seen} plan={plan} />
-            <Entries server={seen} plan={plan} indices={indices} />
+          <g key={server.name} transform={`translate(0 ${top + (row + 0.5) * rowHeight})`} data-log={server.name}>
+            <RowHeader server={server} plan={plan} />
+            <Entries server={server} plan={plan} indices={indices} />
             {counted && (
               <g transform={`translate(${x.counts} 0)`} data-count>
-                <text className={styles.strong} y={-2} fontSize={seen.configuration.old || rowHeight < 40 ? 13 : 22}>
+                <text className={styles.strong} y={-2} fontSize={server.configuration.old || rowHeight < 40 ? 13 : 22}>
                   {counted.count}
                 </text>
                 <text y={15}>{counted.of}</text>
@@ -62,21 +62,22 @@ export function Logs({
   )
 }
 
-function Head({ server, plan: { x, rowHeight, isNarrow } }: Omit<RowProps, 'indices'>) {
-  const room = x.logs - x.heads - 2
+function RowHeader({ server, plan: { x, rowHeight, isNarrow } }: Omit<RowProps, 'indices'>) {
+  const headerWidth = x.logs - x.heads - 2
   const term = `${isNarrow && server.s.currentTerm > 9 ? 't' : 'term '}${server.s.currentTerm}`
   const hasRole = rowHeight >= 30
   return (
     <g transform={`translate(${x.heads} 0)`}>
       <text y={hasRole ? -3 : 4.5}>
-        <tspan className={styles.strong}>{fitText(server.name, room - estimateTextWidth(term, 13), 13)}</tspan> {term}
+        <tspan className={styles.strong}>{fitText(server.name, headerWidth - estimateTextWidth(term, 13), 13)}</tspan>{' '}
+        {term}
       </text>
       {hasRole && (
         <text
           y={12}
           className={server.isUp ? (server.s.role === 'follower' ? styles.quiet : styles.strong) : styles.failed}
         >
-          {fitText(standingWords(server), room, 13)}
+          {fitText(formatRaftServerStatus(server), headerWidth, 13)}
         </text>
       )}
     </g>
@@ -104,8 +105,8 @@ function Entries({
         <g data-snapshot={saved}>
           <rect className={styles.snapshot} x={x.logs} y={y} width={savedWidth} height={cell.height} rx={5} />
           <text className={styles.asked} x={x.logs + savedWidth / 2} y={3.5} textAnchor="middle">
-            {[`snapshot: ${machineWords({ ...s, machine: s.snapshot.machine })}`, 'snapshot', 'S'].find(
-              (words) => estimateTextWidth(words, 13) < savedWidth - 4,
+            {[`snapshot: ${formatRaftStateMachine({ ...s, machine: s.snapshot.machine })}`, 'snapshot', 'S'].find(
+              (text) => estimateTextWidth(text, 13) < savedWidth - 4,
             )}
           </text>
         </g>
@@ -113,22 +114,24 @@ function Entries({
       {indices
         .filter((index) => index > saved)
         .map((index) => {
-          const [entry, gone] = [log[index - 1], deleted[index - 1 - unchangedCount]]
+          const [entry, deletedEntry] = [log[index - 1], deleted[index - 1 - unchangedCount]]
           // A new entry shares its cell with the entry that it has just replaced.
           const box = {
             x: endOf(index - 1),
             y,
             width: cell.width - gap,
-            height: entry && gone ? Math.max(14, cell.height / 2) : cell.height,
+            height: entry && deletedEntry ? Math.max(14, cell.height / 2) : cell.height,
           }
           return (
             <g key={index}>
-              {!entry && !gone && <rect className={styles.place} {...box} rx={gap} />}
-              {gone && <EntryCell {...box} y={entry ? -1 - box.height : y} entry={gone} is="deleted" />}
+              {!entry && !deletedEntry && <rect className={styles.place} {...box} rx={gap} />}
+              {deletedEntry && (
+                <RaftLogEntryCell {...box} y={entry ? -1 - box.height : y} entry={deletedEntry} is="deleted" />
+              )}
               {entry && (
-                <EntryCell
+                <RaftLogEntryCell
                   {...box}
-                  y={gone ? -1 : y}
+                  y={deletedEntry ? -1 : y}
                   entry={entry}
                   is={index <= s.commitIndex ? 'committed' : 'open'}
                   isNew={index > unchangedCount}

@@ -2,38 +2,38 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { configurationVoters } from '../../../protocols/raft/log.ts'
 import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import { formatSvgPoint } from '../../../scene/geometry.ts'
-import type { Plan, Seat } from '../drawing/plan.ts'
-import { displayedRole, type Picture, type Seen } from '../picture/picture.ts'
-import { isCampaigning, requestsOf } from '../picture/words.ts'
+import type { RaftLayout, RaftNodeBox } from '../drawing/plan.ts'
+import { getRaftDisplayedRole, type RaftServerView, type RaftViewModel } from '../picture/picture.ts'
+import { isCampaigning, listRaftClientRequests } from '../picture/words.ts'
 import styles from './figure.module.css'
 
 /** Draws the servers with their election timers, and the clients with their latest request. */
-export function Nodes({
+export function RaftNodes({
   picture: { servers, config, frame },
   plan,
   chosen,
 }: {
-  picture: Picture
-  plan: Plan
+  picture: RaftViewModel
+  plan: RaftLayout
   chosen?: Address | undefined
 }) {
-  const requests = requestsOf(frame)
+  const requests = listRaftClientRequests(frame)
   return (
     <>
-      {servers.map((seen) => (
-        <ServerMark
-          key={seen.name}
-          server={seen}
-          box={plan.nodes.get(seen.name) as Seat}
-          isChosen={seen.name === chosen}
+      {servers.map((server) => (
+        <ServerShape
+          key={server.name}
+          server={server}
+          box={plan.nodes.get(server.name) as RaftNodeBox}
+          isChosen={server.name === chosen}
         />
       ))}
       {config.clients.map((name) => {
-        const { x, y, width, radius } = plan.nodes.get(name) as Seat
+        const { x, y, width, radius } = plan.nodes.get(name) as RaftNodeBox
         const last = requests.findLast(({ client }) => client === name)
         const isUp = frame.status(name) === 'up'
-        const room = width - 18 - estimateTextWidth(name, 13)
-        const wordings = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['client']) : ['crashed']
+        const availableWidth = width - 18 - estimateTextWidth(name, 13)
+        const alternatives = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['client']) : ['crashed']
         return (
           <g
             key={name}
@@ -50,8 +50,8 @@ export function Nodes({
               {name}
             </text>
             <text className={last && styles.asked} x={width - 8} y={4.5} textAnchor="end">
-              {wordings.find((words) => estimateTextWidth(words, 13) <= room) ??
-                fitText(wordings.at(-1) as string, room, 13)}
+              {alternatives.find((text) => estimateTextWidth(text, 13) <= availableWidth) ??
+                fitText(alternatives.at(-1) as string, availableWidth, 13)}
             </text>
           </g>
         )
@@ -60,7 +60,7 @@ export function Nodes({
   )
 }
 
-export function TimerArc({ radius, part }: { radius: number; part: number }) {
+export function ElectionTimerArc({ radius, part }: { radius: number; part: number }) {
   return (
     <g fill="none" strokeWidth={radius > 22 ? 4.5 : 3}>
       <circle className={styles.track} r={radius} />
@@ -75,10 +75,10 @@ export function TimerArc({ radius, part }: { radius: number; part: number }) {
   )
 }
 
-function ServerMark({ server, box, isChosen }: { server: Seen; box: Seat; isChosen: boolean }) {
+function ServerShape({ server, box, isChosen }: { server: RaftServerView; box: RaftNodeBox; isChosen: boolean }) {
   const { name, s, isUp, timeLeft } = server
   const { radius } = box
-  const role = displayedRole(server)
+  const role = getRaftDisplayedRole(server)
   // The name stays at the same height whether or not there is a second line below it.
   const hasTwoLines = radius >= 28
   const below = hasTwoLines && (role === 'leader' ? 'leads' : timeLeft && `${timeLeft.ms} ms`)
@@ -93,7 +93,7 @@ function ServerMark({ server, box, isChosen }: { server: Seen; box: Seat; isChos
       data-role={role}
     >
       {isChosen && <circle className={styles.halo} r={radius + 7} />}
-      {timeLeft && <TimerArc radius={radius + 2} part={timeLeft.part} />}
+      {timeLeft && <ElectionTimerArc radius={radius + 2} part={timeLeft.part} />}
       <circle className={styles.body} r={radius - 2} />
       <text className={styles.strong} fontSize={size} y={hasTwoLines ? -3 : size * 0.35}>
         {fitText(name, 2 * radius, size)}

@@ -6,42 +6,51 @@ import { CalculatorPage } from '../../../ui/sheet/Sheet.tsx'
 import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
 import { useUrlState } from '../../../ui/useAddressState.ts'
 import { useStepKeys } from '../../../ui/useStepKeys.ts'
-import type { PageProps } from '../../lab.ts'
-import { formatPlace, LINES, PARTS, type Part, readAddress, readPlace } from './address.ts'
+import type { LabPageProps } from '../../lab.ts'
+import {
+  FIGURE8_PARTS,
+  FIGURE8_RULE_LABELS,
+  type Figure8Part,
+  formatFigure8Url,
+  parseFigure8Url,
+  readFigure8State,
+} from './address.ts'
 import styles from './Figure8.module.css'
-import { Outcomes } from './Outcomes.tsx'
-import { PanelFigure, PanelTable } from './Panels.tsx'
-import { panelOf } from './picture.ts'
-import { Rail } from './Rail.tsx'
-import { FILES, type Stories, storiesOf } from './runs.ts'
-import { sentenceOf } from './words.ts'
+import { Figure8Outcomes } from './Outcomes.tsx'
+import { Figure8Panel, Figure8Table } from './Panels.tsx'
+import { buildFigure8Panel } from './picture.ts'
+import { Figure8Sidebar } from './Rail.tsx'
+import { FIGURE8_SCENARIOS, type Figure8RunsByRule, recordFigure8Runs } from './runs.ts'
+import { narrateFigure8Panel } from './words.ts'
 
 /** Figure 8 of the Raft paper, built from four runs: two endings, each with and without the current-term rule. */
-export function Figure8Page({ urlState, saveUrlState }: PageProps) {
-  const [place, change] = useUrlState(urlState, saveUrlState, readPlace, formatPlace)
-  useUrlErrorNotice(urlState, readAddress)
-  const goTo = (part: Part) => () => change((old) => ({ ...old, part }))
-  const [back, forward] = [-1, 1].map((by) => PARTS[PARTS.indexOf(place.part) + by]).map((part) => part && goTo(part))
+export function Figure8Page({ urlState, saveUrlState }: LabPageProps) {
+  const [state, change] = useUrlState(urlState, saveUrlState, readFigure8State, formatFigure8Url)
+  useUrlErrorNotice(urlState, parseFigure8Url)
+  const goTo = (part: Figure8Part) => () => change((old) => ({ ...old, part }))
+  const [back, forward] = [-1, 1]
+    .map((by) => FIGURE8_PARTS[FIGURE8_PARTS.indexOf(state.part) + by])
+    .map((part) => part && goTo(part))
   useStepKeys({ back, forward, toStart: goTo('a'), toEnd: goTo('e') })
-  const stories = useStories()
+  const stories = useFigure8Runs()
   if (stories === undefined) return null
-  const story = stories[place.line]
-  const panels = PARTS.map((part) => panelOf(story, part))
-  const chosen = panelOf(story, place.part)
-  const outcomes = <Outcomes stories={stories} place={place} />
+  const story = stories[state.line]
+  const panels = FIGURE8_PARTS.map((part) => buildFigure8Panel(story, part))
+  const chosen = buildFigure8Panel(story, state.part)
+  const outcomes = <Figure8Outcomes stories={stories} place={state} />
   return (
     <CalculatorPage
       title="Figure 8 of the Raft paper"
-      sentence={sentenceOf(story, chosen)}
+      sentence={narrateFigure8Panel(story, chosen)}
       nodes={chosen.rows.map(({ name }) => name)}
       figure={() => (
         <div className={styles.room} data-flows>
           <div className={styles.figure}>
             {panels.map((panel) => (
-              <PanelFigure
+              <Figure8Panel
                 key={panel.part}
                 panel={panel}
-                isChosen={panel.part === place.part}
+                isChosen={panel.part === state.part}
                 onChoose={goTo(panel.part)}
               />
             ))}
@@ -55,7 +64,7 @@ export function Figure8Page({ urlState, saveUrlState }: PageProps) {
       )}
       table={
         <>
-          <PanelTable panels={panels} />
+          <Figure8Table panels={panels} />
           {outcomes}
         </>
       }
@@ -64,29 +73,29 @@ export function Figure8Page({ urlState, saveUrlState }: PageProps) {
           Commit only current-term entries
           <SegmentedControl
             label="Current-term rule"
-            options={LINES}
-            value={place.line}
+            options={FIGURE8_RULE_LABELS}
+            value={state.line}
             onChange={(line) => change((old) => ({ ...old, line }))}
           />
         </div>
       }
-      sidebar={<Rail story={story} part={place.part} />}
+      sidebar={<Figure8Sidebar story={story} part={state.part} />}
     />
   )
 }
 
-function useStories(): Stories | undefined {
-  const [stories, setStories] = useState<Stories>()
+function useFigure8Runs(): Figure8RunsByRule | undefined {
+  const [stories, setStories] = useState<Figure8RunsByRule>()
   useEffect(() => {
     let isShown = true
-    void Promise.all(FILES.map(loadBuiltInScenario)).then((files) => {
+    void Promise.all(FIGURE8_SCENARIOS.map(loadBuiltInScenario)).then((files) => {
       if (!isShown) return
       const failed = files.find((file) => !file.ok)
       if (failed)
         useNotices
           .getState()
           .show({ kind: 'error', clearsOnNavigation: true, title: 'Figure 8 could not be loaded', lines: failed.lines })
-      else setStories(storiesOf(files.flatMap((file) => (file.ok ? [file.scenario] : []))))
+      else setStories(recordFigure8Runs(files.flatMap((file) => (file.ok ? [file.scenario] : []))))
     })
     return () => {
       isShown = false

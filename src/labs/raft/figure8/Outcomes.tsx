@@ -1,20 +1,25 @@
 import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
-import type { Place } from './address.ts'
+import type { Figure8State } from './address.ts'
 import styles from './Outcomes.module.css'
-import { panelOf } from './picture.ts'
-import { ENDINGS, type Stories } from './runs.ts'
-import { consequenceOf, copiesText, ENTRY, fateOf } from './words.ts'
+import { buildFigure8Panel } from './picture.ts'
+import { FIGURE8_ENDINGS, type Figure8RunsByRule } from './runs.ts'
+import {
+  describeFigure8Consequence,
+  describeFigure8EntryStatus,
+  FIGURE8_ENTRY_LABEL,
+  formatFigure8ReplicaCount,
+} from './words.ts'
 
 /**
  * The table of outcomes. The timing of a crash, not the current-term rule, decides between (d) and (e), so there are
  * four outcomes.
  */
-export function Outcomes({ stories, place }: { stories: Stories; place: Place }) {
-  const c = panelOf(stories.in, 'c')
+export function Figure8Outcomes({ stories, place }: { stories: Figure8RunsByRule; place: Figure8State }) {
+  const c = buildFigure8Panel(stories.in, 'c')
   return (
     <div className={styles.outcomes}>
       <h2 data-aside>
-        In panel (c), {ENTRY} is on {copiesText(c)} servers. Is it committed?
+        In panel (c), {FIGURE8_ENTRY_LABEL} is on {formatFigure8ReplicaCount(c)} servers. Is it committed?
       </h2>
       <table aria-label="The four outcomes">
         <thead>
@@ -34,11 +39,11 @@ export function Outcomes({ stories, place }: { stories: Stories; place: Place })
               <th scope="row">
                 <b>{line === 'in' ? 'With' : 'Without'} the rule</b>{' '}
                 <span data-aside>
-                  {panelOf(stories[line], 'c').wasCommitted ? 'committed in (c)' : 'not committed in (c)'}
+                  {buildFigure8Panel(stories[line], 'c').wasCommitted ? 'committed in (c)' : 'not committed in (c)'}
                 </span>
               </th>
-              {ENDINGS.map((ending) => {
-                const panel = panelOf(stories[line], ending)
+              {FIGURE8_ENDINGS.map((ending) => {
+                const panel = buildFigure8Panel(stories[line], ending)
                 return (
                   <td key={ending}>
                     <a
@@ -47,7 +52,8 @@ export function Outcomes({ stories, place }: { stories: Stories; place: Place })
                       aria-current={line === place.line && ending === place.part}
                     >
                       <InvariantStatusIcon state={panel.isLost ? 'violated' : 'holds'} />
-                      <b>{fateOf(panel)}</b> <span>{consequenceOf(stories[line], ending)}</span>
+                      <b>{describeFigure8EntryStatus(panel)}</b>{' '}
+                      <span>{describeFigure8Consequence(stories[line], ending)}</span>
                     </a>
                   </td>
                 )

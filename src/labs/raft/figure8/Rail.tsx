@@ -1,20 +1,26 @@
 import { raftProtocol } from '../../../protocols/raft/protocol.ts'
 import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
 import { CalculatorSection, StatList } from '../../../ui/sheet/Sheet.tsx'
-import type { Part } from './address.ts'
-import { ballotOf, countingIn } from './picture.ts'
+import type { Figure8Part } from './address.ts'
+import { findLastElection, getCommitCheckNotes } from './picture.ts'
 import styles from './Rail.module.css'
-import { ENDINGS, frameOf, OWN_TERM, type Run, type Story } from './runs.ts'
-import { VOTE_LABELS } from './words.ts'
+import {
+  CURRENT_TERM_RULE_LINE,
+  FIGURE8_ENDINGS,
+  type Figure8Run,
+  type Figure8RunsByEnding,
+  getFigure8Frame,
+} from './runs.ts'
+import { FIGURE8_VOTE_LABELS } from './words.ts'
 
-const RULE = ['commit.majority', OWN_TERM, 'commit.apply']
+const COMMIT_RULE_LINES = ['commit.majority', CURRENT_TERM_RULE_LINE, 'commit.apply']
 
-export function Rail({ story, part }: { story: Story; part: Part }) {
-  const { verdicts } = frameOf(story, part)
+export function Figure8Sidebar({ story, part }: { story: Figure8RunsByEnding; part: Figure8Part }) {
+  const { verdicts } = getFigure8Frame(story, part)
   return (
     <>
-      <Counting run={story.e} part="c" />
-      <Counting run={story.e} part="e" />
+      <CommitCheck run={story.e} part="c" />
+      <CommitCheck run={story.e} part="e" />
       <Votes story={story} />
       <CalculatorSection title={`Invariants in panel (${part})`}>
         <StatList
@@ -28,25 +34,25 @@ export function Rail({ story, part }: { story: Story; part: Part }) {
 }
 
 /** Shows the pseudocode of the commit rule, with the result of each line. */
-function Counting({ run, part }: { run: Run; part: Part }) {
-  const notes = countingIn(run, part)
+function CommitCheck({ run, part }: { run: Figure8Run; part: Figure8Part }) {
+  const notes = getCommitCheckNotes(run, part)
   const lines = raftProtocol
     .listing(run.scenario)
     .flatMap((one) => one.lines)
-    .filter(({ id }) => RULE.includes(id))
+    .filter(({ id }) => COMMIT_RULE_LINES.includes(id))
   return (
     <CalculatorSection title={`The leader’s commit check in panel (${part})`}>
       {lines.map(({ id, text, indent }) => {
         const note = notes.find(({ line }) => line === id)
-        const isOut = run.scenario.without?.includes(id)
+        const isDisabled = run.scenario.without?.includes(id)
         const found = note?.value ? `${note.value}? ${note.outcome ? 'yes' : 'no'}` : note ? 'runs' : 'skipped'
         return (
-          <div key={id} className={styles.line} data-out={isOut} data-own={id === OWN_TERM}>
+          <div key={id} className={styles.line} data-out={isDisabled} data-own={id === CURRENT_TERM_RULE_LINE}>
             <code>
               {' '.repeat(indent - (lines[0]?.indent ?? 0))}
               {text}
             </code>{' '}
-            {isOut ? 'disabled' : found}
+            {isDisabled ? 'disabled' : found}
           </div>
         )
       })}
@@ -54,8 +60,8 @@ function Counting({ run, part }: { run: Run; part: Part }) {
   )
 }
 
-function Votes({ story }: { story: Story }) {
-  const { candidate, term, voters: all } = ballotOf(story.d)
+function Votes({ story }: { story: Figure8RunsByEnding }) {
+  const { candidate, term, voters: all } = findLastElection(story.d)
   return (
     <CalculatorSection title={`Which servers vote for ${candidate} in term ${term}?`}>
       <p>
@@ -73,8 +79,8 @@ function Votes({ story }: { story: Story }) {
           </tr>
         </thead>
         <tbody>
-          {ENDINGS.map((ending) => {
-            const { wins, voters } = ballotOf(story[ending])
+          {FIGURE8_ENDINGS.map((ending) => {
+            const { wins, voters } = findLastElection(story[ending])
             return (
               <tr key={ending}>
                 <th scope="row">
@@ -83,12 +89,12 @@ function Votes({ story }: { story: Story }) {
                 {voters.map(({ name, lastTerm, says }) => (
                   <td key={name}>
                     {says === 'down' ? (
-                      VOTE_LABELS.down
+                      FIGURE8_VOTE_LABELS.down
                     ) : (
                       <>
                         {lastTerm}
                         <InvariantStatusIcon state={says === 'yes' ? 'holds' : 'violated'} />
-                        <span className="visually-hidden">, {VOTE_LABELS[says]}</span>
+                        <span className="visually-hidden">, {FIGURE8_VOTE_LABELS[says]}</span>
                       </>
                     )}
                   </td>

@@ -2,15 +2,15 @@ import type { StepNote } from '../../../engine/kernel/role.ts'
 import { findRaftLeader, type NamedRaftServer, raftServersOf } from '../../../protocols/raft/cluster.ts'
 import { lastLogTerm, logTermAt } from '../../../protocols/raft/log.ts'
 import type { RaftMessage, RaftServerState } from '../../../protocols/raft/state.ts'
-import type { Part } from './address.ts'
-import { countingStep, frameOf, type Run, type Story } from './runs.ts'
+import type { Figure8Part } from './address.ts'
+import { type Figure8Run, type Figure8RunsByEnding, findCommitCheckStep, getFigure8Frame } from './runs.ts'
 
 /** The log entry that Figure 8 follows, which is either overwritten or committed in the end. */
-export const DISPUTED = { index: 2, term: 2 } as const
+export const FIGURE8_ENTRY = { index: 2, term: 2 } as const
 
-const BEFORE = { a: 'a', b: 'a', c: 'b', d: 'c', e: 'c' } as const
+const PREVIOUS_PART = { a: 'a', b: 'a', c: 'b', d: 'c', e: 'c' } as const
 
-export interface Row {
+export interface Figure8ServerRow {
   readonly name: string
   readonly role: 'leads' | 'down' | 'follows'
   readonly log: RaftServerState['log']
@@ -19,9 +19,9 @@ export interface Row {
   readonly commitIndex: number
 }
 
-export interface Panel {
-  readonly part: Part
-  readonly rows: readonly Row[]
+export interface Figure8PanelModel {
+  readonly part: Figure8Part
+  readonly rows: readonly Figure8ServerRow[]
   readonly leader: string
   readonly term: number
   /**
@@ -35,21 +35,25 @@ export interface Panel {
   readonly isAnswered: boolean
 }
 
-export const termsOf = ({ log }: Pick<RaftServerState, 'log'>): number[] => log.map(({ term }) => term)
+export const getLogTerms = ({ log }: Pick<RaftServerState, 'log'>): number[] => log.map(({ term }) => term)
 
-export function panelOf(story: Story, part: Part): Panel {
-  const [frame, before] = [frameOf(story, part), frameOf(story, BEFORE[part])]
+export function buildFigure8Panel(story: Figure8RunsByEnding, part: Figure8Part): Figure8PanelModel {
+  const [frame, before] = [getFigure8Frame(story, part), getFigure8Frame(story, PREVIOUS_PART[part])]
   const servers = raftServersOf(frame)
   const [leader, { currentTerm }] = findRaftLeader(frame) as NamedRaftServer
-  const holders = servers.filter(([, s]) => logTermAt(s, DISPUTED.index) === DISPUTED.term).map(([name]) => name)
-  const wasCommitted = servers.some(([, s]) => s.past.applied[DISPUTED.index - 1]?.entry.term === DISPUTED.term)
+  const holders = servers
+    .filter(([, s]) => logTermAt(s, FIGURE8_ENTRY.index) === FIGURE8_ENTRY.term)
+    .map(([name]) => name)
+  const wasCommitted = servers.some(
+    ([, s]) => s.past.applied[FIGURE8_ENTRY.index - 1]?.entry.term === FIGURE8_ENTRY.term,
+  )
   return {
     part,
     rows: servers.map(([name, s]) => ({
       name,
       role: name === leader ? 'leads' : frame.status(name) === 'up' ? 'follows' : 'down',
       log: s.log,
-      deleted: termsOf(before.state(name) as RaftServerState).filter((term, i) => term !== logTermAt(s, i + 1)),
+      deleted: getLogTerms(before.state(name) as RaftServerState).filter((term, i) => term !== logTermAt(s, i + 1)),
       commitIndex: s.commitIndex,
     })),
     leader,
@@ -61,7 +65,7 @@ export function panelOf(story: Story, part: Part): Panel {
   }
 }
 
-export interface Ballot {
+export interface Figure8Election {
   readonly candidate: string
   readonly term: number
   readonly wins: boolean
@@ -72,27 +76,27 @@ export interface Ballot {
   }[]
 }
 
-export function ballotOf({ recording }: Run): Ballot {
-  const asked = recording.messages.findLast(({ message }) => (message as RaftMessage).kind === 'requestVote')
-  if (asked === undefined) throw new Error('The run has no election')
-  const frame = recording.frame(asked.sentStep)
-  const { role, currentTerm } = recording.stateAt(asked.from, recording.length) as RaftServerState
-  const backers = recording.messages.flatMap(({ message, from, sentStep }) => {
+export function findLastElection({ recording }: Figure8Run): Figure8Election {
+  const voteRequest = recording.messages.findLast(({ message }) => (message as RaftMessage).kind === 'requestVote')
+  if (voteRequest === undefined) throw new Error('The run has no election')
+  const frame = recording.frame(voteRequest.sentStep)
+  const { role, currentTerm } = recording.stateAt(voteRequest.from, recording.length) as RaftServerState
+  const supporters = recording.messages.flatMap(({ message, from, sentStep }) => {
     const answer = message as RaftMessage
-    return sentStep > asked.sentStep && answer.kind === 'vote' && answer.voteGranted ? from : []
+    return sentStep > voteRequest.sentStep && answer.kind === 'vote' && answer.voteGranted ? from : []
   })
   return {
-    candidate: asked.from as string,
+    candidate: voteRequest.from as string,
     term: currentTerm,
     wins: role === 'leader',
     voters: raftServersOf(frame).map(([name, s]) => ({
       name,
       lastTerm: lastLogTerm(s),
-      says: frame.status(name) !== 'up' ? 'down' : [asked.from, ...backers].includes(name) ? 'yes' : 'no',
+      says: frame.status(name) !== 'up' ? 'down' : [voteRequest.from, ...supporters].includes(name) ? 'yes' : 'no',
     })),
   }
 }
 
 /** Returns the pseudocode notes from the leader's last replica count, up to the end of the given part. */
-export const countingIn = ({ recording }: Run, part: Part): readonly StepNote[] =>
-  countingStep(recording, part)?.notes ?? []
+export const getCommitCheckNotes = ({ recording }: Figure8Run, part: Figure8Part): readonly StepNote[] =>
+  findCommitCheckStep(recording, part)?.notes ?? []

@@ -6,15 +6,15 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { raftProtocol } from '../../../protocols/raft/protocol.ts'
 import type { RaftState } from '../../../protocols/raft/state.ts'
 import { formatLink } from '../../../store/link.ts'
-import { type Line, PARTS, type Part } from './address.ts'
+import { FIGURE8_PARTS, type Figure8Part, type Figure8RuleSetting } from './address.ts'
 
-export const OWN_TERM = 'commit.ownTerm'
-export const ENDINGS = ['d', 'e'] as const
-export type Ending = (typeof ENDINGS)[number]
+export const CURRENT_TERM_RULE_LINE = 'commit.ownTerm'
+export const FIGURE8_ENDINGS = ['d', 'e'] as const
+export type Figure8Ending = (typeof FIGURE8_ENDINGS)[number]
 
-export const FILES = ['raft-figure-8', 'raft-figure-8-lost', 'raft-figure-8-kept'] as const
+export const FIGURE8_SCENARIOS = ['raft-figure-8', 'raft-figure-8-lost', 'raft-figure-8-kept'] as const
 
-export interface Run {
+export interface Figure8Run {
   readonly scenario: Scenario
   readonly recording: Recording<RaftState>
   /**
@@ -25,19 +25,23 @@ export interface Run {
 }
 
 /** The runs for the two endings of the figure. They are identical up to panel (c). */
-export type Story = Readonly<Record<Ending, Run>>
-export type Stories = Readonly<Record<Line, Story>>
+export type Figure8RunsByEnding = Readonly<Record<Figure8Ending, Figure8Run>>
+export type Figure8RunsByRule = Readonly<Record<Figure8RuleSetting, Figure8RunsByEnding>>
 
 /** @param scenarios The scenarios named in `FIGURE8_SCENARIOS`, in that order. */
-export function storiesOf(scenarios: readonly Scenario[]): Stories {
-  const [d, lost, e] = scenarios.map((scenario, i) => runOf(scenario, FILES[i])) as [Run, Run, Run]
+export function recordFigure8Runs(scenarios: readonly Scenario[]): Figure8RunsByRule {
+  const [d, lost, e] = scenarios.map((scenario, i) => recordRun(scenario, FIGURE8_SCENARIOS[i])) as [
+    Figure8Run,
+    Figure8Run,
+    Figure8Run,
+  ]
   return {
     in: { d, e },
-    out: { d: lost, e: runOf({ ...e.scenario, basedOn: FILES[2], without: [OWN_TERM] }) },
+    out: { d: lost, e: recordRun({ ...e.scenario, basedOn: FIGURE8_SCENARIOS[2], without: [CURRENT_TERM_RULE_LINE] }) },
   }
 }
 
-function runOf(scenario: Scenario, builtIn?: string): Run {
+function recordRun(scenario: Scenario, builtIn?: string): Figure8Run {
   const recorder = new Recorder(raftProtocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
@@ -47,7 +51,7 @@ function runOf(scenario: Scenario, builtIn?: string): Run {
     scenario,
     tree,
     branch: 0,
-    cursor: countingStep(recording, 'c')?.index ?? 0,
+    cursor: findCommitCheckStep(recording, 'c')?.index ?? 0,
     recording,
   })
   return { scenario, recording, link: `#${path}` }
@@ -57,21 +61,22 @@ function runOf(scenario: Scenario, builtIn?: string): Run {
  * Returns the cursor at which a part ends. The paper shows each part just before the next part begins or its leader
  * crashes.
  */
-export function endOf({ steps }: Recording<RaftState>, part: Part): number {
+export function findFigure8PartEnd({ steps }: Recording<RaftState>, part: Figure8Part): number {
   const first = steps.findIndex(({ milestone }) => milestone?.id === `(${part})`)
   const next = steps.findIndex(
-    ({ milestone, kind }, i) => i > first && (kind === 'crash' || PARTS.some((one) => milestone?.id === `(${one})`)),
+    ({ milestone, kind }, i) =>
+      i > first && (kind === 'crash' || FIGURE8_PARTS.some((one) => milestone?.id === `(${one})`)),
   )
   return next < 0 ? steps.length : next
 }
 
-export function frameOf(story: Story, part: Part): Frame<RaftState> {
+export function getFigure8Frame(story: Figure8RunsByEnding, part: Figure8Part): Frame<RaftState> {
   const { recording } = story[part === 'e' ? 'e' : 'd']
-  return recording.frame(endOf(recording, part))
+  return recording.frame(findFigure8PartEnd(recording, part))
 }
 
 /** Returns the last step in which the leader counted replicas, up to the end of the given part. */
-export const countingStep = (recording: Recording<RaftState>, part: Part): Step<RaftState> | undefined =>
+export const findCommitCheckStep = (recording: Recording<RaftState>, part: Figure8Part): Step<RaftState> | undefined =>
   recording.steps
-    .slice(0, endOf(recording, part))
+    .slice(0, findFigure8PartEnd(recording, part))
     .findLast(({ notes }) => notes.some(({ line }) => line === 'commit.majority'))

@@ -1,15 +1,15 @@
 import { checkRaftLinearizability } from '../../../protocols/raft/history.ts'
-import { requestsOf } from '../picture/words.ts'
-import { usePicture } from '../usePicture.ts'
+import { listRaftClientRequests } from '../picture/words.ts'
+import { useRaftViewModel } from '../usePicture.ts'
 import styles from './panes.module.css'
 
 /** Lists the clients' requests and replies, and reports whether this history is linearizable. */
-export function HistoryPane() {
-  const frame = usePicture()?.frame
+export function RaftHistoryPane() {
+  const frame = useRaftViewModel()?.frame
   if (frame === undefined) return null
-  const requests = requestsOf(frame)
+  const requests = listRaftClientRequests(frame)
   const { verdict, witness } = checkRaftLinearizability(frame.operations)
-  const words =
+  const summary =
     verdict === null
       ? 'Linearizability was not checked, because the requests have too many possible orders.'
       : verdict
@@ -18,14 +18,14 @@ export function HistoryPane() {
   return (
     <section className={styles.pane} aria-label="History of client requests">
       <h2>History of client requests</h2>
-      <p>{requests.length > 0 ? words : 'No client has sent a request yet.'}</p>
+      <p>{requests.length > 0 ? summary : 'No client has sent a request yet.'}</p>
       <ol className={styles.history}>
         {requests.map(({ operation, client, asked, answer, time }, i) => {
-          const isAtOdds = verdict === false && witness.includes(operation)
+          const isViolation = verdict === false && witness.includes(operation)
           return (
-            <li key={i} className={isAtOdds ? styles.atOdds : undefined}>
+            <li key={i} className={isViolation ? styles.atOdds : undefined}>
               <b>
-                {isAtOdds && '✕ '}
+                {isViolation && '✕ '}
                 {client}
               </b>{' '}
               <code>{asked}</code> <span>{answer}</span> <small>{time}</small>

@@ -1,7 +1,7 @@
 import { useView } from '../../../store/view.ts'
 import { InvariantsPane } from '../../../ui/Checks.tsx'
-import { HistoryPane } from './HistoryPane.tsx'
-import { RulesPane } from './RulesPane.tsx'
+import { RaftHistoryPane } from './HistoryPane.tsx'
+import { RaftSafetyRulesPane } from './RulesPane.tsx'
 
 /** The invariants, the rules that they depend on, and the history whose linearizability is checked. */
 export function RaftInvariants() {
@@ -11,8 +11,8 @@ export function RaftInvariants() {
       <InvariantsPane />
       {!presenting && (
         <>
-          <RulesPane />
-          <HistoryPane />
+          <RaftSafetyRulesPane />
+          <RaftHistoryPane />
         </>
       )}
     </>

@@ -14,7 +14,7 @@ const RULES = [
  * Lists the pseudocode lines that safety depends on, so that the user can disable them whichever procedure the listing
  * shows.
  */
-export function RulesPane() {
+export function RaftSafetyRulesPane() {
   const opened = useSession((session) => session.opened)
   if (opened === undefined) return null
   const lines = opened.listing.flatMap((procedure) => procedure.lines)
@@ -23,12 +23,12 @@ export function RulesPane() {
     text: lines.find(({ id }) => id === rule.line)?.text ?? rule.words,
     holds: getLineVariant(currentBranchScenario(opened), rule.line) === 'own',
   }))
-  const askWithout = (gone: string, property: string) => {
+  const checkWithout = (disabledLine: string, property: string) => {
     const { startCheck, close } = useModelCheckStore.getState()
     close()
     // Re-enable the other rules. Otherwise the counterexample might be caused by one of them.
     for (const { line, text, holds } of rules)
-      if (holds === (line === gone)) setLineVariant(line, text, holds ? 'out' : 'own')
+      if (holds === (line === disabledLine)) setLineVariant(line, text, holds ? 'out' : 'own')
     startCheck(property)
   }
   return (
@@ -44,7 +44,7 @@ export function RulesPane() {
           <Button
             aria-label={`Can this break? Check without the rule “${words}”`}
             title="Disable only this rule and search for the shortest counterexample"
-            onClick={() => askWithout(line, guards)}
+            onClick={() => checkWithout(line, guards)}
           >
             Can this break?
           </Button>

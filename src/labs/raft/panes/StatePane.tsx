@@ -5,21 +5,21 @@ import { ValueDiff } from '../../../ui/Diff.tsx'
 import { InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
 import { useNodeChipStyle } from '../../../ui/useNodeTone.ts'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
-import { nodeActions } from '../menus.ts'
-import { isCampaigning, machineWords, membersWords, roleWords } from '../picture/words.ts'
+import { getRaftNodeActions } from '../menus.ts'
+import { formatRaftMembers, formatRaftRole, formatRaftStateMachine, isCampaigning } from '../picture/words.ts'
 import { RaftActions } from '../RaftActions.tsx'
-import { usePicture } from '../usePicture.ts'
+import { useRaftViewModel } from '../usePicture.ts'
 import styles from './panes.module.css'
 
 /** Shows the selected node's state, using the variable names from Figure 2 of the Raft paper. */
-export function StatePane() {
-  const picture = usePicture()
+export function RaftStatePane() {
+  const picture = useRaftViewModel()
   const selected = useSelectedNode()
   const toneOf = useNodeChipStyle()
   if (picture === undefined) return null
   const { frame, servers, config } = picture
   const name = selected ?? (config.servers[0] as string)
-  const seen = servers.find((one) => one.name === name)
+  const server = servers.find((one) => one.name === name)
   const focus = frameFocus(frame)
   const step = focus.lastStep
   const now = frame.state(name)
@@ -36,20 +36,20 @@ export function StatePane() {
       {shown(read)}
     </InspectorField>
   )
-  const members = (s: RaftServerState) => membersWords(latestConfiguration(s, config.servers))
+  const members = (s: RaftServerState) => formatRaftMembers(latestConfiguration(s, config.servers))
   // The "members" row is omitted as long as every server has always been a member.
-  const hasOtherMembers = config.members !== undefined || seen?.log.some(({ command }) => command.do === 'configure')
-  const followers = Object.keys(seen?.s.nextIndex ?? {}).filter((one) => one !== name)
+  const hasOtherMembers = config.members !== undefined || server?.log.some(({ command }) => command.do === 'configure')
+  const followers = Object.keys(server?.s.nextIndex ?? {}).filter((one) => one !== name)
   return (
     <div className={styles.state}>
       <NodeInspector
         address={name}
         tone={toneOf(name)}
-        title={seen ? `${roleWords(seen)}, term ${seen.s.currentTerm}` : 'client'}
-        actions={nodeActions(name, picture).slice(0, 2)}
+        title={server ? `${formatRaftRole(server)}, term ${server.s.currentTerm}` : 'client'}
+        actions={getRaftNodeActions(name, picture).slice(0, 2)}
         smallScreenActions={<RaftActions picture={picture} />}
       >
-        {seen === undefined ? (
+        {server === undefined ? (
           <>
             <InspectorField title="sends to" name="server">
               {(now as RaftClientState).server}
@@ -72,7 +72,7 @@ export function StatePane() {
               ))
             ) : (
               <>
-                {isCampaigning(seen)
+                {isCampaigning(server)
                   ? field('votes', 'votes', (s) => s.votes.join(' ') || 'none')
                   : field('votedFor', 'votedFor', (s) => s.votedFor ?? 'none')}
                 {hasOtherMembers && field('members', 'log', members)}
@@ -81,7 +81,7 @@ export function StatePane() {
             <InspectorField title="commitIndex" name="commitIndex" wraps>
               <span className={styles.follower}>{shown((s) => s.commitIndex)}</span>
               <small className={styles.aside}>state machine</small>
-              {shown(machineWords)}
+              {shown(formatRaftStateMachine)}
             </InspectorField>
           </>
         )}

@@ -10,23 +10,28 @@ import type {
   RaftServerState,
   RaftState,
 } from '../../../protocols/raft/state.ts'
-import { requestsOf } from './words.ts'
+import { listRaftClientRequests } from './words.ts'
 
-type Evidence = (name: string, s: RaftServerState, another: string, other: RaftServerState) => string | false
+type ViolationDescriber = (
+  name: string,
+  s: RaftServerState,
+  otherName: string,
+  other: RaftServerState,
+) => string | false
 
-const EVIDENCE: Readonly<Record<string, Evidence>> = {
-  ElectionSafety(name, s, another, other) {
+const DESCRIBERS_BY_PROPERTY: Readonly<Record<string, ViolationDescriber>> = {
+  ElectionSafety(name, s, otherName, other) {
     const term = s.past.ledTerms.find((one) => other.past.ledTerms.includes(one))
-    return name !== another && term !== undefined && `${name} and ${another} both won term ${term}`
+    return name !== otherName && term !== undefined && `${name} and ${otherName} both won term ${term}`
   },
   LeaderAppendOnly: (name, s) => s.past.rewroteAsLeader && `${name} deleted log entries while it was the leader`,
-  LogMatching(name, s, another, other) {
+  LogMatching(name, s, otherName, other) {
     const [a, b] = [logIncludingSnapshot(s), logIncludingSnapshot(other)]
     const last = a.findLastIndex(({ term }, i) => term === b[i]?.term)
     const first = a.findIndex((entry, i) => i <= last && !isSameLogEntry(entry, b[i]))
     return (
       first >= 0 &&
-      `the logs of ${name} and ${another} had the same term at index ${last + 1} but differed at index ${first + 1}`
+      `the logs of ${name} and ${otherName} had the same term at index ${last + 1} but differed at index ${first + 1}`
     )
   },
   LeaderCompleteness(name, s, _, other) {
@@ -36,9 +41,9 @@ const EVIDENCE: Readonly<Record<string, Evidence>> = {
     )
     return s.role === 'leader' && lost >= 0 && `${name} was the leader but did not have committed entry ${lost + 1}`
   },
-  StateMachineSafety(name, { past }, another, { past: { applied } }) {
+  StateMachineSafety(name, { past }, otherName, { past: { applied } }) {
     const at = past.applied.findIndex(({ entry }, i) => i < applied.length && !isSameLogEntry(entry, applied[i]?.entry))
-    if (at >= 0) return `${name} and ${another} applied different entries at index ${at + 1}`
+    if (at >= 0) return `${name} and ${otherName} applied different entries at index ${at + 1}`
     return past.appliedOtherwise && `${name} applied two different entries at the same index`
   },
 }
@@ -47,13 +52,17 @@ const isAnsweredGet = ({ description, result }: UserOperation): boolean =>
   (description as RaftClientRequest).do === 'get' && (result as RaftRequestOutcome | undefined)?.status === 'ok'
 
 /** Describes how a frame violates a property, as a clause in the past tense. */
-export function breachWords(property: string, shown: Frame<unknown>): string | undefined {
+export function describeRaftViolation(property: string, shown: Frame<unknown>): string | undefined {
   const frame = shown as Frame<RaftState>
   if (property === 'Linearizable') {
     const { witness } = checkRaftLinearizability(frame.operations)
-    const read = requestsOf(frame).findLast(({ operation }) => witness.includes(operation) && isAnsweredGet(operation))
+    const read = listRaftClientRequests(frame).findLast(
+      ({ operation }) => witness.includes(operation) && isAnsweredGet(operation),
+    )
     return read && `client ${read.client} ${read.answer}, which is impossible if the requests run one at a time`
   }
   const servers = raftServersOf(frame)
-  return servers.flatMap((one) => servers.flatMap((other) => EVIDENCE[property]?.(...one, ...other) || []))[0]
+  return servers.flatMap((one) =>
+    servers.flatMap((other) => DESCRIBERS_BY_PROPERTY[property]?.(...one, ...other) || []),
+  )[0]
 }

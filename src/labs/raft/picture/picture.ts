@@ -12,7 +12,7 @@ import type {
 } from '../../../protocols/raft/state.ts'
 
 /** The data needed to draw one server. */
-export interface Seen {
+export interface RaftServerView {
   readonly name: string
   readonly s: RaftServerState
   readonly isUp: boolean
@@ -32,26 +32,26 @@ export interface Seen {
 }
 
 /** A server's role, or the reason why it does not participate. */
-export type DisplayedRole = RaftServerState['role'] | 'nonmember' | 'stopped' | 'crashed'
+export type RaftDisplayedRole = RaftServerState['role'] | 'nonmember' | 'stopped' | 'crashed'
 
-export function displayedRole({ s, isUp, isMember }: Seen): DisplayedRole {
+export function getRaftDisplayedRole({ s, isUp, isMember }: RaftServerView): RaftDisplayedRole {
   if (!isUp) return s.isPaused ? 'stopped' : 'crashed'
   return s.role === 'follower' && !isMember ? 'nonmember' : s.role
 }
 
-export interface Picture {
+export interface RaftViewModel {
   readonly frame: Frame<RaftState>
   readonly config: RaftConfig
-  readonly servers: readonly Seen[]
+  readonly servers: readonly RaftServerView[]
 }
 
-export function pictureOf(frame: Frame<RaftState>, config: RaftConfig): Picture {
+export function buildRaftViewModel(frame: Frame<RaftState>, config: RaftConfig): RaftViewModel {
   const { last, timers, now_us } = frame
-  const servers = raftServersOf(frame).map(([name, s]): Seen => {
+  const servers = raftServersOf(frame).map(([name, s]): RaftServerView => {
     const before = last?.node === name ? ((last.before as RaftServerState | undefined) ?? s) : s
     const [log, old] = [logIncludingSnapshot(s), logIncludingSnapshot(before)]
     const differs = old.findIndex((entry, i) => !isSameLogEntry(entry, log[i]))
-    const kept = differs < 0 ? old.length : differs
+    const unchangedCount = differs < 0 ? old.length : differs
     const configuration = latestConfiguration(s, config.servers)
     const isUp = frame.status(name) === 'up'
     const due = timers.findLast(({ node, timer }) => isUp && node === name && (timer as RaftTimer).kind === 'election')
@@ -61,8 +61,8 @@ export function pictureOf(frame: Frame<RaftState>, config: RaftConfig): Picture 
       s,
       isUp,
       log,
-      unchangedCount: kept,
-      deleted: old.slice(kept),
+      unchangedCount,
+      deleted: old.slice(unchangedCount),
       committedBefore: before.commitIndex,
       configuration,
       isMember: configurationVoters(configuration).includes(name),

@@ -9,9 +9,9 @@ import type {
   RaftState,
 } from '../../../protocols/raft/state.ts'
 import { formatRaftCommand } from '../../../protocols/raft/words.ts'
-import { type DisplayedRole, displayedRole, type Picture, type Seen } from './picture.ts'
+import { getRaftDisplayedRole, type RaftDisplayedRole, type RaftServerView, type RaftViewModel } from './picture.ts'
 
-const ROLE_LABELS: Readonly<Record<DisplayedRole, string>> = {
+const ROLE_LABELS: Readonly<Record<RaftDisplayedRole, string>> = {
   follower: 'follower',
   precandidate: 'pre-vote',
   candidate: 'candidate',
@@ -21,31 +21,34 @@ const ROLE_LABELS: Readonly<Record<DisplayedRole, string>> = {
   crashed: 'crashed',
 }
 
-export const roleWords = (seen: Seen): string => ROLE_LABELS[displayedRole(seen)]
+export const formatRaftRole = (server: RaftServerView): string => ROLE_LABELS[getRaftDisplayedRole(server)]
 
-export const isCampaigning = ({ s, isUp }: Seen): boolean =>
+export const isCampaigning = ({ s, isUp }: RaftServerView): boolean =>
   isUp && (s.role === 'candidate' || s.role === 'precandidate')
 
 /** Returns a server's role. For a follower that has voted and does not know the leader yet, returns its vote. */
-export function standingWords(seen: Seen): string {
-  const { role, leaderId, votedFor } = seen.s
-  return seen.isUp && role === 'follower' && leaderId === null && votedFor !== null
+export function formatRaftServerStatus(server: RaftServerView): string {
+  const { role, leaderId, votedFor } = server.s
+  return server.isUp && role === 'follower' && leaderId === null && votedFor !== null
     ? `vote: ${votedFor}`
-    : roleWords(seen)
+    : formatRaftRole(server)
 }
 
-export const membersWords = ({ members, old }: RaftConfiguration): string =>
+export const formatRaftMembers = ({ members, old }: RaftConfiguration): string =>
   `${old ? `${old.join(' ')} and ` : ''}${members.join(' ')}`
 
-export const machineWords = ({ machine }: RaftServerState): string =>
+export const formatRaftStateMachine = ({ machine }: RaftServerState): string =>
   machine.values.map((one) => one.join('=')).join(', ') || 'empty'
 
 /**
  * Describes a server's progress toward a majority: the votes for a candidate, or the replicas of a leader's last entry.
  */
-export function countOf(seen: Seen, { servers }: Picture): { count: string; of: string } | undefined {
-  const { s, log, configuration, isUp } = seen
-  if (isCampaigning(seen))
+export function describeRaftMajority(
+  server: RaftServerView,
+  { servers }: RaftViewModel,
+): { count: string; of: string } | undefined {
+  const { s, log, configuration, isUp } = server
+  if (isCampaigning(server))
     return {
       count: formatMajorityTally(configuration, (name) => s.votes.includes(name), ', '),
       of: s.role === 'candidate' ? 'votes' : 'pre-votes',
@@ -58,14 +61,14 @@ export function countOf(seen: Seen, { servers }: Picture): { count: string; of: 
 }
 
 /** Returns the clients' requests and their replies, in the order in which the requests were sent. */
-export function requestsOf({ operations }: Frame<RaftState>) {
+export function listRaftClientRequests({ operations }: Frame<RaftState>) {
   return operations.map((operation) => {
     const { node, description, result, invoked_us, returned_us } = operation
     return {
       operation,
       client: String(node),
       asked: formatRaftCommand(description as RaftClientRequest),
-      answer: answerWords(description as RaftClientRequest, result as RaftRequestOutcome | undefined),
+      answer: formatReply(description as RaftClientRequest, result as RaftRequestOutcome | undefined),
       time:
         returned_us === undefined
           ? `since ${Math.round(invoked_us / 1000)} ms`
@@ -74,7 +77,7 @@ export function requestsOf({ operations }: Frame<RaftState>) {
   })
 }
 
-function answerWords(asked: RaftClientRequest, outcome: RaftRequestOutcome | undefined): string {
+function formatReply(asked: RaftClientRequest, outcome: RaftRequestOutcome | undefined): string {
   if (outcome === undefined) return 'pending'
   if (outcome.status === 'unknown') return 'gave up'
   return asked.do === 'get' ? `got ${outcome.value ?? 'NIL'}` : 'ok'

@@ -3,20 +3,20 @@ import type { StackConfig } from '../../../protocols/stack/config.ts'
 import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { stackMachineNames } from '../../../protocols/stack/parts.ts'
 import { estimateTextWidth } from '../../../scene/fitText.ts'
-import { clientsOf, MASTERS } from '../picture/places.ts'
+import { clientsOfStackLayer, STACK_LAYER_MASTERS } from '../picture/places.ts'
 
-export interface Rect {
+export interface StackRect {
   readonly x: number
   readonly y: number
   readonly width: number
   readonly height: number
 }
 
-export interface Seat extends Rect {
+export interface StackNodeBox extends StackRect {
   readonly node: Address
 }
 
-export interface Row {
+export interface StackLayerRow {
   readonly layer: StackLayer
   /** The y coordinate of the top of the row's title. */
   readonly head: number
@@ -25,10 +25,10 @@ export interface Row {
   readonly height: number
   /** The y coordinate below the cells along which messages travel. */
   readonly street: number
-  readonly nodeBoxes: readonly Seat[]
+  readonly nodeBoxes: readonly StackNodeBox[]
 }
 
-export interface Plan {
+export interface StackLayout {
   /**
    * The position of the masters and clients: to the left and right of their row, in a line above it, or hidden if
    * neither fits.
@@ -38,13 +38,13 @@ export interface Plan {
   /** The left edge of the first column. `right` is the right edge of the last column. */
   readonly left: number
   readonly right: number
-  readonly columns: ReadonlyMap<string, Rect>
-  readonly rows: Readonly<Record<StackLayer, Row>>
+  readonly columns: ReadonlyMap<string, StackRect>
+  readonly rows: Readonly<Record<StackLayer, StackLayerRow>>
 }
 
-const SEAT = 22
+const NODE_BOX_HEIGHT = 22
 /** The gap between the columns and the master or client boxes. Messages between layers travel through it. */
-export const ALLEY = 18
+export const COLUMN_GUTTER = 18
 
 const SPACES = {
   beside: { left: 132, right: 106, above: 0, street: 27 },
@@ -55,78 +55,87 @@ const SPACES = {
 /**
  * Lays out the machines as columns and the layers as rows. The layout does not depend on the step, so nothing moves.
  */
-export function planOf(config: StackConfig, width: number, room: number): Plan {
-  const height = Math.min(room, 580)
+export function layOutStack(config: StackConfig, width: number, availableHeight: number): StackLayout {
+  const height = Math.min(availableHeight, 580)
   const names = stackMachineNames(config)
-  const seating = height < 272 ? 'none' : width < 238 + 50 * names.length ? 'above' : 'beside'
-  const { left, above, street } = SPACES[seating]
-  const right = width - SPACES[seating].right
+  const masterPlacement = height < 272 ? 'none' : width < 238 + 50 * names.length ? 'above' : 'beside'
+  const { left, above, street } = SPACES[masterPlacement]
+  const right = width - SPACES[masterPlacement].right
   const top = height > 420 ? 32 : 22
   const gap = (right - left) / names.length > 80 ? 8 : 3
   const pitch = (right - left + gap) / names.length
-  const usual = (height - top) / STACK_LAYERS.length - above - street
+  const defaultHeight = (height - top) / STACK_LAYERS.length - above - street
   // Move some height from the Chord row to the Mesos row, whose bars need it more.
-  const spare = Math.max(0, Math.min(14, usual - 44))
+  const spare = Math.max(0, Math.min(14, defaultHeight - 44))
   let next = top
-  const rows = STACK_LAYERS.map((layer): [StackLayer, Row] => {
+  const rows = STACK_LAYERS.map((layer): [StackLayer, StackLayerRow] => {
     const head = next
-    const own = usual + (layer === 'mesos' ? spare : layer === 'chord' ? -spare : 0)
-    next += above + own + street
-    const row = { layer, head, y: head + above, height: own, street: next - street / 2 }
+    const rowHeight = defaultHeight + (layer === 'mesos' ? spare : layer === 'chord' ? -spare : 0)
+    next += above + rowHeight + street
+    const row = { layer, head, y: head + above, height: rowHeight, street: next - street / 2 }
     return [
       layer,
       {
         ...row,
         nodeBoxes:
-          seating === 'none'
+          masterPlacement === 'none'
             ? []
-            : (seating === 'above' ? seatsAbove : seatsBeside)(row, clientsOf(layer, config), width),
+            : (masterPlacement === 'above' ? nodeBoxesAbove : nodeBoxesBeside)(
+                row,
+                clientsOfStackLayer(layer, config),
+                width,
+              ),
       },
     ]
   })
   return {
-    masterPlacement: seating,
+    masterPlacement,
     width,
     left,
     right,
     columns: new Map(names.map((name, i) => [name, { x: left + i * pitch, y: 0, width: pitch - gap, height }])),
-    rows: Object.fromEntries(rows) as Record<StackLayer, Row>,
+    rows: Object.fromEntries(rows) as Record<StackLayer, StackLayerRow>,
   }
 }
 
-const seatWidth = (node: Address) => Math.min(SPACES.beside.right - ALLEY, estimateTextWidth(String(node), 13) + 14)
+const nodeBoxWidth = (node: Address) =>
+  Math.min(SPACES.beside.right - COLUMN_GUTTER, estimateTextWidth(String(node), 13) + 14)
 
-function seatsBeside(
-  { layer, head, street, height }: Omit<Row, 'nodeBoxes'>,
+function nodeBoxesBeside(
+  { layer, head, street, height }: Omit<StackLayerRow, 'nodeBoxes'>,
   clients: readonly string[],
   width: number,
-): Seat[] {
-  const master = MASTERS[layer]
-  const wide = SPACES.beside.right - ALLEY
-  const first = { y: street - SEAT / 2, width: wide, height: SEAT }
+): StackNodeBox[] {
+  const master = STACK_LAYER_MASTERS[layer]
+  const wide = SPACES.beside.right - COLUMN_GUTTER
+  const first = { y: street - NODE_BOX_HEIGHT / 2, width: wide, height: NODE_BOX_HEIGHT }
   return [
     ...(master ? [{ ...first, node: master, x: 0, y: Math.min(first.y, head + 48) }] : []),
     ...clients
-      .slice(0, 1 + Math.floor(height / (SEAT + 2)))
-      .map((node, i) => ({ ...first, node, x: width - wide, y: first.y - i * (SEAT + 3) })),
+      .slice(0, 1 + Math.floor(height / (NODE_BOX_HEIGHT + 2)))
+      .map((node, i) => ({ ...first, node, x: width - wide, y: first.y - i * (NODE_BOX_HEIGHT + 3) })),
   ]
 }
 
-function seatsAbove({ layer, head }: Omit<Row, 'nodeBoxes'>, clients: readonly string[], width: number): Seat[] {
+function nodeBoxesAbove(
+  { layer, head }: Omit<StackLayerRow, 'nodeBoxes'>,
+  clients: readonly string[],
+  width: number,
+): StackNodeBox[] {
   let x = width + 4
-  return [MASTERS[layer] ?? [], clients]
+  return [STACK_LAYER_MASTERS[layer] ?? [], clients]
     .flat()
     .map((node) => {
-      x -= seatWidth(node) + 4
-      return { node, x, y: head + 1, width: seatWidth(node), height: SEAT - 2 }
+      x -= nodeBoxWidth(node) + 4
+      return { node, x, y: head + 1, width: nodeBoxWidth(node), height: NODE_BOX_HEIGHT - 2 }
     })
-    .filter((seat) => seat.x > SPACES.none.left + 16)
+    .filter((box) => box.x > SPACES.none.left + 16)
 }
 
-export function cellOf({ columns, rows }: Plan, layer: StackLayer, machine: string): Rect {
-  const { x, width } = columns.get(machine) as Rect
+export function stackCellRect({ columns, rows }: StackLayout, layer: StackLayer, machine: string): StackRect {
+  const { x, width } = columns.get(machine) as StackRect
   const inset = width > 90 ? 7 : width > 54 ? 3 : 1
   return { x: x + inset, y: rows[layer].y, width: width - 2 * inset, height: rows[layer].height }
 }
 
-export const middleOf = ({ x, width }: Rect): number => x + width / 2
+export const stackRectCenterX = ({ x, width }: StackRect): number => x + width / 2

@@ -1,21 +1,21 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { MapReduceWorkerState } from '../../../protocols/mapreduce/state.ts'
-import type { Rect } from './plan.ts'
+import type { StackRect } from './plan.ts'
 
 /**
  * The largest number of tasks and blocks on any one machine during the run. Cells reserve space for them from the
  * start, so that nothing moves.
  */
-export interface Extent {
+export interface StackCellCapacity {
   readonly tasks: number
   readonly blocks: number
 }
 
-export function extentOf(steps: readonly Step<unknown>[]): Extent {
+export function stackCellCapacityOf(steps: readonly Step<unknown>[]): StackCellCapacity {
   const workers = steps.flatMap(({ after }) => (Object(after).role === 'worker' ? (after as MapReduceWorkerState) : []))
-  const most = (held: (w: MapReduceWorkerState) => object) =>
+  const maxCount = (held: (w: MapReduceWorkerState) => object) =>
     workers.reduce((count, w) => Math.max(count, Object.keys(held(w)).length), 2)
-  return { tasks: most((w) => ({ ...w.maps, ...w.reduces })), blocks: most((w) => w.blocks) }
+  return { tasks: maxCount((w) => ({ ...w.maps, ...w.reduces })), blocks: maxCount((w) => w.blocks) }
 }
 
 const GAP = 2
@@ -24,7 +24,7 @@ const GAP = 2
  * Lays out `count` tiles in a cell, from the bottom up. It chooses the grid that best fits labels with the given aspect
  * ratio.
  */
-export function tilesIn(cell: Rect, count: number, aspect: number): Rect[] {
+export function layOutCellTiles(cell: StackRect, count: number, aspect: number): StackRect[] {
   const grids = Array.from({ length: count }, (_, i) => ({
     across: i + 1,
     width: (cell.width + GAP) / (i + 1) - GAP,

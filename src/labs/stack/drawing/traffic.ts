@@ -8,13 +8,13 @@ import { distance, type Point } from '../../../scene/geometry.ts'
 import { byMessageImportance, visibleMessages } from '../../../scene/messages.ts'
 import type { RoundedPolyline } from '../../../scene/way.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
-import type { Picture } from '../picture/picture.ts'
-import { layerOf, MASTERS, machineOf } from '../picture/places.ts'
-import { ALLEY, cellOf, middleOf, type Plan, type Row } from './plan.ts'
+import type { StackViewModel } from '../picture/picture.ts'
+import { STACK_LAYER_MASTERS, stackLayerOfNode, stackMachineOfNode } from '../picture/places.ts'
+import { COLUMN_GUTTER, type StackLayerRow, type StackLayout, stackCellRect, stackRectCenterX } from './plan.ts'
 
 /** Scales capsules to the font size of the figure, so that they fit between two rows. */
-export const CAPSULE_ZOOM = 13 / 15
-const MOST_WORDED = 3
+export const STACK_CAPSULE_ZOOM = 13 / 15
+const MAX_LABELED_MESSAGES = 3
 /** The distance that a capsule may extend beyond the columns toward the masters. */
 const OVERHANG = 38
 
@@ -22,40 +22,54 @@ const OVERHANG = 38
  * Returns the path from a node to a horizontal message line. At a cell, the path is offset from the center by
  * `offsetX`, so that outgoing and incoming messages use separate lines.
  */
-function driveway({ config }: Picture, plan: Plan, node: Address, row: Row, street: number, aside: number): Point[] {
-  const machine = machineOf(node, config)
-  const seat = row.nodeBoxes.find((one) => one.node === node)
-  const box = machine ? cellOf(plan, row.layer, machine) : plan.masterPlacement === 'above' && seat
+function connectorPath(
+  { config }: StackViewModel,
+  layout: StackLayout,
+  node: Address,
+  row: StackLayerRow,
+  messageY: number,
+  offsetX: number,
+): Point[] {
+  const machine = stackMachineOfNode(node, config)
+  const nodeBox = row.nodeBoxes.find((one) => one.node === node)
+  const box = machine ? stackCellRect(layout, row.layer, machine) : layout.masterPlacement === 'above' && nodeBox
   if (box) {
-    const x = middleOf(box) + aside
+    const x = stackRectCenterX(box) + offsetX
     return [
-      { x, y: street < box.y ? box.y + 2 : box.y + box.height - 2 },
-      { x, y: street },
+      { x, y: messageY < box.y ? box.y + 2 : box.y + box.height - 2 },
+      { x, y: messageY },
     ]
   }
-  const isMaster = node === MASTERS[row.layer]
-  const edge = isMaster ? plan.left : plan.right
-  if (seat === undefined)
+  const isMaster = node === STACK_LAYER_MASTERS[row.layer]
+  const edge = isMaster ? layout.left : layout.right
+  if (nodeBox === undefined)
     return [
       { x: edge, y: row.street },
-      { x: edge, y: street },
+      { x: edge, y: messageY },
     ]
-  const [x, y] = [edge + (isMaster ? -ALLEY / 2 : 4), seat.y + seat.height / 2]
+  const [x, y] = [edge + (isMaster ? -COLUMN_GUTTER / 2 : 4), nodeBox.y + nodeBox.height / 2]
   return [
-    { x: isMaster ? seat.x + seat.width : seat.x, y },
+    { x: isMaster ? nodeBox.x + nodeBox.width : nodeBox.x, y },
     { x, y },
-    { x, y: street },
+    { x, y: messageY },
   ]
 }
 
 /** Returns the paths at both ends of a message. The message travels along the line below the upper of its two rows. */
-function drivewaysOf(picture: Picture, plan: Plan, { from, to, message }: MessageRecord): [Point[], Point[]] {
-  const [a, b] = [plan.rows[layerOf(from, message)], plan.rows[layerOf(to, message)]]
-  const street = Math.min(a.street, b.street)
-  return [driveway(picture, plan, from, a, street, -10), driveway(picture, plan, to, b, street, 10).reverse()]
+function connectorPathsOf(
+  model: StackViewModel,
+  layout: StackLayout,
+  { from, to, message }: MessageRecord,
+): [Point[], Point[]] {
+  const [a, b] = [layout.rows[stackLayerOfNode(from, message)], layout.rows[stackLayerOfNode(to, message)]]
+  const messageY = Math.min(a.street, b.street)
+  return [
+    connectorPath(model, layout, from, a, messageY, -10),
+    connectorPath(model, layout, to, b, messageY, 10).reverse(),
+  ]
 }
 
-interface Parked extends Point {
+interface CapsulePosition extends Point {
   readonly width: number
 }
 
@@ -63,16 +77,16 @@ interface Parked extends Point {
  * Finds the free position nearest to the middle of a message's path that keeps the arrowhead visible. Only the first
  * capsule may lie beyond the ends of its path.
  */
-function parkingFor(
+function findCapsulePosition(
   width: number,
   start: Point,
   end: Point,
-  { left, right }: Plan,
-  parked: readonly Parked[],
-): Parked | undefined {
+  { left, right }: StackLayout,
+  placed: readonly CapsulePosition[],
+): CapsulePosition | undefined {
   const middle = (start.x + end.x) / 2
-  const reach = parked.length === 0 ? right : Math.abs(end.x - middle)
-  const obstacles = [...parked, { ...end, width: 10 }].filter(({ y }) => y === start.y)
+  const reach = placed.length === 0 ? right : Math.abs(end.x - middle)
+  const obstacles = [...placed, { ...end, width: 10 }].filter(({ y }) => y === start.y)
   const [x] = Array.from(
     { length: (right - left + OVERHANG - width) / 4 },
     (_, i) => left - OVERHANG + width / 2 + 4 * i,
@@ -89,23 +103,29 @@ const lengthOf = (corners: readonly Point[]) =>
   corners.reduce((sum, at, i) => sum + distance(corners[i - 1] ?? at, at), 0)
 
 /** Lays out the messages in flight, with the most important message last. */
-export function trafficOf(picture: Picture, plan: Plan, hasBeats: boolean): DrawnMessage<RoundedPolyline>[] {
-  const { frame } = picture
-  const parked: Parked[] = []
+export function layOutStackMessages(
+  model: StackViewModel,
+  layout: StackLayout,
+  showsHeartbeats: boolean,
+): DrawnMessage<RoundedPolyline>[] {
+  const { frame } = model
+  const placed: CapsulePosition[] = []
   return visibleMessages(frame)
     .sort((a, b) => byMessageImportance(a.look, b.look))
     .flatMap(({ record, look }) => {
       const arrival = frame.recording.step(record.endStep)
       const isQuiet = look.tone === 'waiting' && (arrival === undefined || isRoutineStep(arrival))
-      if (isQuiet && !hasBeats) return []
+      if (isQuiet && !showsHeartbeats) return []
       const label = fitText(stackProtocol.label(record.message as PartEnvelope), 190, 15)
-      const width = (label.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding) * CAPSULE_ZOOM
-      const [out, into] = drivewaysOf(picture, plan, record)
+      const width = (label.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding) * STACK_CAPSULE_ZOOM
+      const [out, into] = connectorPathsOf(model, layout, record)
       const [start, end] = [out.at(-1), into[0]] as [Point, Point]
-      const hasWords = plan.masterPlacement === 'beside' && !isQuiet && parked.length < MOST_WORDED
-      const place = hasWords ? parkingFor(width + (look.tone === 'lost' ? 16 : 0), start, end, plan, parked) : undefined
-      if (place) parked.push(place)
-      const behind = [...out, place ?? { x: start.x + 0.7 * (end.x - start.x), y: start.y }]
+      const hasLabel = layout.masterPlacement === 'beside' && !isQuiet && placed.length < MAX_LABELED_MESSAGES
+      const position = hasLabel
+        ? findCapsulePosition(width + (look.tone === 'lost' ? 16 : 0), start, end, layout, placed)
+        : undefined
+      if (position) placed.push(position)
+      const behind = [...out, position ?? { x: start.x + 0.7 * (end.x - start.x), y: start.y }]
       const corners = [...behind, ...into].filter((at, i, all) => i === 0 || distance(all[i - 1] as Point, at) > 0.01)
       return corners.length < 2
         ? []
@@ -114,7 +134,7 @@ export function trafficOf(picture: Picture, plan: Plan, hasBeats: boolean): Draw
             id: record.id,
             label,
             width,
-            small: !place,
+            small: !position,
             curve: { corners },
             rest: lengthOf(behind) / lengthOf(corners),
           }

@@ -1,11 +1,11 @@
 import type { StackLayer } from '../../../protocols/stack/layers.ts'
-import type { Plan } from '../drawing/plan.ts'
+import type { StackLayout } from '../drawing/plan.ts'
 import styles from './figure.module.css'
 
 const OVERHANG = 8
 
 /** Highlights the row of the layer in which the current step happens. */
-export function ActiveLayer({ layer, plan }: { layer: StackLayer; plan: Plan }) {
+export function ActiveLayerBand({ layer, plan }: { layer: StackLayer; plan: StackLayout }) {
   const { head, y, height, street } = plan.rows[layer]
   // The message line is in the middle of the space below the cells.
   const bottom = 2 * street - (y + height)

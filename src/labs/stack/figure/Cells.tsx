@@ -1,36 +1,36 @@
 import { HADOOP_FRAMEWORK } from '../../../protocols/stack/names.ts'
 import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
-import { middleOf, type Rect } from '../drawing/plan.ts'
-import { type Extent, tilesIn } from '../drawing/tiles.ts'
-import { taskName } from '../picture/holdings.ts'
-import type { Machine, Picture } from '../picture/picture.ts'
-import { total } from '../picture/words.ts'
+import { type StackRect, stackRectCenterX } from '../drawing/plan.ts'
+import { layOutCellTiles, type StackCellCapacity } from '../drawing/tiles.ts'
+import { taskOfAttemptId } from '../picture/holdings.ts'
+import type { StackMachineView, StackViewModel } from '../picture/picture.ts'
+import { roundedSumBy } from '../picture/words.ts'
 import styles from './figure.module.css'
-import { Tile, type Tone } from './Tile.tsx'
+import { StackTile, type StackTileTone } from './Tile.tsx'
 
-export interface CellProps {
-  readonly picture: Picture
-  readonly machine: Machine
-  readonly cell: Rect
-  readonly extent: Extent
+export interface StackCellProps {
+  readonly picture: StackViewModel
+  readonly machine: StackMachineView
+  readonly cell: StackRect
+  readonly extent: StackCellCapacity
 }
 
-export const taskPlaces = ({ cell, extent, machine }: CellProps): Rect[] =>
-  tilesIn(cell, Math.max(extent.tasks, machine.tasks.length), 1.7)
-export const blockPlaces = ({ cell, extent, machine }: CellProps): Rect[] =>
-  tilesIn(cell, Math.max(extent.blocks, machine.blocks.length + machine.incomingBlocks.length), 1)
+export const taskTileRects = ({ cell, extent, machine }: StackCellProps): StackRect[] =>
+  layOutCellTiles(cell, Math.max(extent.tasks, machine.tasks.length), 1.7)
+export const blockTileRects = ({ cell, extent, machine }: StackCellProps): StackRect[] =>
+  layOutCellTiles(cell, Math.max(extent.blocks, machine.blocks.length + machine.incomingBlocks.length), 1)
 
-const isLit = ({ picture: { currentTask }, machine }: CellProps, task: string) =>
+const isCurrentTask = ({ picture: { currentTask }, machine }: StackCellProps, task: string) =>
   currentTask?.machine === machine.name && currentTask.task === task
 
-export function Tasks(props: CellProps) {
-  const places = taskPlaces(props)
+export function StackTasksCell(props: StackCellProps) {
+  const rects = taskTileRects(props)
   return props.machine.tasks.map(({ id, task, is }, i) => (
-    <Tile
+    <StackTile
       key={id}
-      box={places[i] as Rect}
+      box={rects[i] as StackRect}
       round={12}
-      tone={isLit(props, task) && (is === 'running' || is === 'done') ? 'new' : is}
+      tone={isCurrentTask(props, task) && (is === 'running' || is === 'done') ? 'new' : is}
       wordings={[task + { done: ' ✓', again: ' rerun', running: '', lost: '' }[is], task]}
     />
   ))
@@ -42,7 +42,7 @@ const BARS = [
 ] as const
 
 /** Draws a machine's CPU and memory as bars that fill from the bottom. A narrow cell shows only the CPU. */
-export function Rooms(props: CellProps) {
+export function StackResourcesCell(props: StackCellProps) {
   const {
     cell,
     machine: { isUp, mesosTasks, offered },
@@ -59,23 +59,29 @@ export function Rooms(props: CellProps) {
       y: bar.y + height * (1 - (below + amount) / all),
       height: (height * amount) / all,
     })
-    const used = (count: number) => total(mesosTasks.slice(0, count), (one) => one[kind])
+    const used = (count: number) => roundedSumBy(mesosTasks.slice(0, count), (one) => one[kind])
     const onOffer = Math.min(offered[kind], all - used(mesosTasks.length))
     return (
       <g key={kind}>
         <rect className={isUp ? styles.bar : styles.lostBar} {...bar} rx={3} />
         {isUp &&
           mesosTasks.map(({ framework, task, [kind]: amount }, k) => (
-            <Tile
+            <StackTile
               key={`${framework} ${task}`}
               box={part(used(k), amount)}
               round={3}
-              tone={framework !== HADOOP_FRAMEWORK ? 'other' : isLit(props, taskName(task)) ? 'lit' : 'running'}
-              wordings={[framework === HADOOP_FRAMEWORK ? taskName(task) : fitText(framework, width - 2, 13)]}
+              tone={
+                framework !== HADOOP_FRAMEWORK
+                  ? 'other'
+                  : isCurrentTask(props, taskOfAttemptId(task))
+                    ? 'lit'
+                    : 'running'
+              }
+              wordings={[framework === HADOOP_FRAMEWORK ? taskOfAttemptId(task) : fitText(framework, width - 2, 13)]}
             />
           ))}
         {isUp && onOffer > 0 && (
-          <Tile
+          <StackTile
             box={part(used(mesosTasks.length), onOffer)}
             round={3}
             tone="offered"
@@ -83,7 +89,7 @@ export function Rooms(props: CellProps) {
           />
         )}
         {(height < cell.height || (isUp && mesosTasks.length === 0 && onOffer === 0 && height > 18)) && (
-          <text x={middleOf(bar)} y={cell.y + cell.height - (height < cell.height ? 2 : 5)} textAnchor="middle">
+          <text x={stackRectCenterX(bar)} y={cell.y + cell.height - (height < cell.height ? 2 : 5)} textAnchor="middle">
             {unit}
           </text>
         )}
@@ -92,13 +98,13 @@ export function Rooms(props: CellProps) {
   })
 }
 
-export function Blocks(props: CellProps) {
+export function StackBlocksCell(props: StackCellProps) {
   const {
     machine: { name, isUp, blocks, incomingBlocks, before, inherited },
     picture: { currentTask },
   } = props
-  const places = blockPlaces(props)
-  const toneOf = (id: string): Tone => {
+  const rects = blockTileRects(props)
+  const toneOf = (id: string): StackTileTone => {
     if (!isUp) return 'lost'
     if (incomingBlocks.includes(id)) return 'due'
     if (!before.blocks.includes(id)) return 'new'
@@ -106,18 +112,22 @@ export function Blocks(props: CellProps) {
     return inherited.blocks.includes(id) ? 'again' : 'plain'
   }
   return [...blocks, ...incomingBlocks].map((id, i) => (
-    <Tile key={id} box={places[i] as Rect} tone={toneOf(id)} wordings={[id.replace('blk_', '')]} />
+    <StackTile key={id} box={rects[i] as StackRect} tone={toneOf(id)} wordings={[id.replace('blk_', '')]} />
   ))
 }
 
 /** Draws the word that the store is currently reading or writing, and lists the machine's other words above it. */
-export function Words({ cell, machine: { name, isUp, words, before, inherited }, picture: { request } }: CellProps) {
+export function StackWordCountsCell({
+  cell,
+  machine: { name, isUp, words, before, inherited },
+  picture: { request },
+}: StackCellProps) {
   const word = [...words.keys()].find((one) => !before.words.has(one)) ?? request?.word
   if (word === undefined) return null
   const count = words.get(word)
   const height = Math.min(cell.height, cell.height > 50 ? 30 : 20)
   const box = { ...cell, y: cell.y + cell.height - height, height }
-  const toneOf = (): Tone => {
+  const toneOf = (): StackTileTone => {
     if (!isUp) return 'lost'
     if (count === undefined) return 'due'
     if (!before.words.has(word)) return 'new'
@@ -125,13 +135,13 @@ export function Words({ cell, machine: { name, isUp, words, before, inherited },
     return inherited.words.includes(word) ? 'again' : 'held'
   }
   const others = [...words.keys()].filter((one) => one !== word)
-  const lists = [3, 2, 1, 0].map((most) =>
-    most === 0 ? '…' : others.slice(0, most).join(', ') + (others.length > most ? ' …' : ''),
+  const lists = [3, 2, 1, 0].map((maxCount) =>
+    maxCount === 0 ? '…' : others.slice(0, maxCount).join(', ') + (others.length > maxCount ? ' …' : ''),
   )
   return (
     <>
       {(count !== undefined || request?.replicas.includes(name)) && (
-        <Tile
+        <StackTile
           box={box}
           round={5}
           tone={toneOf()}
@@ -147,7 +157,7 @@ export function Words({ cell, machine: { name, isUp, words, before, inherited },
         />
       )}
       {cell.height >= 33 && (
-        <text x={middleOf(cell)} y={box.y - (cell.height > 50 ? 9 : 4)} textAnchor="middle">
+        <text x={stackRectCenterX(cell)} y={box.y - (cell.height > 50 ? 9 : 4)} textAnchor="middle">
           {lists.find((one) => estimateTextWidth(one, 13) <= cell.width)}
         </text>
       )}

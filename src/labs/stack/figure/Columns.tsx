@@ -1,40 +1,53 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
-import { cellOf, middleOf, type Plan, type Rect } from '../drawing/plan.ts'
-import type { Extent } from '../drawing/tiles.ts'
-import type { Picture } from '../picture/picture.ts'
-import { nodeOf } from '../picture/places.ts'
-import { ActiveLayer } from './ActiveLayer.tsx'
-import { Blocks, blockPlaces, Rooms, Tasks, taskPlaces, Words } from './Cells.tsx'
+import { type StackLayout, type StackRect, stackCellRect, stackRectCenterX } from '../drawing/plan.ts'
+import type { StackCellCapacity } from '../drawing/tiles.ts'
+import type { StackViewModel } from '../picture/picture.ts'
+import { stackNodeOnMachine } from '../picture/places.ts'
+import { ActiveLayerBand } from './ActiveLayer.tsx'
+import {
+  blockTileRects,
+  StackBlocksCell,
+  StackResourcesCell,
+  StackTasksCell,
+  StackWordCountsCell,
+  taskTileRects,
+} from './Cells.tsx'
 import styles from './figure.module.css'
-import { RingNode, Successors } from './Ring.tsx'
+import { StackChordCell, StackSuccessorArrows } from './Ring.tsx'
 
-const CELLS = { mapreduce: Tasks, mesos: Rooms, hdfs: Blocks, chord: RingNode, quorum: Words } as const
+const CELLS = {
+  mapreduce: StackTasksCell,
+  mesos: StackResourcesCell,
+  hdfs: StackBlocksCell,
+  chord: StackChordCell,
+  quorum: StackWordCountsCell,
+} as const
 
 interface Props {
-  readonly picture: Picture
-  readonly plan: Plan
-  readonly extent: Extent
+  readonly picture: StackViewModel
+  readonly plan: StackLayout
+  readonly extent: StackCellCapacity
   readonly chosen?: Address | undefined
 }
 
 /** Draws each machine as a column, with one cell for each layer. */
-export function Columns({ picture, plan, extent, chosen }: Props) {
+export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
   const { machines, active } = picture
   return (
     <>
       {machines.map(({ name, isUp }) => {
-        const box = plan.columns.get(name) as Rect
+        const box = plan.columns.get(name) as StackRect
         return (
           <g
             key={name}
             className={styles.machine}
-            data-node={nodeOf('mapreduce', name)}
+            data-node={stackNodeOnMachine('mapreduce', name)}
             data-machine={name}
             data-is={!isUp ? 'dead' : name === active.machine ? 'active' : 'up'}
           >
             <rect {...box} rx={9} />
-            <text x={middleOf(box)} y={plan.rows.mapreduce.head / 2 + 5}>
+            <text x={stackRectCenterX(box)} y={plan.rows.mapreduce.head / 2 + 5}>
               {name}
             </text>
           </g>
@@ -51,11 +64,15 @@ export function Columns({ picture, plan, extent, chosen }: Props) {
             height={22}
           />
         ))}
-      {active.layer && <ActiveLayer layer={active.layer} plan={plan} />}
-      <Reading picture={picture} plan={plan} extent={extent} />
+      {active.layer && <ActiveLayerBand layer={active.layer} plan={plan} />}
+      <BlockReadArrow picture={picture} plan={plan} extent={extent} />
       {machines.flatMap((machine) =>
         STACK_LAYERS.map((layer) => {
-          const [Cell, cell, node] = [CELLS[layer], cellOf(plan, layer, machine.name), nodeOf(layer, machine.name)]
+          const [Cell, cell, node] = [
+            CELLS[layer],
+            stackCellRect(plan, layer, machine.name),
+            stackNodeOnMachine(layer, machine.name),
+          ]
           return (
             <g
               key={`${layer} ${machine.name}`}
@@ -77,22 +94,22 @@ export function Columns({ picture, plan, extent, chosen }: Props) {
           )
         }),
       )}
-      <Successors picture={picture} plan={plan} />
+      <StackSuccessorArrows picture={picture} plan={plan} />
     </>
   )
 }
 
 /** Draws an arrow from a block, through the machine's Mesos resources, to the map task that reads the block. */
-function Reading({ picture, plan, extent }: Props) {
+function BlockReadArrow({ picture, plan, extent }: Props) {
   const { currentTask, machines } = picture
   const machine = machines.find(({ name }) => name === currentTask?.machine)
   if (!machine?.isUp || currentTask?.block === undefined || plan.masterPlacement !== 'beside') return null
-  const inRow = (layer: StackLayer) => ({ picture, machine, extent, cell: cellOf(plan, layer, machine.name) })
-  const block = blockPlaces(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]
-  const task = taskPlaces(inRow('mapreduce'))[machine.tasks.findLastIndex((one) => one.task === currentTask.task)]
+  const inRow = (layer: StackLayer) => ({ picture, machine, extent, cell: stackCellRect(plan, layer, machine.name) })
+  const block = blockTileRects(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]
+  const task = taskTileRects(inRow('mapreduce'))[machine.tasks.findLastIndex((one) => one.task === currentTask.task)]
   if (block === undefined || task === undefined) return null
   const { cell } = inRow('mesos')
-  const [from, through, to] = [block, cell, task].map(middleOf)
+  const [from, through, to] = [block, cell, task].map(stackRectCenterX)
   const [low, high] = [plan.rows.mesos.street, plan.rows.mapreduce.street + 4]
   return (
     <path

@@ -2,15 +2,15 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { stackRingId } from '../../../protocols/stack/parts.ts'
 import { fitText } from '../../../scene/fitText.ts'
-import { ALLEY, middleOf, type Plan } from '../drawing/plan.ts'
-import { costsOf } from '../picture/costs.ts'
-import type { Picture } from '../picture/picture.ts'
-import { MASTERS } from '../picture/places.ts'
-import type { Request } from '../picture/subjects.ts'
-import { answerWords, callWords } from '../picture/words.ts'
+import { COLUMN_GUTTER, type StackLayout, stackRectCenterX } from '../drawing/plan.ts'
+import { layerCrashEffects } from '../picture/costs.ts'
+import type { StackViewModel } from '../picture/picture.ts'
+import { STACK_LAYER_MASTERS } from '../picture/places.ts'
+import type { StackStoreRequest } from '../picture/subjects.ts'
+import { formatStoreCall, formatStoreResult } from '../picture/words.ts'
 import styles from './figure.module.css'
 
-const DOES: Readonly<Record<StackLayer, string>> = {
+const LAYER_PURPOSES: Readonly<Record<StackLayer, string>> = {
   mapreduce: 'runs the job',
   mesos: 'offers resources',
   hdfs: 'stores the files',
@@ -22,27 +22,35 @@ const DOES: Readonly<Record<StackLayer, string>> = {
  * Draws the items beside the machines: masters, clients, each layer's crash detection status, and the store's current
  * request.
  */
-export function Margins({ picture, plan, chosen }: { picture: Picture; plan: Plan; chosen: Address | undefined }) {
+export function StackMargins({
+  picture,
+  plan,
+  chosen,
+}: {
+  picture: StackViewModel
+  plan: StackLayout
+  chosen: Address | undefined
+}) {
   const { frame, active, request } = picture
-  const costs = costsOf(picture)
+  const effects = layerCrashEffects(picture)
   const isBeside = plan.masterPlacement === 'beside'
   return (
     <>
       {STACK_LAYERS.map((layer, i) => {
         const { head, height, nodeBoxes } = plan.rows[layer]
-        const { isUndetected, detectionStep, when } = costs[i] ?? {}
+        const { isUndetected, detectionStep, when } = effects[i] ?? {}
         return (
           <g key={layer} data-row={layer} data-unnoticed={isUndetected || undefined}>
-            {isBeside && i > 0 && <path className={styles.rule} d={`M0 ${head}H${plan.left - ALLEY}`} />}
+            {isBeside && i > 0 && <path className={styles.rule} d={`M0 ${head}H${plan.left - COLUMN_GUTTER}`} />}
             {isBeside && height > 36 && (
               <text
                 y={head + Math.min(40, height - 3)}
                 className={isUndetected ? styles.failed : detectionStep && styles.mended}
               >
-                {isUndetected ? 'crash undetected' : detectionStep ? `detected in ${when}` : DOES[layer]}
+                {isUndetected ? 'crash undetected' : detectionStep ? `detected in ${when}` : LAYER_PURPOSES[layer]}
               </text>
             )}
-            {isBeside && height > 46 && !MASTERS[layer] && (
+            {isBeside && height > 46 && !STACK_LAYER_MASTERS[layer] && (
               <text className={styles.quiet} y={head + 57}>
                 no master
               </text>
@@ -57,7 +65,7 @@ export function Margins({ picture, plan, chosen }: { picture: Picture; plan: Pla
                 }
               >
                 <rect {...box} rx={6} />
-                <text x={middleOf(box)} y={box.y + box.height / 2 + 4.5}>
+                <text x={stackRectCenterX(box)} y={box.y + box.height / 2 + 4.5}>
                   {fitText(String(node), box.width - 6, 13)}
                 </text>
               </g>
@@ -65,12 +73,12 @@ export function Margins({ picture, plan, chosen }: { picture: Picture; plan: Pla
           </g>
         )
       })}
-      {request && plan.masterPlacement !== 'none' && <Asked request={request} plan={plan} />}
+      {request && plan.masterPlacement !== 'none' && <RequestSummary request={request} plan={plan} />}
     </>
   )
 }
 
-function Asked({
+function RequestSummary({
   request,
   plan: {
     masterPlacement,
@@ -79,13 +87,13 @@ function Asked({
     rows: { chord, quorum },
   },
 }: {
-  request: Request
-  plan: Plan
+  request: StackStoreRequest
+  plan: StackLayout
 }) {
   const word = fitText(request.word, 46, 13)
   const [call, answer, hash] = [
-    callWords({ ...request, word }),
-    answerWords(request),
+    formatStoreCall({ ...request, word }),
+    formatStoreResult(request),
     `hash: ${stackRingId(request.word)}`,
   ]
   if (masterPlacement === 'above')
@@ -99,7 +107,7 @@ function Asked({
         </text>
       </g>
     )
-  const x = (right + ALLEY + width) / 2
+  const x = (right + COLUMN_GUTTER + width) / 2
   const bottom = quorum.y + quorum.height - 5
   const isCount = request.verb === 'get' && request.answer !== undefined && answer.length < 6
   return (

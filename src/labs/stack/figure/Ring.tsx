@@ -1,26 +1,26 @@
 import { stackRingId } from '../../../protocols/stack/parts.ts'
 import { travelPathToSvg } from '../../../scene/way.ts'
-import { cellOf, middleOf, type Plan, type Rect } from '../drawing/plan.ts'
-import type { Picture } from '../picture/picture.ts'
-import type { CellProps } from './Cells.tsx'
+import { type StackLayout, type StackRect, stackCellRect, stackRectCenterX } from '../drawing/plan.ts'
+import type { StackViewModel } from '../picture/picture.ts'
+import type { StackCellProps } from './Cells.tsx'
 import styles from './figure.module.css'
 
 /** A node sits at the bottom of its cell, so that other nodes' pointers can pass above it. */
-function placeIn(cell: Rect) {
+function ellipseIn(cell: StackRect) {
   const ry = Math.max(8, Math.min(18, cell.height / 2 - 5, cell.width / 2 - 5))
-  return { cx: middleOf(cell), cy: cell.y + cell.height - ry, rx: Math.max(14, ry), ry }
+  return { cx: stackRectCenterX(cell), cy: cell.y + cell.height - ry, rx: Math.max(14, ry), ry }
 }
 
-export function RingNode({ cell, machine: { name, isUp, ring, before }, picture: { request } }: CellProps) {
-  const place = placeIn(cell)
+export function StackChordCell({ cell, machine: { name, isUp, ring, before }, picture: { request } }: StackCellProps) {
+  const ellipse = ellipseIn(cell)
   const isChanged = ring.predecessor !== before.ring.predecessor || ring.successor !== before.ring.successor
   return (
     <g
       className={styles.tile}
       data-is={!isUp ? 'lost' : isChanged ? 'new' : request?.replicas[0] === name ? 'held' : 'node'}
     >
-      <ellipse {...place} />
-      <text x={place.cx} y={place.cy + 4.7}>
+      <ellipse {...ellipse} />
+      <text x={ellipse.cx} y={ellipse.cy + 4.7}>
         {stackRingId(name)}
       </text>
     </g>
@@ -28,15 +28,15 @@ export function RingNode({ cell, machine: { name, isUp, ring, before }, picture:
 }
 
 /** Draws each live node's successor pointer. The last pointer passes above all other nodes to close the ring. */
-export function Successors({ picture: { machines }, plan }: { picture: Picture; plan: Plan }) {
+export function StackSuccessorArrows({ picture: { machines }, plan }: { picture: StackViewModel; plan: StackLayout }) {
   const top = plan.rows.chord.y
   return machines.map(({ name, isUp, ring, before }, i) => {
     const k = machines.findIndex((one) => stackRingId(one.name) === ring.successor)
     const next = machines[k]
     if (!isUp || next === undefined) return null
-    const [a, b] = [placeIn(cellOf(plan, 'chord', name)), placeIn(cellOf(plan, 'chord', next.name))]
+    const [a, b] = [ellipseIn(stackCellRect(plan, 'chord', name)), ellipseIn(stackCellRect(plan, 'chord', next.name))]
     const [start, end] = [a.cx + a.rx, b.cx - b.rx - 1]
-    const out = Math.max(2, Math.min(26, cellOf(plan, 'chord', name).width / 2 - a.rx))
+    const out = Math.max(2, Math.min(26, stackCellRect(plan, 'chord', name).width / 2 - a.rx))
     const over = k > i ? a.cy - a.ry - 4 : top
     const detour =
       k === i + 1

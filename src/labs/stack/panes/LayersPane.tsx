@@ -2,48 +2,48 @@ import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/useStepNumber.ts'
-import { type Cost, costsOf, secondsSince } from '../picture/costs.ts'
-import { taken } from '../picture/outages.ts'
-import type { Picture } from '../picture/picture.ts'
-import { TITLES } from '../picture/places.ts'
-import { standings } from '../picture/words.ts'
-import { usePicture } from '../usePicture.ts'
+import { formatSecondsSince, type LayerCrashEffect, layerCrashEffects } from '../picture/costs.ts'
+import { stepIfReached } from '../picture/outages.ts'
+import type { StackViewModel } from '../picture/picture.ts'
+import { STACK_LAYER_TITLES } from '../picture/places.ts'
+import { describeLayerStatuses } from '../picture/words.ts'
+import { useStackViewModel } from '../usePicture.ts'
 import styles from './panes.module.css'
-import { StatePane } from './StatePane.tsx'
+import { StackStatePane } from './StatePane.tsx'
 
 /**
  * Shows the status of each layer. After a crash, shows when each layer detected it, why that took so long, and what the
  * layer lost.
  */
-export function LayersPane() {
-  const picture = usePicture()
+export function StackLayersPane() {
+  const model = useStackViewModel()
   const showsNode = useView(({ selected, presenting }) => selected !== undefined && !presenting)
-  if (picture === undefined) return null
-  const { failure, frame, config, active } = picture
-  const costs = costsOf(picture)
-  const back = taken(failure?.recoveryStep, frame.cursor)
-  const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...costs.map(({ undetected_s }) => undetected_s))
+  if (model === undefined) return null
+  const { failure, frame, config, active } = model
+  const effects = layerCrashEffects(model)
+  const back = stepIfReached(failure?.recoveryStep, frame.cursor)
+  const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...effects.map(({ undetected_s }) => undetected_s))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: where it is higher than the rail, the keyboard must scroll it
     <section className={styles.layers} aria-label="Status of each layer" tabIndex={0}>
       {showsNode && (
         <div className={styles.selectedNode}>
-          <StatePane />
+          <StackStatePane />
         </div>
       )}
       <table>
         <caption>
           {failure
-            ? `${failure.machine} ${back ? `recovered after ${secondsSince(failure.crashStep, back.time_us)}` : `crashed ${secondsSince(failure.crashStep, frame.now_us)} ago`}. Time to detect the crash:`
+            ? `${failure.machine} ${back ? `recovered after ${formatSecondsSince(failure.crashStep, back.time_us)}` : `crashed ${formatSecondsSince(failure.crashStep, frame.now_us)} ago`}. Time to detect the crash:`
             : 'Status of each layer'}
         </caption>
         <tbody>
           {failure ? (
-            costs.map((cost) => (
-              <CostRow key={cost.layer} cost={cost} span_s={span_s} isActive={cost.layer === active.layer} />
+            effects.map((cost) => (
+              <CrashEffectRow key={cost.layer} cost={cost} span_s={span_s} isActive={cost.layer === active.layer} />
             ))
           ) : (
-            <Standings picture={picture} />
+            <LayerStatusRows picture={model} />
           )}
         </tbody>
       </table>
@@ -51,11 +51,11 @@ export function LayersPane() {
   )
 }
 
-function Standings({ picture }: { picture: Picture }) {
-  const lines = standings(picture)
+function LayerStatusRows({ picture }: { picture: StackViewModel }) {
+  const lines = describeLayerStatuses(picture)
   return STACK_LAYERS.map((layer) => (
     <tr key={layer} className={styles.status} aria-current={layer === picture.active.layer}>
-      <th scope="row">{TITLES[layer]}</th>
+      <th scope="row">{STACK_LAYER_TITLES[layer]}</th>
       <td>
         <strong>{lines[layer][0]}</strong>
         <p>{lines[layer][1]}</p>
@@ -64,12 +64,12 @@ function Standings({ picture }: { picture: Picture }) {
   ))
 }
 
-function CostRow({
+function CrashEffectRow({
   cost: { layer, detectionStep, when, why, undetected_s, isUndetected, lost, repair, recoveryTime },
   span_s,
   isActive,
 }: {
-  cost: Cost
+  cost: LayerCrashEffect
   span_s: number
   isActive: boolean
 }) {
@@ -77,7 +77,7 @@ function CostRow({
   return (
     <tr data-cost={layer} aria-current={isActive}>
       <th scope="row">
-        {TITLES[layer]}
+        {STACK_LAYER_TITLES[layer]}
         {detectionStep ? (
           <button
             type="button"

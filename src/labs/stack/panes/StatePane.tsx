@@ -3,11 +3,17 @@ import { layerConsidersAlive, STACK_LAYERS, type StackLayer } from '../../../pro
 import { ValueDiff } from '../../../ui/Diff.tsx'
 import { InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
-import { nodeActions } from '../menus.ts'
-import { layerOf, MASTERS, machineOf, nodeOf, TITLES } from '../picture/places.ts'
-import { cellWords, standings } from '../picture/words.ts'
+import { stackNodeActions } from '../menus.ts'
+import {
+  STACK_LAYER_MASTERS,
+  STACK_LAYER_TITLES,
+  stackLayerOfNode,
+  stackMachineOfNode,
+  stackNodeOnMachine,
+} from '../picture/places.ts'
+import { describeLayerStatuses, describeStackCell } from '../picture/words.ts'
 import { StackActions } from '../StackActions.tsx'
-import { usePicture } from '../usePicture.ts'
+import { useStackViewModel } from '../usePicture.ts'
 
 /**
  * For each layer: the field's title, and the state fields that "Why?" traces for a node on a machine and for a master.
@@ -21,25 +27,25 @@ const FIELDS: Readonly<Record<StackLayer, readonly [title: string, own: string, 
 }
 
 /** Summarizes the selected node's data. The layer's own lab shows the full state. */
-export function StatePane() {
-  const picture = usePicture()
+export function StackStatePane() {
+  const model = useStackViewModel()
   const node = useSelectedNode() ?? MAPREDUCE_CLIENT
-  if (picture === undefined) return null
-  const { frame, config, machines } = picture
-  const machine = machines.find(({ name }) => name === machineOf(node, config))
-  const layer = layerOf(node)
+  if (model === undefined) return null
+  const { frame, config, machines } = model
+  const machine = machines.find(({ name }) => name === stackMachineOfNode(node, config))
+  const layer = stackLayerOfNode(node)
   return (
     <NodeInspector
       address={node}
       tone={machine?.isUp === false ? 'down' : 'plain'}
-      statusText={TITLES[layer]}
-      actions={nodeActions(node, picture).slice(0, 1)}
-      smallScreenActions={<StackActions picture={picture} />}
-      below={!machine && <p>{standings({ ...picture, currentTask: undefined })[layer].join(', ')}.</p>}
+      statusText={STACK_LAYER_TITLES[layer]}
+      actions={stackNodeActions(node, model).slice(0, 1)}
+      smallScreenActions={<StackActions picture={model} />}
+      below={!machine && <p>{describeLayerStatuses({ ...model, currentTask: undefined })[layer].join(', ')}.</p>}
     >
       {machine &&
-        STACK_LAYERS.filter((one) => nodeOf(one, machine.name) === node).map((one) => {
-          const [before, after] = [cellWords(one, machine.before), cellWords(one, machine)]
+        STACK_LAYERS.filter((one) => stackNodeOnMachine(one, machine.name) === node).map((one) => {
+          const [before, after] = [describeStackCell(one, machine.before), describeStackCell(one, machine)]
           return (
             <InspectorField key={one} title={FIELDS[one][0]} name={FIELDS[one][1]} wraps>
               {before === after || before.length + after.length > 26 ? (
@@ -50,7 +56,7 @@ export function StatePane() {
             </InspectorField>
           )
         })}
-      {node === MASTERS[layer] && (
+      {node === STACK_LAYER_MASTERS[layer] && (
         <InspectorField title="Believed alive" name={FIELDS[layer][2] ?? ''} wraps>
           {machines
             .filter(({ name }) => layerConsidersAlive(frame, layer, name))

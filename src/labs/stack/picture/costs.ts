@@ -10,14 +10,14 @@ import {
 } from '../../../protocols/stack/layers.ts'
 import { stackRingId } from '../../../protocols/stack/parts.ts'
 import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
-import { taken } from './outages.ts'
-import { type Picture, pictureOf } from './picture.ts'
-import { counted, total } from './words.ts'
+import { stepIfReached } from './outages.ts'
+import { buildStackViewModel, type StackViewModel } from './picture.ts'
+import { formatStackCount, roundedSumBy } from './words.ts'
 
-type Failure = NonNullable<Picture['failure']>
+type Failure = NonNullable<StackViewModel['failure']>
 
 /** The effect of a crash on one layer up to the current step. It reveals nothing about later steps. */
-export interface Cost {
+export interface LayerCrashEffect {
   readonly layer: StackLayer
   readonly detectionStep: Step<unknown> | undefined
   /** The time for which the layer has considered the crashed machine alive, in seconds. */
@@ -32,49 +32,56 @@ export interface Cost {
 }
 
 const secondsBetween = (died: Step<unknown>, time_us: number) => (time_us - died.time_us) / 1e6
-export const secondsSince = (died: Step<unknown>, time_us: number): string =>
+export const formatSecondsSince = (died: Step<unknown>, time_us: number): string =>
   `${secondsBetween(died, time_us).toFixed(1)} s`
 
-export function costsOf(picture: Picture): Cost[] {
-  const { frame, failure } = picture
+export function layerCrashEffects(model: StackViewModel): LayerCrashEffect[] {
+  const { frame, failure } = model
   if (failure === undefined) return []
   const { crashStep, machine } = failure
-  const back = taken(failure.recoveryStep, frame.cursor)
-  const [why, lost, mended] = [reasons(picture, failure), losses(picture, failure), repairs(picture, failure)]
+  const back = stepIfReached(failure.recoveryStep, frame.cursor)
+  const [why, lost, repair] = [detectionReasons(model, failure), losses(model, failure), repairs(model, failure)]
   return STACK_LAYERS.map((layer) => {
-    const step = taken(failure.detectionSteps.get(layer), frame.cursor)
+    const step = stepIfReached(failure.detectionSteps.get(layer), frame.cursor)
     const noticed = step === crashStep ? undefined : step
     const end = step ?? back
-    const whole = lost[layer] ? wholeAt(frame, layer, crashStep.index + 1) : undefined
-    const unconcerned = step
+    const recoveryStep = lost[layer] ? findRecoveryStep(frame, layer, crashStep.index + 1) : undefined
+    const undetectedReason = step
       ? `Was not using ${machine}`
-      : `${machine} recovered ${layer === 'mapreduce' && mended[layer] ? 'quickly, but lost its tasks' : 'before the crash was detected'}`
+      : `${machine} recovered ${layer === 'mapreduce' && repair[layer] ? 'quickly, but lost its tasks' : 'before the crash was detected'}`
     return {
       layer,
       detectionStep: noticed,
       undetected_s: secondsBetween(crashStep, end?.time_us ?? frame.now_us),
       isUndetected: end === undefined,
-      when: noticed ? secondsSince(crashStep, noticed.time_us) : end ? 'never' : 'not yet',
-      why: end && !noticed ? unconcerned : why[layer],
+      when: noticed ? formatSecondsSince(crashStep, noticed.time_us) : end ? 'never' : 'not yet',
+      why: end && !noticed ? undetectedReason : why[layer],
       lost: lost[layer] || undefined,
       repair:
-        mended[layer] ||
-        (back && whole && layerConsidersAlive(frame, layer, machine) ? 'machine recovered' : undefined),
-      recoveryTime: whole && secondsSince(crashStep, whole.time_us),
+        repair[layer] ||
+        (back && recoveryStep && layerConsidersAlive(frame, layer, machine) ? 'machine recovered' : undefined),
+      recoveryTime: recoveryStep && formatSecondsSince(crashStep, recoveryStep.time_us),
     }
   })
 }
 
 /** Returns the first step from `start` at which the layer's property becomes true again. */
-function wholeAt({ recording, cursor }: Frame<unknown>, layer: StackLayer, start: number): Step<unknown> | undefined {
-  const place = stackProperties.properties.findIndex(({ name }) => name === LAYER_HEALTH_PROPERTIES[layer])
-  const holds = (index: number) => recording.step(index)?.verdicts[place]?.holds
+function findRecoveryStep(
+  { recording, cursor }: Frame<unknown>,
+  layer: StackLayer,
+  start: number,
+): Step<unknown> | undefined {
+  const propertyIndex = stackProperties.properties.findIndex(({ name }) => name === LAYER_HEALTH_PROPERTIES[layer])
+  const holds = (index: number) => recording.step(index)?.verdicts[propertyIndex]?.holds
   for (let index = start; index <= cursor; index++) if (holds(index) && !holds(index - 1)) return recording.step(index)
   return undefined
 }
 
-function reasons({ frame, config: { parts } }: Picture, { detectionSteps }: Failure): Record<StackLayer, string> {
-  const step = taken(detectionSteps.get('mapreduce'), frame.cursor)
+function detectionReasons(
+  { frame, config: { parts } }: StackViewModel,
+  { detectionSteps }: Failure,
+): Record<StackLayer, string> {
+  const step = stepIfReached(detectionSteps.get('mapreduce'), frame.cursor)
   const pings = `${parts.mapreduce.timeout_s} s`
   const waiting = isJobRunning(mapReduceClusterIn(frame))
     ? `Needs a Mesos report or ${pings} timeout`
@@ -93,9 +100,12 @@ function reasons({ frame, config: { parts } }: Picture, { detectionSteps }: Fail
   }
 }
 
-function losses({ config: { machines } }: Picture, { lost, world }: Failure): Record<StackLayer, string | false> {
+function losses(
+  { config: { machines } }: StackViewModel,
+  { lost, world }: Failure,
+): Record<StackLayer, string | false> {
   const job = mapReduceClusterIn(world)
-  const copies = total(
+  const copies = roundedSumBy(
     job.workers.filter(({ name, isUp }) => isUp || name === lost.name),
     ({ state }) => Object.keys(state.blocks).length,
   )
@@ -105,34 +115,34 @@ function losses({ config: { machines } }: Picture, { lost, world }: Failure): Re
     mesos: `${machines.cpus} of ${machines.count * machines.cpus} CPUs`,
     hdfs: lost.blocks.length > 0 && `${lost.blocks.length} of ${copies} replicas`,
     chord: `node ${stackRingId(lost.name)}`,
-    quorum: lost.words.size > 0 && `a replica of ${counted(lost.words.size, 'key')}`,
+    quorum: lost.words.size > 0 && `a replica of ${formatStackCount(lost.words.size, 'key')}`,
   }
 }
 
-function repairs({ frame, config }: Picture, failure: Failure): Record<StackLayer, string | false> {
+function repairs({ frame, config }: StackViewModel, failure: Failure): Record<StackLayer, string | false> {
   const { machine, crashStep, detectionSteps, recoveryStep, world } = failure
-  const tasksAt = (moment: Frame<unknown>) => {
-    const { job } = mapReduceClusterIn(moment).master
+  const tasksAt = (at: Frame<unknown>) => {
+    const { job } = mapReduceClusterIn(at).master
     return [...(job?.maps ?? []), ...(job?.reduces ?? [])]
   }
   const then = tasksAt(world)
-  const again = tasksAt(frame).filter(({ attempts }, i) =>
+  const restarted = tasksAt(frame).filter(({ attempts }, i) =>
     attempts.slice((then[i]?.attempts.length || 1) - 1, -1).some(({ worker }) => worker === machine),
   )
-  const goesWithout = (layer: StackLayer) =>
-    !taken(recoveryStep, frame.cursor) && taken(detectionSteps.get(layer), frame.cursor) !== undefined
-  const copied = (layer: StackLayer, what: 'blocks' | 'words') => {
+  const hasRemovedMachine = (layer: StackLayer) =>
+    !stepIfReached(recoveryStep, frame.cursor) && stepIfReached(detectionSteps.get(layer), frame.cursor) !== undefined
+  const copied = (layer: StackLayer, kind: 'blocks' | 'words') => {
     // Replicas that are copied after the layer has recovered belong to a different crash.
-    const end = wholeAt(frame, layer, crashStep.index + 1)
-    const { machines } = pictureOf(end ? new Frame(frame.recording, end.index) : frame, config, failure)
-    const count = total(machines, ({ inherited }) => inherited[what].length)
+    const end = findRecoveryStep(frame, layer, crashStep.index + 1)
+    const { machines } = buildStackViewModel(end ? new Frame(frame.recording, end.index) : frame, config, failure)
+    const count = roundedSumBy(machines, ({ inherited }) => inherited[kind].length)
     return count > 0 && `${count} re-replicated`
   }
   return {
-    mapreduce: again.length > 0 && `restarted ${formatShortList(again.map(({ id }) => id))}`,
-    mesos: goesWithout('mesos') && 'agent removed',
+    mapreduce: restarted.length > 0 && `restarted ${formatShortList(restarted.map(({ id }) => id))}`,
+    mesos: hasRemovedMachine('mesos') && 'agent removed',
     hdfs: copied('hdfs', 'blocks'),
-    chord: goesWithout('chord') && 'ring repaired',
+    chord: hasRemovedMachine('chord') && 'ring repaired',
     quorum: copied('quorum', 'words'),
   }
 }

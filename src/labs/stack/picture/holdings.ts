@@ -8,7 +8,7 @@ import { isStackMachineUp, storeReplicaOn } from '../../../protocols/stack/layer
 import { MAPREDUCE_PART, MESOS_PART } from '../../../protocols/stack/names.ts'
 import { stackRingId } from '../../../protocols/stack/parts.ts'
 
-export interface HeldTask {
+export interface StackTaskAttempt {
   /** The attempt's id. For example, `m0.1` is an attempt at the task `m0`. */
   readonly id: string
   readonly task: string
@@ -16,10 +16,10 @@ export interface HeldTask {
 }
 
 /** The data that all layers have on a machine. For a crashed machine, the data that they had. */
-export interface Holdings {
+export interface StackMachineContents {
   readonly name: string
   readonly isUp: boolean
-  readonly tasks: readonly HeldTask[]
+  readonly tasks: readonly StackTaskAttempt[]
   readonly mesosTasks: readonly AgentTask[]
   readonly offered: Resources
   readonly blocks: readonly string[]
@@ -30,22 +30,22 @@ export interface Holdings {
 }
 
 /** Returns the task that an attempt or a Mesos task belongs to. */
-export const taskName = (id: string): string => id.replace(/\.\d+$/, '')
+export const taskOfAttemptId = (id: string): string => id.replace(/\.\d+$/, '')
 
-export function holdingsOf(world: World<unknown>, name: string): Holdings {
+export function stackMachineContentsOf(world: World<unknown>, name: string): StackMachineContents {
   const { maps, reduces, blocks } = world.state(MAPREDUCE_PART.toGlobal(name)) as MapReduceWorkerState
   const { lacking = [] } = world.state(NAMENODE) as NamenodeState
-  const lives = isStackMachineUp(world, name)
+  const isAlive = isStackMachineUp(world, name)
   return {
     name,
-    isUp: lives,
+    isUp: isAlive,
     tasks: Object.values({ ...maps, ...reduces }).map(({ id, attempt, phase }) => {
       // A map task's output is only on its own machine, but a reducer's output is in HDFS.
-      const isDone = phase === 'done' && (lives || id in reduces)
-      const isLost = !lives || phase === 'failed' || phase === 'killed'
+      const isDone = phase === 'done' && (isAlive || id in reduces)
+      const isLost = !isAlive || phase === 'failed' || phase === 'killed'
       return {
         id,
-        task: taskName(id),
+        task: taskOfAttemptId(id),
         is: isDone ? 'done' : isLost ? 'lost' : attempt > 0 ? 'again' : 'running',
       }
     }),

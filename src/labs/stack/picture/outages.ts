@@ -2,10 +2,10 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { layerConsidersAlive, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { isStackMachineName, MAPREDUCE_PART } from '../../../protocols/stack/names.ts'
-import { layerOf, MASTERS } from './places.ts'
+import { STACK_LAYER_MASTERS, stackLayerOfNode } from './places.ts'
 
 /** A period during which a machine is down. */
-export interface Outage {
+export interface MachineOutage {
   readonly machine: string
   readonly crashStep: Step<unknown>
   recoveryStep: Step<unknown> | undefined
@@ -16,10 +16,10 @@ export interface Outage {
   readonly detectionSteps: Map<StackLayer, Step<unknown>>
 }
 
-const known = new WeakMap<Recording<unknown>, { read: number; readonly outages: Outage[] }>()
+const known = new WeakMap<Recording<unknown>, { read: number; readonly outages: MachineOutage[] }>()
 
 /** Returns the outages of a recording, in order. Each step is scanned only once, even as the recording grows. */
-export function outagesOf(recording: Recording<unknown>): readonly Outage[] {
+export function machineOutagesOf(recording: Recording<unknown>): readonly MachineOutage[] {
   const found = known.get(recording) ?? { read: 0, outages: [] }
   known.set(recording, found)
   while (found.read < recording.length) {
@@ -29,30 +29,34 @@ export function outagesOf(recording: Recording<unknown>): readonly Outage[] {
       found.outages.push({ machine, crashStep: step, recoveryStep: undefined, detectionSteps: new Map() })
     for (const outage of found.outages.filter(({ recoveryStep }) => recoveryStep === undefined))
       if (step.kind === 'recover' && machine === outage.machine) outage.recoveryStep = step
-      else follow(outage, step, recording)
+      else updateDetection(outage, step, recording)
   }
   return found.outages
 }
 
-function follow(
-  { machine, crashStep, detectionSteps }: Outage,
+function updateDetection(
+  { machine, crashStep, detectionSteps }: MachineOutage,
   step: Step<unknown>,
   recording: Recording<unknown>,
 ): void {
   const { node, before, after, index } = step
   const mayLearn = (layer: StackLayer) =>
-    node !== null && before !== after && (MASTERS[layer] ?? node) === node && layerOf(node) === layer
+    node !== null &&
+    before !== after &&
+    (STACK_LAYER_MASTERS[layer] ?? node) === node &&
+    stackLayerOfNode(node) === layer
   for (const layer of step === crashStep ? STACK_LAYERS : STACK_LAYERS.filter(mayLearn))
     if (layerConsidersAlive(recording.frame(index), layer, machine)) detectionSteps.delete(layer)
     else if (!detectionSteps.has(layer)) detectionSteps.set(layer, step)
 }
 
 /** Returns the step if it is at or before the cursor. */
-export const taken = (step: Step<unknown> | undefined, cursor: number): Step<unknown> | undefined =>
+export const stepIfReached = (step: Step<unknown> | undefined, cursor: number): Step<unknown> | undefined =>
   step !== undefined && step.index <= cursor ? step : undefined
 
-export const isUnnoticed = (
-  { crashStep, recoveryStep, detectionSteps }: Outage,
+export const isOutageUndetected = (
+  { crashStep, recoveryStep, detectionSteps }: MachineOutage,
   layer: StackLayer,
   cursor: number,
-): boolean => crashStep.index <= cursor && !taken(recoveryStep, cursor) && !taken(detectionSteps.get(layer), cursor)
+): boolean =>
+  crashStep.index <= cursor && !stepIfReached(recoveryStep, cursor) && !stepIfReached(detectionSteps.get(layer), cursor)

@@ -12,7 +12,7 @@ import {
 } from '../../../protocols/stack/names.ts'
 import { nodesOnMachine, stackMachineNames, stackRingId } from '../../../protocols/stack/parts.ts'
 
-export const TITLES: Readonly<Record<StackLayer, string>> = {
+export const STACK_LAYER_TITLES: Readonly<Record<StackLayer, string>> = {
   mapreduce: 'MapReduce',
   mesos: 'Mesos',
   hdfs: 'HDFS',
@@ -20,13 +20,13 @@ export const TITLES: Readonly<Record<StackLayer, string>> = {
   quorum: 'Quorum',
 }
 
-export const MASTERS: Readonly<Partial<Record<StackLayer, Address>>> = {
+export const STACK_LAYER_MASTERS: Readonly<Partial<Record<StackLayer, Address>>> = {
   mapreduce: MAPREDUCE_PART.toGlobal(MAPREDUCE_MASTER),
   mesos: MESOS_PART.toGlobal(MAPREDUCE_MASTER),
   hdfs: NAMENODE,
 }
 
-export function clientsOf(layer: StackLayer, { parts }: StackConfig): string[] {
+export function clientsOfStackLayer(layer: StackLayer, { parts }: StackConfig): string[] {
   const frameworks = [HADOOP_FRAMEWORK, ...parts.mesos.frameworks.map(({ name }) => name)]
   return {
     mapreduce: [MAPREDUCE_CLIENT],
@@ -37,17 +37,17 @@ export function clientsOf(layer: StackLayer, { parts }: StackConfig): string[] {
   }[layer]
 }
 
-export const machineOf = (node: Address | null | undefined, config: StackConfig): string | undefined =>
+export const stackMachineOfNode = (node: Address | null | undefined, config: StackConfig): string | undefined =>
   stackMachineNames(config).find((name) => nodesOnMachine(name).some((one) => one === node))
 
-export const nodeOf = (layer: StackLayer, machine: string): Address =>
+export const stackNodeOnMachine = (layer: StackLayer, machine: string): Address =>
   layer === 'chord'
     ? stackRingId(machine)
     : { mapreduce: MAPREDUCE_PART, mesos: MESOS_PART, hdfs: MAPREDUCE_PART, quorum: QUORUM_PART }[layer].toGlobal(
         machine,
       )
 
-const OF_HDFS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
+const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
   'allocate',
   'allocated',
   'write',
@@ -70,9 +70,9 @@ const OF_HDFS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
 ])
 
 /** Workers and the client belong to both MapReduce and HDFS, so the message or timer determines the layer. */
-export function layerOf(node: Address, input?: unknown): StackLayer {
+export function stackLayerOfNode(node: Address, input?: unknown): StackLayer {
   if (typeof node === 'number') return 'chord'
   if (QUORUM_PART.toLocal(node) !== undefined) return 'quorum'
   if (MAPREDUCE_PART.toLocal(node) === undefined) return 'mesos'
-  return node === NAMENODE || OF_HDFS.has(Object(input).kind) ? 'hdfs' : 'mapreduce'
+  return node === NAMENODE || HDFS_EVENT_KINDS.has(Object(input).kind) ? 'hdfs' : 'mapreduce'
 }

@@ -15,22 +15,22 @@ import {
   storeClientIn,
 } from '../../../protocols/stack/layers.ts'
 import { HADOOP_FRAMEWORK, STORE_CLIENT } from '../../../protocols/stack/names.ts'
-import { taskName } from './holdings.ts'
-import { machineOf } from './places.ts'
+import { taskOfAttemptId } from './holdings.ts'
+import { stackMachineOfNode } from './places.ts'
 
 /** The task that a step concerns, with the machine and the block that it uses in the lower layers. */
-export interface Chain {
+export interface StackTaskPlacement {
   readonly task: string
   readonly machine: string
   /** The input block of a map task. */
   readonly block: string | undefined
 }
 
-export function chainOf(frame: Frame<unknown>, config: StackConfig): Chain | undefined {
+export function currentStackTask(frame: Frame<unknown>, config: StackConfig): StackTaskPlacement | undefined {
   const { last } = frame
   const {
     slot,
-    machine = machineOf(last?.node, config),
+    machine = stackMachineOfNode(last?.node, config),
     launch,
   }: { slot?: string; machine?: string; launch?: { framework: string; task: string } } = Object(
     Object(last?.input).body,
@@ -47,7 +47,7 @@ export function chainOf(frame: Frame<unknown>, config: StackConfig): Chain | und
   if (id === undefined || machine === undefined || Object(last?.input).kind === 'lost' || last?.kind === 'lost')
     return undefined
   const { master, namenode } = mapReduceClusterIn(frame)
-  const task = taskName(id)
+  const task = taskOfAttemptId(id)
   const split = master.job?.maps.find((one) => one.id === task)?.split
   return {
     task,
@@ -57,7 +57,7 @@ export function chainOf(frame: Frame<unknown>, config: StackConfig): Chain | und
 }
 
 /** The put or get that a step concerns. If there is none, the request in progress or the latest request. */
-export interface Request {
+export interface StackStoreRequest {
   readonly verb: 'put' | 'get'
   readonly word: string
   /** The machines that should currently store the word, starting with its owner. */
@@ -68,13 +68,16 @@ export interface Request {
   readonly answer: string | undefined
 }
 
-export function requestOf(frame: Frame<unknown>, { parts: { quorum } }: StackConfig): Request | undefined {
+export function currentStoreRequest(
+  frame: Frame<unknown>,
+  { parts: { quorum } }: StackConfig,
+): StackStoreRequest | undefined {
   const {
     errands: [errand],
     lookupTimer,
     operations,
   } = storeClientIn(frame)
-  const about = (verb: Request['verb'], word: string) => ({
+  const describeRequest = (verb: StackStoreRequest['verb'], word: string) => ({
     verb,
     word,
     replicas: replicaMachinesOf(liveMachinesInRingOrder(frame), word, quorum.n),
@@ -83,14 +86,14 @@ export function requestOf(frame: Frame<unknown>, { parts: { quorum } }: StackCon
   const { part, body } = Object(frame.last?.input)
   const touched = part === 'quorum' ? findOperationById(frame.operations, body.operation ?? 0) : undefined
   if (touched === undefined && errand !== undefined && lookupTimer !== null)
-    return { ...about(errand.value === null ? 'get' : 'put', errand.word), responders: [], answer: undefined }
+    return { ...describeRequest(errand.value === null ? 'get' : 'put', errand.word), responders: [], answer: undefined }
   const operation = touched ?? frame.operations.findLast(({ node }) => node === STORE_CLIENT)
   if (operation === undefined) return undefined
-  const asked = operation.description as QuorumRequest
+  const description = operation.description as QuorumRequest
   const result = operation.result as QuorumPutResult | QuorumGetResult | undefined
   const soFar = result ?? operations.find(({ id }) => id === operation.id) ?? { acks: [] }
   return {
-    ...about(asked.do, asked.key),
+    ...describeRequest(description.do, description.key),
     responders: 'acks' in soFar ? soFar.acks : soFar.answers.map(({ from }) => from),
     answer: result?.status === 'ok' && 'copy' in result ? formatReplicaValue(result.copy) : result?.status,
   }

@@ -1,24 +1,25 @@
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { mapReduceClusterIn, type StackLayer, writtenWordCounts } from '../../../protocols/stack/layers.ts'
 import { stackRingId } from '../../../protocols/stack/parts.ts'
-import type { Holdings } from './holdings.ts'
-import type { Picture } from './picture.ts'
-import type { Request } from './subjects.ts'
+import type { StackMachineContents } from './holdings.ts'
+import type { StackViewModel } from './picture.ts'
+import type { StackStoreRequest } from './subjects.ts'
 
-export const counted = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`
-export const total = <T>(things: readonly T[], amount: (one: T) => number): number =>
-  Number(things.reduce((sum, one) => sum + amount(one), 0).toFixed(3))
+export const formatStackCount = (count: number, one: string, many = `${one}s`): string =>
+  `${count} ${count === 1 ? one : many}`
+export const roundedSumBy = <T>(items: readonly T[], amount: (one: T) => number): number =>
+  Number(items.reduce((sum, one) => sum + amount(one), 0).toFixed(3))
 
-export const callWords = ({ verb, word }: Request): string => `${verb}("${word}")`
-export const answerWords = ({ answer, responders, need }: Request): string =>
+export const formatStoreCall = ({ verb, word }: StackStoreRequest): string => `${verb}("${word}")`
+export const formatStoreResult = ({ answer, responders, need }: StackStoreRequest): string =>
   answer === undefined ? `${responders.length} of ${need}` : `→ ${answer}`
 
 /** Describes the data that one layer has on a machine. */
-export function cellWords(
+export function describeStackCell(
   layer: StackLayer,
-  { name, tasks, mesosTasks, offered, blocks, incomingBlocks, ring, words }: Holdings,
+  { name, tasks, mesosTasks, offered, blocks, incomingBlocks, ring, words }: StackMachineContents,
 ): string {
-  const things = {
+  const items = {
     mapreduce: tasks.map(({ task, is }) => `${task} ${is}`),
     mesos: [
       ...mesosTasks.map(({ task, cpus }) => `${cpus} CPU for ${task}`),
@@ -28,14 +29,14 @@ export function cellWords(
     chord: [`${stackRingId(name)}`, `predecessor ${ring.predecessor ?? 'nil'}`, `successor ${ring.successor ?? 'nil'}`],
     quorum: [...words].map(([word, count]) => `${word}: ${count}`),
   }
-  return things[layer].join(', ') || '–'
+  return items[layer].join(', ') || '–'
 }
 
 type Lines = readonly [first: string, second: string]
 
 /** Returns two lines of status for each layer. If the step concerns a task, the top three layers describe that task. */
-export function standings(picture: Picture): Readonly<Record<StackLayer, Lines>> {
-  const { frame, config, machines, request } = picture
+export function describeLayerStatuses(model: StackViewModel): Readonly<Record<StackLayer, Lines>> {
+  const { frame, config, machines, request } = model
   const {
     master: { job },
     client,
@@ -57,32 +58,35 @@ export function standings(picture: Picture): Readonly<Record<StackLayer, Lines>>
             : 'the client stores the input, then submits the job',
         ],
     mesos: [
-      `${total(rooms, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
+      `${roundedSumBy(rooms, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
       `open offers: ${formatShortList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'none'}`,
     ],
-    hdfs: [counted(new Set(copies).size, 'block'), `${counted(copies.length, 'replica')} on live machines`],
+    hdfs: [
+      formatStackCount(new Set(copies).size, 'block'),
+      `${formatStackCount(copies.length, 'replica')} on live machines`,
+    ],
     chord: request
       ? [
           `“${request.word}” hashes to ${stackRingId(request.word)}`,
           `so its replicas are on ${request.replicas.join(', ') || 'no machine'}`,
         ]
-      : [`A ring of ${counted(live.length, 'node')}`, 'the columns are in ring order'],
+      : [`A ring of ${formatStackCount(live.length, 'node')}`, 'the columns are in ring order'],
     quorum: request
       ? [
-          `${callWords(request)} ${answerWords(request)}`,
+          `${formatStoreCall(request)} ${formatStoreResult(request)}`,
           request.responders.length > 0
             ? `replies from ${request.responders.join(', ')}; quorum is ${request.need} of ${n}`
-            : `${counted(writtenWordCounts(frame).size, 'word')} written so far`,
+            : `${formatStackCount(writtenWordCounts(frame).size, 'word')} written so far`,
         ]
       : ['No counts yet', `N = ${n}, W = ${w}, R = ${r}`],
-    ...chainWords(picture),
+    ...describeCurrentTask(model),
   }
 }
 
-function chainWords({ currentTask, machines }: Picture): Partial<Record<StackLayer, Lines>> {
+function describeCurrentTask({ currentTask, machines }: StackViewModel): Partial<Record<StackLayer, Lines>> {
   if (currentTask === undefined) return {}
   const { task, machine, block } = currentTask
-  const own = machines.find(({ name }) => name === machine) as Holdings
+  const own = machines.find(({ name }) => name === machine) as StackMachineContents
   const hosts = machines.filter(({ isUp, blocks }) => isUp && blocks.includes(block ?? '')).map(({ name }) => name)
   const isLocal = hosts.includes(machine)
   return {
@@ -92,7 +96,7 @@ function chainWords({ currentTask, machines }: Picture): Partial<Record<StackLay
         ? `it reads its block ${isLocal ? 'from the local disk' : 'over the network'}`
         : 'it sums the counts from all map tasks',
     ],
-    mesos: [`Mesos offered ${machine}`, cellWords('mesos', own)],
+    mesos: [`Mesos offered ${machine}`, describeStackCell('mesos', own)],
     ...(block && {
       hdfs: [
         isLocal ? `${machine} stores ${block}` : `${machine} does not store ${block}`,

@@ -5,11 +5,11 @@ import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
 import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
 import type { LayerLens } from '../../../store/lens.ts'
 import type { OpenRun } from '../../../store/opened.ts'
-import { TITLES } from '../picture/places.ts'
-import { partOf, projector } from './projector.ts'
+import { STACK_LAYER_TITLES } from '../picture/places.ts'
+import { createLayerProjector, partOfStackLayer } from './projector.ts'
 
 /** The quorum lab's Sizes and Staleness panes are omitted, because they configure and simulate a standalone store. */
-const SHOWN: Readonly<Record<StackLayer, Pick<LayerLens, 'panes'> & { readonly alsoChecks?: string }>> = {
+const LENS_CONTENTS: Readonly<Record<StackLayer, Pick<LayerLens, 'panes'> & { readonly alsoChecks?: string }>> = {
   mapreduce: { panes: ['Code', 'Word', 'Master'] },
   mesos: { panes: ['Code', 'Shares', 'State'], alsoChecks: 'NoAgentOverCapacity' },
   hdfs: { panes: ['Code', 'Block'] },
@@ -17,21 +17,21 @@ const SHOWN: Readonly<Record<StackLayer, Pick<LayerLens, 'panes'> & { readonly a
   quorum: { panes: ['Code', 'State', 'History'], alsoChecks: 'FreshReads' },
 }
 
-export const LENSES: readonly LayerLens[] = STACK_LAYERS.map((id): LayerLens => {
-  const { alsoChecks, ...shown } = SHOWN[id]
-  const lab = partOf(id)
+export const STACK_LAYER_LENSES: readonly LayerLens[] = STACK_LAYERS.map((id): LayerLens => {
+  const { alsoChecks, ...shown } = LENS_CONTENTS[id]
+  const lab = partOfStackLayer(id)
   return {
     ...shown,
     id,
-    title: TITLES[id],
+    title: STACK_LAYER_TITLES[id],
     lab,
     part: STACK_PARTS[lab],
     hidden: stackProperties.properties
       .map(({ name }) => name)
       .filter((name) => name !== LAYER_HEALTH_PROPERTIES[id] && name !== alsoChecks),
     hasBars: id === 'mapreduce',
-    all: () => LENSES,
-    project: projector(id),
+    all: () => STACK_LAYER_LENSES,
+    project: createLayerProjector(id),
     actionsAt: (node, whole) => actionsAt(STACK_PARTS[lab].toGlobal(node), whole),
   }
 })

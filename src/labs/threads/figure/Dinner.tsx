@@ -1,45 +1,55 @@
 import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
 import type { ThreadsSnapshot } from '../../../protocols/threads/survey.ts'
 import { formatSvgPoint } from '../../../scene/geometry.ts'
-import { atTable, SEAT, type Table } from '../drawing/plan.ts'
-import type { Picture } from '../picture.ts'
+import { type DiningTableLayout, diningTablePoint, PHILOSOPHER_RADIUS } from '../drawing/plan.ts'
+import type { ThreadsViewModel } from '../picture.ts'
 import styles from './figure.module.css'
-import { threadClass, WaitArrow } from './marks.tsx'
+import { threadClassName, WaitForArrow } from './marks.tsx'
 
 /** The path of a fork that points down and is 40 units long. */
 const FORK = 'M0 -20V20M-6 20V9a6 6 0 0 1 12 0V20'
 
 /** Draws the philosophers at their table. The arrows around the table are the wait-for graph. */
-export function Dinner({ picture, table, chosen }: { picture: Picture; table: Table; chosen?: unknown }) {
+export function DiningPhilosophers({
+  picture,
+  table,
+  chosen,
+}: {
+  picture: ThreadsViewModel
+  table: DiningTableLayout
+  chosen?: unknown
+}) {
   const { survey, lastAccess } = picture
   const { radius, seats } = table
   const names = survey.code.threads
-  const top = radius - SEAT - 6
+  const top = radius - PHILOSOPHER_RADIUS - 6
   const scale = Math.min(1.1, top / 130)
   /** Converts a distance along a circle from pixels to seats. */
-  const along = (pixels: number, circle: number) => (pixels / circle / (2 * Math.PI)) * seats
+  const arcToSeats = (pixels: number, circle: number) => (pixels / circle / (2 * Math.PI)) * seats
   const { deadlocked } = survey
   return (
     <>
       <circle className={styles.ground} cx={table.x} cy={table.y} r={top} />
-      <Middle survey={survey} table={table} isSmall={top < 150} />
-      {survey.threads.map((seen, i) => {
-        const { name, waitsAt } = seen
+      <TableStatus survey={survey} table={table} isSmall={top < 150} />
+      {survey.threads.map((thread, i) => {
+        const { name, waitsAt } = thread
         const fork = `fork ${i + 1}`
         const holder = survey.memory.cells[fork]?.holder
-        const hand = along(30 * scale, top - 24 * scale)
-        const place = holder == null ? i - 0.5 : holder === name ? i - hand : i - 1 + hand
-        const forkAt = atTable(table, place, top - (holder == null ? 30 : 12) * scale)
-        const plate = atTable(table, i, top - 26 * scale)
+        const handOffset = arcToSeats(30 * scale, top - 24 * scale)
+        const forkSeat = holder == null ? i - 0.5 : holder === name ? i - handOffset : i - 1 + handOffset
+        const forkAt = diningTablePoint(table, forkSeat, top - (holder == null ? 30 : 12) * scale)
+        const plate = diningTablePoint(table, i, top - 26 * scale)
         const side = waitsAt === fork ? -1 : 1
-        const gap = along(SEAT + 6, radius)
-        const [from, to] = [gap, 1 - gap].map((part) => formatSvgPoint(atTable(table, i + side * part, radius)))
-        const [awaited] = survey.waitsFor(seen)
+        const gap = arcToSeats(PHILOSOPHER_RADIUS + 6, radius)
+        const [from, to] = [gap, 1 - gap].map((part) =>
+          formatSvgPoint(diningTablePoint(table, i + side * part, radius)),
+        )
+        const [awaited] = survey.waitsFor(thread)
         const isDead = deadlocked.includes(name)
         return (
           <g key={name}>
             <circle
-              className={seen.holds.length === 2 ? styles.meal : styles.plate}
+              className={thread.holds.length === 2 ? styles.meal : styles.plate}
               cx={plate.x}
               cy={plate.y}
               r={15 * scale}
@@ -50,19 +60,19 @@ export function Dinner({ picture, table, chosen }: { picture: Picture; table: Ta
             >
               <path
                 d={FORK}
-                transform={`translate(${formatSvgPoint(forkAt)}) rotate(${(-360 * place) / seats}) scale(${scale})`}
+                transform={`translate(${formatSvgPoint(forkAt)}) rotate(${(-360 * forkSeat) / seats}) scale(${scale})`}
               />
               <text
                 className={styles.strong}
                 dy="0.35em"
-                {...atTable(table, place, top - (holder == null ? 50 : 34) * scale - 11)}
+                {...diningTablePoint(table, forkSeat, top - (holder == null ? 50 : 34) * scale - 11)}
               >
                 {i + 1}
               </text>
             </g>
             {awaited !== undefined && awaited !== name && (
               <>
-                <WaitArrow
+                <WaitForArrow
                   from={name}
                   to={awaited}
                   d={`M${from}A${radius} ${radius} 0 0 ${side > 0 ? 0 : 1} ${to}`}
@@ -71,26 +81,30 @@ export function Dinner({ picture, table, chosen }: { picture: Picture; table: Ta
                 <text
                   className={`${isDead ? styles.failed : styles.words} ${styles.onLine}`}
                   dy="0.35em"
-                  {...atTable(table, i + side / 2, radius)}
+                  {...diningTablePoint(table, i + side / 2, radius)}
                 >
                   {waitsAt}
                 </text>
               </>
             )}
             <g
-              className={threadClass(picture, seen)}
-              transform={`translate(${formatSvgPoint(atTable(table, names.indexOf(name), radius))})`}
+              className={threadClassName(picture, thread)}
+              transform={`translate(${formatSvgPoint(diningTablePoint(table, names.indexOf(name), radius))})`}
               data-node={name}
-              data-phase={seen.phase}
+              data-phase={thread.phase}
             >
-              {name === chosen && <circle className={styles.halo} r={SEAT + 4} />}
-              <circle className={styles.body} r={SEAT} />
+              {name === chosen && <circle className={styles.halo} r={PHILOSOPHER_RADIUS + 4} />}
+              <circle className={styles.body} r={PHILOSOPHER_RADIUS} />
               <text className={styles.name} dy="0.35em">
                 {name}
               </text>
-              {(seen.phase === 'done' || seen.phase === 'killed') && (
-                <text className={`${styles.strong} ${styles.onLine}`} x={SEAT - 3} y={-SEAT + 9}>
-                  {seen.phase === 'done' ? '✓' : '✕'}
+              {(thread.phase === 'done' || thread.phase === 'killed') && (
+                <text
+                  className={`${styles.strong} ${styles.onLine}`}
+                  x={PHILOSOPHER_RADIUS - 3}
+                  y={-PHILOSOPHER_RADIUS + 9}
+                >
+                  {thread.phase === 'done' ? '✓' : '✕'}
                 </text>
               )}
             </g>
@@ -101,14 +115,22 @@ export function Dinner({ picture, table, chosen }: { picture: Picture; table: Ta
   )
 }
 
-function Middle({ survey, table: { x, y }, isSmall }: { survey: ThreadsSnapshot; table: Table; isSmall: boolean }) {
-  const trouble = survey.deadlocked.length > 0 ? 'deadlock' : survey.livelocked.length > 0 ? 'livelock' : undefined
+function TableStatus({
+  survey,
+  table: { x, y },
+  isSmall,
+}: {
+  survey: ThreadsSnapshot
+  table: DiningTableLayout
+  isSmall: boolean
+}) {
+  const problem = survey.deadlocked.length > 0 ? 'deadlock' : survey.livelocked.length > 0 ? 'livelock' : undefined
   const waiting = survey.threads.filter(({ phase }) => phase === 'waiting').length
   return (
     <>
-      {trouble && (
+      {problem && (
         <text className={styles.trouble} x={x} y={isSmall ? y + 5 : y - 2} fontSize={isSmall ? 15 : 24}>
-          {trouble}
+          {problem}
         </text>
       )}
       {!isSmall && (

@@ -8,40 +8,45 @@ import {
   type PixelRect,
   pointOnCurve,
 } from '../../../scene/geometry.ts'
-import { type Plan, type Spot, waitWay, wayBetween } from '../drawing/plan.ts'
-import { cellWords, localWords, PHASES, type Picture } from '../picture.ts'
+import { type ThreadsLayout, type ThreadsShapeBounds, threadsConnectorPath, waitForEdgePath } from '../drawing/plan.ts'
+import { formatSharedValue, formatThreadLocals, THREAD_PHASE_LABELS, type ThreadsViewModel } from '../picture.ts'
 import styles from './figure.module.css'
-import { threadClass, WaitArrow } from './marks.tsx'
+import { threadClassName, WaitForArrow } from './marks.tsx'
 
-const around = ({ width, height }: Spot, more = 0) => ({
-  x: -width / 2 - more,
-  y: -height / 2 - more,
-  width: width + 2 * more,
-  height: height + 2 * more,
+const centeredRect = ({ width, height }: ThreadsShapeBounds, padding = 0) => ({
+  x: -width / 2 - padding,
+  y: -height / 2 - padding,
+  width: width + 2 * padding,
+  height: height + 2 * padding,
 })
 
 /** Draws the threads above their shared objects, with the held locks, the wait-for graph and the last memory access. */
-export function Machine({
+export function SharedMemoryFigure({
   picture,
   plan,
   room,
   chosen,
 }: {
-  picture: Picture
-  plan: Plan
+  picture: ThreadsViewModel
+  plan: ThreadsLayout
   room: PixelRect
   chosen?: unknown
 }) {
   const { survey, actor, lastAccess } = picture
   const { deadlocked, race } = survey
-  const at = (name: string) => plan.nodes.get(name) as Spot
-  const cell = (name: string) => plan.cells.get(name) as Spot
+  const at = (name: string) => plan.nodes.get(name) as ThreadsShapeBounds
+  const cell = (name: string) => plan.cells.get(name) as ThreadsShapeBounds
   const band = plan.nodes.get(SHARED_MEMORY_ADDRESS)
-  const isTold = (name: string, on: string) => name === actor && on === lastAccess?.on
+  const isLastAccess = (name: string, on: string) => name === actor && on === lastAccess?.on
   return (
     <>
       {band && (
-        <rect className={styles.ground} transform={`translate(${formatSvgPoint(band)})`} {...around(band)} rx={12} />
+        <rect
+          className={styles.ground}
+          transform={`translate(${formatSvgPoint(band)})`}
+          {...centeredRect(band)}
+          rx={12}
+        />
       )}
       {survey.threads.map((seen) => {
         const { name, holds, waitsAt } = seen
@@ -49,30 +54,43 @@ export function Machine({
         return (
           <g key={name}>
             {survey.waitsFor(seen).map((other) => (
-              <WaitArrow
+              <WaitForArrow
                 key={other}
                 from={name}
                 to={other}
-                d={curveToSvgPath(waitWay(at(name), at(other), room))}
+                d={curveToSvgPath(waitForEdgePath(at(name), at(other), room))}
                 isDead={isDead}
               />
             ))}
             {holds.map(
               (on) =>
-                !isTold(name, on) && (
-                  <Tie key={on} way={wayBetween(at(name), cell(on))} look={styles.holds} words="holds" />
+                !isLastAccess(name, on) && (
+                  <Connector
+                    key={on}
+                    way={threadsConnectorPath(at(name), cell(on))}
+                    look={styles.holds}
+                    words="holds"
+                  />
                 ),
             )}
-            {waitsAt && !isTold(name, waitsAt) && (
-              <Tie way={wayBetween(at(name), cell(waitsAt))} look={isDead ? styles.waitsForEver : styles.waitsAt} />
+            {waitsAt && !isLastAccess(name, waitsAt) && (
+              <Connector
+                way={threadsConnectorPath(at(name), cell(waitsAt))}
+                look={isDead ? styles.waitsForEver : styles.waitsAt}
+              />
             )}
-            <Card seen={seen} spot={at(name)} className={threadClass(picture, seen)} isChosen={name === chosen} />
+            <ThreadCard
+              seen={seen}
+              spot={at(name)}
+              className={threadClassName(picture, seen)}
+              isChosen={name === chosen}
+            />
           </g>
         )
       })}
       {[...plan.cells].map(([name, spot]) => {
         const kind = survey.code.shared[name]?.kind as string
-        const words = cellWords(survey, name)
+        const text = formatSharedValue(survey, name)
         const isChanged = lastAccess?.on === name && lastAccess.op !== 'read' && !lastAccess.answer.waits
         const isRaced = race?.on === name
         return (
@@ -82,14 +100,14 @@ export function Machine({
             className={`${styles.cell} ${styles[kind] ?? ''} ${isChanged ? styles.changed : ''}`}
             data-shared={name}
           >
-            <rect {...around(spot)} rx={kind === 'variable' || kind === 'tally' ? 4 : 21} />
+            <rect {...centeredRect(spot)} rx={kind === 'variable' || kind === 'tally' ? 4 : 21} />
             <text
               className={styles.value}
               data-value-is={isChanged ? 'new' : undefined}
               dy="0.35em"
-              fontSize={words.length > 2 ? 14 : 22}
+              fontSize={text.length > 2 ? 14 : 22}
             >
-              {words}
+              {text}
             </text>
             <text className={styles.strong} y={38}>
               {name}
@@ -101,11 +119,11 @@ export function Machine({
         )
       })}
       {actor && lastAccess && (
-        <Use
+        <AccessArrow
           way={
             lastAccess.op === 'read'
-              ? wayBetween(cell(lastAccess.on), at(actor))
-              : wayBetween(at(actor), cell(lastAccess.on))
+              ? threadsConnectorPath(cell(lastAccess.on), at(actor))
+              : threadsConnectorPath(at(actor), cell(lastAccess.on))
           }
           used={lastAccess}
         />
@@ -114,18 +132,18 @@ export function Machine({
   )
 }
 
-function Card({
+function ThreadCard({
   seen,
   spot,
   className,
   isChosen,
 }: {
   seen: ThreadStatus
-  spot: Spot
+  spot: ThreadsShapeBounds
   className: string
   isChosen: boolean
 }) {
-  const locals = localWords(seen).join('  ')
+  const locals = formatThreadLocals(seen).join('  ')
   return (
     <g
       className={className}
@@ -133,13 +151,13 @@ function Card({
       data-node={seen.name}
       data-phase={seen.phase}
     >
-      {isChosen && <rect className={styles.halo} {...around(spot, 4)} rx={18} />}
-      <rect className={styles.body} {...around(spot)} rx={14} />
+      {isChosen && <rect className={styles.halo} {...centeredRect(spot, 4)} rx={18} />}
+      <rect className={styles.body} {...centeredRect(spot)} rx={14} />
       <text className={styles.name} y={-12}>
         {seen.name}
       </text>
       <text className={styles.words} y={6}>
-        {PHASES[seen.phase]}
+        {THREAD_PHASE_LABELS[seen.phase]}
       </text>
       <text className={styles.code} y={25}>
         {locals.length * 8.4 > spot.width - 8 ? locals.replaceAll(' = ', '=') : locals}
@@ -148,7 +166,7 @@ function Card({
   )
 }
 
-function Tie({ way, look, words }: { way: BezierCurve; look: string | undefined; words?: string }) {
+function Connector({ way, look, words }: { way: BezierCurve; look: string | undefined; words?: string }) {
   return (
     <>
       <path className={look} d={curveToSvgPath(way)} />
@@ -161,8 +179,14 @@ function Tie({ way, look, words }: { way: BezierCurve; look: string | undefined;
   )
 }
 
-function Use({ way, used: { op, value = 0, answer } }: { way: BezierCurve; used: NonNullable<Picture['lastAccess']> }) {
-  const words =
+function AccessArrow({
+  way,
+  used: { op, value = 0, answer },
+}: {
+  way: BezierCurve
+  used: NonNullable<ThreadsViewModel['lastAccess']>
+}) {
+  const text =
     op === 'read' || op === 'write'
       ? `${op} ${answer.value}`
       : op === 'add'
@@ -170,14 +194,14 @@ function Use({ way, used: { op, value = 0, answer } }: { way: BezierCurve; used:
           ? `− ${-value}`
           : `+ ${value}`
         : op
-  const width = estimateTextWidth(words, 17) + 20
+  const width = estimateTextWidth(text, 17) + 20
   return (
     <g className={styles.use}>
       <path d={curveToSvgPath(way)} markerEnd="url(#head-message)" />
       <g transform={`translate(${formatSvgPoint(pointOnCurve(way, op === 'read' ? 0.6 : 0.4))})`}>
         <rect x={-width / 2} y={-12} width={width} height={24} rx={12} />
         <text className={styles.code} dy="0.35em">
-          {words}
+          {text}
         </text>
       </g>
     </g>

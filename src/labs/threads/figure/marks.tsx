@@ -1,15 +1,15 @@
 import type { ThreadStatus } from '../../../protocols/threads/survey.ts'
-import type { Picture } from '../picture.ts'
+import type { ThreadsViewModel } from '../picture.ts'
 import styles from './figure.module.css'
 
-export function threadClass({ survey, actor }: Picture, { name, phase }: ThreadStatus): string {
+export function threadClassName({ survey, actor }: ThreadsViewModel, { name, phase }: ThreadStatus): string {
   return [styles.thread, styles[phase], name === actor && styles.actor, survey.deadlocked.includes(name) && styles.dead]
     .filter(Boolean)
     .join(' ')
 }
 
 /** An edge of the wait-for graph. */
-export function WaitArrow({ from, to, d, isDead }: { from: string; to: string; d: string; isDead: boolean }) {
+export function WaitForArrow({ from, to, d, isDead }: { from: string; to: string; d: string; isDead: boolean }) {
   return (
     <path
       className={isDead ? styles.deadEdge : styles.edge}

@@ -4,14 +4,14 @@ import { lossCrossPath } from '../../../scene/spaceTime.ts'
 import styles from './Orders.module.css'
 
 const [WIDTH, HEIGHT, MARGIN, PITCH] = [340, 170, 10, 6]
-const MOST_DOTS = 27
+const MAX_DOTS_PER_COLUMN = 27
 
 /** Draws all reachable states as dots, in columns by the smallest number of lines needed to reach them. */
-export const StateDots = memo(function StateDots({ all: { levels, states } }: { all: InterleavingSummary }) {
-  const each = Math.ceil(Math.max(...levels.map((level) => level.states)) / MOST_DOTS)
+export const ReachableStateDots = memo(function StateDots({ all: { levels, states } }: { all: InterleavingSummary }) {
+  const statesPerDot = Math.ceil(Math.max(...levels.map((level) => level.states)) / MAX_DOTS_PER_COLUMN)
   const xOf = (level: number) => MARGIN + (level * (WIDTH - 2 * MARGIN)) / Math.max(1, levels.length - 1)
   const dots = levels.flatMap((level, i) => {
-    const count = Math.ceil(level.states / each)
+    const count = Math.ceil(level.states / statesPerDot)
     return Array.from(
       { length: count },
       (_, dot) => `M${xOf(i).toFixed(1)} ${HEIGHT / 2 + (dot - (count - 1) / 2) * PITCH}h0`,
@@ -33,8 +33,8 @@ export const StateDots = memo(function StateDots({ all: { levels, states } }: { 
         )}
       </svg>
       <figcaption>
-        {states.toLocaleString('en')} reachable states{each > 1 && ` (${each} per dot)`}, from the start (left) to{' '}
-        {levels.length - 1} executed lines (right).{' '}
+        {states.toLocaleString('en')} reachable states{statesPerDot > 1 && ` (${statesPerDot} per dot)`}, from the start
+        (left) to {levels.length - 1} executed lines (right).{' '}
         {wrong === 0
           ? 'No final state is incorrect.'
           : wrong === 1

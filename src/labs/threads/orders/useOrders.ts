@@ -5,15 +5,15 @@ import { programSetupOf } from '../../../protocols/threads/code.ts'
 import { threadInterleavingsOf } from '../../../protocols/threads/orders.ts'
 
 /** With more interleavings than this, they are only counted, and one example of each result is offered. */
-const MOST_LISTED = 24
+const MAX_LISTED = 24
 /** This many states take a few seconds. The experiment has a higher limit. */
-export const MOST_STATES = 80_000
+export const MAX_INTERLEAVING_STATES = 80_000
 /** This many states are searched immediately, so that small programs finish before the first render. */
-const AT_ONCE = 150
+const INITIAL_STATES = 150
 const SLICE_ms = 12
 
 /** The finished results, keyed by the program's setup. */
-const known = new Map<string, InterleavingSummary>()
+const resultCache = new Map<string, InterleavingSummary>()
 
 /** The stage and the pane on a phone share one search. */
 let latest: { readonly key: string; readonly search: ReturnType<typeof threadInterleavingsOf> } | undefined
@@ -22,7 +22,7 @@ function searchOf(key: string, scenario: Scenario): ReturnType<typeof threadInte
   if (latest?.key === key) return latest.search
   const search = threadInterleavingsOf(scenario)
   latest = { key, search }
-  if (search.search(AT_ONCE)) known.set(key, search.all(MOST_LISTED))
+  if (search.search(INITIAL_STATES)) resultCache.set(key, search.all(MAX_LISTED))
   return search
 }
 
@@ -30,20 +30,20 @@ function searchOf(key: string, scenario: Scenario): ReturnType<typeof threadInte
  * Counts all interleavings of a scenario's program in short time slices, while the component is mounted. Until the
  * result is ready, `states` reports the progress.
  */
-export function useOrders(scenario: Scenario): {
+export function useInterleavings(scenario: Scenario): {
   readonly all: InterleavingSummary | undefined
   readonly states: number
 } {
   const key = JSON.stringify(programSetupOf(scenario))
   const [slice, next] = useReducer((count: number) => count + 1, 0)
-  const search = known.has(key) ? undefined : searchOf(key, scenario)
-  const all = known.get(key)
+  const search = resultCache.has(key) ? undefined : searchOf(key, scenario)
+  const all = resultCache.get(key)
   // biome-ignore lint/correctness/useExhaustiveDependencies: each slice asks for the next
   useEffect(() => {
-    if (search === undefined || all !== undefined || search.states > MOST_STATES) return
+    if (search === undefined || all !== undefined || search.states > MAX_INTERLEAVING_STATES) return
     const timer = setTimeout(() => {
-      for (const end = performance.now() + SLICE_ms; performance.now() < end && !known.has(key); )
-        if (search.search(10)) known.set(key, search.all(MOST_LISTED))
+      for (const end = performance.now() + SLICE_ms; performance.now() < end && !resultCache.has(key); )
+        if (search.search(10)) resultCache.set(key, search.all(MAX_LISTED))
       next()
     })
     return () => clearTimeout(timer)

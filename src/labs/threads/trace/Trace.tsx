@@ -1,15 +1,15 @@
 import { useLayoutEffect, useRef, useState } from 'react'
 import { useElementSize } from '../../../ui/useSize.ts'
 import tiles from '../orders/Orders.module.css'
-import type { Picture } from '../picture.ts'
+import type { ThreadsViewModel } from '../picture.ts'
 import styles from './Trace.module.css'
-import { type TraceRow, traceRows, watchedVariable } from './traceRows.ts'
+import { soleSharedVariable, type ThreadTraceRow, threadTraceRows } from './traceRows.ts'
 
 /** Heights in em. They must match the style sheet. */
 const [ROW_HEIGHT, HEAD_HEIGHT] = [2.2, 4.6]
 
 /** Shows the interleaving so far, one line per row. Only the latest lines that fit are shown. */
-export function Trace({ picture }: { picture: Picture }) {
+export function ThreadTrace({ picture }: { picture: ThreadsViewModel }) {
   const box = useRef<HTMLElement>(null)
   const size = useElementSize(box)
   const [heightInEm, setHeightInEm] = useState(0)
@@ -17,8 +17,8 @@ export function Trace({ picture }: { picture: Picture }) {
     if (size === undefined || box.current === null) return
     setHeightInEm(size.height / Number.parseFloat(getComputedStyle(box.current).fontSize))
   }, [size])
-  const rows = traceRows(picture, Math.max(1, Math.floor((heightInEm - HEAD_HEIGHT) / ROW_HEIGHT)))
-  const variable = watchedVariable(picture)
+  const rows = threadTraceRows(picture, Math.max(1, Math.floor((heightInEm - HEAD_HEIGHT) / ROW_HEIGHT)))
+  const variable = soleSharedVariable(picture)
   const { threads } = picture.survey.code
   return (
     <section ref={box} className={styles.trace} aria-label="Lines run so far">
@@ -42,7 +42,7 @@ export function Trace({ picture }: { picture: Picture }) {
   )
 }
 
-function Row({ row: { thread, text, result, watched }, isOddThread }: { row: TraceRow; isOddThread: boolean }) {
+function Row({ row: { thread, text, result, watched }, isOddThread }: { row: ThreadTraceRow; isOddThread: boolean }) {
   return (
     <tr>
       <th scope="row">

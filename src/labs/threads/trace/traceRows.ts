@@ -4,10 +4,10 @@ import {
   type SharedMemoryState,
   type ThreadsNodeState,
 } from '../../../protocols/threads/state.ts'
-import { endOfLine, type Picture, turnsOf } from '../picture.ts'
+import { lastStepOfLine, type ThreadsViewModel, threadTurnsOf } from '../picture.ts'
 
 /** A line that a thread has run. */
-export interface TraceRow {
+export interface ThreadTraceRow {
   /** The position in the interleaving, starting at 1. */
   readonly number: number
   readonly thread: string
@@ -19,26 +19,26 @@ export interface TraceRow {
 }
 
 /** Returns the name of the program's shared variable, if it has exactly one. */
-export function watchedVariable({ survey }: Picture): string | undefined {
+export function soleSharedVariable({ survey }: ThreadsViewModel): string | undefined {
   const variables = Object.entries(survey.code.shared).filter(([, { kind }]) => kind === 'variable')
   return variables.length === 1 ? variables[0]?.[0] : undefined
 }
 
 /** Returns the last `count` lines that the threads have run up to the frame. */
-export function traceRows(picture: Picture, count: number): TraceRow[] {
-  const { recording, cursor } = picture.frame
-  const variable = watchedVariable(picture)
+export function threadTraceRows(model: ThreadsViewModel, count: number): ThreadTraceRow[] {
+  const { recording, cursor } = model.frame
+  const variable = soleSharedVariable(model)
   const steps = Array.from({ length: cursor }, (_, i) => recording.step(i + 1) as Step<ThreadsNodeState>)
-  const turns = turnsOf(steps)
+  const turns = threadTurnsOf(steps)
   const skipped = Math.max(0, turns.length - count)
   return turns.slice(skipped).map(({ step, name, line }, i) => {
-    const end = Math.min(cursor, endOfLine(recording, step))
+    const end = Math.min(cursor, lastStepOfLine(recording, step))
     const notes = steps.slice(step - 1, end).flatMap((one) => (one.node === name ? one.notes : []))
     const { cells } = recording.stateAt(SHARED_MEMORY_ADDRESS, end) as SharedMemoryState
     return {
       number: skipped + i + 1,
       thread: name,
-      text: picture.survey.code.lines.get(line)?.text.trim() ?? line,
+      text: model.survey.code.lines.get(line)?.text.trim() ?? line,
       result: notes.findLast((note) => note.line === line && note.value !== undefined)?.value,
       watched: variable === undefined ? undefined : cells[variable]?.value,
     }

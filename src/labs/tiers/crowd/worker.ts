@@ -1,8 +1,8 @@
 import type { TiersLoadTestConfig } from '../../../experiments/tiers/crowd.ts'
-import { newsOf } from './news.ts'
+import { runLoadTestsInSlices } from './news.ts'
 
-const TURN_ms = 250
+const REPORT_INTERVAL_ms = 250
 
 self.addEventListener('message', ({ data }: MessageEvent<readonly TiersLoadTestConfig[]>) => {
-  for (const news of newsOf(data, TURN_ms)) self.postMessage(news)
+  for (const progress of runLoadTestsInSlices(data, REPORT_INTERVAL_ms)) self.postMessage(progress)
 })

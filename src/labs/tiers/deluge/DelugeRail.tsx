@@ -2,25 +2,31 @@ import { formatByteSize, formatHumanDuration, formatLargeNumber } from '../../..
 import { formatChartNumber } from '../../../ui/chart/picture.ts'
 import { ParameterSlider } from '../../../ui/Slider.tsx'
 import { CalculatorSection, StatList } from '../../../ui/sheet/Sheet.tsx'
-import { machinesText } from '../machinesText.ts'
-import { type Place, STOPS, type ValueName } from './address.ts'
-import { FIRST_YEAR, standingIn } from './growth.ts'
+import { formatMachineCount } from '../machinesText.ts'
+import { DATA_GROWTH_SLIDER_STOPS, type DataGrowthSettings, type DataGrowthSliderName } from './address.ts'
+import { GROWTH_FIRST_YEAR, projectDataGrowth } from './growth.ts'
 
 const terabytes = (tb: number) => formatByteSize(tb * 1e12)
 const percent = (value: number) => `${value}%`
 
-export function DelugeRail({ place, onChange }: { place: Place; onChange(to: Partial<Place>): void }) {
+export function DataGrowthSidebar({
+  place,
+  onChange,
+}: {
+  place: DataGrowthSettings
+  onChange(to: Partial<DataGrowthSettings>): void
+}) {
   const { year, machines } = place
-  const now = standingIn(place, year)
-  const slider = (name: ValueName, letter: string, words: string, text: (value: number) => string) => (
+  const projection = projectDataGrowth(place, year)
+  const slider = (name: DataGrowthSliderName, letter: string, label: string, text: (value: number) => string) => (
     <ParameterSlider
       letter={letter}
-      description={words}
+      description={label}
       min={0}
-      max={STOPS[name].length - 1}
-      value={STOPS[name].indexOf(place[name])}
+      max={DATA_GROWTH_SLIDER_STOPS[name].length - 1}
+      value={DATA_GROWTH_SLIDER_STOPS[name].indexOf(place[name])}
       text={text(place[name])}
-      onChange={(stop) => onChange({ [name]: STOPS[name][stop] })}
+      onChange={(stop) => onChange({ [name]: DATA_GROWTH_SLIDER_STOPS[name][stop] })}
     />
   )
   return (
@@ -32,17 +38,21 @@ export function DelugeRail({ place, onChange }: { place: Place; onChange(to: Par
       <CalculatorSection title={`Projection for ${year}`} showInPresenterMode>
         <StatList
           rows={[
-            ['Data size', formatByteSize(now.data_bytes)],
-            ['Disk capacity', formatByteSize(now.disk_bytes), now.toHold > 1],
-            ['Disk read speed', `${formatByteSize(now.rate_bytes_s)}/s`],
-            ['Scan time, 1 machine', formatHumanDuration(now.alone_s), now.toRead > 1],
-            [`Scan time, ${machinesText(machines)}`, formatHumanDuration(now.together_s), now.toRead > machines],
-            ['Machines to store the data', formatLargeNumber(now.toHold)],
-            ['Machines for a 1-day scan', formatLargeNumber(now.toRead)],
+            ['Data size', formatByteSize(projection.data_bytes)],
+            ['Disk capacity', formatByteSize(projection.disk_bytes), projection.toHold > 1],
+            ['Disk read speed', `${formatByteSize(projection.rate_bytes_s)}/s`],
+            ['Scan time, 1 machine', formatHumanDuration(projection.alone_s), projection.toRead > 1],
+            [
+              `Scan time, ${formatMachineCount(machines)}`,
+              formatHumanDuration(projection.together_s),
+              projection.toRead > machines,
+            ],
+            ['Machines to store the data', formatLargeNumber(projection.toHold)],
+            ['Machines for a 1-day scan', formatLargeNumber(projection.toRead)],
           ]}
         />
       </CalculatorSection>
-      <CalculatorSection title={`Starting values in ${FIRST_YEAR}`}>
+      <CalculatorSection title={`Starting values in ${GROWTH_FIRST_YEAR}`}>
         {slider('data_tb', 'D', 'Data size', terabytes)}
         {slider('disk_tb', 'C', 'Disk capacity', terabytes)}
         {slider('rate_mb_s', 'r', 'Read speed', (mb) => `${formatByteSize(mb * 1e6)}/s`)}

@@ -1,24 +1,24 @@
 import { integersBetween, QueryParser, typedKeys } from '../../../ui/sheet/query.ts'
-import { type Growth, YEARS, yearly } from './growth.ts'
+import { annualGrowthPercent, type DataGrowthParameters, GROWTH_YEARS } from './growth.ts'
 
-export const FIGURES = { growth: 'Growth', size: 'Data size', pass: 'Scan time' } as const
+export const DATA_GROWTH_CHARTS = { growth: 'Growth', size: 'Data size', pass: 'Scan time' } as const
 
-export interface Place extends Growth {
+export interface DataGrowthSettings extends DataGrowthParameters {
   readonly year: number
-  readonly show: keyof typeof FIGURES
+  readonly show: keyof typeof DATA_GROWTH_CHARTS
 }
 
 /** `DataGrowthSources.tsx` explains where these values come from. */
-export const START: Place = {
+export const DEFAULT_DATA_GROWTH: DataGrowthSettings = {
   show: 'pass',
   year: 2020,
   machines: 100,
   data_tb: 0.5,
-  data_percent: Math.round(yearly(10, 5)),
+  data_percent: Math.round(annualGrowthPercent(10, 5)),
   disk_tb: 1,
-  disk_percent: Math.round(yearly(1e6 / 1370, 20)),
+  disk_percent: Math.round(annualGrowthPercent(1e6 / 1370, 20)),
   rate_mb_s: 100,
-  rate_percent: Math.round(yearly(100 / 4.4, 20)),
+  rate_percent: Math.round(annualGrowthPercent(100 / 4.4, 20)),
 }
 
 /** Returns 1, 2, 5, 10, … from one power of ten to another. */
@@ -27,11 +27,11 @@ const oneTwoFive = (from: number, to: number) =>
     .flatMap((power) => [1, 2, 5].map((digit) => Number(`${digit}e${power}`)))
     .slice(0, -2)
 
-export type ValueName = Exclude<keyof Place, 'show'>
+export type DataGrowthSliderName = Exclude<keyof DataGrowthSettings, 'show'>
 
 /** The allowed values of each slider. */
-export const STOPS: Readonly<Record<ValueName, readonly number[]>> = {
-  year: YEARS,
+export const DATA_GROWTH_SLIDER_STOPS: Readonly<Record<DataGrowthSliderName, readonly number[]>> = {
+  year: GROWTH_YEARS,
   machines: oneTwoFive(0, 4),
   data_tb: oneTwoFive(-2, 5),
   data_percent: integersBetween(0, 130),
@@ -41,16 +41,23 @@ export const STOPS: Readonly<Record<ValueName, readonly number[]>> = {
   rate_percent: integersBetween(0, 60),
 }
 
-export function readAddress(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
+export function parseDataGrowthUrl(rest: string): {
+  readonly place: DataGrowthSettings
+  readonly faults: readonly string[]
+} {
   const query = new QueryParser(rest)
-  const place = { ...START, show: query.oneOf('show', typedKeys(FIGURES)) ?? START.show }
-  for (const name of typedKeys(STOPS)) place[name] = query.oneOf(name, STOPS[name]) ?? START[name]
-  return { place, faults: query.faults }
+  const settings = {
+    ...DEFAULT_DATA_GROWTH,
+    show: query.oneOf('show', typedKeys(DATA_GROWTH_CHARTS)) ?? DEFAULT_DATA_GROWTH.show,
+  }
+  for (const name of typedKeys(DATA_GROWTH_SLIDER_STOPS))
+    settings[name] = query.oneOf(name, DATA_GROWTH_SLIDER_STOPS[name]) ?? DEFAULT_DATA_GROWTH[name]
+  return { place: settings, faults: query.faults }
 }
 
-export const readPlace = (rest: string): Place => readAddress(rest).place
+export const dataGrowthSettingsFromUrl = (rest: string): DataGrowthSettings => parseDataGrowthUrl(rest).place
 
-export const formatPlace = (place: Place): string =>
-  typedKeys(START)
-    .map((name) => `${name}=${place[name]}`)
+export const formatDataGrowthUrl = (settings: DataGrowthSettings): string =>
+  typedKeys(DEFAULT_DATA_GROWTH)
+    .map((name) => `${name}=${settings[name]}`)
     .join('&')

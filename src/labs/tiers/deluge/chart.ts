@@ -1,29 +1,37 @@
 import { formatByteSize } from '../../../ui/amounts.ts'
 import type { ChartCurve, ChartModel, CurveTone } from '../../../ui/chart/picture.ts'
-import { machinesText } from '../machinesText.ts'
-import type { Place } from './address.ts'
-import { DAY_s, FIRST_YEAR, increase, LAST_YEAR, MOORE_percent, standingIn, YEARS } from './growth.ts'
+import { formatMachineCount } from '../machinesText.ts'
+import type { DataGrowthSettings } from './address.ts'
+import {
+  GROWTH_FIRST_YEAR,
+  GROWTH_LAST_YEAR,
+  GROWTH_YEARS,
+  growthFactorByYear,
+  MOORES_LAW_percent,
+  projectDataGrowth,
+  SECONDS_PER_DAY,
+} from './growth.ts'
 
 const line = (name: string, tone: CurveTone, mark: number, of: (year: number) => number): ChartCurve => ({
   name,
   tone,
   mark,
   shape: 'line',
-  points: YEARS.map((year) => [year, of(year)]),
+  points: GROWTH_YEARS.map((year) => [year, of(year)]),
 })
 
 /** Returns the selected chart over all years, with a vertical line at the selected year. */
-export function pictureOf(place: Place): ChartModel {
-  const { title, y, curves } = figureOf(place)
-  const { year } = place
+export function dataGrowthChart(settings: DataGrowthSettings): ChartModel {
+  const { title, y, curves } = selectedCurves(settings)
+  const { year } = settings
   return {
     title,
     y,
     x: {
       label: 'Year (projected, not measured)',
       scale: 'linear',
-      from: FIRST_YEAR,
-      to: LAST_YEAR,
+      from: GROWTH_FIRST_YEAR,
+      to: GROWTH_LAST_YEAR,
       text: String,
     },
     curves: [
@@ -42,18 +50,19 @@ export function pictureOf(place: Place): ChartModel {
   }
 }
 
-function figureOf(place: Place): Omit<ChartModel, 'x'> {
-  const { show, machines } = place
-  const at = (year: number) => standingIn(place, year)
-  const cluster = (of: (year: number) => number) => (machines > 1 ? [line(machinesText(machines), 'cat-3', 2, of)] : [])
+function selectedCurves(settings: DataGrowthSettings): Omit<ChartModel, 'x'> {
+  const { show, machines } = settings
+  const at = (year: number) => projectDataGrowth(settings, year)
+  const cluster = (of: (year: number) => number) =>
+    machines > 1 ? [line(formatMachineCount(machines), 'cat-3', 2, of)] : []
   if (show === 'growth')
     return {
       title: 'Growth',
-      y: { label: `Growth factor since ${FIRST_YEAR} (log scale)`, scale: 'log10' },
+      y: { label: `Growth factor since ${GROWTH_FIRST_YEAR} (log scale)`, scale: 'log10' },
       curves: [
-        line('data', 'now', 0, (year) => increase(place.data_percent, year)),
-        line('Moore’s law', 'cat-5', 3, (year) => increase(MOORE_percent, year)),
-        line('disk read speed', 'cat-2', 1, (year) => increase(place.rate_percent, year)),
+        line('data', 'now', 0, (year) => growthFactorByYear(settings.data_percent, year)),
+        line('Moore’s law', 'cat-5', 3, (year) => growthFactorByYear(MOORES_LAW_percent, year)),
+        line('disk read speed', 'cat-2', 1, (year) => growthFactorByYear(settings.rate_percent, year)),
       ],
     }
   if (show === 'size')
@@ -77,7 +86,7 @@ function figureOf(place: Place): Omit<ChartModel, 'x'> {
         tone: 'reference',
         mark: 0,
         shape: 'line',
-        points: [FIRST_YEAR, LAST_YEAR].map((year) => [year, DAY_s / 3600]),
+        points: [GROWTH_FIRST_YEAR, GROWTH_LAST_YEAR].map((year) => [year, SECONDS_PER_DAY / 3600]),
       },
     ],
   }

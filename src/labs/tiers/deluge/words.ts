@@ -1,24 +1,31 @@
 import { formatByteSize, formatHumanDuration, formatTwoDigits } from '../../../ui/amounts.ts'
-import type { Place } from './address.ts'
-import { FIRST_YEAR, firstYearShort, increase, LAST_YEAR, MOORE_percent, standingIn } from './growth.ts'
+import type { DataGrowthSettings } from './address.ts'
+import {
+  firstYearWithTooFewMachines,
+  GROWTH_FIRST_YEAR,
+  GROWTH_LAST_YEAR,
+  growthFactorByYear,
+  MOORES_LAW_percent,
+  projectDataGrowth,
+} from './growth.ts'
 
 /** Returns the headline for the selected chart and year. */
-export function sentenceOf(place: Place): string {
-  const { show, year } = place
-  const { data_bytes, disk_bytes, alone_s } = standingIn(place, year)
+export function dataGrowthHeadline(settings: DataGrowthSettings): string {
+  const { show, year } = settings
+  const { data_bytes, disk_bytes, alone_s } = projectDataGrowth(settings, year)
   if (show === 'growth') {
-    const factor = (percent: number) => formatTwoDigits(increase(percent, year))
-    return `From ${FIRST_YEAR} to ${year}, data grows *${factor(place.data_percent)}×*, transistor counts (Moore’s law) grow ${factor(MOORE_percent)}×, and disk read speed grows ${factor(place.rate_percent)}×.`
+    const factor = (percent: number) => formatTwoDigits(growthFactorByYear(percent, year))
+    return `From ${GROWTH_FIRST_YEAR} to ${year}, data grows *${factor(settings.data_percent)}×*, transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×, and disk read speed grows ${factor(settings.rate_percent)}×.`
   }
-  const first = firstYearShort(place, show === 'size' ? 'toHold' : 'toRead', 1)
+  const first = firstYearWithTooFewMachines(settings, show === 'size' ? 'toHold' : 'toRead', 1)
   if (show === 'size') {
-    const moment = first
+    const limitText = first
       ? `The data becomes too large for one machine in *${first}*`
-      : `One machine is still enough in ${LAST_YEAR}`
-    return `In ${year}, the data size is ${formatByteSize(data_bytes)} and one machine stores ${formatByteSize(disk_bytes)}. ${moment}.`
+      : `One machine is still enough in ${GROWTH_LAST_YEAR}`
+    return `In ${year}, the data size is ${formatByteSize(data_bytes)} and one machine stores ${formatByteSize(disk_bytes)}. ${limitText}.`
   }
-  const moment = first
+  const limitText = first
     ? `From *${first}* on, a scan takes more than a day`
-    : `Even in ${LAST_YEAR}, a scan takes at most a day`
-  return `In ${year}, one machine needs ${formatHumanDuration(alone_s)} to scan ${formatByteSize(data_bytes)} of data. ${moment}.`
+    : `Even in ${GROWTH_LAST_YEAR}, a scan takes at most a day`
+  return `In ${year}, one machine needs ${formatHumanDuration(alone_s)} to scan ${formatByteSize(data_bytes)} of data. ${limitText}.`
 }

@@ -12,7 +12,7 @@ import {
 import type { Point } from '../../../scene/geometry.ts'
 
 /** The center and size of a node. */
-export interface Seat extends Point {
+export interface TiersNodeBox extends Point {
   readonly width: number
   readonly height: number
   /** The node's position along a request's path, from 0 (users) to 4 (second tier). */
@@ -20,7 +20,7 @@ export interface Seat extends Point {
 }
 
 /** The positions of everything in the figure. They do not depend on the step. */
-export interface Plan {
+export interface TiersLayout {
   readonly width: number
   readonly height: number
   /** Whether the figure is too narrow for long labels. */
@@ -29,7 +29,7 @@ export interface Plan {
   readonly isTiny: boolean
   /** Whether the rows are tall enough for text. */
   readonly hasRowLabels: boolean
-  readonly nodeBoxes: ReadonlyMap<Address, Seat>
+  readonly nodeBoxes: ReadonlyMap<Address, TiersNodeBox>
   readonly pitch: number
   /** The y coordinate of the line between the tiers. */
   readonly border: number
@@ -38,9 +38,9 @@ export interface Plan {
   rowOf(shard: number): number
 }
 
-export const HEAD = 22
+export const TIERS_HEADER_HEIGHT = 22
 
-export function planOf(config: TiersConfig, width: number, height: number): Plan {
+export function layOutTiers(config: TiersConfig, width: number, height: number): TiersLayout {
   const isNarrow = width < 760
   const isTiny = width < 480
   const shaft = width * (isTiny ? 0.64 : 0.61)
@@ -48,15 +48,15 @@ export function planOf(config: TiersConfig, width: number, height: number): Plan
   const caches = shaft - (isTiny ? 4 : isNarrow ? 58 : 134)
   const shards = caches - config.replicas * step - 4
   const border = height - Math.min(150, Math.max(84, height * 0.3))
-  const pitch = Math.min(52, (border - HEAD - 6) / config.shards)
-  const middle = (HEAD + border - 6) / 2
+  const pitch = Math.min(52, (border - TIERS_HEADER_HEIGHT - 6) / config.shards)
+  const middle = (TIERS_HEADER_HEIGHT + border - 6) / 2
   const rowOf = (shard: number) => middle + (shard - (config.shards + 1) / 2) * pitch
-  const seats = new Map<Address, Seat>()
+  const nodeBoxes = new Map<Address, TiersNodeBox>()
   const size = isTiny ? 26 : 34
   const column = (names: readonly string[], x: number, depth: number) => {
-    const gap = Math.min(64, (border - HEAD) / 3.8)
+    const gap = Math.min(64, (border - TIERS_HEADER_HEIGHT) / 3.8)
     for (const [i, name] of names.entries())
-      seats.set(name, {
+      nodeBoxes.set(name, {
         x,
         y: middle + (i - (names.length - 1) / 2) * gap,
         width: size,
@@ -70,7 +70,7 @@ export function planOf(config: TiersConfig, width: number, height: number): Plan
   column(WEB_SERVER_NODES, webs, 2)
   for (const shard of rangeFromOne(config.shards))
     for (const [i, name] of getShardReplicas(shard, config).entries())
-      seats.set(name, {
+      nodeBoxes.set(name, {
         x: shards + (i + 0.5) * step,
         y: rowOf(shard),
         width: step - 7,
@@ -79,7 +79,7 @@ export function planOf(config: TiersConfig, width: number, height: number): Plan
       })
   const box = Math.min(132, shaft / 3.9)
   for (const [i, name] of [JOBS_NODE, DATABASE_NODE, INDEX_NODE].entries())
-    seats.set(name, {
+    nodeBoxes.set(name, {
       x: box / 2 + (i * (shaft + 12 - box)) / 2,
       y: (border + height) / 2 + 5,
       width: box,
@@ -92,7 +92,7 @@ export function planOf(config: TiersConfig, width: number, height: number): Plan
     isNarrow,
     isTiny,
     hasRowLabels: pitch >= 16,
-    nodeBoxes: seats,
+    nodeBoxes,
     pitch,
     border,
     rowOf,

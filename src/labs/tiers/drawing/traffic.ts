@@ -5,40 +5,40 @@ import type { Point } from '../../../scene/geometry.ts'
 import { byMessageImportance, visibleMessages } from '../../../scene/messages.ts'
 import { pointOnTravelPath, type RoundedPolyline } from '../../../scene/way.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
-import type { Picture } from '../picture/picture.ts'
-import type { Plan, Seat } from './plan.ts'
+import type { TiersViewModel } from '../picture/picture.ts'
+import type { TiersLayout, TiersNodeBox } from './plan.ts'
 
 /** With more messages than this, the least important are omitted. The reply time bars still show them. */
-const MOST = 24
+const MAX_MESSAGES = 24
 
 /** Returns the path of a message. A reply follows its request's path in reverse. */
-export function wayBetween(plan: Plan, from: Address, to: Address): RoundedPolyline {
-  const [a, b] = [plan.nodeBoxes.get(from) as Seat, plan.nodeBoxes.get(to) as Seat]
+export function tiersMessagePath(layout: TiersLayout, from: Address, to: Address): RoundedPolyline {
+  const [a, b] = [layout.nodeBoxes.get(from) as TiersNodeBox, layout.nodeBoxes.get(to) as TiersNodeBox]
   return {
-    corners: (a.depth - b.depth || a.x - b.x) < 0 ? inwards(plan, a, b) : inwards(plan, b, a).reverse(),
+    corners: (a.depth - b.depth || a.x - b.x) < 0 ? requestPath(layout, a, b) : requestPath(layout, b, a).reverse(),
   }
 }
 
-function inwards({ x, pitch, border }: Plan, a: Seat, b: Seat): Point[] {
+function requestPath({ x, pitch, border }: TiersLayout, a: TiersNodeBox, b: TiersNodeBox): Point[] {
   const start = { x: a.x + a.width / 2 + 1, y: a.y }
   const end = { x: b.x - b.width / 2 - 2, y: b.y }
   const top = b.y - b.height / 2 - 2
   // The path runs between two rows, to avoid the other replicas and their labels.
-  const aisle = (copy: Seat) => copy.y + Math.min(pitch / 2, 20)
+  const gapBelow = (replica: TiersNodeBox) => replica.y + Math.min(pitch / 2, 20)
   if (b.depth === 3) {
     if (end.x < x.shards + 10) return [start, { x: x.shards - 20, y: b.y }, end]
     return [
       start,
-      { x: x.shards - 20, y: aisle(b) },
-      { x: end.x - 7, y: aisle(b) },
+      { x: x.shards - 20, y: gapBelow(b) },
+      { x: end.x - 7, y: gapBelow(b) },
       { x: end.x + 3, y: b.y + b.height / 4 },
     ]
   }
   if (a.depth === 3)
     return [
       { x: start.x - 2, y: a.y + a.height / 4 },
-      { x: start.x + 7, y: aisle(a) },
-      { x: x.shaft, y: aisle(a) },
+      { x: start.x + 7, y: gapBelow(a) },
+      { x: x.shaft, y: gapBelow(a) },
       { x: x.shaft, y: top },
     ]
   if (a.depth === 2)
@@ -63,46 +63,46 @@ function inwards({ x, pitch, border }: Plan, a: Seat, b: Seat): Point[] {
  * Lays out the messages in flight. The most important message comes last, and only that message gets a label.
  * `toScreen` converts a point to screen pixels.
  */
-export function capsuleMarks(
-  { frame }: Picture,
-  plan: Plan,
-  place: (point: Point) => Point,
+export function layOutTiersMessages(
+  { frame }: TiersViewModel,
+  layout: TiersLayout,
+  toScreen: (point: Point) => Point,
   zoom: number,
 ): DrawnMessage<RoundedPolyline>[] {
-  const nodes = [...plan.nodeBoxes.values()].flatMap(({ x, y, width, height }) => {
+  const nodes = [...layout.nodeBoxes.values()].flatMap(({ x, y, width, height }) => {
     const radius = Math.min(width, height) / 2
     return [-1, 1].map((side) => ({ at: { x: x + side * (width / 2 - radius), y }, radius }))
   })
   let covers: (point: Point) => boolean = () => false
   return visibleMessages(frame)
     .sort((a, b) => byMessageImportance(a.look, b.look))
-    .slice(0, MOST)
+    .slice(0, MAX_MESSAGES)
     .map(({ record, look }, i) => {
-      const words = formatTiersMessage(record.message as TiersMessage)
-      const width = words.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding
-      const way = wayBetween(plan, record.from, record.to)
+      const text = formatTiersMessage(record.message as TiersMessage)
+      const width = text.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding
+      const path = tiersMessagePath(layout, record.from, record.to)
       const [found] =
         i > 0
           ? []
-          : placeCapsules([{ width, curveAt: () => way }], {
+          : placeCapsules([{ width, curveAt: () => path }], {
               height: MESSAGE_CAPSULE_SIZE.height,
               nodes,
               neverCovers: true,
             })
-      const rest = found?.rest ?? [0.5, 0.25, 0.75, 0.1].find((t) => !covers(pointOnTravelPath(way, t))) ?? 0.9
+      const rest = found?.rest ?? [0.5, 0.25, 0.75, 0.1].find((t) => !covers(pointOnTravelPath(path, t))) ?? 0.9
       if (found?.small === false) {
-        const at = pointOnTravelPath(way, rest)
+        const at = pointOnTravelPath(path, rest)
         covers = ({ x, y }) =>
           Math.abs(x - at.x) < width / 2 + 7 && Math.abs(y - at.y) < MESSAGE_CAPSULE_SIZE.height / 2 + 7
       }
       return {
         ...look,
         id: record.id,
-        label: words,
+        label: text,
         width: width * zoom,
         rest,
         small: found?.small ?? true,
-        curve: { corners: way.corners.map(place) },
+        curve: { corners: path.corners.map(toScreen) },
       }
     })
     .reverse()

@@ -1,13 +1,13 @@
 import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from '../../../protocols/tiers/names.ts'
-import type { Plan } from '../drawing/plan.ts'
+import type { TiersLayout } from '../drawing/plan.ts'
 import styles from './figure.module.css'
 
 /** Draws the labels of the columns and the two tiers. */
-export function Headings({
+export function TiersHeadings({
   plan: { x, border, nodeBoxes, isNarrow, isTiny, hasRowLabels },
   shards,
 }: {
-  plan: Plan
+  plan: TiersLayout
   shards: number
 }) {
   return (

@@ -10,9 +10,9 @@ import {
 } from '../../../protocols/tiers/names.ts'
 import { formatSvgPoint } from '../../../scene/geometry.ts'
 import { travelPathToSvg } from '../../../scene/way.ts'
-import type { Plan } from '../drawing/plan.ts'
-import { wayBetween } from '../drawing/traffic.ts'
-import type { Picture } from '../picture/picture.ts'
+import type { TiersLayout } from '../drawing/plan.ts'
+import { tiersMessagePath } from '../drawing/traffic.ts'
+import type { TiersViewModel } from '../picture/picture.ts'
 import styles from './figure.module.css'
 
 const WIRES = [
@@ -23,35 +23,35 @@ const WIRES = [
 ]
 
 /** Draws the nodes of both tiers, and the paths that the current request has taken between them. */
-export function Nodes({
+export function TiersNodes({
   picture: { frame, sent, active },
   plan,
   chosen,
 }: {
-  picture: Picture
-  plan: Plan
+  picture: TiersViewModel
+  plan: TiersLayout
   chosen?: Address | undefined
 }) {
-  const ways = (ends: readonly { from: Address; to: Address }[]) =>
-    ends.map(({ from, to }) => travelPathToSvg(wayBetween(plan, from, to))).join('')
+  const pathsOf = (ends: readonly { from: Address; to: Address }[]) =>
+    ends.map(({ from, to }) => travelPathToSvg(tiersMessagePath(plan, from, to))).join('')
   return (
     <>
-      <path className={styles.rule} d={ways(WIRES)} />
+      <path className={styles.rule} d={pathsOf(WIRES)} />
       <path
         className={plan.hasRowLabels ? styles.way : styles.rule}
-        d={ways(sent.filter(({ endStep }) => endStep <= frame.cursor))}
+        d={pathsOf(sent.filter(({ endStep }) => endStep <= frame.cursor))}
       />
-      {[...plan.nodeBoxes].map(([name, seat]) => {
-        const { width, height, depth } = seat
+      {[...plan.nodeBoxes].map(([name, box]) => {
+        const { width, height, depth } = box
         const rx = depth === 1 || depth === 4 ? 8 : height / 2
         const isDown = frame.status(name) !== 'up'
-        const doing = plan.isNarrow ? undefined : doingOf(frame.state(name))
+        const activity = plan.isNarrow ? undefined : describeActivity(frame.state(name))
         const isThin = depth === 3 && !plan.hasRowLabels
         return (
           <g
             key={name}
             className={styles.node}
-            transform={`translate(${formatSvgPoint(seat)})`}
+            transform={`translate(${formatSvgPoint(box)})`}
             data-node={name}
             data-look={isDown ? 'down' : active.includes(name) ? 'active' : 'idle'}
             data-thin={isThin || undefined}
@@ -74,11 +74,11 @@ export function Nodes({
               />
             )}
             {!isThin && (
-              <text className={styles.name} y={doing ? -4 : 4.5}>
+              <text className={styles.name} y={activity ? -4 : 4.5}>
                 {name}
               </text>
             )}
-            {doing && <text y={13}>{doing}</text>}
+            {activity && <text y={13}>{activity}</text>}
           </g>
         )
       })}
@@ -86,7 +86,7 @@ export function Nodes({
   )
 }
 
-function doingOf(state: TiersState | undefined): string | undefined {
+function describeActivity(state: TiersState | undefined): string | undefined {
   if (state?.role === 'index') return `queue length: ${state.line.length}`
   if (state?.role === 'database') return `disk reads: ${state.reads}`
   if (state?.role === 'jobs') return state.input ? 'rebuilding index' : 'idle'

@@ -1,11 +1,11 @@
 import { slowRequestProbability, type TiersLoadTestStats } from '../../../experiments/tiers/crowd.ts'
 import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
 import { formatChartNumber } from '../../../ui/chart/picture.ts'
-import { useCrowds, useWhose } from '../crowd/crowds.ts'
-import type { Plan } from '../drawing/plan.ts'
-import { grouped } from '../picture/grouped.ts'
-import type { Picture } from '../picture/picture.ts'
-import { percentText } from '../picture/words.ts'
+import { useLoadTestSlot, useLoadTests } from '../crowd/crowds.ts'
+import type { TiersLayout } from '../drawing/plan.ts'
+import { groupByKey } from '../picture/grouped.ts'
+import type { TiersViewModel } from '../picture/picture.ts'
+import { formatPercentOneDecimal } from '../picture/words.ts'
 import styles from './figure.module.css'
 
 const DOT = 4.4
@@ -19,30 +19,32 @@ interface Scale {
 /**
  * Draws the latencies of the load test, without and with hedging, on the same time axis as the single request above.
  */
-export function Tail({
+export function LoadTestDistribution({
   picture: { config, frame },
   plan,
   hasDots,
   ...scale
-}: { picture: Picture; plan: Plan; hasDots: boolean } & Scale) {
-  const whose = useWhose()
-  const tallies = useCrowds((all) => all[whose].tallies)
+}: { picture: TiersViewModel; plan: TiersLayout; hasDots: boolean } & Scale) {
+  const slot = useLoadTestSlot()
+  const tallies = useLoadTests((all) => all[slot].tallies)
   const { xOf, span_ms } = scale
-  const foot = plan.height - 20
-  const height = (foot - plan.border) / Math.max(1, tallies.length)
-  const isCut = tallies.some(({ percentiles_ms }) => (percentiles_ms.at(-2) ?? 0) > span_ms)
+  const axisY = plan.height - 20
+  const height = (axisY - plan.border) / Math.max(1, tallies.length)
+  const isTruncated = tallies.some(({ percentiles_ms }) => (percentiles_ms.at(-2) ?? 0) > span_ms)
   const { isTiny } = plan
   const down = frame.addresses.filter((name) => frame.status(name) !== 'up').length
-  const aside =
-    down > 0 ? `${down} node${down === 1 ? '' : 's'} down` : `predicted: ${percentText(slowRequestProbability(config))}`
+  const note =
+    down > 0
+      ? `${down} node${down === 1 ? '' : 's'} down`
+      : `predicted: ${formatPercentOneDecimal(slowRequestProbability(config))}`
   return (
     <>
       {hasDots &&
         tallies.map((tally, i) => {
-          const lines = wordsOf(
+          const lines = summaryLines(
             tally,
             tallies.length === 1 ? '' : i > 0 ? 'Hedged: ' : 'Not hedged: ',
-            aside,
+            note,
             plan,
           ).slice(0, Math.max(1, Math.floor(height / 26)))
           return (
@@ -64,11 +66,11 @@ export function Tail({
           )
         })}
       {(isTiny ? [0, 1] : [0, 1 / 3, 2 / 3, 1]).map((part) => (
-        <g key={part} transform={`translate(${xOf(part * span_ms)} ${foot})`}>
+        <g key={part} transform={`translate(${xOf(part * span_ms)} ${axisY})`}>
           <path className={styles.way} d="M0 0v4" />
           <text y={17} textAnchor="middle">
             {Math.round(part * span_ms)}
-            {part === 1 && `${isCut ? '+' : ''} ms`}
+            {part === 1 && `${isTruncated ? '+' : ''} ms`}
           </text>
         </g>
       ))}
@@ -77,21 +79,21 @@ export function Tail({
 }
 
 /** Returns the summary lines, with the most important line first. */
-function wordsOf(
+function summaryLines(
   { slow, answered, lost, hits, misses }: TiersLoadTestStats,
   name: string,
-  aside: string,
-  { isTiny }: Plan,
+  note: string,
+  { isTiny }: TiersLayout,
 ): string[] {
   const share =
     lost > 0
-      ? `${percentText(lost / (lost + answered))} unanswered`
-      : `${percentText(slow / answered)} ${isTiny || name ? '' : 'took '}≥ ${SLOW_REPLY_ms} ms`
+      ? `${formatPercentOneDecimal(lost / (lost + answered))} unanswered`
+      : `${formatPercentOneDecimal(slow / answered)} ${isTiny || name ? '' : 'took '}≥ ${SLOW_REPLY_ms} ms`
   if (isTiny) return [share, `${formatChartNumber(answered + lost)} requests`]
   return [
     name + share,
     `${formatChartNumber(answered + lost)} requests sent`,
-    misses > 0 ? `hit rate: ${percentText(hits / (hits + misses))}` : aside,
+    misses > 0 ? `hit rate: ${formatPercentOneDecimal(hits / (hits + misses))}` : note,
   ]
 }
 
@@ -110,10 +112,10 @@ function Dots({
   const width = (xOf(span_ms) - xOf(0)) / BINS
   const across = Math.max(1, Math.round(width / DOT))
   const bins = [
-    ...grouped(tally.percentiles_ms.slice(0, -1), (ms) => Math.min(BINS - 1, Math.floor((ms / span_ms) * BINS))),
+    ...groupByKey(tally.percentiles_ms.slice(0, -1), (ms) => Math.min(BINS - 1, Math.floor((ms / span_ms) * BINS))),
   ]
-  const roomOver = (bin: number) => height - 4 - ((BINS - 1 - bin) * width < 115 ? below : 0)
-  const rise = Math.min(DOT, ...bins.map(([bin, dots]) => roomOver(bin) / Math.ceil(dots.length / across)))
+  const heightAbove = (bin: number) => height - 4 - ((BINS - 1 - bin) * width < 115 ? below : 0)
+  const rise = Math.min(DOT, ...bins.map(([bin, dots]) => heightAbove(bin) / Math.ceil(dots.length / across)))
   return bins.flatMap(([bin, dots]) =>
     dots.map((ms, i) => (
       <circle

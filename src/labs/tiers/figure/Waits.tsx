@@ -1,19 +1,19 @@
-import { HEAD, type Plan } from '../drawing/plan.ts'
-import { grouped } from '../picture/grouped.ts'
-import type { Picture } from '../picture/picture.ts'
+import { TIERS_HEADER_HEIGHT, type TiersLayout } from '../drawing/plan.ts'
+import { groupByKey } from '../picture/grouped.ts'
+import type { TiersViewModel } from '../picture/picture.ts'
 import styles from './figure.module.css'
 
 /** The width that the column heading and the total need side by side. */
 const BOTH_HEADINGS_WIDTH = 230
 
 /** Draws the time that the web server has waited for each reply, in the row of the reply's shard. */
-export function Waits({
+export function ReplyTimeBars({
   picture: { waits, operation, elapsed_ms },
   plan,
   xOf,
 }: {
-  picture: Picture
-  plan: Plan
+  picture: TiersViewModel
+  plan: TiersLayout
   xOf(ms: number): number
 }) {
   const latest_ms = Math.max(...waits.map(({ to_ms }) => to_ms))
@@ -31,9 +31,9 @@ export function Waits({
           </text>
         )}
       </g>
-      <path className={styles.rule} d={`M${xOf(0)} ${HEAD}V${plan.border - 6}`} />
-      {operation && <path className={styles.way} d={`M${xOf(elapsed_ms)} ${HEAD}V${plan.border - 6}`} />}
-      {[...grouped(waits, ({ shard }) => shard)].map(([shard, row]) => {
+      <path className={styles.rule} d={`M${xOf(0)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
+      {operation && <path className={styles.way} d={`M${xOf(elapsed_ms)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />}
+      {[...groupByKey(waits, ({ shard }) => shard)].map(([shard, row]) => {
         const height = Math.min(14, (plan.pitch * 0.8) / row.length)
         const end_ms = Math.max(...row.map(({ to_ms }) => to_ms))
         const isOver =

@@ -1,41 +1,41 @@
 import type { TiersLoadTestStats } from '../../../experiments/tiers/crowd.ts'
 import { formatChartNumber } from '../../../ui/chart/picture.ts'
-import { crowdsOf } from '../crowd/asked.ts'
-import { useCrowds } from '../crowd/crowds.ts'
-import { percentText } from '../picture/words.ts'
-import { useCloud } from '../useCloud.ts'
-import { Playing } from './Playing.tsx'
+import { loadTestsForScenario } from '../crowd/asked.ts'
+import { useLoadTests } from '../crowd/crowds.ts'
+import { formatPercentOneDecimal } from '../picture/words.ts'
+import { useTiersRun } from '../useCloud.ts'
+import { LoadTestControls } from './Playing.tsx'
 import styles from './panes.module.css'
 
 /** With more shards than this, only the first and the last are labeled. */
-const MOST_NAMED = 12
+const MAX_LABELED_SHARDS = 12
 
 /** Shows the effect of thousands of requests on the caches, the shards and the second tier. */
-export function LoadPane() {
-  const cloud = useCloud()
-  const tally = useCrowds(({ own }) => own.tallies.at(-1))
+export function LoadTestPane() {
+  const run = useTiersRun()
+  const tally = useLoadTests(({ own }) => own.tallies.at(-1))
   return (
-    cloud && (
+    run && (
       <section className={styles.pane} aria-label="Load test results">
-        <div className={styles.load}>{tally && <Load tally={tally} />}</div>
-        <Playing whose="own" crowds={crowdsOf(cloud.scenario, cloud.frame)} label="Run again" />
+        <div className={styles.load}>{tally && <LoadTestResults tally={tally} />}</div>
+        <LoadTestControls whose="own" crowds={loadTestsForScenario(run.scenario, run.frame)} label="Run again" />
       </section>
     )
   )
 }
 
-function Load({
+function LoadTestResults({
   tally: { hits, misses, load, databaseReads, sent, answered, incomplete, refused, percentiles_ms },
 }: {
   tally: TiersLoadTestStats
 }) {
-  const asked = hits + misses
-  const most = Math.max(...load)
+  const totalReads = hits + misses
+  const maxLoad = Math.max(...load)
   const figures = [
-    { id: 'hitRate', label: 'Hit rate', value: percentText(hits / asked) },
+    { id: 'hitRate', label: 'Hit rate', value: formatPercentOneDecimal(hits / totalReads) },
     { id: 'databaseReads', label: 'Disk reads', value: formatChartNumber(databaseReads) },
     { id: 'p99', label: 'p99 latency', value: `${percentiles_ms[98]?.toFixed(0) ?? '–'} ms` },
-    { id: 'complete', label: 'Full pages', value: percentText((answered - incomplete) / sent) },
+    { id: 'complete', label: 'Full pages', value: formatPercentOneDecimal((answered - incomplete) / sent) },
   ]
   return (
     <>
@@ -48,13 +48,14 @@ function Load({
         ))}
       </dl>
       <p>
-        The busiest shard received <b>{percentText(most / asked)}</b> of {formatChartNumber(asked)} reads.
+        The busiest shard received <b>{formatPercentOneDecimal(maxLoad / totalReads)}</b> of{' '}
+        {formatChartNumber(totalReads)} reads.
         {refused > 0 && ` The index dropped ${formatChartNumber(refused)} lookups because its queue was full.`}
       </p>
       <div className={styles.bars} role="img" aria-label={`Reads per shard: ${load.join(', ')}`}>
         {load.map((one, i) => (
-          <span key={i} style={{ height: `${(100 * one) / Math.max(1, most)}%` }}>
-            {(load.length <= MOST_NAMED || i === 0 || i === load.length - 1) && <i>{i + 1}</i>}
+          <span key={i} style={{ height: `${(100 * one) / Math.max(1, maxLoad)}%` }}>
+            {(load.length <= MAX_LABELED_SHARDS || i === 0 || i === load.length - 1) && <i>{i + 1}</i>}
           </span>
         ))}
       </div>

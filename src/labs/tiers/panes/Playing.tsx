@@ -1,25 +1,25 @@
 import type { TiersLoadTestConfig } from '../../../experiments/tiers/crowd.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { formatChartNumber } from '../../../ui/chart/picture.ts'
-import { play, stop, useCrowds, type Whose } from '../crowd/crowds.ts'
+import { type LoadTestSlot, startLoadTests, stopLoadTests, useLoadTests } from '../crowd/crowds.ts'
 import styles from './panes.module.css'
 
 /** A button that starts or stops load tests, with their progress. */
-export function Playing({
+export function LoadTestControls({
   whose,
   crowds,
   label,
 }: {
-  whose: Whose
+  whose: LoadTestSlot
   crowds: readonly TiersLoadTestConfig[]
   label: string
 }) {
-  const { state, tallies } = useCrowds((all) => all[whose])
+  const { state, tallies } = useLoadTests((all) => all[whose])
   const sent = tallies.reduce((sum, one) => sum + one.sent, 0)
   const all = crowds.reduce((sum, one) => sum + one.requests, 0)
   return (
     <p className={styles.playing} data-crowd={whose} data-state={state}>
-      <Button onClick={() => (state === 'playing' ? stop(whose) : play(whose, crowds))}>
+      <Button onClick={() => (state === 'playing' ? stopLoadTests(whose) : startLoadTests(whose, crowds))}>
         {state === 'playing' ? 'Stop' : label}
       </Button>
       {state === 'failed'

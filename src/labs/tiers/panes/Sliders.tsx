@@ -1,8 +1,8 @@
 import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
 import { editScenario } from '../../../store/editScenario.ts'
 import { ParameterSlider } from '../../../ui/Slider.tsx'
-import { leastFor, withValues } from '../edits.ts'
-import { useCloud } from '../useCloud.ts'
+import { minTiersSizes, withTiersConfig } from '../edits.ts'
+import { useTiersRun } from '../useCloud.ts'
 import styles from './panes.module.css'
 
 const COUNTS = [1, 2, 3, 4, 6, 8, 12, 16, 32, 50, 100, 200]
@@ -47,18 +47,20 @@ const OTHER_SETTINGS: readonly Setting[] = [
 /** The only slider that stays visible beside a run. */
 export const FanOutSlider = () => <Sliders settings={[FAN_OUT]} />
 
-export const OtherSliders = () => <Sliders settings={OTHER_SETTINGS} />
+export const TiersSettingSliders = () => <Sliders settings={OTHER_SETTINGS} />
 
 /** A change reruns both the single request and the load test. */
 function Sliders({ settings }: { settings: readonly Setting[] }) {
-  const cloud = useCloud()
-  if (cloud === undefined) return null
-  const least = leastFor(cloud.scenario)
+  const run = useTiersRun()
+  if (run === undefined) return null
+  const minimums = minTiersSizes(run.scenario)
   return (
     <div className={styles.sliders}>
       {settings.map(({ name, letter, words, stops, text }) => {
-        const value = cloud.config[name]
-        const values = [...new Set([...stops, value])].filter((one) => one >= (least[name] ?? 0)).sort((a, b) => a - b)
+        const value = run.config[name]
+        const values = [...new Set([...stops, value])]
+          .filter((one) => one >= (minimums[name] ?? 0))
+          .sort((a, b) => a - b)
         return (
           <ParameterSlider
             key={name}
@@ -68,7 +70,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
             max={values.length - 1}
             value={values.indexOf(value)}
             text={text(value)}
-            onChange={(i) => editScenario(words, (old) => withValues(old, { [name]: values[i] }))}
+            onChange={(i) => editScenario(words, (old) => withTiersConfig(old, { [name]: values[i] }))}
           />
         )
       })}

@@ -4,20 +4,20 @@ import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
 import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
 import { formatChartNumber } from '../../../ui/chart/picture.ts'
 import { DataTable } from '../../../ui/TwinTable.tsx'
-import { publishedCrowds } from '../crowd/asked.ts'
-import { useCrowds } from '../crowd/crowds.ts'
-import { percentText } from '../picture/words.ts'
-import { Row } from '../Row.tsx'
-import { useCloud } from '../useCloud.ts'
-import { Playing } from './Playing.tsx'
+import { tailAtScaleLoadTests } from '../crowd/asked.ts'
+import { useLoadTests } from '../crowd/crowds.ts'
+import { formatPercentOneDecimal } from '../picture/words.ts'
+import { TiersTableRow } from '../Row.tsx'
+import { useTiersRun } from '../useCloud.ts'
+import { LoadTestControls } from './Playing.tsx'
 import styles from './panes.module.css'
 
 /** Compares the predicted and measured fraction of slow requests, for this scenario and the two published examples. */
-export function TailPane() {
-  const cloud = useCloud()
-  const { own, published } = useCrowds()
-  if (cloud === undefined) return null
-  const examples = publishedCrowds(cloud.scenario.seed)
+export function TailLatencyPane() {
+  const run = useTiersRun()
+  const { own, published } = useLoadTests()
+  if (run === undefined) return null
+  const examples = tailAtScaleLoadTests(run.scenario.seed)
   const tallies = [own.tallies[0], ...published.tallies]
   const { hits = 1, misses = 0 } = own.tallies[0] ?? {}
   const missed = misses / (hits + misses)
@@ -27,30 +27,30 @@ export function TailPane() {
         caption={`Requests that take ≥ ${SLOW_REPLY_ms} ms, without hedging`}
         titles={['k', 'p', 'Predicted', 'Measured']}
       >
-        {[cloud, ...examples].map(({ config }, i) => (
-          <Row
+        {[run, ...examples].map(({ config }, i) => (
+          <TiersTableRow
             key={i}
             cells={[
               `${formatChartNumber(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
               formatOneInN(config.slow),
-              percentText(slowRequestProbability(config)),
-              measured(tallies[i]),
+              formatPercentOneDecimal(slowRequestProbability(config)),
+              formatMeasuredRate(tallies[i]),
             ]}
           />
         ))}
       </DataTable>
       <p>
         {missed > 0
-          ? `Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores cache misses (here ${percentText(missed)} of the reads).`
+          ? `Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores cache misses (here ${formatPercentOneDecimal(missed)} of the reads).`
           : 'Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores crashes and cache misses.'}
       </p>
-      <Playing whose="published" crowds={examples} label="Measure k = 100 and 2,000" />
+      <LoadTestControls whose="published" crowds={examples} label="Measure k = 100 and 2,000" />
     </section>
   )
 }
 
-function measured(tally: TiersLoadTestStats | undefined): string {
+function formatMeasuredRate(tally: TiersLoadTestStats | undefined): string {
   if (!tally?.answered) return '–'
   const [low, high] = wilsonInterval95(tally.slow, tally.answered)
-  return `${((100 * tally.slow) / tally.answered).toFixed(1)} ± ${percentText((high - low) / 2)}`
+  return `${((100 * tally.slow) / tally.answered).toFixed(1)} ± ${formatPercentOneDecimal((high - low) / 2)}`
 }

@@ -1,5 +1,5 @@
 /** A replacement for `Map.groupBy`. The build draws thumbnails in Node 20, which lacks that function. */
-export function grouped<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
+export function groupByKey<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>()
   for (const item of items) {
     const group = groups.get(keyOf(item)) ?? []

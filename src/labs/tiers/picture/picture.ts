@@ -6,10 +6,10 @@ import type { TiersConfig } from '../../../protocols/tiers/config.ts'
 import type { TiersDatabaseState, TiersMessage, TiersState } from '../../../protocols/tiers/messages.ts'
 import { getTiersCacheStats } from '../../../protocols/tiers/result.ts'
 import { frameFocus } from '../../../scene/focus.ts'
-import { grouped } from './grouped.ts'
+import { groupByKey } from './grouped.ts'
 
 /** The period during which a web server waits for one reply. Times are measured from the user's request. */
-export interface Wait {
+export interface ShardReplyWait {
   readonly shard: number
   readonly target: Address
   readonly from_ms: number
@@ -23,25 +23,25 @@ export interface Wait {
 }
 
 /** The view model of a frame. It covers the one request or update that the current step belongs to. */
-export interface Picture {
+export interface TiersViewModel {
   readonly frame: Frame<TiersState>
   readonly config: TiersConfig
   readonly active: readonly Address[]
   readonly operation: UserOperation | undefined
   readonly elapsed_ms: number
   readonly sent: readonly MessageRecord[]
-  readonly waits: readonly Wait[]
+  readonly waits: readonly ShardReplyWait[]
   readonly load: readonly number[]
 }
 
-const operationIn = (input: unknown): unknown => Object(input).op
+const operationIdOf = (input: unknown): unknown => Object(input).op
 
-export function pictureOf(frame: Frame<TiersState>, config: TiersConfig): Picture {
+export function buildTiersViewModel(frame: Frame<TiersState>, config: TiersConfig): TiersViewModel {
   const { operations, recording, cursor, last } = frame
-  const operation = operations.find(({ id }) => id === operationIn(last?.input)) ?? operations.at(-1)
+  const operation = operations.find(({ id }) => id === operationIdOf(last?.input)) ?? operations.at(-1)
   const sent = recording.messages.filter(
     ({ sentStep, message, copyOf }) =>
-      operation && sentStep <= cursor && copyOf === undefined && operationIn(message) === operation.id,
+      operation && sentStep <= cursor && copyOf === undefined && operationIdOf(message) === operation.id,
   )
   return {
     frame,
@@ -55,20 +55,20 @@ export function pictureOf(frame: Frame<TiersState>, config: TiersConfig): Pictur
   }
 }
 
-function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start_us: number): Wait[] {
+function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start_us: number): ShardReplyWait[] {
   const kindOf = ({ message }: MessageRecord) => (message as TiersMessage).kind
   const shardOf = ({ message, to }: MessageRecord): number => Object(message).shard ?? Number.parseInt(String(to), 10)
   const reply = sent.find((one) => kindOf(one) === 'page' || kindOf(one) === 'ok')
-  const bySender = grouped(sent, ({ from }) => from)
-  const questions = sent.filter(
+  const bySender = groupByKey(sent, ({ from }) => from)
+  const requests = sent.filter(
     (one) => frame.state(one.from)?.role === 'web' && ['ask', 'put', 'find'].includes(kindOf(one)),
   )
-  return questions.map((question) => {
-    const shard = shardOf(question)
-    const deeds = bySender.get(question.to) ?? []
-    const answer = deeds.find(
+  return requests.map((request) => {
+    const shard = shardOf(request)
+    const sentByTarget = bySender.get(request.to) ?? []
+    const answer = sentByTarget.find(
       (one) =>
-        one.to === question.from &&
+        one.to === request.from &&
         shardOf(one) === shard &&
         one.lost === undefined &&
         one.endStep <= (reply?.sentStep ?? frame.cursor),
@@ -76,21 +76,30 @@ function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start
     const end_us = (answer && frame.recording.step(answer.endStep)?.time_us) ?? reply?.sentAt_us ?? frame.now_us
     return {
       shard,
-      target: question.to,
-      from_ms: (question.sentAt_us - start_us) / 1000,
+      target: request.to,
+      from_ms: (request.sentAt_us - start_us) / 1000,
       to_ms: (end_us - start_us) / 1000,
       outcome: answer ? 'answered' : reply ? 'unused' : 'waiting',
-      isRetry: question.sentStep !== questions[0]?.sentStep,
-      found: question.lost && question.endStep <= frame.cursor ? 'lost' : deeds[0] && foundBy(frame, deeds[0]),
+      isRetry: request.sentStep !== requests[0]?.sentStep,
+      found:
+        request.lost && request.endStep <= frame.cursor
+          ? 'lost'
+          : sentByTarget[0] && cacheResultOf(frame, sentByTarget[0]),
     }
   })
 }
 
-function foundBy({ recording }: Frame<TiersState>, record: MessageRecord): Wait['found'] {
+function cacheResultOf({ recording }: Frame<TiersState>, record: MessageRecord): ShardReplyWait['found'] {
   const message = record.message as TiersMessage
   const { versions } = recording.stateAt('db', record.sentStep) as TiersDatabaseState
-  return message.kind === 'part' && message.version < (versions[message.key] ?? 0) ? 'old' : FOUND[message.kind]
+  return message.kind === 'part' && message.version < (versions[message.key] ?? 0)
+    ? 'old'
+    : CACHE_RESULT_BY_KIND[message.kind]
 }
 
 /** The first message that a replica sends reveals the result of its cache lookup. */
-const FOUND: Partial<Record<TiersMessage['kind'], Wait['found']>> = { part: 'hit', find: 'miss', ack: 'put' }
+const CACHE_RESULT_BY_KIND: Partial<Record<TiersMessage['kind'], ShardReplyWait['found']>> = {
+  part: 'hit',
+  find: 'miss',
+  ack: 'put',
+}

@@ -1,7 +1,7 @@
 import type { TiersConfig } from '../../../protocols/tiers/config.ts'
 import type { PageVersions, TiersState } from '../../../protocols/tiers/messages.ts'
 
-export const TITLES: Readonly<Record<TiersState['role'], string>> = {
+export const TIERS_ROLE_TITLES: Readonly<Record<TiersState['role'], string>> = {
   user: 'User',
   balancer: 'Load balancer',
   web: 'Web server',
@@ -12,11 +12,12 @@ export const TITLES: Readonly<Record<TiersState['role'], string>> = {
 }
 
 /** The labels for the result of a web server's message to a replica. */
-export const FOUND_LABELS = { hit: 'hit', old: 'stale', miss: 'miss', put: 'put', lost: 'lost' } as const
+export const CACHE_RESULT_LABELS = { hit: 'hit', old: 'stale', miss: 'miss', put: 'put', lost: 'lost' } as const
 
-export const percentText = (share: number): string => (Number.isFinite(share) ? `${(100 * share).toFixed(1)}%` : '–')
+export const formatPercentOneDecimal = (fraction: number): string =>
+  Number.isFinite(fraction) ? `${(100 * fraction).toFixed(1)}%` : '–'
 
-const updatedField = (versions: PageVersions): StateField => ({
+const updatedField = (versions: PageVersions): TiersStateField => ({
   id: 'updated',
   label: 'updated keys',
   value:
@@ -25,14 +26,14 @@ const updatedField = (versions: PageVersions): StateField => ({
       .join(', ') || 'none',
 })
 
-export interface StateField {
+export interface TiersStateField {
   readonly id: string
   readonly label: string
   readonly value: string | number
 }
 
 /** Returns the fields that the inspector shows for a node. */
-export function fieldsOf(state: TiersState, { cacheSize }: TiersConfig): readonly StateField[] {
+export function tiersStateFields(state: TiersState, { cacheSize }: TiersConfig): readonly TiersStateField[] {
   switch (state.role) {
     case 'user':
       return []

@@ -1,8 +1,14 @@
 import styles from './Layers.module.css'
-import { isSeveral, LAYER_LABELS, providedText, SERVICES, yoursText } from './services.ts'
+import {
+  CLOUD_SERVICE_MODELS,
+  formatProviderManagedLayers,
+  formatUserManagedLayers,
+  hasMultipleInstances,
+  SERVICE_LAYER_LABELS,
+} from './services.ts'
 
 /** Draws five service models side by side, from fully self-managed to fully managed by the provider. */
-export function Layers() {
+export function ServiceModelStacks() {
   return (
     <section className={styles.layers}>
       <div className={styles.key}>
@@ -14,7 +20,7 @@ export function Layers() {
           <span>The provider</span>
         </p>
       </div>
-      {SERVICES.map((service) => (
+      {CLOUD_SERVICE_MODELS.map((service) => (
         <div key={service.name} className={styles.service}>
           <h3>
             {service.name} <small>{service.example}</small>
@@ -22,12 +28,12 @@ export function Layers() {
           <div
             className={styles.stack}
             role="img"
-            aria-label={`You manage: ${yoursText(service)}. The provider manages: ${providedText(service)}.`}
+            aria-label={`You manage: ${formatUserManagedLayers(service)}. The provider manages: ${formatProviderManagedLayers(service)}.`}
           >
             {service.layers.map((layer, depth) => (
               <div key={layer} className={styles.layer} data-yours={depth < service.yours} data-layer={layer}>
-                {Array.from({ length: isSeveral(layer) ? 3 : 1 }, (_, i) => (
-                  <span key={i}>{LAYER_LABELS[layer]}</span>
+                {Array.from({ length: hasMultipleInstances(layer) ? 3 : 1 }, (_, i) => (
+                  <span key={i}>{SERVICE_LAYER_LABELS[layer]}</span>
                 ))}
               </div>
             ))}

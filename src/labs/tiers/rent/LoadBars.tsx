@@ -1,27 +1,27 @@
 import type { ReactNode } from 'react'
 import { patternTileAttributes } from '../../../ui/patternTile.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import { readPlace } from './address.ts'
-import { costsOf } from './costs.ts'
-import { type Load, MOST_MACHINES } from './loads.ts'
+import { ownOrRentSettingsFromUrl } from './address.ts'
+import { computeCapacityCosts } from './costs.ts'
+import { type LoadProfile, MAX_LOAD_MACHINES } from './loads.ts'
 
 /**
  * Draws a load against the line of owned machines. The hatched area below the line is idle capacity, and the red bars
  * above it are rejected requests.
  */
-export function LoadBars({
+export function MachineLoadBars({
   load,
   owned,
   marked,
   size: { width, height },
 }: {
-  load: Load
+  load: LoadProfile
   owned: number
   marked?: number
   size: ElementSize
 }) {
   const band = width / load.length
-  const y = (machines: number) => height * (1 - machines / MOST_MACHINES)
+  const y = (machines: number) => height * (1 - machines / MAX_LOAD_MACHINES)
   return (
     <g>
       <pattern id="hatch-idle" {...patternTileAttributes(9)} patternTransform="rotate(45)">
@@ -52,11 +52,15 @@ export function LoadBars({
   )
 }
 
-export function drawSmall(rest: string, { width, height }: ElementSize): ReactNode {
-  const place = readPlace(rest)
+export function drawOwnOrRentThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
+  const settings = ownOrRentSettingsFromUrl(rest)
   return (
     <g transform="translate(16 16)">
-      <LoadBars load={place.load} owned={costsOf(place).owned} size={{ width: width - 32, height: height - 32 }} />
+      <MachineLoadBars
+        load={settings.load}
+        owned={computeCapacityCosts(settings).owned}
+        size={{ width: width - 32, height: height - 32 }}
+      />
     </g>
   )
 }

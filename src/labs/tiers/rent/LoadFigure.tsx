@@ -2,14 +2,14 @@ import { Pencil } from 'lucide-react'
 import { type PointerEvent, useState } from 'react'
 import { formatChartNumber } from '../../../ui/chart/picture.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import { machinesText } from '../machinesText.ts'
-import type { Costs } from './costs.ts'
-import { idlePlace } from './idlePlace.ts'
-import { LoadBars } from './LoadBars.tsx'
+import { formatMachineCount } from '../machinesText.ts'
+import type { CapacityCosts } from './costs.ts'
+import { findIdleCardPosition } from './idlePlace.ts'
+import { MachineLoadBars } from './LoadBars.tsx'
 import styles from './LoadFigure.module.css'
-import { LoadPad, machinesAt } from './LoadPad.tsx'
-import { type Load, MOST_MACHINES, type Pen, spanOf } from './loads.ts'
-import { shareText } from './words.ts'
+import { LoadDrawingPad, machineCountAtPointer } from './LoadPad.tsx'
+import { type LoadProfile, type LoadStrokePoint, MAX_LOAD_MACHINES, timeSpanOfLoad } from './loads.ts'
+import { formatCapacityPercent } from './words.ts'
 
 const MARGIN = { left: 36, right: 22, top: 30, bottom: 26 }
 const LABEL_px = 26
@@ -17,17 +17,17 @@ const CARD = { width: 250, height: 92 }
 const NARROW_CARD = { width: 130, height: 48 }
 
 /** A chart on which the user can draw the load and drag the line of owned machines. */
-export function LoadFigure({
+export function EditableLoadChart({
   load,
   costs,
   room,
   onStroke,
   onOwn,
 }: {
-  load: Load
-  costs: Costs
+  load: LoadProfile
+  costs: CapacityCosts
   room: ElementSize
-  onStroke(from: Pen, to: Pen): void
+  onStroke(from: LoadStrokePoint, to: LoadStrokePoint): void
   onOwn(machines: number): void
 }) {
   const [pointed, setPointed] = useState<number>()
@@ -37,21 +37,21 @@ export function LoadFigure({
     height: Math.max(1, room.height - MARGIN.top - MARGIN.bottom),
   }
   const isWide = plot.width > 480
-  const unit = plot.height / MOST_MACHINES
+  const unit = plot.height / MAX_LOAD_MACHINES
   const y = (machines: number) => plot.height - machines * unit
-  const card = idlePlace(load, owned, cheapest.owned + LABEL_px / unit, plot, isWide ? CARD : NARROW_CARD)
+  const card = findIdleCardPosition(load, owned, cheapest.owned + LABEL_px / unit, plot, isWide ? CARD : NARROW_CARD)
   const isNear = Math.abs(owned - cheapest.owned) * unit < LABEL_px
   const drag = (event: PointerEvent<HTMLElement>) => {
     const track = event.currentTarget
     if (event.type === 'pointerdown') track.setPointerCapture(event.pointerId)
-    else if (track.hasPointerCapture(event.pointerId)) onOwn(machinesAt(event))
+    else if (track.hasPointerCapture(event.pointerId)) onOwn(machineCountAtPointer(event))
   }
   return (
     <div className={styles.figure}>
       <svg {...room} aria-hidden="true">
         <g transform={`translate(${MARGIN.left} ${MARGIN.top})`}>
           <Axes load={load} plot={plot} />
-          <LoadBars load={load} owned={owned} marked={pointed ?? load.indexOf(peak)} size={plot} />
+          <MachineLoadBars load={load} owned={owned} marked={pointed ?? load.indexOf(peak)} size={plot} />
           <path
             d={`M0 ${y(cheapest.owned)}H${plot.width}`}
             stroke="var(--ink)"
@@ -62,7 +62,7 @@ export function LoadFigure({
       </svg>
       <div className={styles.plot} style={MARGIN}>
         <b className={styles.label} style={{ top: y(isNear ? Math.max(owned, cheapest.owned) : owned) - LABEL_px }}>
-          Owned: {isNear ? `${owned} (cheapest: ${cheapest.owned})` : machinesText(owned)}
+          Owned: {isNear ? `${owned} (cheapest: ${cheapest.owned})` : formatMachineCount(owned)}
         </b>
         {!isNear && (
           <b className={styles.label} style={{ top: y(cheapest.owned) - LABEL_px }}>
@@ -72,7 +72,7 @@ export function LoadFigure({
         )}
         {card && (
           <p className={styles.card} style={{ left: card.x, top: card.y }} data-wide={isWide}>
-            <b>{shareText(1 - costs.use)} idle</b>
+            <b>{formatCapacityPercent(1 - costs.use)} idle</b>
             {isWide && `${formatChartNumber(costs.idle_h)} of ${formatChartNumber(costs.paid_h)} machine-hours`}
           </p>
         )}
@@ -82,9 +82,9 @@ export function LoadFigure({
             ? isWide
               ? 'Drag to draw the load'
               : 'Draw'
-            : `${spanOf(load).slots[pointed]}: ${machinesText(load[pointed] ?? 0)}`}
+            : `${timeSpanOfLoad(load).slots[pointed]}: ${formatMachineCount(load[pointed] ?? 0)}`}
         </span>
-        <LoadPad load={load} slot={pointed ?? load.indexOf(peak)} onPoint={setPointed} onStroke={onStroke} />
+        <LoadDrawingPad load={load} slot={pointed ?? load.indexOf(peak)} onPoint={setPointed} onStroke={onStroke} />
         {/* Keyboard users change this value with the slider in the sidebar. */}
         <div className={styles.track} onPointerDown={drag} onPointerMove={drag} aria-hidden="true">
           <span className={styles.handle} style={{ top: y(owned) }} title="Drag to change the number of machines owned">
@@ -96,15 +96,15 @@ export function LoadFigure({
   )
 }
 
-function Axes({ load, plot: { width, height } }: { load: Load; plot: ElementSize }) {
-  const { name, slots } = spanOf(load)
+function Axes({ load, plot: { width, height } }: { load: LoadProfile; plot: ElementSize }) {
+  const { name, slots } = timeSpanOfLoad(load)
   const band = width / load.length
   const every = name === 'day' ? 4 : Math.ceil(36 / band)
   return (
     <g fill="var(--ink-3)" fontSize="13">
-      {[0, 0.25, 0.5, 0.75, 1].map((share) => (
-        <text key={share} x="-10" y={height * (1 - share)} dy="0.35em" textAnchor="end">
-          {share * MOST_MACHINES}
+      {[0, 0.25, 0.5, 0.75, 1].map((fraction) => (
+        <text key={fraction} x="-10" y={height * (1 - fraction)} dy="0.35em" textAnchor="end">
+          {fraction * MAX_LOAD_MACHINES}
         </text>
       ))}
       {slots.map(

@@ -1,36 +1,42 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 import { getReadingIndexForKey } from '../../../ui/chart/probe.ts'
 import { getPointerPosition } from '../../../ui/pointIn.ts'
-import { machinesText } from '../machinesText.ts'
+import { formatMachineCount } from '../machinesText.ts'
 import styles from './LoadFigure.module.css'
-import { type Load, MOST_MACHINES, type Pen, spanOf } from './loads.ts'
+import { type LoadProfile, type LoadStrokePoint, MAX_LOAD_MACHINES, timeSpanOfLoad } from './loads.ts'
 
-const upTo = (most: number, value: number) => Math.max(0, Math.min(most, value))
+const clampTo = (max: number, value: number) => Math.max(0, Math.min(max, value))
 
 /** Converts the pointer's height to a number of machines. The element must have the same height as the plot. */
-export const machinesAt = (event: PointerEvent<HTMLElement>): number =>
-  upTo(MOST_MACHINES, Math.round(MOST_MACHINES * (1 - getPointerPosition(event).y / event.currentTarget.offsetHeight)))
+export const machineCountAtPointer = (event: PointerEvent<HTMLElement>): number =>
+  clampTo(
+    MAX_LOAD_MACHINES,
+    Math.round(MAX_LOAD_MACHINES * (1 - getPointerPosition(event).y / event.currentTarget.offsetHeight)),
+  )
 
 /** An overlay on the bars that lets the user draw the load with a mouse, a finger or the keyboard. */
-export function LoadPad({
+export function LoadDrawingPad({
   load,
   slot,
   onPoint,
   onStroke,
 }: {
-  load: Load
+  load: LoadProfile
   /** The time slot that the keyboard edits. */
   slot: number
   onPoint(slot: number | undefined): void
-  onStroke(from: Pen, to: Pen): void
+  onStroke(from: LoadStrokePoint, to: LoadStrokePoint): void
 }) {
-  const last = useRef<Pen>(undefined)
-  const span = spanOf(load)
+  const last = useRef<LoadStrokePoint>(undefined)
+  const span = timeSpanOfLoad(load)
   const machines = load[slot] ?? 0
   const point = (event: PointerEvent<HTMLElement>) => {
     if (!event.isPrimary) return
-    const along = getPointerPosition(event).x / event.currentTarget.offsetWidth
-    const pen = { slot: upTo(load.length - 1, Math.floor(along * load.length)), machines: machinesAt(event) }
+    const fractionX = getPointerPosition(event).x / event.currentTarget.offsetWidth
+    const pen = {
+      slot: clampTo(load.length - 1, Math.floor(fractionX * load.length)),
+      machines: machineCountAtPointer(event),
+    }
     if (event.type === 'pointerdown' && event.button === 0) {
       event.currentTarget.setPointerCapture(event.pointerId)
       last.current = pen
@@ -41,15 +47,15 @@ export function LoadPad({
     last.current = pen
   }
   const press = (event: KeyboardEvent) => {
-    const isAlong = event.key === 'ArrowLeft' || event.key === 'ArrowRight'
-    const to = isAlong
+    const isHorizontal = event.key === 'ArrowLeft' || event.key === 'ArrowRight'
+    const to = isHorizontal
       ? getReadingIndexForKey(event.key, slot, load.length)
-      : getReadingIndexForKey(event.key, machines, MOST_MACHINES + 1)
+      : getReadingIndexForKey(event.key, machines, MAX_LOAD_MACHINES + 1)
     if (to === undefined || event.ctrlKey || event.altKey || event.metaKey) return
     event.preventDefault()
-    const pen = isAlong ? { slot: to, machines } : { slot, machines: to }
+    const pen = isHorizontal ? { slot: to, machines } : { slot, machines: to }
     onPoint(pen.slot)
-    if (!isAlong || event.shiftKey) onStroke(pen, pen)
+    if (!isHorizontal || event.shiftKey) onStroke(pen, pen)
   }
   return (
     <div
@@ -59,9 +65,9 @@ export function LoadPad({
       aria-label={`Load in machines. Use the left and right arrow keys to select the ${span.slot}, and the up and down arrow keys to change its load.`}
       aria-orientation="vertical"
       aria-valuemin={0}
-      aria-valuemax={MOST_MACHINES}
+      aria-valuemax={MAX_LOAD_MACHINES}
       aria-valuenow={machines}
-      aria-valuetext={`${span.slots[slot]}: ${machinesText(machines)}`}
+      aria-valuetext={`${span.slots[slot]}: ${formatMachineCount(machines)}`}
       onPointerDown={point}
       onPointerMove={point}
       onLostPointerCapture={() => {

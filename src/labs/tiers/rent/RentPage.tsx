@@ -6,49 +6,55 @@ import { CalculatorPage } from '../../../ui/sheet/Sheet.tsx'
 import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
 import { useUrlState } from '../../../ui/useAddressState.ts'
 import type { ElementSize } from '../../../ui/useSize.ts'
-import type { PageProps } from '../../lab.ts'
-import { FIGURES, formatPlace, type Place, readAddress, readPlace } from './address.ts'
-import { breakEvenPicture } from './breakEven.ts'
-import { costsOf } from './costs.ts'
-import { Layers } from './Layers.tsx'
-import { LoadFigure } from './LoadFigure.tsx'
-import { LOADS, type LoadName, nameOf, spanOf, stroked } from './loads.ts'
-import { RentRail } from './RentRail.tsx'
-import { RentTables } from './RentTables.tsx'
-import { breakEvenText, loadSentence, usageText } from './words.ts'
+import type { LabPageProps } from '../../lab.ts'
+import {
+  formatOwnOrRentUrl,
+  OWN_OR_RENT_CHARTS,
+  type OwnOrRentSettings,
+  ownOrRentSettingsFromUrl,
+  parseOwnOrRentUrl,
+} from './address.ts'
+import { breakEvenChart } from './breakEven.ts'
+import { computeCapacityCosts } from './costs.ts'
+import { ServiceModelStacks } from './Layers.tsx'
+import { EditableLoadChart } from './LoadFigure.tsx'
+import { applyLoadStroke, findLoadPresetName, LOAD_PRESETS, type LoadPresetName, timeSpanOfLoad } from './loads.ts'
+import { OwnOrRentSidebar } from './RentRail.tsx'
+import { OwnOrRentTables } from './RentTables.tsx'
+import { describeBreakEven, describeLoadProfile, describeUtilization } from './words.ts'
 
 const TITLES = {
   day: { sale: 'Ticket sale', office: 'Office', steady: 'Steady' },
   year: { shop: 'Gift shop', startup: 'Start-up' },
-} satisfies Record<string, Partial<Record<LoadName, string>>>
+} satisfies Record<string, Partial<Record<LoadPresetName, string>>>
 
 /** Utility computing (K1). Compares owning enough machines for the peak with renting machines as needed. */
-export function RentPage({ urlState, saveUrlState }: PageProps) {
-  const [place, change] = useUrlState(urlState, saveUrlState, readPlace, formatPlace)
-  useUrlErrorNotice(urlState, readAddress)
+export function OwnOrRentPage({ urlState, saveUrlState }: LabPageProps) {
+  const [settings, change] = useUrlState(urlState, saveUrlState, ownOrRentSettingsFromUrl, formatOwnOrRentUrl)
+  useUrlErrorNotice(urlState, parseOwnOrRentUrl)
   const presenting = useView((view) => view.presenting)
-  const set = (to: Partial<Place>) => change((old) => ({ ...old, ...to }))
-  const choose = (name: LoadName) => set({ load: LOADS[name], owned: 'peak' })
-  const { load } = place
-  const costs = costsOf(place)
-  const span = spanOf(load).name
-  const show = presenting ? place.show : 'load'
+  const set = (to: Partial<OwnOrRentSettings>) => change((old) => ({ ...old, ...to }))
+  const choose = (name: LoadPresetName) => set({ load: LOAD_PRESETS[name], owned: 'peak' })
+  const { load } = settings
+  const costs = computeCapacityCosts(settings)
+  const span = timeSpanOfLoad(load).name
+  const show = presenting ? settings.show : 'load'
   const sentences = {
-    load: loadSentence(load, costs),
-    even: `${breakEvenText(costs)}. ${usageText(costs)}`,
+    load: describeLoadProfile(load, costs),
+    even: `${describeBreakEven(costs)}. ${describeUtilization(costs)}`,
     layers:
       'A hypervisor divides one physical machine into virtual machines. A cloud provider can manage some or all of the layers for you.',
   }
-  const figure = (room: ElementSize) => {
-    if (show === 'layers') return <Layers />
-    if (show === 'even') return <InteractiveChart chart={breakEvenPicture(place, costs)} height={room.height} />
+  const figure = (size: ElementSize) => {
+    if (show === 'layers') return <ServiceModelStacks />
+    if (show === 'even') return <InteractiveChart chart={breakEvenChart(settings, costs)} height={size.height} />
     return (
-      <LoadFigure
+      <EditableLoadChart
         key={span}
         load={load}
         costs={costs}
-        room={room}
-        onStroke={(from, to) => change((old) => ({ ...old, load: stroked(old.load, from, to) }))}
+        room={size}
+        onStroke={(from, to) => change((old) => ({ ...old, load: applyLoadStroke(old.load, from, to) }))}
         onOwn={(owned) => set({ owned })}
       />
     )
@@ -58,11 +64,16 @@ export function RentPage({ urlState, saveUrlState }: PageProps) {
       title="Own or rent"
       sentence={sentences[show]}
       figure={figure}
-      table={<RentTables load={load} owned={costs.owned} />}
+      table={<OwnOrRentTables load={load} owned={costs.owned} />}
       tools={
         <>
           {presenting && (
-            <SegmentedControl label="Chart" options={FIGURES} value={show} onChange={(to) => set({ show: to })} />
+            <SegmentedControl
+              label="Chart"
+              options={OWN_OR_RENT_CHARTS}
+              value={show}
+              onChange={(to) => set({ show: to })}
+            />
           )}
           {show !== 'layers' && (
             <>
@@ -75,18 +86,18 @@ export function RentPage({ urlState, saveUrlState }: PageProps) {
               <SegmentedControl<string>
                 label="Load"
                 options={TITLES[span]}
-                value={nameOf(load) ?? ''}
-                onChange={(name) => choose(name as LoadName)}
+                value={findLoadPresetName(load) ?? ''}
+                onChange={(name) => choose(name as LoadPresetName)}
               />
             </>
           )}
-          <Button weight="quiet" data-aside disabled={place.owned === 'peak'} onClick={() => set({ owned: 'peak' })}>
+          <Button weight="quiet" data-aside disabled={settings.owned === 'peak'} onClick={() => set({ owned: 'peak' })}>
             Own enough for the peak
           </Button>
         </>
       }
-      sidebar={show !== 'layers' && <RentRail plan={place} costs={costs} onChange={set} />}
-      footer={!presenting && <Layers />}
+      sidebar={show !== 'layers' && <OwnOrRentSidebar plan={settings} costs={costs} onChange={set} />}
+      footer={!presenting && <ServiceModelStacks />}
     />
   )
 }

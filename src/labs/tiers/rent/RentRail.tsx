@@ -1,14 +1,22 @@
 import { InteractiveChart } from '../../../ui/chart/Chart.tsx'
 import { ParameterSlider } from '../../../ui/Slider.tsx'
 import { CalculatorSection, StatList } from '../../../ui/sheet/Sheet.tsx'
-import { DEAREST_ct } from './address.ts'
-import { Bills } from './Bills.tsx'
-import { breakEvenPicture } from './breakEven.ts'
-import type { Costs, Plan } from './costs.ts'
-import { MOST_MACHINES, spanOf } from './loads.ts'
-import { breakEvenText, moneyText, shareText, usageText } from './words.ts'
+import { MAX_HOURLY_PRICE_ct } from './address.ts'
+import { CostComparisonBars } from './Bills.tsx'
+import { breakEvenChart } from './breakEven.ts'
+import type { CapacityCosts, CapacityPlan } from './costs.ts'
+import { MAX_LOAD_MACHINES, timeSpanOfLoad } from './loads.ts'
+import { describeBreakEven, describeUtilization, formatCapacityPercent, formatCentsAsDollars } from './words.ts'
 
-export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; onChange(to: Partial<Plan>): void }) {
+export function OwnOrRentSidebar({
+  plan,
+  costs,
+  onChange,
+}: {
+  plan: CapacityPlan
+  costs: CapacityCosts
+  onChange(to: Partial<CapacityPlan>): void
+}) {
   const { own_ct, rent_ct } = plan
   const { owned, use, turnedAway } = costs
   return (
@@ -18,41 +26,41 @@ export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; 
           letter="n"
           description="Owned"
           min={0}
-          max={MOST_MACHINES}
+          max={MAX_LOAD_MACHINES}
           value={owned}
           onChange={(to) => onChange({ owned: to })}
         />
         <ParameterSlider
           letter="o"
           description="Own, per hour"
-          max={DEAREST_ct}
+          max={MAX_HOURLY_PRICE_ct}
           value={own_ct}
-          text={moneyText(own_ct)}
+          text={formatCentsAsDollars(own_ct)}
           onChange={(to) => onChange({ own_ct: to })}
         />
         <ParameterSlider
           letter="r"
           description="Rent, per hour"
-          max={DEAREST_ct}
+          max={MAX_HOURLY_PRICE_ct}
           value={rent_ct}
-          text={moneyText(rent_ct)}
+          text={formatCentsAsDollars(rent_ct)}
           onChange={(to) => onChange({ rent_ct: to })}
         />
       </CalculatorSection>
-      <CalculatorSection title={`Cost per ${spanOf(plan.load).name}`} showInPresenterMode>
-        <Bills costs={costs} />
+      <CalculatorSection title={`Cost per ${timeSpanOfLoad(plan.load).name}`} showInPresenterMode>
+        <CostComparisonBars costs={costs} />
         <StatList
           rows={[
-            ['Idle time of owned machines', owned === 0 ? 'none' : shareText(1 - use)],
-            ['Requests rejected', turnedAway === 0 ? 'none' : shareText(turnedAway), turnedAway > 0],
+            ['Idle time of owned machines', owned === 0 ? 'none' : formatCapacityPercent(1 - use)],
+            ['Requests rejected', turnedAway === 0 ? 'none' : formatCapacityPercent(turnedAway), turnedAway > 0],
           ]}
         />
       </CalculatorSection>
-      <CalculatorSection title={breakEvenText(costs)}>
+      <CalculatorSection title={describeBreakEven(costs)}>
         <p>
-          Break-even: o / r = {shareText(costs.breakEven)}. {usageText(costs)}
+          Break-even: o / r = {formatCapacityPercent(costs.breakEven)}. {describeUtilization(costs)}
         </p>
-        <InteractiveChart chart={breakEvenPicture(plan, costs)} height={230} small />
+        <InteractiveChart chart={breakEvenChart(plan, costs)} height={230} small />
       </CalculatorSection>
     </>
   )

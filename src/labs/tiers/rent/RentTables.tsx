@@ -1,9 +1,9 @@
 import { DataTable } from '../../../ui/TwinTable.tsx'
-import { type Load, spanOf } from './loads.ts'
-import { providedText, SERVICES, yoursText } from './services.ts'
+import { type LoadProfile, timeSpanOfLoad } from './loads.ts'
+import { CLOUD_SERVICE_MODELS, formatProviderManagedLayers, formatUserManagedLayers } from './services.ts'
 
-export function RentTables({ load, owned }: { load: Load; owned: number }) {
-  const { slot, slots } = spanOf(load)
+export function OwnOrRentTables({ load, owned }: { load: LoadProfile; owned: number }) {
+  const { slot, slots } = timeSpanOfLoad(load)
   return (
     <>
       <DataTable
@@ -20,11 +20,11 @@ export function RentTables({ load, owned }: { load: Load; owned: number }) {
         ))}
       </DataTable>
       <DataTable caption="Who manages each layer?" titles={['Model', 'You', 'The provider']}>
-        {SERVICES.map((service) => (
+        {CLOUD_SERVICE_MODELS.map((service) => (
           <tr key={service.name}>
             <th scope="row">{service.name}</th>
-            <td>{yoursText(service)}</td>
-            <td>{providedText(service)}</td>
+            <td>{formatUserManagedLayers(service)}</td>
+            <td>{formatProviderManagedLayers(service)}</td>
           </tr>
         ))}
       </DataTable>

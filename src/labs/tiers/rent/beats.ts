@@ -1,16 +1,16 @@
-import type { PageBeats } from '../../lab.ts'
-import { formatPlace, type Place, readPlace, START } from './address.ts'
-import { costsOf } from './costs.ts'
-import { LOADS } from './loads.ts'
-import { SERVICES } from './services.ts'
+import type { LabPageKeySteps } from '../../lab.ts'
+import { DEFAULT_OWN_OR_RENT, formatOwnOrRentUrl, type OwnOrRentSettings, ownOrRentSettingsFromUrl } from './address.ts'
+import { computeCapacityCosts } from './costs.ts'
+import { LOAD_PRESETS } from './loads.ts'
+import { CLOUD_SERVICE_MODELS } from './services.ts'
 
-const at = (place: Partial<Place>) => formatPlace({ ...START, ...place })
+const urlWith = (settings: Partial<OwnOrRentSettings>) => formatOwnOrRentUrl({ ...DEFAULT_OWN_OR_RENT, ...settings })
 
 /** The key steps that show when renting is cheaper than owning. */
-export const rentBeats: PageBeats = {
+export const ownOrRentKeySteps: LabPageKeySteps = {
   beats: [
     {
-      rest: at({}),
+      rest: urlWith({}),
       claim:
         'The peak load is ten times the average load. If you buy enough machines for the peak, they are *idle 90% of the time*.',
       check: [
@@ -23,26 +23,26 @@ export const rentBeats: PageBeats = {
         'The loads and prices are examples. You pay for owned machines in advance, and for rented machines as you use them. Per hour, a rented machine costs 2.5 times as much as an owned machine, but renting is still cheaper here.',
     },
     {
-      rest: at({ owned: 24 }),
+      rest: urlWith({ owned: 24 }),
       claim:
         'Owned machines have no *elasticity*: you cannot add more for the peak. With 24 machines, 32% of the requests are rejected.',
       check: [{ path: 'turnedAway', equals: 0.32 }],
     },
     {
-      rest: at({ show: 'even' }),
+      rest: urlWith({ show: 'even' }),
       claim:
         '*Utility computing* means “pay as you go”: you rent by the hour. Here, owning a machine is cheaper only if it is busy over 40% of the time.',
       check: [{ path: 'breakEven', equals: 0.4 }],
       question: 'For which kinds of load are the machines busy more than 40% of the time?',
     },
     {
-      rest: at({ load: LOADS.shop }),
+      rest: urlWith({ load: LOAD_PRESETS.shop }),
       claim:
         'A gift shop’s load changes with the season. The cheapest plan is to *own 20 machines* and rent more on demand.',
       check: [{ path: 'cheapest.owned', equals: 20 }],
     },
     {
-      rest: at({ load: LOADS.steady }),
+      rest: urlWith({ load: LOAD_PRESETS.steady }),
       claim:
         'With a steady load, the machines are busy 93% of the time. This is far above 40%, so *owning is cheaper* than renting.',
       check: [
@@ -51,19 +51,19 @@ export const rentBeats: PageBeats = {
       ],
     },
     {
-      rest: at({ show: 'layers' }),
+      rest: urlWith({ show: 'layers' }),
       claim:
         '*Virtualization*: a hypervisor runs virtual machines. The provider manages some layers in IaaS, more in PaaS, and all in SaaS.',
       check: [{ path: 'yours', equals: [3, 4, 2, 1, 0] }],
     },
   ],
-  draw: async (...of) => (await import('./LoadBars.tsx')).drawSmall(...of),
+  draw: async (...of) => (await import('./LoadBars.tsx')).drawOwnOrRentThumbnail(...of),
   async facts(rest) {
-    const costs = costsOf(readPlace(rest))
+    const costs = computeCapacityCosts(ownOrRentSettingsFromUrl(rest))
     return {
       ...costs,
       owningIsCheaper: costs.use > costs.breakEven,
-      yours: SERVICES.map(({ yours }) => yours),
+      yours: CLOUD_SERVICE_MODELS.map(({ yours }) => yours),
     }
   },
 }

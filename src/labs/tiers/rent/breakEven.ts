@@ -1,12 +1,12 @@
 import type { ChartCurve, ChartModel } from '../../../ui/chart/picture.ts'
 import { integersBetween } from '../../../ui/sheet/query.ts'
-import type { Costs, Plan } from './costs.ts'
-import { moneyText } from './words.ts'
+import type { CapacityCosts, CapacityPlan } from './costs.ts'
+import { formatCentsAsDollars } from './words.ts'
 
 /** Returns a chart of the hourly cost of an owned and a rented machine, as a function of utilization. */
-export function breakEvenPicture({ own_ct, rent_ct }: Plan, { use, owned }: Costs): ChartModel {
+export function breakEvenChart({ own_ct, rent_ct }: CapacityPlan, { use, owned }: CapacityCosts): ChartModel {
   const percents = integersBetween(0, 10).map((tenth) => tenth * 10)
-  const now: ChartCurve = {
+  const currentLoadLine: ChartCurve = {
     name: 'this load',
     points: [
       [use * 100, 0],
@@ -29,7 +29,7 @@ export function breakEvenPicture({ own_ct, rent_ct }: Plan, { use, owned }: Cost
       label: 'Cost per machine per hour',
       scale: 'linear',
       to: Math.max(own_ct + 1, rent_ct),
-      text: moneyText,
+      text: formatCentsAsDollars,
     },
     curves: [
       { name: 'own', points: percents.map((x) => [x, own_ct]), shape: 'line', tone: 'now', mark: 0 },
@@ -41,7 +41,7 @@ export function breakEvenPicture({ own_ct, rent_ct }: Plan, { use, owned }: Cost
         mark: 1,
         labelAt: 70,
       },
-      ...(owned > 0 ? [now] : []),
+      ...(owned > 0 ? [currentLoadLine] : []),
     ],
   }
 }

@@ -1,8 +1,8 @@
-import { type Load, spanOf } from './loads.ts'
+import { type LoadProfile, timeSpanOfLoad } from './loads.ts'
 
 /** A load, the number of machines bought for it, and the hourly prices of a machine. */
-export interface Plan {
-  readonly load: Load
+export interface CapacityPlan {
+  readonly load: LoadProfile
   readonly owned: number | 'peak'
   /** The hourly cost of an owned machine in cents. It is paid even when the machine is idle. */
   readonly own_ct: number
@@ -10,13 +10,13 @@ export interface Plan {
 }
 
 /** The costs of the owned machines and of the rented machines, in cents. */
-export interface Bill {
+export interface MachineBill {
   readonly own_ct: number
   readonly rent_ct: number
 }
 
 /** The results of a capacity plan. Hours are machine-hours, and fractions range from 0 to 1. */
-export interface Costs {
+export interface CapacityCosts {
   readonly peak: number
   readonly mean: number
   readonly owned: number
@@ -26,21 +26,21 @@ export interface Costs {
   readonly use: number
   /** The fraction of requests that exceed the capacity of the owned machines. */
   readonly turnedAway: number
-  readonly owning: Bill
-  readonly renting: Bill
+  readonly owning: MachineBill
+  readonly renting: MachineBill
   /** The cheapest mix: own this many machines and rent the rest. */
-  readonly cheapest: Bill & { readonly owned: number }
+  readonly cheapest: MachineBill & { readonly owned: number }
   /** The utilization at which owning costs the same as renting. If it is above 1, owning is never cheaper. */
   readonly breakEven: number
 }
 
-export const total_ct = ({ own_ct, rent_ct }: Bill): number => own_ct + rent_ct
+export const billTotal_ct = ({ own_ct, rent_ct }: MachineBill): number => own_ct + rent_ct
 
-export function costsOf({ load, owned: wanted, own_ct, rent_ct }: Plan): Costs {
-  const { slot_h } = spanOf(load)
+export function computeCapacityCosts({ load, owned: wanted, own_ct, rent_ct }: CapacityPlan): CapacityCosts {
+  const { slot_h } = timeSpanOfLoad(load)
   const span_h = slot_h * load.length
   const above_h = (line: number) => slot_h * load.reduce((sum, need) => sum + Math.max(0, need - line), 0)
-  const mixed = (own: number): Bill => ({ own_ct: own * span_h * own_ct, rent_ct: above_h(own) * rent_ct })
+  const mixed = (own: number): MachineBill => ({ own_ct: own * span_h * own_ct, rent_ct: above_h(own) * rent_ct })
   const peak = Math.max(...load)
   const owned = wanted === 'peak' ? peak : wanted
   const needed_h = above_h(0)

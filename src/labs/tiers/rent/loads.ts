@@ -1,24 +1,24 @@
 /** The number of machines needed in each hour of a day, or in each month of a year. */
-export type Load = readonly number[]
+export type LoadProfile = readonly number[]
 
-export const MOST_MACHINES = 100
+export const MAX_LOAD_MACHINES = 100
 
 /** The preset loads. They are invented examples with typical shapes. */
-export const LOADS = {
+export const LOAD_PRESETS = {
   sale: [3, 2, 2, 1, 1, 2, 3, 4, 5, 5, 6, 6, 6, 5, 5, 6, 6, 7, 9, 22, 100, 24, 7, 3],
   office: [4, 3, 3, 3, 3, 4, 8, 22, 55, 76, 80, 78, 60, 72, 77, 70, 54, 30, 14, 9, 7, 6, 5, 4],
   steady: [62, 60, 58, 57, 57, 58, 60, 63, 66, 68, 69, 70, 70, 69, 69, 68, 68, 69, 70, 70, 69, 67, 65, 63],
   shop: [22, 16, 17, 18, 18, 16, 15, 16, 20, 27, 62, 95],
   startup: [2, 3, 4, 6, 8, 11, 16, 23, 32, 45, 64, 90],
-} as const satisfies Record<string, Load>
+} as const satisfies Record<string, LoadProfile>
 
-export type LoadName = keyof typeof LOADS
+export type LoadPresetName = keyof typeof LOAD_PRESETS
 
-export const nameOf = (load: Load): LoadName | undefined =>
-  (Object.keys(LOADS) as LoadName[]).find((name) => LOADS[name].join() === load.join())
+export const findLoadPresetName = (load: LoadProfile): LoadPresetName | undefined =>
+  (Object.keys(LOAD_PRESETS) as LoadPresetName[]).find((name) => LOAD_PRESETS[name].join() === load.join())
 
 /** The period that a load covers, divided into slots of equal length. */
-export interface Span {
+export interface LoadTimeSpan {
   readonly name: 'day' | 'year'
   readonly slot: string
   readonly slot_h: number
@@ -27,14 +27,14 @@ export interface Span {
   readonly when: string
 }
 
-const DAY: Span = {
+const DAY: LoadTimeSpan = {
   name: 'day',
   slot: 'hour',
   slot_h: 1,
   when: 'At',
   slots: Array.from({ length: 24 }, (_, hour) => `${hour}:00`),
 }
-const YEAR: Span = {
+const YEAR: LoadTimeSpan = {
   name: 'year',
   slot: 'month',
   slot_h: (365 * 24) / 12,
@@ -42,10 +42,10 @@ const YEAR: Span = {
   slots: 'January February March April May June July August September October November December'.split(' '),
 }
 
-export const spanOf = (load: Load): Span => (load.length === YEAR.slots.length ? YEAR : DAY)
+export const timeSpanOfLoad = (load: LoadProfile): LoadTimeSpan => (load.length === YEAR.slots.length ? YEAR : DAY)
 
 /** A point on the load chart at which the user is drawing. */
-export interface Pen {
+export interface LoadStrokePoint {
   readonly slot: number
   readonly machines: number
 }
@@ -53,9 +53,9 @@ export interface Pen {
 /**
  * Returns the load with a straight line drawn between two points. The line fills any slots that a fast pointer skipped.
  */
-export function stroked(load: Load, from: Pen, to: Pen): Load {
+export function applyLoadStroke(load: LoadProfile, from: LoadStrokePoint, to: LoadStrokePoint): LoadProfile {
   return load.map((old, slot) => {
-    const along = slot === to.slot ? 1 : (slot - from.slot) / (to.slot - from.slot)
-    return along > 0 && along <= 1 ? Math.round(from.machines + along * (to.machines - from.machines)) : old
+    const fraction = slot === to.slot ? 1 : (slot - from.slot) / (to.slot - from.slot)
+    return fraction > 0 && fraction <= 1 ? Math.round(from.machines + fraction * (to.machines - from.machines)) : old
   })
 }

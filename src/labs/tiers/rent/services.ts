@@ -1,4 +1,4 @@
-export const LAYER_LABELS = {
+export const SERVICE_LAYER_LABELS = {
   app: 'app',
   platform: 'platform',
   hostOs: 'operating system',
@@ -7,23 +7,23 @@ export const LAYER_LABELS = {
   hardware: 'hardware',
 } as const
 
-export type Layer = keyof typeof LAYER_LABELS
+export type ServiceModelLayer = keyof typeof SERVICE_LAYER_LABELS
 
 /** A model for running software, such as IaaS or PaaS. */
-export interface Service {
+export interface CloudServiceModel {
   readonly name: string
   readonly example: string
   /** The layers from top to bottom. */
-  readonly layers: readonly Layer[]
+  readonly layers: readonly ServiceModelLayer[]
   /** The number of top layers that the user manages. The provider manages the others. */
   readonly yours: number
 }
 
-const VIRTUAL: readonly Layer[] = ['app', 'guestOs', 'hypervisor', 'hardware']
-const PLATFORM: readonly Layer[] = ['app', 'platform', 'guestOs', 'hypervisor', 'hardware']
+const VIRTUAL: readonly ServiceModelLayer[] = ['app', 'guestOs', 'hypervisor', 'hardware']
+const PLATFORM: readonly ServiceModelLayer[] = ['app', 'platform', 'guestOs', 'hypervisor', 'hardware']
 
 /** The examples come from the slides. */
-export const SERVICES: readonly Service[] = [
+export const CLOUD_SERVICE_MODELS: readonly CloudServiceModel[] = [
   {
     name: 'Traditional',
     example: 'Your data center',
@@ -37,10 +37,12 @@ export const SERVICES: readonly Service[] = [
 ]
 
 /** Whether one machine runs several instances of this layer side by side. */
-export const isSeveral = (layer: Layer): boolean => layer === 'app' || layer === 'guestOs'
+export const hasMultipleInstances = (layer: ServiceModelLayer): boolean => layer === 'app' || layer === 'guestOs'
 
-const formatLayers = (layers: readonly Layer[]): string =>
-  layers.map((layer) => LAYER_LABELS[layer]).join(', ') || 'nothing'
+const formatLayers = (layers: readonly ServiceModelLayer[]): string =>
+  layers.map((layer) => SERVICE_LAYER_LABELS[layer]).join(', ') || 'nothing'
 
-export const yoursText = ({ layers, yours }: Service): string => formatLayers(layers.slice(0, yours))
-export const providedText = ({ layers, yours }: Service): string => formatLayers(layers.slice(yours))
+export const formatUserManagedLayers = ({ layers, yours }: CloudServiceModel): string =>
+  formatLayers(layers.slice(0, yours))
+export const formatProviderManagedLayers = ({ layers, yours }: CloudServiceModel): string =>
+  formatLayers(layers.slice(yours))

@@ -1,34 +1,34 @@
 import { formatTwoDigits } from '../../../ui/amounts.ts'
-import { machinesText } from '../machinesText.ts'
-import type { Costs } from './costs.ts'
-import { type Load, spanOf } from './loads.ts'
+import { formatMachineCount } from '../machinesText.ts'
+import type { CapacityCosts } from './costs.ts'
+import { type LoadProfile, timeSpanOfLoad } from './loads.ts'
 
 /** Formats a percentage, with extra digits near the ends so that it is not rounded to 0% or 100%. */
-export function shareText(share: number): string {
-  const isNearAnEnd = share < 0.01 || (share > 0.99 && share < 1)
+export function formatCapacityPercent(fraction: number): string {
+  const isNearAnEnd = fraction < 0.01 || (fraction > 0.99 && fraction < 1)
   // If both percentages ended in .5 and were rounded up, utilization and idle time would add up to 101%.
-  const isHalf = (share * 100).toFixed(2).endsWith('.50')
-  return `${Number((share * 100).toFixed(isNearAnEnd || isHalf ? 2 : 0))}%`
+  const isHalf = (fraction * 100).toFixed(2).endsWith('.50')
+  return `${Number((fraction * 100).toFixed(isNearAnEnd || isHalf ? 2 : 0))}%`
 }
 
 /** `$96`, `$19.06`, `$33,288`. */
-export function moneyText(ct: number): string {
+export function formatCentsAsDollars(ct: number): string {
   const digits = ct % 100 === 0 || ct >= 100_000 ? 0 : 2
   return `$${(ct / 100).toLocaleString('en', { minimumFractionDigits: digits, maximumFractionDigits: digits })}`
 }
 
-export function loadSentence(load: Load, { peak, mean, owned, turnedAway }: Costs): string {
-  const { name, when, slots } = spanOf(load)
+export function describeLoadProfile(load: LoadProfile, { peak, mean, owned, turnedAway }: CapacityCosts): string {
+  const { name, when, slots } = timeSpanOfLoad(load)
   if (peak === 0) return `The load is zero for the whole ${name}. Drag on the chart to draw a load.`
-  const need = `${when} ${slots[load.indexOf(peak)]} the load peaks at *${machinesText(peak)}*; the average is ${formatTwoDigits(mean)}.`
+  const need = `${when} ${slots[load.indexOf(peak)]} the load peaks at *${formatMachineCount(peak)}*; the average is ${formatTwoDigits(mean)}.`
   if (owned < peak)
-    return `${need} If you own ${owned} and rent none, ${shareText(turnedAway)} of the requests are rejected.`
+    return `${need} If you own ${owned} and rent none, ${formatCapacityPercent(turnedAway)} of the requests are rejected.`
   const times = formatTwoDigits(owned / mean)
   return `${need} If you own ${owned === peak ? 'enough for the peak' : owned}, you pay for ${times === '1' ? 'about as many machine-hours as' : `${times} times as many machine-hours as`} you use.`
 }
 
-export const breakEvenText = ({ breakEven }: Costs): string =>
-  breakEven < 1 ? `Owning is cheaper above ${shareText(breakEven)} utilization` : 'Owning is never cheaper'
+export const describeBreakEven = ({ breakEven }: CapacityCosts): string =>
+  breakEven < 1 ? `Owning is cheaper above ${formatCapacityPercent(breakEven)} utilization` : 'Owning is never cheaper'
 
-export const usageText = ({ owned, use }: Costs): string =>
-  owned === 0 ? 'You own no machines.' : `With this load, utilization is ${shareText(use)}.`
+export const describeUtilization = ({ owned, use }: CapacityCosts): string =>
+  owned === 0 ? 'You own no machines.' : `With this load, utilization is ${formatCapacityPercent(use)}.`

@@ -10,7 +10,7 @@ const [TOP, BOTTOM] = [28, 44]
 const MIN_LABELED_HEIGHT = 14
 
 /** One row per request: a dot for each reply, and a bar that ends at the slowest reply. */
-export function RequestRows({ requests, size }: { requests: readonly SampledRequest[]; size: ElementSize }) {
+export function SampledRequestRows({ requests, size }: { requests: readonly SampledRequest[]; size: ElementSize }) {
   const isNarrow = size.width < 620
   const right = size.width - 24
   const bottom = size.height - BOTTOM

@@ -8,13 +8,13 @@ import { CalculatorPage } from '../../../ui/sheet/Sheet.tsx'
 import { PlainDataTable } from '../../../ui/TwinTable.tsx'
 import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
 import { useUrlState } from '../../../ui/useAddressState.ts'
-import type { PageProps } from '../../lab.ts'
-import { FAN_OUTS, formatFanOut, readAddress, readFanOut } from './address.ts'
-import { headlineOf } from './headline.ts'
-import { RequestRows } from './RequestRows.tsx'
+import type { LabPageProps } from '../../lab.ts'
+import { FAN_OUT_SLIDER_STOPS, fanOutFromUrl, formatFanOutUrl, parseSlowestPageUrl } from './address.ts'
+import { slowestPageHeadline } from './headline.ts'
+import { SampledRequestRows } from './RequestRows.tsx'
 import styles from './Slowest.module.css'
-import { SlowestSidebar } from './SlowestSidebar.tsx'
-import { exampleOf, isSlowReply, sampleRequests } from './sample.ts'
+import { SlowestServerSidebar } from './SlowestSidebar.tsx'
+import { isSlowReply, pickExampleRequest, sampleRequests } from './sample.ts'
 
 const pathOf = (scenario: Scenario) =>
   formatLink(
@@ -30,18 +30,18 @@ const pathOf = (scenario: Scenario) =>
   )
 
 /** The first lesson of the lab: the more servers a request needs, the more often one of them is slow. */
-export function SlowestPage({ urlState, saveUrlState }: PageProps) {
-  const [chosenFanOut, setFanOut] = useUrlState(urlState, saveUrlState, readFanOut, formatFanOut)
-  useUrlErrorNotice(urlState, readAddress)
+export function SlowestServerPage({ urlState, saveUrlState }: LabPageProps) {
+  const [chosenFanOut, setFanOut] = useUrlState(urlState, saveUrlState, fanOutFromUrl, formatFanOutUrl)
+  useUrlErrorNotice(urlState, parseSlowestPageUrl)
   // Deferred, so that simulating the sample does not block the slider.
   const fanOut = useDeferredValue(chosenFanOut)
   const requests = useMemo(() => sampleRequests(fanOut), [fanOut])
-  const example = exampleOf(requests)
+  const example = pickExampleRequest(requests)
   return (
     <CalculatorPage
       title="The slowest of k servers"
-      sentence={headlineOf(fanOut)}
-      figure={(size) => <RequestRows requests={requests} size={size} />}
+      sentence={slowestPageHeadline(fanOut)}
+      figure={(size) => <SampledRequestRows requests={requests} size={size} />}
       table={
         <PlainDataTable
           caption="Simulated requests"
@@ -60,10 +60,10 @@ export function SlowestPage({ urlState, saveUrlState }: PageProps) {
               letter="k"
               description="servers per request"
               min={0}
-              max={FAN_OUTS.length - 1}
-              value={FAN_OUTS.indexOf(chosenFanOut)}
+              max={FAN_OUT_SLIDER_STOPS.length - 1}
+              value={FAN_OUT_SLIDER_STOPS.indexOf(chosenFanOut)}
               text={String(chosenFanOut)}
-              onChange={(stop) => setFanOut((old) => FAN_OUTS[stop] ?? old)}
+              onChange={(stop) => setFanOut((old) => FAN_OUT_SLIDER_STOPS[stop] ?? old)}
             />
           </div>
           <a
@@ -80,7 +80,7 @@ export function SlowestPage({ urlState, saveUrlState }: PageProps) {
           </a>
         </>
       }
-      sidebar={<SlowestSidebar fanOut={fanOut} requests={requests} />}
+      sidebar={<SlowestServerSidebar fanOut={fanOut} requests={requests} />}
     />
   )
 }

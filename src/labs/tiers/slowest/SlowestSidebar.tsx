@@ -1,14 +1,14 @@
 import { useMemo } from 'react'
 import { InteractiveChart } from '../../../ui/chart/Chart.tsx'
 import { CalculatorSection } from '../../../ui/sheet/Sheet.tsx'
-import { chancePicture } from './chancePicture.ts'
+import { slowChanceChart } from './chancePicture.ts'
 import { formatSlowChance } from './headline.ts'
 import styles from './Slowest.module.css'
-import { type SampledRequest, SLOW_PROBABILITY } from './sample.ts'
+import { type SampledRequest, SLOW_REPLY_PROBABILITY } from './sample.ts'
 
-export function SlowestSidebar({ fanOut, requests }: { fanOut: number; requests: readonly SampledRequest[] }) {
-  const picture = useMemo(() => chancePicture(fanOut), [fanOut])
-  const fastChance = 1 - SLOW_PROBABILITY
+export function SlowestServerSidebar({ fanOut, requests }: { fanOut: number; requests: readonly SampledRequest[] }) {
+  const chart = useMemo(() => slowChanceChart(fanOut), [fanOut])
+  const fastChance = 1 - SLOW_REPLY_PROBABILITY
   return (
     <>
       <CalculatorSection title="Chance of a slow request" showInPresenterMode>
@@ -28,7 +28,7 @@ export function SlowestSidebar({ fanOut, requests }: { fanOut: number; requests:
         <p>The requests are a small random sample, so their share can differ from the exact chance.</p>
       </CalculatorSection>
       <CalculatorSection title="More servers make more requests slow">
-        <InteractiveChart chart={picture} height={190} small />
+        <InteractiveChart chart={chart} height={190} small />
         <p>This effect of rare slow replies is called tail latency.</p>
       </CalculatorSection>
     </>

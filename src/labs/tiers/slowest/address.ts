@@ -1,15 +1,15 @@
 import { QueryParser } from '../../../ui/sheet/query.ts'
 
-export const FAN_OUTS: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200]
+export const FAN_OUT_SLIDER_STOPS: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200]
 
 /** The example from Dean and Barroso 2013, "The Tail at Scale". */
 const DEFAULT_FAN_OUT = 100
 
-export function readAddress(rest: string): { readonly fanOut: number; readonly faults: readonly string[] } {
+export function parseSlowestPageUrl(rest: string): { readonly fanOut: number; readonly faults: readonly string[] } {
   const query = new QueryParser(rest)
-  return { fanOut: query.oneOf('k', FAN_OUTS) ?? DEFAULT_FAN_OUT, faults: query.faults }
+  return { fanOut: query.oneOf('k', FAN_OUT_SLIDER_STOPS) ?? DEFAULT_FAN_OUT, faults: query.faults }
 }
 
-export const readFanOut = (rest: string): number => readAddress(rest).fanOut
+export const fanOutFromUrl = (rest: string): number => parseSlowestPageUrl(rest).fanOut
 
-export const formatFanOut = (fanOut: number): string => `k=${fanOut}`
+export const formatFanOutUrl = (fanOut: number): string => `k=${fanOut}`

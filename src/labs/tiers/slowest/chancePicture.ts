@@ -1,18 +1,18 @@
 import { slowRequestProbability } from '../../../experiments/tiers/crowd.ts'
 import { rangeFromOne } from '../../../protocols/tiers/names.ts'
 import type { ChartModel } from '../../../ui/chart/picture.ts'
-import { FAN_OUTS } from './address.ts'
-import { SLOW_PROBABILITY } from './sample.ts'
+import { FAN_OUT_SLIDER_STOPS } from './address.ts'
+import { SLOW_REPLY_PROBABILITY } from './sample.ts'
 
-const MAX_FAN_OUT = Math.max(...FAN_OUTS)
+const MAX_FAN_OUT = Math.max(...FAN_OUT_SLIDER_STOPS)
 
 const pointAt = (fanOut: number): [number, number] => [
   fanOut,
-  100 * slowRequestProbability({ slow: SLOW_PROBABILITY, fanOut }),
+  100 * slowRequestProbability({ slow: SLOW_REPLY_PROBABILITY, fanOut }),
 ]
 
 /** Returns a chart of the chance of a slow request for every fan-out, with the chosen fan-out marked. */
-export function chancePicture(fanOut: number): ChartModel {
+export function slowChanceChart(fanOut: number): ChartModel {
   return {
     title: 'Chance of a slow request',
     x: { label: 'Servers per request (k)', scale: 'linear', from: 0, to: MAX_FAN_OUT },

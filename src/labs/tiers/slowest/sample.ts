@@ -5,9 +5,9 @@ import { createTiersConfig, type TiersConfig } from '../../../protocols/tiers/co
 import { rangeFromOne } from '../../../protocols/tiers/names.ts'
 import { tiersProtocol } from '../../../protocols/tiers/protocol.ts'
 import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
-import { pictureOf } from '../picture/picture.ts'
+import { buildTiersViewModel } from '../picture/picture.ts'
 
-export const SLOW_PROBABILITY = 0.01
+export const SLOW_REPLY_PROBABILITY = 0.01
 
 const SAMPLE_SIZE = 20
 
@@ -32,20 +32,20 @@ export const isSlowReply = (reply_ms: number): boolean => reply_ms >= SLOW_REPLY
 
 /** Simulates requests that each need a reply from `fanOut` servers. The requests differ only in their seed. */
 export function sampleRequests(fanOut: number): SampledRequest[] {
-  const config = createTiersConfig({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_PROBABILITY })
+  const config = createTiersConfig({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_REPLY_PROBABILITY })
   return rangeFromOne(SAMPLE_SIZE).map((number) => {
     const scenario = scenarioOf(config, number)
     const recorder = new Recorder(tiersProtocol, scenario)
     while (!recorder.advance(1000));
     const { recording } = recorder
-    const replies_ms = pictureOf(recording.frame(recording.length), config).waits.map(({ to_ms }) => to_ms)
+    const replies_ms = buildTiersViewModel(recording.frame(recording.length), config).waits.map(({ to_ms }) => to_ms)
     const slowest_ms = Math.max(...replies_ms)
     return { number, scenario, replies_ms, slowest_ms, isSlow: isSlowReply(slowest_ms) }
   })
 }
 
 /** Returns the first slow request, or the first request if none is slow. */
-export const exampleOf = (requests: readonly SampledRequest[]): SampledRequest =>
+export const pickExampleRequest = (requests: readonly SampledRequest[]): SampledRequest =>
   (requests.find(({ isSlow }) => isSlow) ?? requests[0]) as SampledRequest
 
 function scenarioOf(config: TiersConfig, number: number): Scenario {

@@ -1,24 +1,30 @@
 import { Equal, Layers2, Play, X } from 'lucide-react'
 import { typedKeys } from '../../../ui/sheet/query.ts'
-import { LAYERS, PARTS, type Part, STACKS } from './parts.ts'
-import { cellsOf } from './plan.ts'
-import { type Place, type Relation, relationOf } from './relations.ts'
+import { BIG_DATA_COMPONENTS, BIG_DATA_LAYERS, BIG_DATA_STACK_NAMES, type BigDataComponent } from './parts.ts'
+import { componentGridArea } from './plan.ts'
+import { type ComponentRelation, relationToSelection, type StackComponentSelection } from './relations.ts'
 import styles from './Stacks.module.css'
-import { RELATIONS } from './words.ts'
+import { COMPONENT_RELATION_LABELS } from './words.ts'
 
 /** Draws the stacks side by side, with matching layers at the same height. */
-export function StacksFigure({ place, onChoose }: { place: Place; onChoose(part: Part): void }) {
+export function SoftwareStacksFigure({
+  place,
+  onChoose,
+}: {
+  place: StackComponentSelection
+  onChoose(part: BigDataComponent): void
+}) {
   return (
     <div className={styles.stacks} data-flows>
-      {typedKeys(STACKS).map((stack) => (
-        <section key={stack} className={styles.stack} aria-label={STACKS[stack]} data-stack={stack}>
+      {typedKeys(BIG_DATA_STACK_NAMES).map((stack) => (
+        <section key={stack} className={styles.stack} aria-label={BIG_DATA_STACK_NAMES[stack]} data-stack={stack}>
           <h2>
-            {STACKS[stack]} {stack === 'bdas' && <small>Berkeley Data Analytics Stack</small>}
+            {BIG_DATA_STACK_NAMES[stack]} {stack === 'bdas' && <small>Berkeley Data Analytics Stack</small>}
           </h2>
-          {LAYERS.map((layer) => (
+          {BIG_DATA_LAYERS.map((layer) => (
             <div key={layer} className={styles.layer} role="group" aria-label={layer}>
-              {PARTS.filter((part) => part.stack === stack && part.layer === layer).map((part) => (
-                <Box key={part.id} part={part} place={place} onChoose={() => onChoose(part)} />
+              {BIG_DATA_COMPONENTS.filter((part) => part.stack === stack && part.layer === layer).map((part) => (
+                <ComponentBox key={part.id} part={part} place={place} onChoose={() => onChoose(part)} />
               ))}
             </div>
           ))}
@@ -28,46 +34,54 @@ export function StacksFigure({ place, onChoose }: { place: Place; onChoose(part:
   )
 }
 
-function Box({ part, place, onChoose }: { part: Part; place: Place; onChoose(): void }) {
-  const { row, column, high, wide, columns } = cellsOf(part)
-  const relation = relationOf(part, place)
-  const told = [part.name, part.isThirdParty && 'third party', relation && RELATIONS[relation]]
+function ComponentBox({
+  part,
+  place,
+  onChoose,
+}: {
+  part: BigDataComponent
+  place: StackComponentSelection
+  onChoose(): void
+}) {
+  const { row, column, high, wide, columns } = componentGridArea(part)
+  const relation = relationToSelection(part, place)
+  const labelParts = [part.name, part.isThirdParty && 'third party', relation && COMPONENT_RELATION_LABELS[relation]]
   return (
     <button
       type="button"
       className={styles.box}
       style={{ gridArea: `${row + 1} / ${column + 1} / span ${high} / span ${wide}` }}
-      aria-label={told.filter(Boolean).join(', ')}
+      aria-label={labelParts.filter(Boolean).join(', ')}
       aria-pressed={part === place.part}
       data-relation={relation}
       data-third={part.isThirdParty}
       data-slim={high > 1 && columns > 5 && part.layer === 'processing'}
       onClick={onChoose}
     >
-      <Mark relation={relation} />
+      <RelationIcon relation={relation} />
       <span>{part.name}</span>
       {part.labLink && <Play className={styles.runs} size={10} fill="currentColor" aria-hidden="true" />}
     </button>
   )
 }
 
-const MARKS = { base: Layers2, counterpart: Equal, stopped: X, chosen: undefined, gone: undefined }
+const RELATION_ICONS = { base: Layers2, counterpart: Equal, stopped: X, chosen: undefined, gone: undefined }
 
-function Mark({ relation }: { relation: Relation | undefined }) {
-  const Icon = relation && MARKS[relation]
+function RelationIcon({ relation }: { relation: ComponentRelation | undefined }) {
+  const Icon = relation && RELATION_ICONS[relation]
   return Icon && <Icon className={styles.mark} size={13} strokeWidth={2.5} aria-hidden="true" />
 }
 
 /** Explains the styles of the component boxes. */
-export function Legend() {
+export function SoftwareStacksLegend() {
   return (
     <ul className={styles.legend} aria-label="Legend">
       {(['base', 'counterpart', 'stopped'] as const).map((relation) => (
         <li key={relation}>
           <i className={styles.box} data-relation={relation}>
-            <Mark relation={relation} />
+            <RelationIcon relation={relation} />
           </i>
-          {RELATIONS[relation]}
+          {COMPONENT_RELATION_LABELS[relation]}
         </li>
       ))}
       <li>

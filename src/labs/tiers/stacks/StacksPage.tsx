@@ -3,36 +3,38 @@ import { Button } from '../../../ui/Button.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../ui/sheet/Sheet.tsx'
 import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
 import { useUrlState } from '../../../ui/useAddressState.ts'
-import type { PageProps } from '../../lab.ts'
-import { formatPlace, readAddress, readPlace } from './address.ts'
-import { PARTS, type Part } from './parts.ts'
-import { counterpartsOf, needsOf, standsOn } from './relations.ts'
+import type { LabPageProps } from '../../lab.ts'
+import { formatSoftwareStacksUrl, parseSoftwareStacksUrl, stackSelectionFromUrl } from './address.ts'
+import { BIG_DATA_COMPONENTS, type BigDataComponent } from './parts.ts'
+import { componentDependencies, componentDependsOn, equivalentComponents } from './relations.ts'
 import styles from './Stacks.module.css'
-import { Legend, StacksFigure } from './StacksFigure.tsx'
-import { StacksTables } from './StacksTables.tsx'
-import { listText, needsText, sentenceOf } from './words.ts'
+import { SoftwareStacksFigure, SoftwareStacksLegend } from './StacksFigure.tsx'
+import { SoftwareStacksTables } from './StacksTables.tsx'
+import { formatComponentDependencies, formatComponentNames, softwareStacksHeadline } from './words.ts'
 
 /**
  * Big data stacks (S2). Shows each component's purpose, its dependencies, and the components that stop working without
  * it.
  */
-export function StacksPage({ urlState, saveUrlState }: PageProps) {
-  const [place, change] = useUrlState(urlState, saveUrlState, readPlace, formatPlace)
-  useUrlErrorNotice(urlState, readAddress)
-  const { part, without } = place
-  const isGone = without.includes(part)
-  const leaveOut = (parts: readonly Part[]) => change((old) => ({ ...old, without: parts }))
+export function SoftwareStacksPage({ urlState, saveUrlState }: LabPageProps) {
+  const [selection, change] = useUrlState(urlState, saveUrlState, stackSelectionFromUrl, formatSoftwareStacksUrl)
+  useUrlErrorNotice(urlState, parseSoftwareStacksUrl)
+  const { part, without } = selection
+  const isRemoved = without.includes(part)
+  const setRemoved = (parts: readonly BigDataComponent[]) => change((old) => ({ ...old, without: parts }))
   return (
     <CalculatorPage
       title="Software stacks"
-      sentence={sentenceOf(place)}
-      figure={() => <StacksFigure place={place} onChoose={(to) => change((old) => ({ ...old, part: to }))} />}
-      table={<StacksTables place={place} />}
+      sentence={softwareStacksHeadline(selection)}
+      figure={() => (
+        <SoftwareStacksFigure place={selection} onChoose={(to) => change((old) => ({ ...old, part: to }))} />
+      )}
+      table={<SoftwareStacksTables place={selection} />}
       tools={
         <>
           <div className={styles.actions}>
-            <Button onClick={() => leaveOut(isGone ? without.filter((one) => one !== part) : [...without, part])}>
-              {isGone ? 'Restore component' : 'Remove component'}
+            <Button onClick={() => setRemoved(isRemoved ? without.filter((one) => one !== part) : [...without, part])}>
+              {isRemoved ? 'Restore component' : 'Remove component'}
             </Button>
             {part.labLink && (
               <a className={`${buttons.button} ${buttons.solid} ${styles.way}`} href={`#/${part.labLink.path}`}>
@@ -43,24 +45,28 @@ export function StacksPage({ urlState, saveUrlState }: PageProps) {
               Run a whole stack
             </a>
             {without.some((one) => one !== part) && (
-              <Button weight="quiet" onClick={() => leaveOut([])}>
+              <Button weight="quiet" onClick={() => setRemoved([])}>
                 Reset
               </Button>
             )}
           </div>
-          <Legend />
+          <SoftwareStacksLegend />
         </>
       }
       footer={
         <>
           <CalculatorSection title={`${part.name} depends on`}>
-            <p>{needsText(needsOf(part)) || 'No other component'}.</p>
+            <p>{formatComponentDependencies(componentDependencies(part)) || 'No other component'}.</p>
           </CalculatorSection>
           <CalculatorSection title="Components that depend on it">
-            <p>{listText(PARTS.filter((one) => standsOn(one, part))) || 'None; applications use it directly'}.</p>
+            <p>
+              {formatComponentNames(BIG_DATA_COMPONENTS.filter((one) => componentDependsOn(one, part))) ||
+                'None; applications use it directly'}
+              .
+            </p>
           </CalculatorSection>
           <CalculatorSection title="Equivalent components">
-            <p>{listText(counterpartsOf(part)) || 'None in the other stack'}.</p>
+            <p>{formatComponentNames(equivalentComponents(part)) || 'None in the other stack'}.</p>
           </CalculatorSection>
           <CalculatorSection title="Source">
             <p>

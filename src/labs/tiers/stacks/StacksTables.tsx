@@ -1,18 +1,23 @@
 import { typedKeys } from '../../../ui/sheet/query.ts'
 import { DataTable } from '../../../ui/TwinTable.tsx'
-import { PARTS, STACKS } from './parts.ts'
-import { counterpartsOf, needsOf, type Place, relationOf } from './relations.ts'
-import { listText, needsText, RELATIONS } from './words.ts'
+import { BIG_DATA_COMPONENTS, BIG_DATA_STACK_NAMES } from './parts.ts'
+import {
+  componentDependencies,
+  equivalentComponents,
+  relationToSelection,
+  type StackComponentSelection,
+} from './relations.ts'
+import { COMPONENT_RELATION_LABELS, formatComponentDependencies, formatComponentNames } from './words.ts'
 
-export function StacksTables({ place }: { place: Place }) {
-  return typedKeys(STACKS).map((stack) => (
+export function SoftwareStacksTables({ place }: { place: StackComponentSelection }) {
+  return typedKeys(BIG_DATA_STACK_NAMES).map((stack) => (
     <DataTable
       key={stack}
-      caption={STACKS[stack]}
+      caption={BIG_DATA_STACK_NAMES[stack]}
       titles={['Component', 'Layer', 'Purpose', 'Depends on', 'Equivalent', 'Status', 'Lab']}
     >
-      {PARTS.filter((part) => part.stack === stack).map((part) => {
-        const relation = relationOf(part, place)
+      {BIG_DATA_COMPONENTS.filter((part) => part.stack === stack).map((part) => {
+        const relation = relationToSelection(part, place)
         return (
           <tr key={part.id}>
             <th scope="row">
@@ -21,9 +26,9 @@ export function StacksTables({ place }: { place: Place }) {
             </th>
             <td>{part.layer}</td>
             <td>{part.does}</td>
-            <td>{needsText(needsOf(part))}</td>
-            <td>{listText(counterpartsOf(part))}</td>
-            <td>{relation && RELATIONS[relation]}</td>
+            <td>{formatComponentDependencies(componentDependencies(part))}</td>
+            <td>{formatComponentNames(equivalentComponents(part))}</td>
+            <td>{relation && COMPONENT_RELATION_LABELS[relation]}</td>
             <td>{part.labLink && <a href={`#/${part.labLink.path}`}>{part.labLink.words}</a>}</td>
           </tr>
         )

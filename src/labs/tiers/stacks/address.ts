@@ -1,20 +1,23 @@
 import { QueryParser } from '../../../ui/sheet/query.ts'
-import { PARTS, type Part, partOf } from './parts.ts'
-import type { Place } from './relations.ts'
+import { BIG_DATA_COMPONENTS, type BigDataComponent, findBigDataComponent } from './parts.ts'
+import type { StackComponentSelection } from './relations.ts'
 
-function readParts(text: string): readonly Part[] | undefined {
-  const ids = text.split('.', PARTS.length)
-  return ids.every(partOf) ? PARTS.filter(({ id }) => ids.includes(id)) : undefined
+function parseComponents(text: string): readonly BigDataComponent[] | undefined {
+  const ids = text.split('.', BIG_DATA_COMPONENTS.length)
+  return ids.every(findBigDataComponent) ? BIG_DATA_COMPONENTS.filter(({ id }) => ids.includes(id)) : undefined
 }
 
 /** Parses URL state such as `part=spark&without=mesos.s3`. */
-export function readAddress(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
+export function parseSoftwareStacksUrl(rest: string): {
+  readonly place: StackComponentSelection
+  readonly faults: readonly string[]
+} {
   const query = new QueryParser(rest)
-  const part = query.read('part', partOf) ?? (partOf('mr') as Part)
-  return { place: { part, without: query.read('without', readParts) ?? [] }, faults: query.faults }
+  const part = query.read('part', findBigDataComponent) ?? (findBigDataComponent('mr') as BigDataComponent)
+  return { place: { part, without: query.read('without', parseComponents) ?? [] }, faults: query.faults }
 }
 
-export const readPlace = (rest: string): Place => readAddress(rest).place
+export const stackSelectionFromUrl = (rest: string): StackComponentSelection => parseSoftwareStacksUrl(rest).place
 
-export const formatPlace = ({ part, without }: Place): string =>
+export const formatSoftwareStacksUrl = ({ part, without }: StackComponentSelection): string =>
   `part=${part.id}${without.length > 0 ? `&without=${without.map(({ id }) => id).join('.')}` : ''}`

@@ -1,12 +1,12 @@
-import type { PageBeats } from '../../lab.ts'
-import { readPlace } from './address.ts'
-import { PARTS, type Part } from './parts.ts'
-import { counterpartsOf, standsOn, stopped } from './relations.ts'
+import type { LabPageKeySteps } from '../../lab.ts'
+import { stackSelectionFromUrl } from './address.ts'
+import { BIG_DATA_COMPONENTS, type BigDataComponent } from './parts.ts'
+import { componentDependsOn, equivalentComponents, stoppedComponents } from './relations.ts'
 
-const ids = (parts: readonly Part[]) => parts.map(({ id }) => id)
+const ids = (parts: readonly BigDataComponent[]) => parts.map(({ id }) => id)
 
 /** The key steps that introduce the three layers, and then the Hadoop and Berkeley stacks. */
-export const stacksBeats: PageBeats = {
+export const softwareStacksKeySteps: LabPageKeySteps = {
   beats: [
     {
       rest: 'part=processing',
@@ -45,13 +45,13 @@ export const stacksBeats: PageBeats = {
       check: [{ path: 'counterparts', equals: ['yarn'] }],
     },
   ],
-  draw: async (...of) => (await import('./drawSmall.tsx')).drawSmall(...of),
+  draw: async (...of) => (await import('./drawSmall.tsx')).drawSoftwareStacksThumbnail(...of),
   async facts(rest) {
-    const { part, without } = readPlace(rest)
+    const { part, without } = stackSelectionFromUrl(rest)
     return {
-      base: ids(PARTS.filter((one) => standsOn(part, one))),
-      counterparts: ids(counterpartsOf(part)),
-      stopped: ids(stopped(without)),
+      base: ids(BIG_DATA_COMPONENTS.filter((one) => componentDependsOn(part, one))),
+      counterparts: ids(equivalentComponents(part)),
+      stopped: ids(stoppedComponents(without)),
     }
   },
 }

@@ -1,17 +1,17 @@
-export const LAYERS = ['processing', 'resources', 'storage'] as const
-export type Layer = (typeof LAYERS)[number]
+export const BIG_DATA_LAYERS = ['processing', 'resources', 'storage'] as const
+export type BigDataLayer = (typeof BIG_DATA_LAYERS)[number]
 
 /** The stacks on slides 42, 43 and 44. */
-export const STACKS = { generic: 'Generic', hadoop: 'Hadoop', bdas: 'BDAS' } as const
-export type Stack = keyof typeof STACKS
+export const BIG_DATA_STACK_NAMES = { generic: 'Generic', hadoop: 'Hadoop', bdas: 'BDAS' } as const
+export type BigDataStack = keyof typeof BIG_DATA_STACK_NAMES
 
 /** A component of a stack, which is one box on the slides. */
-export interface Part {
+export interface BigDataComponent {
   /** The component's name in the URL and in `componentGrid.ts`. */
   readonly id: string
   readonly name: string
-  readonly stack: Stack
-  readonly layer: Layer
+  readonly stack: BigDataStack
+  readonly layer: BigDataLayer
   /** A sentence about the component's purpose, without its subject. */
   readonly does: string
   /** Components in different stacks that have the same job are equivalent. */
@@ -23,22 +23,25 @@ export interface Part {
   readonly labLink?: { readonly words: string; readonly path: string }
 }
 
-type Box = Omit<Part, 'stack' | 'layer'>
+type ComponentDefinition = Omit<BigDataComponent, 'stack' | 'layer'>
 
-const within = (stack: Stack, layer: Layer, ...boxes: readonly Box[]): Part[] =>
-  boxes.map((box) => ({ ...box, stack, layer }))
+const inLayer = (
+  stack: BigDataStack,
+  layer: BigDataLayer,
+  ...boxes: readonly ComponentDefinition[]
+): BigDataComponent[] => boxes.map((box) => ({ ...box, stack, layer }))
 
 const TO_MAPREDUCE = { words: 'Run MapReduce', path: 'mapreduce/mapreduce-word-count' }
 const TO_MESOS = { words: 'Run Mesos', path: 'mesos/mesos-two-frameworks' }
 const TO_HDFS = { words: 'Run HDFS', path: 'mapreduce/mapreduce-hdfs-write' }
 
-const YARN: Box = {
+const YARN: ComponentDefinition = {
   id: 'yarn',
   name: 'Yarn',
   job: 'resources',
   does: 'gives CPU and memory to the applications that request them',
 }
-const HDFS: Box = {
+const HDFS: ComponentDefinition = {
   id: 'hdfs',
   name: 'HDFS',
   job: 'files',
@@ -50,27 +53,27 @@ const ON_HADOOP = [['yarn'], ['hdfs']]
 const ON_SPARK = [['spark']]
 const STORES = ['bdas-hdfs', 's3', 'ceph']
 
-export const PARTS: readonly Part[] = [
-  ...within('generic', 'processing', {
+export const BIG_DATA_COMPONENTS: readonly BigDataComponent[] = [
+  ...inLayer('generic', 'processing', {
     id: 'processing',
     name: 'Processing',
     does: 'turns a query or program into tasks that run on many machines',
     needs: [['resources'], ['storage']],
     labLink: TO_MAPREDUCE,
   }),
-  ...within('generic', 'resources', {
+  ...inLayer('generic', 'resources', {
     id: 'resources',
     name: 'Resource management',
     does: 'decides which framework’s tasks run on which machines, and when',
     labLink: TO_MESOS,
   }),
-  ...within('generic', 'storage', {
+  ...inLayer('generic', 'storage', {
     id: 'storage',
     name: 'Storage',
     does: 'distributes the data over many machines and keeps it available when some of them fail',
     labLink: TO_HDFS,
   }),
-  ...within(
+  ...inLayer(
     'hadoop',
     'processing',
     {
@@ -117,9 +120,9 @@ export const PARTS: readonly Part[] = [
       needs: ON_HADOOP,
     },
   ),
-  ...within('hadoop', 'resources', YARN),
-  ...within('hadoop', 'storage', HDFS),
-  ...within(
+  ...inLayer('hadoop', 'resources', YARN),
+  ...inLayer('hadoop', 'storage', HDFS),
+  ...inLayer(
     'bdas',
     'processing',
     {
@@ -184,7 +187,7 @@ export const PARTS: readonly Part[] = [
       ],
     },
   ),
-  ...within(
+  ...inLayer(
     'bdas',
     'resources',
     {
@@ -196,7 +199,7 @@ export const PARTS: readonly Part[] = [
     },
     { ...YARN, id: 'bdas-yarn', isThirdParty: true },
   ),
-  ...within(
+  ...inLayer(
     'bdas',
     'storage',
     {
@@ -229,4 +232,5 @@ export const PARTS: readonly Part[] = [
   ),
 ]
 
-export const partOf = (id: string): Part | undefined => PARTS.find((part) => part.id === id)
+export const findBigDataComponent = (id: string): BigDataComponent | undefined =>
+  BIG_DATA_COMPONENTS.find((part) => part.id === id)

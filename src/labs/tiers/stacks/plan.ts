@@ -1,7 +1,7 @@
-import type { Layer, Part, Stack } from './parts.ts'
+import type { BigDataComponent, BigDataLayer, BigDataStack } from './parts.ts'
 
 /** The grid of components in each layer, row by row. */
-const PLAN: Readonly<Record<Stack, Readonly<Record<Layer, readonly string[]>>>> = {
+const GRID_AREAS: Readonly<Record<BigDataStack, Readonly<Record<BigDataLayer, readonly string[]>>>> = {
   generic: { processing: ['processing'], resources: ['resources'], storage: ['storage'] },
   hadoop: {
     processing: ['hive pig storm impala giraph', 'hive pig storm impala giraph', 'mr mr storm impala giraph'],
@@ -20,10 +20,10 @@ const PLAN: Readonly<Record<Stack, Readonly<Record<Layer, readonly string[]>>>> 
 }
 
 /** The grid cells that a component covers, and the size of its layer's grid. */
-export type Cells = Readonly<Record<'row' | 'column' | 'high' | 'wide' | 'rows' | 'columns', number>>
+export type ComponentGridArea = Readonly<Record<'row' | 'column' | 'high' | 'wide' | 'rows' | 'columns', number>>
 
-export function cellsOf({ id, stack, layer }: Part): Cells {
-  const rows = PLAN[stack][layer].map((line) => line.split(' '))
+export function componentGridArea({ id, stack, layer }: BigDataComponent): ComponentGridArea {
+  const rows = GRID_AREAS[stack][layer].map((line) => line.split(' '))
   const own = rows.filter((line) => line.includes(id))
   const first = own[0] ?? []
   return {

@@ -1,7 +1,13 @@
-import type { Part } from './parts.ts'
-import { needsOf, type Place, type Relation, stopped, works } from './relations.ts'
+import type { BigDataComponent } from './parts.ts'
+import {
+  type ComponentRelation,
+  componentDependencies,
+  isComponentWorking,
+  type StackComponentSelection,
+  stoppedComponents,
+} from './relations.ts'
 
-export const RELATIONS: Readonly<Record<Relation, string>> = {
+export const COMPONENT_RELATION_LABELS: Readonly<Record<ComponentRelation, string>> = {
   chosen: 'selected',
   base: 'dependency',
   counterpart: 'equivalent',
@@ -10,24 +16,31 @@ export const RELATIONS: Readonly<Record<Relation, string>> = {
 }
 
 /** Formats a list such as `Hive, Pig and Impala`. Returns an empty string for an empty list. */
-export const listText = (parts: readonly Part[], type: Intl.ListFormatType = 'conjunction'): string =>
-  new Intl.ListFormat('en-GB', { type }).format(new Set(parts.map(({ name }) => name)))
+export const formatComponentNames = (
+  parts: readonly BigDataComponent[],
+  type: Intl.ListFormatType = 'conjunction',
+): string => new Intl.ListFormat('en-GB', { type }).format(new Set(parts.map(({ name }) => name)))
 
-export const needsText = (needs: readonly (readonly Part[])[]): string =>
-  needs.map((any) => listText(any, 'disjunction')).join(needs.some((any) => any.length > 1) ? ', and ' : ' and ')
+export const formatComponentDependencies = (needs: readonly (readonly BigDataComponent[])[]): string =>
+  needs
+    .map((alternatives) => formatComponentNames(alternatives, 'disjunction'))
+    .join(needs.some((alternatives) => alternatives.length > 1) ? ', and ' : ' and ')
 
 /** More components than this are shown as a count instead of by name. */
-const MOST_NAMES = 5
+const MAX_LISTED_NAMES = 5
 
-export function sentenceOf({ part, without }: Place): string {
+export function softwareStacksHeadline({ part, without }: StackComponentSelection): string {
   if (without.includes(part)) {
-    const isBeside = ({ stack }: Part) => stack === part.stack
-    const few = (parts: readonly Part[]) => (parts.length > MOST_NAMES ? `${parts.length} components` : listText(parts))
-    const lost = stopped(without).filter(isBeside)
-    return `Without ${few(without.filter(isBeside))}, *${few(lost) || 'no other component'}* ${lost.length > 1 ? 'stop' : 'stops'} working.`
+    const isInSameStack = ({ stack }: BigDataComponent) => stack === part.stack
+    const summarize = (parts: readonly BigDataComponent[]) =>
+      parts.length > MAX_LISTED_NAMES ? `${parts.length} components` : formatComponentNames(parts)
+    const lost = stoppedComponents(without).filter(isInSameStack)
+    return `Without ${summarize(without.filter(isInSameStack))}, *${summarize(lost) || 'no other component'}* ${lost.length > 1 ? 'stop' : 'stops'} working.`
   }
-  const missing = needsOf(part).filter((any) => !any.some((one) => works(one, without)))
+  const missing = componentDependencies(part).filter(
+    (alternatives) => !alternatives.some((one) => isComponentWorking(one, without)),
+  )
   return missing.length > 0
-    ? `*${part.name}* stops working, because it needs ${needsText(missing)}.`
+    ? `*${part.name}* stops working, because it needs ${formatComponentDependencies(missing)}.`
     : `*${part.name}* ${part.does}.`
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { experimentNames, loadExperiment } from '../../../../src/experiments/registry.ts'
-import { publishedFor } from '../../../../src/labs/experiments/comparison.ts'
+import { findPublishedValues } from '../../../../src/labs/experiments/comparison.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 
 const quorum = experimentNames.filter((name) => name.startsWith('quorum/'))
@@ -20,8 +20,8 @@ describe('the quorum experiments', () => {
     const experiment = await loadExperiment('quorum/pbs')
     if (experiment === undefined) throw new Error('there is no such experiment')
     const { parameters } = await runExperiment('quorum/pbs', { fit, trials: 10 })
-    expect(publishedFor(experiment, parameters, figure).map((one) => one.value)).toEqual([value])
-    expect(publishedFor(experiment, { ...parameters, n: 5 }, figure)).toEqual([])
+    expect(findPublishedValues(experiment, parameters, figure).map((one) => one.value)).toEqual([value])
+    expect(findPublishedValues(experiment, { ...parameters, n: 5 }, figure)).toEqual([])
   })
 
   test('PBS with DISK, R = W = 1 (Bailis et al. 2012, section 5): the run agrees with the paper', async () => {

@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
-import { hasTwoColumns, stageLayout, summaryWidth } from '../../../../src/labs/chord/drawing/stageLayout.ts'
+import { layOutChordRing } from '../../../../src/labs/chord/drawing/marks.ts'
+import {
+  hasTwoCardColumns,
+  layOutRingWithCards,
+  ringSummaryWidth,
+} from '../../../../src/labs/chord/drawing/stageLayout.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { chordMessageLabel, shortChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
 import { MESSAGE_CAPSULE_SIZE } from '../../../../src/scene/capsules.ts'
@@ -29,7 +33,7 @@ describe.each(names)('%s', (name) => {
   const scenario = publicScenario(name)
   const recording = recordedChord(scenario)
   const size = 2 ** (scenario.config as ChordConfig).bits
-  const layoutOf = (stage: typeof STAGE) => stageLayout(stage, size, 1, false, summaryWidth(stage, size))
+  const layoutOf = (stage: typeof STAGE) => layOutRingWithCards(stage, size, 1, false, ringSummaryWidth(stage, size))
 
   test.each([STAGE, SMALL_STAGE])(
     'no message capsule covers a node, another capsule or the ring, at $width px',
@@ -38,7 +42,7 @@ describe.each(names)('%s', (name) => {
       const covered = []
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const frame = recording.frame(cursor)
-        const { messages, nodes } = ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS)
+        const { messages, nodes } = layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS)
         const boxes = messages
           .filter(({ small }) => !small)
           .map(({ curve, rest, width, label }) => ({
@@ -68,7 +72,7 @@ describe.each(names)('%s', (name) => {
   const reaches = (layout: RingLayout) =>
     Array.from({ length: recording.length + 1 }, (_, cursor) => {
       const frame = recording.frame(cursor)
-      const { pointers, nodes } = ringMarks(frame, frameFocus(frame), layout, undefined, {
+      const { pointers, nodes } = layOutChordRing(frame, frameFocus(frame), layout, undefined, {
         ...LAYERS,
         pointers: true,
       })
@@ -85,7 +89,7 @@ describe.each(names)('%s', (name) => {
   })
 
   test.each(PROJECTED)('in presenter mode, the cards on both sides cover no pointer or node, at $width px', (stage) => {
-    const layout = stageLayout(stage, 2 ** (scenario.config as ChordConfig).bits, stage.zoom, true)
+    const layout = layOutRingWithCards(stage, 2 ** (scenario.config as ChordConfig).bits, stage.zoom, true)
     for (const [cursor, { left, right }] of reaches(layout).entries()) {
       expect(left, `step ${cursor}`).toBeGreaterThan(32 + CARD * stage.zoom)
       expect(right, `step ${cursor}`).toBeLessThan(stage.width - 64 - CARD * stage.zoom)
@@ -97,8 +101,8 @@ test('in presenter mode, a shortened message label drops its arguments but keeps
   const recording = recordedChord(publicScenario('chord-fingers-80'))
   const frame = recording.frame(13)
   for (const stage of PROJECTED) {
-    const layout = stageLayout(stage, 128, stage.zoom, true)
-    const { messages } = ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS)
+    const layout = layOutRingWithCards(stage, 128, stage.zoom, true)
+    const { messages } = layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS)
     expect(messages).toHaveLength(1)
     const { message } = recording.message(messages[0].id)
     expect([chordMessageLabel(message), shortChordMessageLabel(message)]).toContain(messages[0].label)
@@ -108,11 +112,11 @@ test('in presenter mode, a shortened message label drops its arguments but keeps
 
 test('in presenter mode, the ring fills the height between two columns of cards, unless the code is shown', () => {
   for (const stage of PROJECTED) {
-    expect(hasTwoColumns(stage, stage.zoom, true)).toBe(true)
-    expect(hasTwoColumns(stage, stage.zoom, false)).toBe(false)
-    const { centre, radius } = stageLayout(stage, 64, stage.zoom, true)
+    expect(hasTwoCardColumns(stage, stage.zoom, true)).toBe(true)
+    expect(hasTwoCardColumns(stage, stage.zoom, false)).toBe(false)
+    const { centre, radius } = layOutRingWithCards(stage, 64, stage.zoom, true)
     expect(centre).toEqual({ x: (stage.width - 32) / 2, y: stage.height / 2 })
     expect(2 * radius).toBeGreaterThan(0.73 * stage.height)
   }
-  expect(hasTwoColumns(WITH_CODE, WITH_CODE.zoom, true)).toBe(false)
+  expect(hasTwoCardColumns(WITH_CODE, WITH_CODE.zoom, true)).toBe(false)
 })

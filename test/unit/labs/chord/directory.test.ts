@@ -1,28 +1,38 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
-import { beadRadius, beadsOf, numberDepths, ringIn } from '../../../../src/labs/chord/directory/beads.ts'
-import { boxesIn, HEAD } from '../../../../src/labs/chord/directory/boxes.ts'
-import { ask, BITS, build } from '../../../../src/labs/chord/directory/designs.ts'
-import { type Measured, measure } from '../../../../src/labs/chord/directory/measure.ts'
-import { byChance, directoriesAt, keysOf, sentenceOf } from '../../../../src/labs/chord/directory/moves.ts'
 import {
-  type Design,
-  formatPlace,
-  isPossible,
+  hashRingKeyRadius,
+  layOutHashRing,
+  layOutHashRingKeys,
+  placeHashRingKeyLabels,
+} from '../../../../src/labs/chord/directory/beads.ts'
+import { layOutModuloBoxes, MODULO_BOX_HEADER_HEIGHT } from '../../../../src/labs/chord/directory/boxes.ts'
+import { buildLookupSystem, LOOKUP_SYSTEM_BITS, runLookupQuery } from '../../../../src/labs/chord/directory/designs.ts'
+import { type LookupMeasurement, measureLookupSystem } from '../../../../src/labs/chord/directory/measure.ts'
+import {
+  computeKeyPlacement,
+  generateDirectoryKeys,
+  narrateKeyPlacement,
+  pickRandomMembershipChange,
+} from '../../../../src/labs/chord/directory/moves.ts'
+import {
+  canApplyMembershipChange,
+  DEFAULT_DIRECTORY_STATE,
+  formatDirectoryState,
   LECTURE_NODES,
-  nodesAfter,
-  readPlace,
-  START,
-  type Trouble,
+  type LookupDesign,
+  type LookupFault,
+  nodesAfterChanges,
+  parseDirectoryState,
 } from '../../../../src/labs/chord/directory/place.ts'
-import { queriesSentence, SCENES } from '../../../../src/labs/chord/directory/scenes.ts'
+import { LOOKUP_DESIGN_STEPS, narrateLookupDesign } from '../../../../src/labs/chord/directory/scenes.ts'
 import { nodeByModuloHashing } from '../../../../src/protocols/chord/directory.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, read } from '../../../support/scenarios.ts'
 
 describe('the keys that move (CS162 slides 8 to 10)', () => {
   const nodesIn = (sentence) => sentence.flatMap((segment) => segment.node ?? [])
-  const at = (cursor: number) => directoriesAt({ ...START.keys, keys: 64, cursor })
+  const at = (cursor: number) => computeKeyPlacement({ ...DEFAULT_DIRECTORY_STATE.keys, keys: 64, cursor })
 
   test('when node 50 joins as the ninth node, modulo hashing moves 56 of 64 keys, and the ring moves 6 from node 58', () => {
     const { modulo, hashing } = at(1)
@@ -31,8 +41,8 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
       [45, 46, 47, 48, 49, 50],
       [1, 9],
     ])
-    expect(nodesIn(sentenceOf(at(1), 14))).toEqual([50, 58])
-    expect(sentenceToText(sentenceOf(at(1), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
+    expect(nodesIn(narrateKeyPlacement(at(1), 14))).toEqual([50, 58])
+    expect(sentenceToText(narrateKeyPlacement(at(1), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
       `"Node 50 joins. Modulo hashing moves 56 of 64 keys; consistent hashing moves 6. Node 50 takes over identifiers [45, 50] from node 58."`,
     )
   })
@@ -40,8 +50,8 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
   test('when node 15 leaves, modulo hashing again moves 56 keys, and the ring moves only the keys of node 15', () => {
     const { modulo, hashing } = at(2)
     expect([modulo.moved.size, [...hashing.moved]]).toEqual([56, [9, 10, 11, 12, 13, 14, 15]])
-    expect(nodesIn(sentenceOf(at(2), 14))).toEqual([15, 20])
-    expect(sentenceToText(sentenceOf(at(2), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
+    expect(nodesIn(narrateKeyPlacement(at(2), 14))).toEqual([15, 20])
+    expect(sentenceToText(narrateKeyPlacement(at(2), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
       `"Node 15 leaves. Modulo hashing moves 56 of 64 keys; consistent hashing moves 7. Node 20 takes over identifiers [9, 15] from node 15."`,
     )
   })
@@ -49,8 +59,8 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
   test('no key has moved at the start', () => {
     const { change, modulo, hashing } = at(0)
     expect([change, modulo.moved.size, hashing.moved.size]).toEqual([undefined, 0, 0])
-    expect(nodesIn(sentenceOf(at(0), 14))).toEqual([7, 15])
-    expect(sentenceToText(sentenceOf(at(0), 14))).toMatchInlineSnapshot(
+    expect(nodesIn(narrateKeyPlacement(at(0), 14))).toEqual([7, 15])
+    expect(sentenceToText(narrateKeyPlacement(at(0), 14))).toMatchInlineSnapshot(
       `"Modulo hashing puts key 14 on node 7. Consistent hashing puts it on node 15, the first node at or after identifier 14."`,
     )
   })
@@ -58,23 +68,29 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
   test.each([12, 32, 64])(
     '%i generated keys are distinct, include the slide’s key, and depend on the seed',
     (count) => {
-      const keys = keysOf(count, 3)
+      const keys = generateDirectoryKeys(count, 3)
       expect(new Set(keys).size).toBe(count)
       expect(keys).toContain(14)
       expect(keys).toEqual([...keys].sort((a, b) => a - b))
-      expect(keysOf(count, 3)).toEqual(keys)
-      if (count < 64) expect(keysOf(count, 4)).not.toEqual(keys)
+      expect(generateDirectoryKeys(count, 3)).toEqual(keys)
+      if (count < 64) expect(generateDirectoryKeys(count, 4)).not.toEqual(keys)
     },
   )
 
   test('a random node can join or leave, unless there are too many or too few nodes', () => {
-    const added = byChance({ ...START.keys, cursor: 1 }, 'add')
-    expect(added && isPossible(nodesAfter(START.keys.changes, 1), added)).toBe(true)
-    expect(byChance({ ...START.keys, cursor: 1 }, 'add')).toEqual(added)
+    const added = pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_STATE.keys, cursor: 1 }, 'add')
+    expect(added && canApplyMembershipChange(nodesAfterChanges(DEFAULT_DIRECTORY_STATE.keys.changes, 1), added)).toBe(
+      true,
+    )
+    expect(pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_STATE.keys, cursor: 1 }, 'add')).toEqual(added)
     const eight = [1, 2, 3, 5, 6, 7, 9, 10].map((id) => ({ do: 'add' as const, id }))
-    expect(byChance({ ...START.keys, changes: eight, cursor: 8 }, 'add')).toBeUndefined()
+    expect(
+      pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_STATE.keys, changes: eight, cursor: 8 }, 'add'),
+    ).toBeUndefined()
     const six = LECTURE_NODES.slice(0, 6).map((id) => ({ do: 'remove' as const, id }))
-    expect(byChance({ ...START.keys, changes: six, cursor: 6 }, 'remove')).toBeUndefined()
+    expect(
+      pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_STATE.keys, changes: six, cursor: 6 }, 'remove'),
+    ).toBeUndefined()
   })
 })
 
@@ -91,15 +107,15 @@ describe('the layout of the keys', () => {
     (nodes) => {
       for (const size of sizes) {
         for (const count of [12, 32, 64]) {
-          const keys = keysOf(count, 1)
-          const { boxes, at, cell } = boxesIn(size, keys, nodes, [8, nodes])
+          const keys = generateDirectoryKeys(count, 1)
+          const { boxes, at, cell } = layOutModuloBoxes(size, keys, nodes, [8, nodes])
           for (const key of keys) {
             const { x, y } = at.get(key) as { x: number; y: number }
             const box = boxes[nodeByModuloHashing(key, nodes) - 1]
             if (box === undefined) throw new Error('There is no box')
             expect(x - cell.width / 2).toBeGreaterThanOrEqual(box.x)
             expect(x + cell.width / 2).toBeLessThanOrEqual(box.x + box.width)
-            expect(y - cell.height / 2).toBeGreaterThanOrEqual(box.y + HEAD - 1)
+            expect(y - cell.height / 2).toBeGreaterThanOrEqual(box.y + MODULO_BOX_HEADER_HEIGHT - 1)
             expect(y + cell.height / 2).toBeLessThanOrEqual(box.y + box.height)
           }
           expect(new Set([...at.values()].map(({ x, y }) => `${x} ${y}`)).size).toBe(count)
@@ -109,15 +125,18 @@ describe('the layout of the keys', () => {
   )
 
   test('the boxes do not move between steps', () => {
-    const keys = keysOf(32, 1)
-    const [before, after] = [8, 9].map((nodes) => boxesIn({ width: 640, height: 560 }, keys, nodes, [8, 9, 8]))
+    const keys = generateDirectoryKeys(32, 1)
+    const [before, after] = [8, 9].map((nodes) =>
+      layOutModuloBoxes({ width: 640, height: 560 }, keys, nodes, [8, 9, 8]),
+    )
     expect(after?.boxes).toEqual(before?.boxes)
     expect(after?.cell).toEqual(before?.cell)
   })
 
   test('a key’s marker is between the key and its owner, and never moves backward when a node leaves', () => {
-    const keys = keysOf(64, 1)
-    const angleOf = (nodes: readonly number[]) => new Map(beadsOf(keys, nodes).map(({ key, angle }) => [key, angle]))
+    const keys = generateDirectoryKeys(64, 1)
+    const angleOf = (nodes: readonly number[]) =>
+      new Map(layOutHashRingKeys(keys, nodes).map(({ key, angle }) => [key, angle]))
     const before = angleOf(LECTURE_NODES)
     for (const key of keys) {
       const angle = before.get(key) as number
@@ -136,8 +155,8 @@ describe('the layout of the keys', () => {
 })
 
 describe('D4 (CS162 slides 11 and 12): measurements from a central directory to a distributed lookup', () => {
-  const now = (design: Design, nodes: number, trouble: Trouble = 'none'): Promise<Measured> =>
-    measure({ design, nodes, trouble }, { progress: () => {}, cancelled: () => false })
+  const now = (design: LookupDesign, nodes: number, trouble: LookupFault = 'none'): Promise<LookupMeasurement> =>
+    measureLookupSystem({ design, nodes, trouble }, { progress: () => {}, cancelled: () => false })
 
   test('a central directory has one entry per node, takes two steps, handles every query, and is a single point of failure', async () => {
     const well = await now('directory', 256)
@@ -153,12 +172,15 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
     expect(crashed).toMatchObject({ crashed: 'directory', answered: 0, right: 0 })
   })
 
-  test.each(SCENES)('the narration for the design $design with the fault $trouble', async ({ design, trouble }) => {
-    const [measured, base] = [await now(design, 16, trouble), await now(design, 16)]
-    const isDirectoryDown = design === 'directory' && trouble === 'crashed'
-    expect(measured.right).toBe(isDirectoryDown ? 0 : 1)
-    expect(sentenceToText(queriesSentence({ power: 4, design, trouble }, measured, base))).toMatchSnapshot()
-  })
+  test.each(LOOKUP_DESIGN_STEPS)(
+    'the narration for the design $design with the fault $trouble',
+    async ({ design, trouble }) => {
+      const [measured, base] = [await now(design, 16, trouble), await now(design, 16)]
+      const isDirectoryDown = design === 'directory' && trouble === 'crashed'
+      expect(measured.right).toBe(isDirectoryDown ? 0 : 1)
+      expect(sentenceToText(narrateLookupDesign({ power: 4, design, trouble }, measured, base))).toMatchSnapshot()
+    },
+  )
 
   test('with successors only, there is no directory and a lookup visits half of the nodes', async () => {
     const { entries, steps, load, right } = await now('successors', 32)
@@ -201,15 +223,15 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
     ['successors', 'successor'],
     ['fingers', 'finger'],
   ] as const)('%s: the measured steps equal the hops of the same lookups in a scenario', (design, routing) => {
-    const built = build({ design, nodes: 24, trouble: 'none' })
-    const questions = built.ids.map((from, i) => ({ from, key: (i * 7919) % 2 ** BITS }))
+    const built = buildLookupSystem({ design, nodes: 24, trouble: 'none' })
+    const questions = built.ids.map((from, i) => ({ from, key: (i * 7919) % 2 ** LOOKUP_SYSTEM_BITS }))
     const scenario = read({
       schema: 'clusterscope/1',
       lab: 'chord',
       title: 'the same lookups',
       seed: 1,
       config: {
-        bits: BITS,
+        bits: LOOKUP_SYSTEM_BITS,
         nodes: { count: 24, placement: 'random' },
         successors: 2,
         variant: 'paper',
@@ -218,7 +240,7 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
       actions: questions.map((question) => ({ do: 'lookup', ...question })),
     })
     const { operations } = chordResult(scenario)
-    const steps = questions.map(({ from, key }) => ask(built, from, key, built.ids).path.length)
+    const steps = questions.map(({ from, key }) => runLookupQuery(built, from, key, built.ids).path.length)
     expect(steps).toEqual(operations.map(({ hops }) => hops))
   })
 })
@@ -234,13 +256,13 @@ describe('the URL state', () => {
     ['queries/13/fingers', 1, 'queries/8/fingers/none'],
     ['queries/6/pastry/none/more', 2, 'queries/6/directory/none'],
   ])('the invalid state %s is reported and repaired', (rest, errorCount, repaired) => {
-    const { place, faults } = readPlace(rest)
-    expect([faults.length, formatPlace(place)]).toEqual([errorCount, repaired])
+    const { place, faults } = parseDirectoryState(rest)
+    expect([faults.length, formatDirectoryState(place)]).toEqual([errorCount, repaired])
     expect(faults).toMatchSnapshot()
   })
 
   test('the changes before an invalid change are kept', () => {
-    const { place } = readPlace('keys/32/1/14/1/+50+50-15')
+    const { place } = parseDirectoryState('keys/32/1/14/1/+50+50-15')
     expect(place.keys.changes).toEqual([{ do: 'add', id: 50 }])
     expect(place.keys.cursor).toBe(1)
   })
@@ -249,13 +271,13 @@ describe('the URL state', () => {
 test('with nodes 31 and 32 adjacent in the ring of slide 10, the labels of the moved keys do not overlap', () => {
   const nodes = [4, 8, 15, 20, 31, 32, 35, 58]
   const moved = [21, 22, 23, 24, 26, 27, 30]
-  const layout = ringIn({ width: 640, height: 600 })
-  const beads = beadsOf(moved, nodes)
-  const depths = numberDepths(beads, layout, () => true)
+  const layout = layOutHashRing({ width: 640, height: 600 })
+  const beads = layOutHashRingKeys(moved, nodes)
+  const depths = placeHashRingKeyLabels(beads, layout, () => true)
   const places = beads.flatMap(({ key, angle }) => {
     const depth = depths.get(key)
     if (depth === undefined) return []
-    const [radius, turn] = [beadRadius(layout) - depth, (angle * Math.PI) / 180]
+    const [radius, turn] = [hashRingKeyRadius(layout) - depth, (angle * Math.PI) / 180]
     return [{ key, x: radius * Math.sin(turn), y: -radius * Math.cos(turn) }]
   })
   expect(places.map(({ key }) => key).sort((a, b) => a - b)).toEqual(moved)

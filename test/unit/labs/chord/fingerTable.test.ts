@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import {
-  fingerTableLayout,
-  HEADING_HEIGHT,
-  steadyFingerTableLayout,
+  FINGER_TABLE_HEADING_HEIGHT,
+  layOutFingerTable,
+  layOutFixedFingerTable,
 } from '../../../../src/labs/chord/drawing/fingerTableLayout.ts'
-import { intervalLabels, intervalPath } from '../../../../src/labs/chord/drawing/intervalMarks.ts'
-import { sidePanelLayout } from '../../../../src/labs/chord/drawing/sidePanelLayout.ts'
-import { fingerTableAt, tableCompletionStep } from '../../../../src/labs/chord/picture/fingerTable.ts'
-import { fingerTableOwner } from '../../../../src/labs/chord/picture/fingerTableOwner.ts'
-import { runChangesAt } from '../../../../src/labs/chord/picture/runChanges.ts'
+import { fingerIntervalPath, layOutIntervalLabels } from '../../../../src/labs/chord/drawing/intervalMarks.ts'
+import { layOutRingWithSidePanel } from '../../../../src/labs/chord/drawing/sidePanelLayout.ts'
+import { buildFingerTableModel, findFingerTableCompletion } from '../../../../src/labs/chord/picture/fingerTable.ts'
+import { findFingerTableOwner } from '../../../../src/labs/chord/picture/fingerTableOwner.ts'
+import { findRunPointerChanges } from '../../../../src/labs/chord/picture/runChanges.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
@@ -17,7 +17,7 @@ const fingers80 = recordedChord(publicScenario('chord-fingers-80'))
 function tableAt(recording, step: number, bits: number, clicked?: number) {
   const frame = recording.frame(step)
   const focus = frameFocus(frame)
-  return fingerTableAt(frame, focus, fingerTableOwner(frame, focus, clicked), bits)
+  return buildFingerTableModel(frame, focus, findFingerTableOwner(frame, focus, clicked), bits)
 }
 
 describe('the finger table on the stage', () => {
@@ -49,7 +49,9 @@ describe('the finger table on the stage', () => {
   })
 
   test('links to the step that completes the table only while the table is incomplete', () => {
-    const steps = [0, 15, 17].map((step) => tableCompletionStep(fingers80.frame(step), tableAt(fingers80, step, 7)))
+    const steps = [0, 15, 17].map((step) =>
+      findFingerTableCompletion(fingers80.frame(step), tableAt(fingers80, step, 7)),
+    )
     expect(steps).toEqual([17, 17, undefined])
   })
 })
@@ -63,21 +65,21 @@ describe('the layout of a finger table', () => {
     { width: 390, height: 330 },
   ]
   const spaceOn = (stage, bits: number) => {
-    const { width, height, scale } = sidePanelLayout(stage, 2 ** bits, 1, false).panel
+    const { width, height, scale } = layOutRingWithSidePanel(stage, 2 ** bits, 1, false).panel
     return { width: width / scale, height: height / scale }
   }
 
   test('keeps its columns in place in presenter mode when a search begins', () => {
     const lookup = recordedChord(publicScenario('chord-lookup-42'))
     const [searching, idle] = [1, 0].map((step) =>
-      steadyFingerTableLayout(tableAt(lookup, step, 7), { width: 432, height: 370 }).columns.map(({ width }) => width),
+      layOutFixedFingerTable(tableAt(lookup, step, 7), { width: 432, height: 370 }).columns.map(({ width }) => width),
     )
     expect(searching).toHaveLength(5)
     expect([...searching.slice(0, 3), searching[3] + searching[4]]).toEqual(idle)
   })
 
   test.each(STAGES)('shows all 7 fingers of node 80 with their starts on a stage $width px wide', (stage) => {
-    const { lines, columns } = fingerTableLayout(tableAt(fingers80, 17, 7), spaceOn(stage, 7))
+    const { lines, columns } = layOutFingerTable(tableAt(fingers80, 17, 7), spaceOn(stage, 7))
     expect(lines.map(({ first, after }) => [first, after])).toEqual(
       [96, 96, 96, 96, 96, 112, 20].map((to, i) => [i, to]),
     )
@@ -92,19 +94,20 @@ describe('the layout of a finger table', () => {
     })
     const table = tableAt(recording, 0, 32)
     const space = spaceOn(stage, 32)
-    const { lines, shape, rowHeight } = fingerTableLayout(table, space)
+    const { lines, shape, rowHeight } = layOutFingerTable(table, space)
     const expanded = lines.flatMap(({ first, last, after }) => Array(last - first + 1).fill(after))
     expect(expanded).toEqual(recording.frame(0).state(table.owner).fingers)
     expect(shape).toBe(stage.width < 560 ? 'strip' : 'rows')
-    if (shape === 'rows') expect(HEADING_HEIGHT + lines.length * rowHeight).toBeLessThanOrEqual(space.height)
+    if (shape === 'rows')
+      expect(FINGER_TABLE_HEADING_HEIGHT + lines.length * rowHeight).toBeLessThanOrEqual(space.height)
   })
 })
 
 describe('finger intervals on the ring', () => {
-  const { ring, bounds } = sidePanelLayout({ width: 966, height: 456 }, 128, 1, false)
+  const { ring, bounds } = layOutRingWithSidePanel({ width: 966, height: 456 }, 128, 1, false)
 
   test('the interval [112, 16) runs clockwise through identifier 0', () => {
-    const [x1, y1, , , , isLargeArc, isClockwise, x2, y2] = intervalPath(ring, 112, 16, 32)
+    const [x1, y1, , , , isLargeArc, isClockwise, x2, y2] = fingerIntervalPath(ring, 112, 16, 32)
       .match(/-?[\d.]+/g)
       .map(Number)
     expect([isLargeArc, isClockwise]).toEqual([0, 1])
@@ -113,7 +116,7 @@ describe('finger intervals on the ring', () => {
 
   test.each([0, 1, 2, 3, 4, 5, 6])('the start of finger %i is labeled within the ring’s area', (i) => {
     const { rows } = tableAt(fingers80, 17, 7)
-    const labels = intervalLabels(ring, rows, { first: i, last: i }, bounds)
+    const labels = layOutIntervalLabels(ring, rows, { first: i, last: i }, bounds)
     expect(labels[0].text).toContain(String(rows[i].start))
     expect(labels.filter(({ at, width }) => at.x - width / 2 < bounds.left || at.x + width / 2 > bounds.right)).toEqual(
       [],
@@ -126,7 +129,7 @@ describe('finger intervals on the ring', () => {
 describe('the changes shown at the end of a run', () => {
   test('are the four pointers that join(50) changes', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
-    expect(runChangesAt(recording.frame(recording.length)).changes).toEqual([
+    expect(findRunPointerChanges(recording.frame(recording.length)).changes).toEqual([
       { node: 44, field: 'successor', before: 58, after: 50 },
       { node: 58, field: 'predecessor', before: 44, after: 50 },
       { node: 50, field: 'successor', before: null, after: 58 },
@@ -137,12 +140,12 @@ describe('the changes shown at the end of a run', () => {
   test('are not shown if the last step is a crash', () => {
     const join = publicScenario('chord-join-50')
     const recording = recordedChord({ ...join, actions: [...join.actions, { do: 'crash', node: 8 }] })
-    expect(runChangesAt(recording.frame(recording.length))).toBeUndefined()
+    expect(findRunPointerChanges(recording.frame(recording.length))).toBeUndefined()
   })
 
   test('are only the changes since the crash, if a node crashed', () => {
     const recording = recordedChord(publicScenario('chord-broken-two-rings'))
-    const { since, changes } = runChangesAt(recording.frame(recording.length))
+    const { since, changes } = findRunPointerChanges(recording.frame(recording.length))
     expect([since, changes.map(({ node, before, after }) => [node, before, after])]).toEqual([
       'crash',
       [

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
-import { FINGER_LABEL, labelWidth } from '../../../../src/labs/chord/drawing/fingerMarks.ts'
-import { ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
-import { fingerGroups, fingerRows, startText } from '../../../../src/labs/chord/picture/fingers.ts'
+import { FINGER_LABEL_SIZE, fingerLabelWidth } from '../../../../src/labs/chord/drawing/fingerMarks.ts'
+import { layOutChordRing } from '../../../../src/labs/chord/drawing/marks.ts'
+import { buildFingerRows, formatFingerStart, groupFingersByTarget } from '../../../../src/labs/chord/picture/fingers.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
@@ -17,9 +17,9 @@ function opened(name: string) {
   const { bits } = scenario.config as ChordConfig
   const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 2 ** bits, zoom: 1 }
   const rowsOf = (frame: Frame<ChordState>, id: number) =>
-    fingerRows(id, frame.state(id) as ChordState, frameFocus(frame), bits)
+    buildFingerRows(id, frame.state(id) as ChordState, frameFocus(frame), bits)
   const marksOf = (frame: Frame<ChordState>, id: number | undefined) =>
-    ringMarks(frame, frameFocus(frame), layout, id, LAYERS)
+    layOutChordRing(frame, frameFocus(frame), layout, id, LAYERS)
   return { recording, bits, rowsOf, marksOf }
 }
 
@@ -27,7 +27,9 @@ describe('finger tables on the page', () => {
   test('C4 (CS162 slide 29): every entry in the table of node 80 matches the slide', () => {
     const { recording, bits, rowsOf } = opened('chord-fingers-80')
     const rows = rowsOf(recording.frame(recording.length), 80)
-    expect(rows.map((row) => [row.i, `${startText(80, row.i, bits)} = ${row.start}`, row.end, row.after])).toEqual([
+    expect(
+      rows.map((row) => [row.i, `${formatFingerStart(80, row.i, bits)} = ${row.start}`, row.end, row.after]),
+    ).toEqual([
       [0, '80 + 1 = 81', 82, 96],
       [1, '80 + 2 = 82', 84, 96],
       [2, '80 + 4 = 84', 88, 96],
@@ -51,7 +53,7 @@ describe('finger tables on the page', () => {
       const labeled = fingers.filter((finger) => finger.label !== '')
       expect(labeled).not.toEqual([])
       for (const { label, labelAt } of labeled) {
-        const half = { x: labelWidth(label, 1) / 2, y: FINGER_LABEL.height / 2 }
+        const half = { x: fingerLabelWidth(label, 1) / 2, y: FINGER_LABEL_SIZE.height / 2 }
         for (const { curve } of messages)
           for (let t = 0; t <= 1; t += 1 / 64) {
             const point = pointOnCurve(curve, t)
@@ -65,7 +67,7 @@ describe('finger tables on the page', () => {
   test('entries that point to the same node share one line, and the changed entry is highlighted', () => {
     const { recording, marksOf, rowsOf } = opened('chord-fingers-80')
     const { fingers } = marksOf(recording.frame(recording.length), 80)
-    expect(fingerGroups(rowsOf(recording.frame(recording.length), 80))).toMatchObject([
+    expect(groupFingersByTarget(rowsOf(recording.frame(recording.length), 80))).toMatchObject([
       { first: 0, last: 4 },
       { first: 5, last: 5 },
       { first: 6, last: 6 },
@@ -89,7 +91,7 @@ describe('finger tables on the page', () => {
     const { recording, rowsOf, marksOf } = opened('chord-lookup-54')
     const frame = recording.frame(0)
     expect(rowsOf(frame, 8).map(({ after }) => after)).toEqual([14, 14, 14, 21, 32, 42])
-    expect(fingerGroups(rowsOf(frame, 8)).map(({ first, last }) => [first, last])).toEqual([
+    expect(groupFingersByTarget(rowsOf(frame, 8)).map(({ first, last }) => [first, last])).toEqual([
       [0, 2],
       [3, 3],
       [4, 4],

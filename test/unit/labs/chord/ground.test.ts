@@ -1,10 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
-import { copyMarks } from '../../../../src/labs/chord/drawing/copyMarks.ts'
-import { nodeAt, ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
-import { ringScene } from '../../../../src/labs/chord/drawing/ringScene.ts'
-import { groundOf, indexOf, isSameGround, keysOf, ownedFrom } from '../../../../src/labs/chord/picture/ground.ts'
+import { layOutRingReplicas } from '../../../../src/labs/chord/drawing/copyMarks.ts'
+import { hitTestRingNode, layOutChordRing } from '../../../../src/labs/chord/drawing/marks.ts'
+import { computeRingViewport } from '../../../../src/labs/chord/drawing/ringScene.ts'
+import {
+  buildRingSnapshot,
+  findRingNodeIndex,
+  getKeyRangeStart,
+  isSameRingSnapshot,
+  listStoredRingKeys,
+} from '../../../../src/labs/chord/picture/ground.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
@@ -23,7 +29,7 @@ function recordingOf(name: string) {
   const layout = { centre: { x: 600, y: 290 }, radius: 230, size, zoom: 1 }
   const ground = (step: number) => {
     const frame = recorder.recording.frame(step)
-    return groundOf(frame, frameFocus(frame))
+    return buildRingSnapshot(frame, frameFocus(frame))
   }
   return { recording: recorder.recording, layout, ground }
 }
@@ -33,16 +39,16 @@ describe('a ring of 4,096 nodes', () => {
   const crash = recording.steps.find(({ kind }) => kind === 'crash')?.index as number
   const marksAt = (step: number, camera = { k: 1, x: 0, y: 0 }, selected?: number) => {
     const frame = recording.frame(step)
-    const scene = ringScene(ground(step), layout, camera, stage, true)
-    return ringMarks(frame, frameFocus(frame), layout, selected, LAYERS, scene)
+    const scene = computeRingViewport(ground(step), layout, camera, stage, true)
+    return layOutChordRing(frame, frameFocus(frame), layout, selected, LAYERS, scene)
   }
 
   test('a lookup does not change the background layer, but the crash does', () => {
     const changed = recording.steps
       .map(({ index }) => index)
-      .filter((index) => !isSameGround(ground(index - 1), ground(index)))
+      .filter((index) => !isSameRingSnapshot(ground(index - 1), ground(index)))
     expect(changed).toEqual([crash])
-    expect(ground(crash).statuses[indexOf(ground(crash), 852989) as number]).toBe('down')
+    expect(ground(crash).statuses[findRingNodeIndex(ground(crash), 852989) as number]).toBe('down')
   })
 
   test('only the event, its route and the selected node’s fingers are drawn above the canvas', () => {
@@ -53,7 +59,7 @@ describe('a ring of 4,096 nodes', () => {
       expect(marks.keys.length).toBeLessThanOrEqual(1)
     }
     expect(ground(0).ids).toHaveLength(4096)
-    expect(keysOf(ground(0))).toHaveLength(24)
+    expect(listStoredRingKeys(ground(0))).toHaveLength(24)
   })
 
   test('the lookup’s route is drawn and labeled up to its last hop', () => {
@@ -80,10 +86,10 @@ describe('a ring of 4,096 nodes', () => {
   test('where nodes overlap, the pointer selects the event’s node, and otherwise the nearest node', () => {
     const marks = marksAt(2, undefined, 524710)
     const here = ringPointOf(layout, 524710)
-    expect(nodeAt(marks, { x: here.x + 3, y: here.y })).toBe(524710)
+    expect(hitTestRingNode(marks, { x: here.x + 3, y: here.y })).toBe(524710)
     const other = ground(2).ids[1000] as number
-    expect(nodeAt(marks, ringPointOf(layout, other))).toBe(other)
-    expect(nodeAt(marks, layout.centre)).toBeUndefined()
+    expect(hitTestRingNode(marks, ringPointOf(layout, other))).toBe(other)
+    expect(hitTestRingNode(marks, layout.centre)).toBeUndefined()
   })
 })
 
@@ -98,9 +104,9 @@ describe('the background layer of a small ring', () => {
 
   test('gives the start of each node’s key range', () => {
     const last = ground(recording.length)
-    const index = indexOf(last, 50) as number
-    expect(ownedFrom(last, index)).toBe(last.ids[index - 1])
-    expect(indexOf(last, 51)).toBeUndefined()
+    const index = findRingNodeIndex(last, 50) as number
+    expect(getKeyRangeStart(last, index)).toBe(last.ids[index - 1])
+    expect(findRingNodeIndex(last, 51)).toBeUndefined()
   })
 })
 
@@ -108,14 +114,14 @@ test('the start of a finger is drawn differently from a key', () => {
   const { recording, layout, ground } = recordingOf('chord-fingers-80')
   const keysAt = (step: number) => {
     const frame = recording.frame(step)
-    const scene = ringScene(ground(step), layout, { k: 1, x: 0, y: 0 }, stage, false)
-    return ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS, scene).keys
+    const scene = computeRingViewport(ground(step), layout, { k: 1, x: 0, y: 0 }, stage, false)
+    return layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS, scene).keys
   }
   expect(keysAt(15)).toMatchObject([{ key: 16, sought: true, bare: true }])
   const lookup = recordingOf('chord-lookup-42')
   const frame = lookup.recording.frame(1)
-  const scene = ringScene(lookup.ground(1), lookup.layout, { k: 1, x: 0, y: 0 }, stage, false)
-  const { keys } = ringMarks(frame, frameFocus(frame), lookup.layout, undefined, LAYERS, scene)
+  const scene = computeRingViewport(lookup.ground(1), lookup.layout, { k: 1, x: 0, y: 0 }, stage, false)
+  const { keys } = layOutChordRing(frame, frameFocus(frame), lookup.layout, undefined, LAYERS, scene)
   expect(keys).toMatchObject([{ key: 42, sought: true, bare: false }])
 })
 
@@ -123,7 +129,7 @@ describe('the figure shows the subject of a claim', () => {
   const marksOf = (name: string, step: number, foretells = true) => {
     const { recording, layout } = recordingOf(name)
     const frame = recording.frame(step, foretells)
-    return ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS)
+    return layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS)
   }
 
   test('the node that joins next is shown, except while the user is predicting', () => {
@@ -146,7 +152,7 @@ describe('the figure shows the subject of a claim', () => {
     const { keys, nodes } = marksOf('chord-key-mapping', 0)
     const covered = new Set(keys.filter((key) => key.covered).map(({ key }) => key))
     const ids = nodes.map(({ id }) => id)
-    const [mark, ...more] = copyMarks(frame as World<ChordState>, frameFocus(frame), layout, ids, 1, covered)
+    const [mark, ...more] = layOutRingReplicas(frame as World<ChordState>, frameFocus(frame), layout, ids, 1, covered)
     expect(more).toEqual([])
     expect(mark).toMatchObject({ key: 14, node: 15, kind: 'own', tone: 'plain' })
     expect(distance(mark?.at as Point, ringPointOf(layout, 15))).toBeGreaterThan(30)

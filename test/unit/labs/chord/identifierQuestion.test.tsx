@@ -1,6 +1,6 @@
 import { fireEvent, render, screen, within } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { identifierField, typed } from '../../../../src/labs/dht/names.ts'
+import { createIdentifierField, parseIdentifierOrName } from '../../../../src/labs/dht/names.ts'
 import { useSession } from '../../../../src/store/session.ts'
 import { ActionForm } from '../../../../src/ui/ActionForm.tsx'
 import { scenarioOf } from '../../app/testLab.ts'
@@ -16,10 +16,10 @@ function submitKey(text: string) {
       open
       onOpenChange={() => {}}
       fields={[
-        { name: 'key', label: 'key', ...identifierField(6), initial: '1' },
+        { name: 'key', label: 'key', ...createIdentifierField(6), initial: '1' },
         { name: 'value', label: 'value', kind: 'text', initial: 'V1', follows: ({ key }) => `V${key}` },
       ]}
-      onSubmit={({ key, value }) => submitted(typed(key), value)}
+      onSubmit={({ key, value }) => submitted(parseIdentifierOrName(key), value)}
     />,
   )
   fireEvent.input(screen.getByLabelText('key'), { target: { value: text } })

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import type { RingMarks } from '../../../../src/labs/chord/drawing/marks.ts'
-import { pathMarks } from '../../../../src/labs/chord/drawing/pathMarks.ts'
-import { startMarkAt } from '../../../../src/labs/chord/drawing/startMark.ts'
-import { decisionAt, triedOf } from '../../../../src/labs/chord/picture/decision.ts'
-import { fingerRows } from '../../../../src/labs/chord/picture/fingers.ts'
-import { comparisonAt, lookupText } from '../../../../src/labs/chord/picture/lookups.ts'
+import type { ChordRingShapes } from '../../../../src/labs/chord/drawing/marks.ts'
+import { layOutLookupPaths } from '../../../../src/labs/chord/drawing/pathMarks.ts'
+import { layOutFingerStart } from '../../../../src/labs/chord/drawing/startMark.ts'
+import { findFingerSearch, getFingerCheckResults } from '../../../../src/labs/chord/picture/decision.ts'
+import { buildFingerRows } from '../../../../src/labs/chord/picture/fingers.ts'
+import { findLookupComparison, formatLookupProgress } from '../../../../src/labs/chord/picture/lookups.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
@@ -20,10 +20,10 @@ const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 128, zoom: 1 }
 function opened(scenario: Scenario) {
   const recording: Recording<ChordState> = recordedChord(scenario)
   const config = scenario.config as ChordConfig
-  const comparison = (step: number) => comparisonAt(recording.frame(step), config)
+  const comparison = (step: number) => findLookupComparison(recording.frame(step), config)
   const progress = (step: number) =>
     comparison(step)?.lookups.map((lookup) => [lookup.routing, lookup.state, lookup.hops, lookup.path.join(' ')])
-  const texts = (step: number) => comparison(step)?.lookups.map(lookupText)
+  const texts = (step: number) => comparison(step)?.lookups.map(formatLookupProgress)
   return { recording, config, comparison, progress, texts }
 }
 const lookups = (actions: readonly Document[], config: Document = {}) =>
@@ -76,7 +76,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
   })
 
   test('the finger route is inside the ring and the successor route is outside, with numbered hops', () => {
-    const both = pathMarks(comparison(12) as never, layout, () => 18, config.mode, 'both')
+    const both = layOutLookupPaths(comparison(12) as never, layout, () => 18, config.mode, 'both')
     expect(both.map(({ side, number }) => `${side} ${number}`)).toEqual([
       'inside 1',
       'inside 2',
@@ -95,14 +95,14 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
       config: plain,
       recording: run,
     } = lookups([{ do: 'lookup', from: 45, key: 90, routing: 'successor' }])
-    const marks = pathMarks(at(run.length) as never, low, () => 18, plain.mode, 'both')
+    const marks = layOutLookupPaths(at(run.length) as never, low, () => 18, plain.mode, 'both')
     expect(marks.map(({ side }) => side)).toEqual(['outside', 'outside'])
     for (const { numberAt } of marks) expect(numberAt.y + 10).toBeLessThan(low.height)
   })
 
   test('each route keeps its style, whichever lookup the step belongs to', () => {
     for (const step of [3, 12]) {
-      const marks = pathMarks(comparison(step) as never, layout, () => 18, config.mode, 'both')
+      const marks = layOutLookupPaths(comparison(step) as never, layout, () => 18, config.mode, 'both')
       expect(marks.map(({ side, routing }) => `${side} ${routing}`)).toEqual(
         marks.map(({ side }) => (side === 'inside' ? 'inside finger' : 'outside successor')),
       )
@@ -113,7 +113,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
     ['first', 'inside', 3],
     ['second', 'outside', 5],
   ] as const)('the switch can show only the %s route', (shown, side, hops) => {
-    const marks = pathMarks(comparison(12) as never, layout, () => 18, config.mode, shown)
+    const marks = layOutLookupPaths(comparison(12) as never, layout, () => 18, config.mode, shown)
     expect(marks.map((mark) => mark.side)).toEqual(Array.from({ length: hops }, () => side))
   })
 
@@ -123,7 +123,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
       config: iterative,
       recording: run,
     } = lookups([{ do: 'lookup', from: 80, key: 42, routing: 'finger' }], { mode: 'iterative' })
-    const marks = pathMarks(at(run.length) as never, layout, () => 18, iterative.mode, 'both')
+    const marks = layOutLookupPaths(at(run.length) as never, layout, () => 18, iterative.mode, 'both')
     expect(marks.map(({ side }) => side)).toEqual(['inside', 'inside', 'inside'])
     const asker = ringPointOf(layout, 80)
     for (const { path } of marks) {
@@ -183,9 +183,9 @@ describe('the explanation of the chosen finger', () => {
   const { recording } = opened(publicScenario('chord-lookup-42'))
   const tried = (step: number, id: number) => {
     const frame = recording.frame(step)
-    const decision = decisionAt(frame, id)
-    const rows = fingerRows(id, frame.state(id) as ChordState, frameFocus(frame), 7)
-    return decision && [decision.interval, ...[...triedOf(rows, decision)].map(String)]
+    const decision = findFingerSearch(frame, id)
+    const rows = buildFingerRows(id, frame.state(id) as ChordState, frameFocus(frame), 7)
+    return decision && [decision.interval, ...[...getFingerCheckResults(rows, decision)].map(String)]
   }
 
   test('C4: node 80 picks finger 6 and does not try the others', () => {
@@ -203,15 +203,15 @@ describe('the explanation of the chosen finger', () => {
   })
 
   test('the start of the finger is marked: 80 + 2^6 = 16', () => {
-    expect(startMarkAt(recording.frame(1), layout)).toMatchObject({ node: 80, i: 6, start: 16 })
-    expect(startMarkAt(recording.frame(6), layout)).toBeUndefined()
+    expect(layOutFingerStart(recording.frame(1), layout)).toMatchObject({ node: 80, i: 6, start: 16 })
+    expect(layOutFingerStart(recording.frame(6), layout)).toBeUndefined()
     const capsule = {
       curve: { from: { x: 420, y: 175 }, control: { x: 420, y: 175 }, to: { x: 420, y: 175 } },
       rest: 0.5,
     }
     const beside = (width: number) => {
-      const messages = [{ ...capsule, width }] as unknown as RingMarks['messages']
-      return startMarkAt(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
+      const messages = [{ ...capsule, width }] as unknown as ChordRingShapes['messages']
+      return layOutFingerStart(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
     }
     // The label avoids messages: it first moves inward, then drops the sum, and finally disappears.
     const plain = beside(1)
@@ -221,15 +221,17 @@ describe('the explanation of the chosen finger', () => {
     // The label also avoids a message's path, wherever the capsule is.
     const x = (plain?.at.x as number) - 20
     const curve = { from: { x, y: 0 }, control: { x, y: 200 }, to: { x, y: 400 } }
-    const messages = [{ curve, rest: 0, width: 1 }] as unknown as RingMarks['messages']
-    const crossed = startMarkAt(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
+    const messages = [{ curve, rest: 0, width: 1 }] as unknown as ChordRingShapes['messages']
+    const crossed = layOutFingerStart(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
     expect(crossed).not.toEqual(plain)
-    const everywhere = { at: layout.centre, radius: 400 } as RingMarks['nodes'][number]
-    expect(startMarkAt(recording.frame(1), layout, { nodes: [everywhere], fingers: [], messages: [] })).toMatchObject({
+    const everywhere = { at: layout.centre, radius: 400 } as ChordRingShapes['nodes'][number]
+    expect(
+      layOutFingerStart(recording.frame(1), layout, { nodes: [everywhere], fingers: [], messages: [] }),
+    ).toMatchObject({
       start: 16,
       label: undefined,
     })
     const fixing = recordedChord(publicScenario('chord-fingers-80'))
-    expect(startMarkAt(fixing.frame(13), layout)).toMatchObject({ node: 80, i: 5, start: 112 })
+    expect(layOutFingerStart(fixing.frame(13), layout)).toMatchObject({ node: 80, i: 5, start: 112 })
   })
 })

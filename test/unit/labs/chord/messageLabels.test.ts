@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { messageSignature } from '../../../../src/labs/chord/compare/messageSignature.ts'
+import { chordMessageSignature } from '../../../../src/labs/chord/compare/messageSignature.ts'
 import * as chord from '../../../../src/protocols/chord/messages.ts'
 import * as overlays from '../../../../src/protocols/overlays/messages.ts'
 
@@ -45,8 +45,8 @@ test('a short label leaves out the arguments of a message', () => {
 })
 
 test('the signature of a message has its arguments, but neither its request number nor its path', () => {
-  const signature = messageSignature({ kind: 'query', query })
-  expect(messageSignature({ kind: 'query', query: { ...query, path: [80, 96] }, request: 7 })).toBe(signature)
-  expect(messageSignature({ kind: 'query', query: { ...query, key: 17 } })).not.toBe(signature)
-  expect(messageSignature({ kind: 'ask', query })).not.toBe(signature)
+  const signature = chordMessageSignature({ kind: 'query', query })
+  expect(chordMessageSignature({ kind: 'query', query: { ...query, path: [80, 96] }, request: 7 })).toBe(signature)
+  expect(chordMessageSignature({ kind: 'query', query: { ...query, key: 17 } })).not.toBe(signature)
+  expect(chordMessageSignature({ kind: 'ask', query })).not.toBe(signature)
 })

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { chordLessons } from '../../../../src/labs/chord/lessons.ts'
-import { minRingBits, parseNodeList, resizeRing, stableRing } from '../../../../src/labs/chord/ownRing.ts'
-import { defaultContact, joinedNodes } from '../../../../src/labs/chord/picture/contacts.ts'
+import { createStableRingScenario, minRingBits, parseNodeList, resizeRing } from '../../../../src/labs/chord/ownRing.ts'
+import { defaultContactNode, listJoinedChordNodes } from '../../../../src/labs/chord/picture/contacts.ts'
 import { successorListRemedy } from '../../../../src/labs/chord/successorListRemedy.ts'
 import { nodesWithWrongPointers } from '../../../../src/protocols/chord/properties.ts'
 import { surveyRing } from '../../../../src/protocols/chord/survey.ts'
@@ -48,7 +48,9 @@ describe('the node list', () => {
   })
 
   test.each(publicNames.filter((name) => /^chord-(?!challenge)/.test(name)))('gives a stable ring in %s', (name) => {
-    const recording = recordedChord(read(toScenarioDocument(stableRing(publicScenario(name), [1, 8, 14, 42]))))
+    const recording = recordedChord(
+      read(toScenarioDocument(createStableRingScenario(publicScenario(name), [1, 8, 14, 42]))),
+    )
     const start = recording.frame(0)
     expect([recording.length, start.addresses, nodesWithWrongPointers(surveyRing(start))]).toEqual([
       0,
@@ -59,7 +61,7 @@ describe('the node list', () => {
   })
 
   test('stored keys do not prevent m from shrinking to fit the nodes', () => {
-    const ring = stableRing(publicScenario('chord-join-50'), [0, 1, 3])
+    const ring = createStableRingScenario(publicScenario('chord-join-50'), [0, 1, 3])
     expect(minRingBits(ring)).toBe(3)
     expect(Object.keys(read(toScenarioDocument(resizeRing(ring, 3))).config.keys)).toEqual(['2', '6'])
   })
@@ -67,8 +69,9 @@ describe('the node list', () => {
 
 test('a form never suggests a contact node that is still joining', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
-  const contactAt = (step: number) => defaultContact(recording.frame(step), joinedNodes(recording.frame(step)), 50)
-  expect(joinedNodes(recording.frame(1))).not.toContain(50)
+  const contactAt = (step: number) =>
+    defaultContactNode(recording.frame(step), listJoinedChordNodes(recording.frame(step)), 50)
+  expect(listJoinedChordNodes(recording.frame(1))).not.toContain(50)
   expect([1, 7, 16].map(contactAt)).toEqual([4, 4, 50])
 })
 

@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { aroundRing, cardPlaces, IN_COLUMN, LOOKED_BACK } from '../../../../src/labs/chord/picture/cards.ts'
-import { standingsOf } from '../../../../src/labs/chord/picture/ground.ts'
+import {
+  assignNodeCardSlots,
+  MAX_CARD_LOOKBACK_STEPS,
+  SLOTS_IN_COLUMN,
+  slotsAroundRing,
+} from '../../../../src/labs/chord/picture/cards.ts'
+import { getRingNodeStatuses } from '../../../../src/labs/chord/picture/ground.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { publicNames, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
@@ -15,7 +20,7 @@ describe.each(names)('%s', (name) => {
   test('exactly the nodes that join are shown as joining', () => {
     const joiners = scenario.actions.filter(({ do: verb }) => verb === 'join').map(({ node }) => node)
     const shownAsJoining = frames.flatMap((frame) =>
-      [...standingsOf(frame, frame.addresses as number[])].flatMap(([id, standing]) =>
+      [...getRingNodeStatuses(frame, frame.addresses as number[])].flatMap(([id, standing]) =>
         standing === 'joining' ? id : [],
       ),
     )
@@ -23,18 +28,18 @@ describe.each(names)('%s', (name) => {
   })
 
   test.each([
-    ['in a column', IN_COLUMN],
-    ['around the ring', aroundRing(2 ** (scenario.config as ChordConfig).bits)],
+    ['in a column', SLOTS_IN_COLUMN],
+    ['around the ring', slotsAroundRing(2 ** (scenario.config as ChordConfig).bits)],
   ])('a node’s card does not move while the node is involved in consecutive events, %s', (_, placesFor) => {
     const moved = []
     let stays = 0
     for (let cursor = recording.stopAfter(0); recording.stopAfter(cursor) > cursor; ) {
       const next = recording.stopAfter(cursor)
-      const before = cardPlaces(recording.frame(cursor), undefined, placesFor)
-      const after = cardPlaces(recording.frame(next), undefined, placesFor)
+      const before = assignNodeCardSlots(recording.frame(cursor), undefined, placesFor)
+      const after = assignNodeCardSlots(recording.frame(next), undefined, placesFor)
       // Positions are assigned afresh every LOOKED_BACK stops.
       const staying =
-        recording.timelinePositionOf(next) % LOOKED_BACK === 0
+        recording.timelinePositionOf(next) % MAX_CARD_LOOKBACK_STEPS === 0
           ? []
           : before.filter((id) => id !== undefined && after.includes(id))
       stays += staying.length
@@ -49,12 +54,14 @@ describe.each(names)('%s', (name) => {
 
 test('a card keeps its position while other nodes are shown briefly', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
-  const places = [17, 25].map((step) => cardPlaces(recording.frame(step), undefined, aroundRing(64)).indexOf(8))
+  const places = [17, 25].map((step) =>
+    assignNodeCardSlots(recording.frame(step), undefined, slotsAroundRing(64)).indexOf(8),
+  )
   expect(places).toEqual([3, 3])
 })
 
 test('around the ring, each card is placed near its node', () => {
-  expect([60, 40, 8, 24].map((id) => aroundRing(64)(id)[0])).toEqual([0, 1, 2, 3])
+  expect([60, 40, 8, 24].map((id) => slotsAroundRing(64)(id)[0])).toEqual([0, 1, 2, 3])
 })
 
 test.each([
@@ -64,10 +71,10 @@ test.each([
 ])('throughout %s, a node’s card returns to the same position', (name, expected) => {
   const scenario = publicScenario(name)
   const recording = recordedChord(scenario)
-  const placesFor = aroundRing(2 ** (scenario.config as ChordConfig).bits)
+  const placesFor = slotsAroundRing(2 ** (scenario.config as ChordConfig).bits)
   const places = new Map<number, Set<number>>()
   for (const { index } of recording.steps)
-    for (const [place, id] of cardPlaces(recording.frame(index), undefined, placesFor).entries())
+    for (const [place, id] of assignNodeCardSlots(recording.frame(index), undefined, placesFor).entries())
       if (id !== undefined) places.set(id, (places.get(id) ?? new Set()).add(place))
   const found = Object.fromEntries([...places].map(([id, some]) => [id, [...some]]))
   expect(found).toMatchObject(expected)
@@ -77,12 +84,12 @@ test.each([
 test('a member that finds its predecessor dead is not shown as joining', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
   expect(recording.frame(12).state(20)).toMatchObject({ predecessor: null })
-  expect(standingsOf(recording.frame(12), [20]).get(20)).toBe('member')
+  expect(getRingNodeStatuses(recording.frame(12), [20]).get(20)).toBe('member')
 })
 
 test('node 50 is shown as joining until its new predecessor has notified it', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
-  const standings = recording.steps.map(({ index }) => standingsOf(recording.frame(index), [50]).get(50))
+  const standings = recording.steps.map(({ index }) => getRingNodeStatuses(recording.frame(index), [50]).get(50))
   expect(standings[0]).toBe('joining')
   expect(standings.at(-1)).toBe('member')
   expect(standings.indexOf('member')).toBe(standings.lastIndexOf('joining') + 1)

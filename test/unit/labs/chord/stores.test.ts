@@ -1,13 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
-import { copyMarks } from '../../../../src/labs/chord/drawing/copyMarks.ts'
-import { letterMarks, letterOf, loadText, machines } from '../../../../src/labs/chord/drawing/machineMarks.ts'
-import { ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
-import { withLetters } from '../../../../src/labs/chord/drawing/stageLayout.ts'
-import { howWords, shareText } from '../../../../src/labs/chord/figure/Survivors.tsx'
-import { concatenationAt } from '../../../../src/labs/chord/picture/concatenation.ts'
-import { ownedWords } from '../../../../src/labs/chord/words.ts'
+import { layOutRingReplicas } from '../../../../src/labs/chord/drawing/copyMarks.ts'
+import {
+  formatMachineLetter,
+  formatRingMachineLoad,
+  layOutMachineLetters,
+  listRingMachines,
+} from '../../../../src/labs/chord/drawing/machineMarks.ts'
+import { layOutChordRing } from '../../../../src/labs/chord/drawing/marks.ts'
+import { withSpaceForLetters } from '../../../../src/labs/chord/drawing/stageLayout.ts'
+import { describeRoutingSettings, formatLookupSuccessRate } from '../../../../src/labs/chord/figure/Survivors.tsx'
+import { findSuccessorListSource } from '../../../../src/labs/chord/picture/concatenation.ts'
+import { formatOwnedKeyRange } from '../../../../src/labs/chord/words.ts'
 import { machinesOfVirtualNodes } from '../../../../src/protocols/chord/machines.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { drawNodesToCrash } from '../../../../src/protocols/dht/liveNodes.ts'
@@ -20,7 +25,7 @@ import { chordScenario, LECTURE_NODES, publicScenario, recordedChord } from '../
 const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 64, zoom: 1 }
 const stores = (recording: Recording<ChordState>, step: number, replicas: number) => {
   const frame = recording.frame(step)
-  return copyMarks(frame, frameFocus(frame), layout, [...LECTURE_NODES, 50], replicas).map(
+  return layOutRingReplicas(frame, frameFocus(frame), layout, [...LECTURE_NODES, 50], replicas).map(
     ({ node, key, kind, tone }) => `${key} on ${node}: ${kind} ${tone}`,
   )
 }
@@ -42,7 +47,7 @@ describe('keys beside the nodes that store them', () => {
 
   test('at the side of the ring, the keys are stacked vertically', () => {
     const frame = recordedChord(publicScenario('chord-join-50')).frame(12)
-    const marks = copyMarks(frame, frameFocus(frame), layout, [...LECTURE_NODES, 50], 1)
+    const marks = layOutRingReplicas(frame, frameFocus(frame), layout, [...LECTURE_NODES, 50], 1)
     const [one, other] = marks.map(({ at }) => at)
     expect(marks.map(({ key, side }) => `${key} ${side}`)).toEqual(['46 left', '48 left'])
     expect(other?.x).toBe(one?.x)
@@ -63,14 +68,14 @@ describe('C5 (CS162 slide 30): building the successor list from the reply to sta
 
   test('when the reply arrives, the list is shown as the successor followed by the successor’s list', () => {
     const frame = recording.frame(17)
-    expect(concatenationAt(frameFocus(frame), 8, [20, 32, 35])).toEqual({
+    expect(findSuccessorListSource(frameFocus(frame), 8, [20, 32, 35])).toEqual({
       own: [20],
       from: 20,
       list: [32, 35],
     })
-    expect(concatenationAt(frameFocus(frame), 20, [32, 35, 44])).toBeUndefined()
+    expect(findSuccessorListSource(frameFocus(frame), 20, [32, 35, 44])).toBeUndefined()
     const other = recording.frame(18)
-    expect(concatenationAt(frameFocus(other), 8, [20, 32, 35])).toBeUndefined()
+    expect(findSuccessorListSource(frameFocus(other), 8, [20, 32, 35])).toBeUndefined()
   })
 })
 
@@ -87,7 +92,7 @@ test('a replaced finger’s old line is still drawn during the step that replace
   const layers = { keys: false, ownership: false, pointers: false, route: false, fingers: true }
   const replaced = recording.steps.flatMap(({ node }, i) => {
     const frame = recording.frame(i + 1)
-    const { fingers } = ringMarks(frame, frameFocus(frame), layout, node as number, layers)
+    const { fingers } = layOutChordRing(frame, frameFocus(frame), layout, node as number, layers)
     return fingers.filter(({ tone }) => tone === 'old').map(({ from, to, label }) => [from, to, label])
   })
   // The fingers 44 + 1 to 44 + 8 pointed to node 58 until node 53 joined. The finger 44 + 16 points to node 4.
@@ -100,7 +105,7 @@ describe('machines of a ring with virtual nodes', () => {
   const of = machinesOfVirtualNodes(scenario)
 
   test('every key is counted once, for the machine of its owner', () => {
-    const all = machines(recording.frame(0) as World<ChordState>, of)
+    const all = listRingMachines(recording.frame(0) as World<ChordState>, of)
     expect(all.map(({ letter, ids }) => `${letter} ${ids.length}`)).toEqual(['A 4', 'B 4', 'C 4', 'D 4', 'E 4'])
     expect(all.reduce((sum, { keys }) => sum + keys, 0)).toBe(200)
     expect(all.reduce((sum, { share }) => sum + share, 0)).toBeCloseTo(1)
@@ -108,7 +113,7 @@ describe('machines of a ring with virtual nodes', () => {
     const stored = a?.ids.flatMap((id) => Object.keys(recording.frame(0).state(id)?.keys ?? {}))
     expect(a?.keys).toBe(stored?.length)
     expect(a?.keys).toBe(72)
-    expect(a && loadText(a)).toMatchInlineSnapshot(`"72 keys, 36%"`)
+    expect(a && formatRingMachineLoad(a)).toMatchInlineSnapshot(`"72 keys, 36%"`)
   })
 
   test('a replicated key is counted once, even after a node fails', () => {
@@ -118,15 +123,15 @@ describe('machines of a ring with virtual nodes', () => {
     })
     const run = recordedChord(copied)
     const total = (step: number) =>
-      machines(run.frame(step) as World<ChordState>, of).reduce((sum, { keys }) => sum + keys, 0)
+      listRingMachines(run.frame(step) as World<ChordState>, of).reduce((sum, { keys }) => sum + keys, 0)
     expect([total(0), total(run.length)]).toEqual([200, 200])
   })
 
   test('machine letters continue after Z and do not overlap', () => {
-    expect([0, 25, 26, 51, 52].map(letterOf)).toEqual(['A', 'Z', 'AA', 'AZ', 'BA'])
+    expect([0, 25, 26, 51, 52].map(formatMachineLetter)).toEqual(['A', 'Z', 'AA', 'AZ', 'BA'])
     const ids = [...of.keys()].sort((x, y) => x - y)
-    const ring = withLetters({ ...layout, size: 1024 })
-    const places = letterMarks(ids, of, ring).map(({ at }) => at)
+    const ring = withSpaceForLetters({ ...layout, size: 1024 })
+    const places = layOutMachineLetters(ids, of, ring).map(({ at }) => at)
     const gaps = places.flatMap((at, i) => places.slice(i + 1).map((other) => distance(at, other)))
     expect(Math.min(...gaps)).toBeGreaterThan(12)
     // Identifiers are outside all the letters, and the node circles are inside.
@@ -153,24 +158,24 @@ describe('half of a ring fails', () => {
   })
 
   test('only exact values are shown as 100 or 0 percent', () => {
-    const texts = [1, 0.9999, 0.973, 0.0001, 0].map(shareText)
+    const texts = [1, 0.9999, 0.973, 0.0001, 0].map(formatLookupSuccessRate)
     expect(texts.map(Number.parseFloat)).toEqual([100, 99.9, 97.3, 0.1, 0])
     expect(texts.join('; ')).toMatchInlineSnapshot(`"100%; 99.9%; 97.3%; 0.1%; 0.0%"`)
   })
 })
 
 test('the success rate of lookups names its conditions: routing, successor list length and timeouts', () => {
-  expect(howWords({ routing: 'successor', successors: 1, waits: false })).toMatchInlineSnapshot(
+  expect(describeRoutingSettings({ routing: 'successor', successors: 1, waits: false })).toMatchInlineSnapshot(
     `"successors only, successor list of 1, no timeouts"`,
   )
-  expect(howWords({ routing: 'finger', successors: 4, waits: true })).toMatchInlineSnapshot(
+  expect(describeRoutingSettings({ routing: 'finger', successors: 4, waits: true })).toMatchInlineSnapshot(
     `"finger tables, successor list of 4, with timeouts"`,
   )
 })
 
 test('D3 (CS162 slide 10): a node owns the keys after its predecessor, up to its own identifier', () => {
   const frame = recordedChord(publicScenario('chord-key-mapping')).frame(0)
-  const texts = [8, 15, 20, 4].map((id) => ownedWords(id, frame.state(id), 64))
+  const texts = [8, 15, 20, 4].map((id) => formatOwnedKeyRange(id, frame.state(id), 64))
   expect(texts.map((text) => text.match(/\d+/g)?.map(Number))).toEqual([
     [5, 8],
     [9, 15],

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
-import { percent } from '../../../../src/labs/chord/directory/scenes.ts'
-import { wayText } from '../../../../src/labs/chord/figure/Survivors.tsx'
+import { formatQueryShare } from '../../../../src/labs/chord/directory/scenes.ts'
+import { describeSuccessRateMethod } from '../../../../src/labs/chord/figure/Survivors.tsx'
 
 test('the note on surviving lookups says whether all lookups or only a sample were simulated', () => {
-  expect(wayText({ complete: true })).not.toBe(wayText({ complete: false }))
-  expect(wayText({ complete: true })).toMatchInlineSnapshot(
+  expect(describeSuccessRateMethod({ complete: true })).not.toBe(describeSuccessRateMethod({ complete: false }))
+  expect(describeSuccessRateMethod({ complete: true })).toMatchInlineSnapshot(
     `"Measured by simulating a lookup of every key from every live node"`,
   )
-  expect(wayText({ complete: false })).toMatchInlineSnapshot(
+  expect(describeSuccessRateMethod({ complete: false })).toMatchInlineSnapshot(
     `"Measured by simulating a sample of lookups from the live nodes"`,
   )
 })
 
 test('a fraction below 1 is never shown as 100 percent', () => {
-  const texts = [1, 0.995, 0.9999, 0.99, 0.5, 0.04, 0].map(percent)
+  const texts = [1, 0.995, 0.9999, 0.99, 0.5, 0.04, 0].map(formatQueryShare)
   expect(texts.map((text) => text.match(/[\d.]+/)?.[0])).toEqual(['100', '99', '99', '99', '50', '4.0', '0'])
   expect(texts[1]).not.toBe(texts[3])
   expect(texts.join('; ')).toMatchInlineSnapshot(`"100%; more than 99%; more than 99%; 99%; 50%; 4.0%; 0%"`)

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
-import { comparisonAt, lookupText, wrongAnswerAt } from '../../../../src/labs/chord/picture/lookups.ts'
-import { wrongText } from '../../../../src/labs/chord/picture/wrongAnswer.ts'
+import {
+  findCurrentWrongLookup,
+  findLookupComparison,
+  formatLookupProgress,
+} from '../../../../src/labs/chord/picture/lookups.ts'
+import { describeWrongLookup } from '../../../../src/labs/chord/picture/wrongAnswer.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
@@ -16,13 +20,13 @@ const lookup = { do: 'lookup', from: 8, key: 30 }
 
 function wrongAtEnd(actions: readonly Document[]) {
   const recording = recordedChord(chordScenario(actions, { config }))
-  return wrongAnswerAt(recording.frame(recording.length))
+  return findCurrentWrongLookup(recording.frame(recording.length))
 }
 
 test('an answer from a node that does not own the key is reported as wrong, with the correct owner', () => {
   const wrong = { key: 30, answered: 42, owner: 38 }
   expect(wrongAtEnd([...crashes, lookup])).toEqual(wrong)
-  expect(wrongText(wrong)).toMatchInlineSnapshot(
+  expect(describeWrongLookup(wrong)).toMatchInlineSnapshot(
     `"Wrong result: the lookup of key 30 ended at node 42, but the owner is node 38."`,
   )
   expect(wrongAtEnd([...crashes, { do: 'get', from: 8, key: 30 }])).toEqual(wrong)
@@ -37,12 +41,12 @@ test('nothing is reported for a correct answer, or after the next event', () => 
 test('a compared lookup is marked as wrong based on the ring at the time of its answer', () => {
   const scenario = chordScenario([lookup, ...crashes, lookup], { config })
   const recording = recordedChord(scenario)
-  const { lookups = [] } = comparisonAt(recording.frame(recording.length), scenario.config as ChordConfig) ?? {}
+  const { lookups = [] } = findLookupComparison(recording.frame(recording.length), scenario.config as ChordConfig) ?? {}
   expect(lookups).toMatchObject([
     { hops: 2, wrong: undefined },
     { hops: 1, wrong: { key: 30, owner: 38 } },
   ])
-  expect(lookups.map(lookupText)).toMatchInlineSnapshot(`
+  expect(lookups.map(formatLookupProgress)).toMatchInlineSnapshot(`
     [
       "Fingers: 2 hops",
       "Fingers again, after 3 nodes crashed: 1 hop, wrong result (node 38 owns key 30)",

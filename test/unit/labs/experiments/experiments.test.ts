@@ -7,25 +7,25 @@ import {
   unmetRequirementError,
 } from '../../../../src/experiments/parameterFault.ts'
 import { defaultParameterValues, validateParameters } from '../../../../src/experiments/values.ts'
-import { addressOf, askedBy } from '../../../../src/labs/experiments/address.ts'
-import { deviation, publishedFor } from '../../../../src/labs/experiments/comparison.ts'
-import { picturesOf, titleOf } from '../../../../src/labs/experiments/pictures.ts'
-import type { Entry, Work } from '../../../../src/labs/experiments/runs.ts'
+import { formatExperimentUrl, parseExperimentUrl } from '../../../../src/labs/experiments/address.ts'
+import { findPublishedValues, formatRelativeDeviation } from '../../../../src/labs/experiments/comparison.ts'
+import { buildExperimentCharts, formatExperimentRunTitle } from '../../../../src/labs/experiments/pictures.ts'
+import type { ExperimentJobStatus, ExperimentRunEntry } from '../../../../src/labs/experiments/runs.ts'
 import {
-  announcement,
-  durationText,
-  entryWords,
-  faultText,
-  named,
-  parameterTitle,
-  workWords,
+  describeRunParameters,
+  formatExperimentDuration,
+  formatExperimentProgress,
+  formatParameterError,
+  formatParameterName,
+  formatParameterSetting,
+  formatProgressAnnouncement,
 } from '../../../../src/labs/experiments/words.ts'
 import { COIN_VALUES, coin, coinResult } from '../../../support/coin.ts'
 
 const other = { ...coin, name: 'chord/other' }
 const all = [coin, other]
 
-const entry = (number: number, more: Partial<Entry> = {}): Entry => ({
+const entry = (number: number, more: Partial<ExperimentRunEntry> = {}): ExperimentRunEntry => ({
   number,
   experiment: coin.name,
   values: COIN_VALUES,
@@ -36,7 +36,7 @@ const entry = (number: number, more: Partial<Entry> = {}): Entry => ({
 
 describe('the URL state of an experiment', () => {
   test('contains the experiment’s name and every value', () => {
-    expect(addressOf(coin, COIN_VALUES)).toBe('coin/tosses=10&side=heads&fairCoin=true&seed=1')
+    expect(formatExperimentUrl(coin, COIN_VALUES)).toBe('coin/tosses=10&side=heads&fairCoin=true&seed=1')
   })
 
   test('survives a round trip for any values', () => {
@@ -48,7 +48,7 @@ describe('the URL state of an experiment', () => {
     })
     fc.assert(
       fc.property(values, (given) => {
-        expect(askedBy(addressOf(other, given), all)).toEqual({ experiment: other, values: given })
+        expect(parseExperimentUrl(formatExperimentUrl(other, given), all)).toEqual({ experiment: other, values: given })
       }),
     )
   })
@@ -57,8 +57,8 @@ describe('the URL state of an experiment', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         for (const rest of [text, `coin/${text}`, `coin/tosses=${text}`, `coin/${text}=1`]) {
-          const { experiment, values } = askedBy(rest, all)
-          expect(askedBy(addressOf(experiment, values), all).error).toBeUndefined()
+          const { experiment, values } = parseExperimentUrl(rest, all)
+          expect(parseExperimentUrl(formatExperimentUrl(experiment, values), all).error).toBeUndefined()
         }
       }),
       { numRuns },
@@ -70,11 +70,11 @@ describe('the URL state of an experiment', () => {
   test('a few arbitrary texts parse to values that can be run', () => expectRunnableValues(5))
 
   test('an empty state gives the first experiment with its default values, without an error', () => {
-    expect(askedBy('', all)).toEqual({ experiment: coin, values: defaultParameterValues(coin) })
+    expect(parseExperimentUrl('', all)).toEqual({ experiment: coin, values: defaultParameterValues(coin) })
   })
 
   test('an invalid value is reported and replaced by its default, and the other values are kept', () => {
-    const asked = askedBy('coin/tosses=5000&seed=7&color=red', all)
+    const asked = parseExperimentUrl('coin/tosses=5000&seed=7&color=red', all)
     expect(asked.values).toEqual({ ...COIN_VALUES, seed: 7 })
     expect(asked.error?.lines).toHaveLength(2)
     expect(asked.error?.lines).toMatchInlineSnapshot(`
@@ -86,7 +86,7 @@ describe('the URL state of an experiment', () => {
   })
 
   test('an unknown experiment is reported with the list of available experiments', () => {
-    const { experiment, error } = askedBy('dice/sides=6', all)
+    const { experiment, error } = parseExperimentUrl('dice/sides=6', all)
     expect(experiment).toBe(coin)
     expect(error).toEqual({
       title: expect.stringContaining('dice'),
@@ -105,7 +105,7 @@ describe('the URL state of an experiment', () => {
 
 describe('the charts of a result', () => {
   test('show the series and references that the chart names', () => {
-    const [picture] = picturesOf(coin, entry(1), [])
+    const [picture] = buildExperimentCharts(coin, entry(1), [])
     expect(picture?.curves.map(({ name, shape, tone }) => [name, shape, tone])).toEqual([
       ['heads', 'bars', 'now'],
       ['half', 'line', 'reference'],
@@ -113,16 +113,16 @@ describe('the charts of a result', () => {
   })
 
   test('show earlier runs as pale lines, labeled with their numbers', () => {
-    const [picture] = picturesOf(coin, entry(3), [entry(1), entry(2)])
+    const [picture] = buildExperimentCharts(coin, entry(3), [entry(1), entry(2)])
     const pale = picture?.curves.filter((curve) => curve.pale)
     expect(pale?.map(({ name, shape }) => [name, shape])).toEqual([
-      [titleOf(entry(1)), 'line'],
-      [titleOf(entry(2)), 'line'],
+      [formatExperimentRunTitle(entry(1)), 'line'],
+      [formatExperimentRunTitle(entry(2)), 'line'],
     ])
   })
 
   test('of a sweep have the full axis from the start, and label published curves separately', () => {
-    const [picture] = picturesOf(coin, entry(1, { sweep: 0, results: [] }), [])
+    const [picture] = buildExperimentCharts(coin, entry(1, { sweep: 0, results: [] }), [])
     expect(picture?.x).toMatchObject({ from: 2, to: 8 })
     expect(picture?.curves.map(({ name, points }) => [name, points.length])).toEqual([
       ['heads', 0],
@@ -132,11 +132,11 @@ describe('the charts of a result', () => {
 })
 
 describe('a published value', () => {
-  const at = (values: object) => publishedFor(coin, { ...COIN_VALUES, ...values }, 'mean')
+  const at = (values: object) => findPublishedValues(coin, { ...COIN_VALUES, ...values }, 'mean')
 
   test('is shown beside a metric if a reference curve has a point at that parameter value', () => {
     expect(at({ tosses: 4 })).toEqual([{ value: 2.5, name: 'heads', source: 'Bernoulli 1713, part IV', differs: [] }])
-    expect([at({ tosses: 5 }), publishedFor(coin, COIN_VALUES, 'variance')]).toEqual([[], []])
+    expect([at({ tosses: 5 }), findPublishedValues(coin, COIN_VALUES, 'variance')]).toEqual([[], []])
   })
 
   test('lists the parameters in which the run differs, ignoring the seed', () => {
@@ -150,18 +150,18 @@ describe('a published value', () => {
       { figure: 'longest', name: 'longest row' },
     ]
     const two = { ...coin, sweeps: [{ ...sweep, figures }] }
-    expect(publishedFor(two, { ...COIN_VALUES, tosses: 4 }, 'longest')).toEqual([])
-    expect(publishedFor(two, { ...COIN_VALUES, tosses: 4 }, 'mean')).toHaveLength(1)
+    expect(findPublishedValues(two, { ...COIN_VALUES, tosses: 4 }, 'longest')).toEqual([])
+    expect(findPublishedValues(two, { ...COIN_VALUES, tosses: 4 }, 'mean')).toHaveLength(1)
   })
 
   test('is shown once, even if a sweep also draws it', () => {
     const source = 'Bernoulli 1713, part IV'
     const published = [{ figure: 'mean', value: 2.5, source, when: {} }]
-    expect(publishedFor({ ...coin, published }, { ...COIN_VALUES, tosses: 4 }, 'mean')).toHaveLength(1)
+    expect(findPublishedValues({ ...coin, published }, { ...COIN_VALUES, tosses: 4 }, 'mean')).toHaveLength(1)
   })
 
   test('is compared with the measurement as a signed percentage', () => {
-    const texts = [deviation(5.035, 5.09), deviation(2, 1.6)]
+    const texts = [formatRelativeDeviation(5.035, 5.09), formatRelativeDeviation(2, 1.6)]
     expect(texts.map((text) => Number.parseFloat(text.replace('−', '-')))).toEqual([-1.1, 25])
     expect(texts).toMatchInlineSnapshot(`
       [
@@ -169,14 +169,14 @@ describe('a published value', () => {
         "+25.0%",
       ]
     `)
-    expect([deviation(1, 0), deviation(Number.NaN, 1)]).toEqual([undefined, undefined])
+    expect([formatRelativeDeviation(1, 0), formatRelativeDeviation(Number.NaN, 1)]).toEqual([undefined, undefined])
   })
 })
 
 describe('formatting', () => {
   test('of parameter names', () => {
     const names = ['nodes', 'virtualNodes', 'stabilizeMin_s', 'clone_mb_s', 'rateW', 'p99Path', 'exactFreshAt0']
-    expect(names.map(parameterTitle)).toMatchInlineSnapshot(`
+    expect(names.map(formatParameterName)).toMatchInlineSnapshot(`
       [
         "nodes",
         "virtual nodes",
@@ -191,10 +191,10 @@ describe('formatting', () => {
 
   test('of a result names the values that distinguish it', () => {
     const more = entry(2, { values: { ...COIN_VALUES, tosses: 500 } })
-    const standard = entryWords(coin, entry(1), [entry(1)])
+    const standard = describeRunParameters(coin, entry(1), [entry(1)])
     expect(standard).toMatchInlineSnapshot(`"default values"`)
-    expect(entryWords(coin, entry(1), [entry(1), more])).toBe(named('tosses', COIN_VALUES))
-    expect(entryWords(coin, { ...more, sweep: 0 }, [entry(1), more])).toBe(standard)
+    expect(describeRunParameters(coin, entry(1), [entry(1), more])).toBe(formatParameterSetting('tosses', COIN_VALUES))
+    expect(describeRunParameters(coin, { ...more, sweep: 0 }, [entry(1), more])).toBe(standard)
   })
 
   test('of each kind of validation error', () => {
@@ -212,7 +212,7 @@ describe('formatting', () => {
       'maximumParameter',
       'other',
     ])
-    expect(faults.map(faultText)).toMatchInlineSnapshot(`
+    expect(faults.map(formatParameterError)).toMatchInlineSnapshot(`
       [
         "Must be a whole number from 1 to 1,000.",
         "Must be one of heads, it's tails.",
@@ -225,7 +225,7 @@ describe('formatting', () => {
   })
 
   test('of durations', () => {
-    expect([400, 12_345, 125_000].map(durationText)).toMatchInlineSnapshot(`
+    expect([400, 12_345, 125_000].map(formatExperimentDuration)).toMatchInlineSnapshot(`
       [
         "0.4 s",
         "12 s",
@@ -235,7 +235,11 @@ describe('formatting', () => {
   })
 
   test('of progress shows every update, but announces only each quarter', () => {
-    const work = (share: number, state: Work['state'] = 'running', why?: string): Work => ({
+    const work = (
+      share: number,
+      state: ExperimentJobStatus['state'] = 'running',
+      why?: string,
+    ): ExperimentJobStatus => ({
       entry: entry(1),
       title: 'Tosses',
       state,
@@ -244,8 +248,8 @@ describe('formatting', () => {
       startedAt_ms: 1000,
       why,
     })
-    expect(workWords(work(0.349), 3100)).toMatchInlineSnapshot(`"34%, 2.1 s"`)
-    const announced = [0.1, 0.24, 0.26, 0.49, 0.74, 0.99].map((share) => announcement(work(share)))
+    expect(formatExperimentProgress(work(0.349), 3100)).toMatchInlineSnapshot(`"34%, 2.1 s"`)
+    const announced = [0.1, 0.24, 0.26, 0.49, 0.74, 0.99].map((share) => formatProgressAnnouncement(work(share)))
     expect(announced.map((text) => announced.indexOf(text))).toEqual([0, 0, 2, 2, 4, 5])
     expect([...new Set(announced)]).toMatchInlineSnapshot(`
       [
@@ -255,7 +259,9 @@ describe('formatting', () => {
         "Tosses: 75% done.",
       ]
     `)
-    expect(announcement(work(0.5, 'cancelled'))).toMatchInlineSnapshot(`"Tosses: canceled."`)
-    expect(announcement(work(0.5, 'failed', 'no coin'))).toMatchInlineSnapshot(`"Tosses failed: no coin."`)
+    expect(formatProgressAnnouncement(work(0.5, 'cancelled'))).toMatchInlineSnapshot(`"Tosses: canceled."`)
+    expect(formatProgressAnnouncement(work(0.5, 'failed', 'no coin'))).toMatchInlineSnapshot(
+      `"Tosses failed: no coin."`,
+    )
   })
 })

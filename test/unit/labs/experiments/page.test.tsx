@@ -4,12 +4,17 @@ import { useState } from 'react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import type { ExperimentJob, ExperimentJobReport } from '../../../../src/experiments/job.ts'
 import { validateParameters } from '../../../../src/experiments/values.ts'
-import { askedBy } from '../../../../src/labs/experiments/address.ts'
-import { deviation } from '../../../../src/labs/experiments/comparison.ts'
-import { picturesOf, titleOf } from '../../../../src/labs/experiments/pictures.ts'
-import { useRuns } from '../../../../src/labs/experiments/runs.ts'
-import { Workbench } from '../../../../src/labs/experiments/Workbench.tsx'
-import { announcement, boundsText, faultText, named } from '../../../../src/labs/experiments/words.ts'
+import { parseExperimentUrl } from '../../../../src/labs/experiments/address.ts'
+import { formatRelativeDeviation } from '../../../../src/labs/experiments/comparison.ts'
+import { buildExperimentCharts, formatExperimentRunTitle } from '../../../../src/labs/experiments/pictures.ts'
+import { useExperimentRuns } from '../../../../src/labs/experiments/runs.ts'
+import { ExperimentWorkbench } from '../../../../src/labs/experiments/Workbench.tsx'
+import {
+  formatParameterBounds,
+  formatParameterError,
+  formatParameterSetting,
+  formatProgressAnnouncement,
+} from '../../../../src/labs/experiments/words.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
 import { describeChart } from '../../../../src/ui/chart/picture.ts'
 import { COIN_VALUES, coin, coinResult } from '../../../support/coin.ts'
@@ -36,12 +41,12 @@ const keep = vi.fn()
 function Page({ address }: { address: string }) {
   const [rest, setRest] = useState(address)
   keep.mockImplementation(setRest)
-  return <Workbench experiments={[coin, other]} urlState={rest} saveUrlState={keep} />
+  return <ExperimentWorkbench experiments={[coin, other]} urlState={rest} saveUrlState={keep} />
 }
 const open = (address = '') => render(<Page address={address} />)
 const lastJob = () => jobs.at(-1) as (typeof jobs)[number]
 const { work } = ui
-const runTitle = (number: number) => titleOf({ number, sweep: undefined })
+const runTitle = (number: number) => formatExperimentRunTitle({ number, sweep: undefined })
 const descriptionOf = (field: HTMLElement) =>
   document.getElementById(field.getAttribute('aria-describedby')).textContent
 const progress = () => screen.getByRole('progressbar').value
@@ -51,7 +56,7 @@ const finish = () =>
   say(...lastJob().job.points.map((values): ExperimentJobReport => ({ kind: 'result', result: coinResult(values) })), {
     kind: 'done',
   })
-const shownChart = () => picturesOf(coin, useRuns.getState().entries.at(-1), [])[0]
+const shownChart = () => buildExperimentCharts(coin, useExperimentRuns.getState().entries.at(-1), [])[0]
 const shownChartDescription = () => describeChart(shownChart())
 const user = userEvent.setup()
 
@@ -59,14 +64,14 @@ beforeEach(() => {
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener() {}, removeEventListener() {} }))
   jobs.length = 0
   keep.mockClear()
-  useRuns.setState({ entries: [], work: undefined, shown: {}, compared: [] })
+  useExperimentRuns.setState({ entries: [], work: undefined, shown: {}, compared: [] })
   useNotices.setState({ notices: [] })
 })
 
 describe('the form', () => {
   test('has a field for each parameter, with its description and bounds', () => {
     open()
-    expect(ui.field('tosses')).toHaveAccessibleDescription(`Tosses. ${boundsText(coin.parameters[0])}`)
+    expect(ui.field('tosses')).toHaveAccessibleDescription(`Tosses. ${formatParameterBounds(coin.parameters[0])}`)
     expect(descriptionOf(ui.field('tosses'))).toMatchInlineSnapshot(`"Tosses. 1 to 1,000"`)
     expect(ui.field('side')).toHaveValue('heads')
     expect(ui.field('fairCoin')).toBeChecked()
@@ -78,7 +83,7 @@ describe('the form', () => {
     await user.clear(ui.field('tosses'))
     await user.type(ui.field('tosses'), '5000')
     expect(ui.field('tosses')).toHaveAccessibleDescription(
-      faultText(validateParameters(coin, { tosses: 5000 }).faults[0]),
+      formatParameterError(validateParameters(coin, { tosses: 5000 }).faults[0]),
     )
     expect(ui.field('tosses')).toBeInvalid()
     expect(ui.run()).toBeDisabled()
@@ -100,7 +105,7 @@ describe('the form', () => {
     open('coin/tosses=0')
     expect(ui.field('tosses')).toHaveValue('10')
     const [{ title, lines }] = useNotices.getState().notices
-    expect({ title, lines }).toEqual(askedBy('coin/tosses=0', [coin]).error)
+    expect({ title, lines }).toEqual(parseExperimentUrl('coin/tosses=0', [coin]).error)
     expect([title, ...lines]).toMatchInlineSnapshot(`
       [
         "This link has invalid parameter values",
@@ -159,7 +164,10 @@ describe('a run', () => {
     say({ kind: 'progress', share: 0.6 })
     expect(progress()).toBe(0.6)
     expect(work()).toHaveTextContent('60')
-    expect(screen.getByText(announcement(useRuns.getState().work))).toHaveAttribute('role', 'status')
+    expect(screen.getByText(formatProgressAnnouncement(useExperimentRuns.getState().work))).toHaveAttribute(
+      'role',
+      'status',
+    )
     expect(ui.run()).toBeDisabled()
     finish()
     const row = document.querySelector('[data-figure="mean"]') as HTMLElement
@@ -167,7 +175,7 @@ describe('a run', () => {
       'meanHeads on average.',
       '2',
       '2.5',
-      deviation(2, 2.5),
+      formatRelativeDeviation(2, 2.5),
       'Bernoulli 1713, part IV',
     ])
     expect(screen.getByRole('img', { name: /^Heads/ })).toHaveAccessibleName(shownChartDescription())
@@ -238,10 +246,9 @@ describe('earlier results', () => {
       await user.click(ui.increaseSeed())
     }
     const list = ui.resultList()
-    expect(within(list).getByRole('button', { name: `${runTitle(3)} ${named('seed', { seed: 3 })}` })).toHaveAttribute(
-      'aria-pressed',
-      'true',
-    )
+    expect(
+      within(list).getByRole('button', { name: `${runTitle(3)} ${formatParameterSetting('seed', { seed: 3 })}` }),
+    ).toHaveAttribute('aria-pressed', 'true')
     expect(ui.compareWith(runTitle(2))).toBeChecked()
     expect(screen.getByRole('img', { name: new RegExp(runTitle(2)) })).toBeInTheDocument()
     await user.click(ui.compareWith(runTitle(2)))
@@ -264,7 +271,7 @@ describe('a running experiment', () => {
     await user.click(ui.clearResults())
     expect([lastJob().ended, work().dataset.work]).toEqual([false, 'running'])
     finish()
-    expect(useRuns.getState().entries.map(({ experiment }) => experiment)).toEqual(['chord/other'])
+    expect(useExperimentRuns.getState().entries.map(({ experiment }) => experiment)).toEqual(['chord/other'])
     expect(work().dataset.work).toBe('done')
   })
 
@@ -285,7 +292,7 @@ describe('a running experiment', () => {
     })
     expect(work().dataset.work).toBe('running')
     expect(progress()).toBe(0)
-    expect(useRuns.getState().entries).toEqual([])
+    expect(useExperimentRuns.getState().entries).toEqual([])
   })
 })
 

@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { type Box, boxIn, layOut, NARROW } from '../../../../src/labs/mapreduce/drawing/layout.ts'
-import { partOf } from '../../../../src/labs/mapreduce/drawing/part.ts'
-import { placeChips } from '../../../../src/labs/mapreduce/drawing/strip.ts'
-import { gridOf, type TileState } from '../../../../src/labs/mapreduce/drawing/tiles.ts'
+import {
+  type FigureRect,
+  jobCellBox,
+  layOutJob,
+  NARROW_JOB_STAGE_PX,
+} from '../../../../src/labs/mapreduce/drawing/layout.ts'
+import { findCurrentJobSection } from '../../../../src/labs/mapreduce/drawing/part.ts'
+import { layOutNodeChips } from '../../../../src/labs/mapreduce/drawing/strip.ts'
+import { layOutTileGrid, type TaskTileState } from '../../../../src/labs/mapreduce/drawing/tiles.ts'
 import { pointOnCurve } from '../../../../src/scene/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalOf, drawingAt, markOf, run, runOf } from './support.ts'
@@ -21,7 +26,7 @@ const SHAPES = [
   { maps: 12, reducers: 8 },
 ] as const
 
-const overlaps = (a: Box, b: Box) =>
+const overlaps = (a: FigureRect, b: FigureRect) =>
   a.x < b.x + b.width - 0.01 && b.x < a.x + a.width - 0.01 && a.y < b.y + b.height - 0.01 && b.y < a.y + a.height - 0.01
 
 describe('the layout', () => {
@@ -29,11 +34,11 @@ describe('the layout', () => {
     for (const shape of SHAPES) {
       test(`${shape.maps} map tasks and ${shape.reducers} reducers at ${size.width} x ${size.height}: the boxes are on the stage and do not overlap`, () => {
         for (const part of ['map', 'shuffle', 'output'] as const) {
-          const layout = layOut(size, 1, shape, part)
+          const layout = layOutJob(size, 1, shape, part)
           const columns = ['split', 'map', 'partition', 'reduce', 'output'] as const
           const boxes = columns.flatMap((column) =>
             Array.from({ length: column === 'reduce' || column === 'output' ? shape.reducers : shape.maps }, (_, i) =>
-              boxIn(layout, column, i),
+              jobCellBox(layout, column, i),
             ).filter((box) => box !== undefined),
           )
           if (layout.scale === 'tiles') expect(boxes).toEqual([])
@@ -42,7 +47,7 @@ describe('the layout', () => {
             expect(box.y + box.height).toBeLessThanOrEqual(size.height)
             for (const other of boxes.slice(i + 1)) expect(overlaps(box, other)).toBe(false)
           })
-          if (size.width >= NARROW) {
+          if (size.width >= NARROW_JOB_STAGE_PX) {
             expect(Math.max(...columns.map((c) => layout.columns[c].x + layout.columns[c].width))).toBeLessThanOrEqual(
               size.width,
             )
@@ -54,7 +59,7 @@ describe('the layout', () => {
 
   test('draws words and pairs for 4 x 3 tasks, pair counts for 8 x 6, and tiles for more', () => {
     const size = SIZES[0]
-    const at = (maps: number, reducers: number) => layOut(size, 1, { maps, reducers }, 'map')
+    const at = (maps: number, reducers: number) => layOutJob(size, 1, { maps, reducers }, 'map')
     expect(at(4, 3)).toMatchObject({ scale: 'boxes', detailed: { maps: true, reduces: true } })
     expect(at(8, 6)).toMatchObject({ scale: 'boxes', detailed: { maps: false, reduces: true } })
     expect(at(0, 3).scale).toBe('boxes')
@@ -65,7 +70,7 @@ describe('the layout', () => {
   test('no text is smaller than 13 pixels', () => {
     for (const size of SIZES) {
       for (const zoom of [0.72, 1, 1.45]) {
-        const { fontSizes } = layOut(size, zoom, { maps: 4, reducers: 3 }, 'map')
+        const { fontSizes } = layOutJob(size, zoom, { maps: 4, reducers: 3 }, 'map')
         expect(Math.min(fontSizes.text, fontSizes.mono)).toBeGreaterThanOrEqual(13)
       }
     }
@@ -74,7 +79,8 @@ describe('the layout', () => {
   test('in presenter mode, no text is smaller than 1/40 of the screen height, and map tasks show their pairs', () => {
     for (const zoom of [2.08, 1.387]) {
       const size = { width: 900 * zoom, height: 372 * zoom }
-      const at = (maps: number, reducers: number) => layOut(size, zoom, { maps, reducers }, 'map', { presenting: true })
+      const at = (maps: number, reducers: number) =>
+        layOutJob(size, zoom, { maps, reducers }, 'map', { presenting: true })
       expect(at(4, 3).withPairs).toBe(true)
       for (const { fontSizes } of [at(4, 3), at(5, 2), at(8, 3), at(40, 3)])
         expect(Math.min(...Object.values(fontSizes))).toBeGreaterThanOrEqual(13 * zoom)
@@ -83,7 +89,7 @@ describe('the layout', () => {
 
   test('a short stage leaves space for the actions below the columns', () => {
     for (const height of [280, 312, 340, 440]) {
-      expect(layOut({ width: 934, height }, 1, { maps: 4, reducers: 3 }, 'map').bottom).toBeLessThan(height - 58)
+      expect(layOutJob({ width: 934, height }, 1, { maps: 4, reducers: 3 }, 'map').bottom).toBeLessThan(height - 58)
     }
   })
 
@@ -94,7 +100,7 @@ describe('the layout', () => {
       output: ['reduce', 'output'],
     } as const
     for (const part of ['map', 'shuffle', 'output'] as const) {
-      const { columns, margin } = layOut({ width: 390, height: 425 }, 1, { maps: 4, reducers: 3 }, part)
+      const { columns, margin } = layOutJob({ width: 390, height: 425 }, 1, { maps: 4, reducers: 3 }, part)
       const [first, last] = shown[part]
       expect(columns[first].x).toBeCloseTo(margin)
       expect(columns[last].x + columns[last].width).toBeCloseTo(390 - margin)
@@ -109,8 +115,8 @@ describe('the row of nodes', () => {
   for (const size of SIZES) {
     for (const count of [1, 6, 10, 40, 200]) {
       test(`${count} workers in ${size.width} pixels are on the stage and do not overlap`, () => {
-        const layout = layOut(size, 1, { maps: 4, reducers: 3 }, 'map')
-        const chips = placeChips(layout, services, names(count))
+        const layout = layOutJob(size, 1, { maps: 4, reducers: 3 }, 'map')
+        const chips = layOutNodeChips(layout, services, names(count))
         expect(chips.map(({ address }) => address)).toEqual([...services, ...names(count)])
         chips.forEach((chip, i) => {
           expect(chip.x).toBeGreaterThanOrEqual(0)
@@ -122,10 +128,10 @@ describe('the row of nodes', () => {
   }
 
   test('a small figure keeps its labels at 13 px, and its chips are wide enough for them', () => {
-    const layout = layOut({ width: 480, height: 240 }, 0.72, { maps: 4, reducers: 3 }, 'map', {
+    const layout = layOutJob({ width: 480, height: 240 }, 0.72, { maps: 4, reducers: 3 }, 'map', {
       presenting: true,
     })
-    for (const { label = '', width } of placeChips(layout, services, names(6))) {
+    for (const { label = '', width } of layOutNodeChips(layout, services, names(6))) {
       expect(width).toBeGreaterThan(label.length * 7.4)
     }
   })
@@ -193,7 +199,7 @@ describe('messages on the figure', () => {
     const recorded = runOf('mapreduce-word-count')
     const cursor = arrivalOf(recorded, 'blocks')
     const { messages } = drawingAt(recorded, cursor)
-    const boxes = messages.map(({ curve, rest, width }): Box => {
+    const boxes = messages.map(({ curve, rest, width }): FigureRect => {
       const at = pointOnCurve(curve, rest)
       return { x: at.x - width / 2, y: at.y - 14, width, height: 28 }
     })
@@ -218,7 +224,7 @@ describe('the phase that a narrow stage shows', () => {
   const recorded = runOf('mapreduce-word-count')
   const partAt = (cursor: number) => {
     const frame = recorded.recording.frame(cursor)
-    return partOf(frame)
+    return findCurrentJobSection(frame)
   }
 
   test('follows the event, and does not change for heartbeats', () => {
@@ -233,14 +239,14 @@ describe('the phase that a narrow stage shows', () => {
 
 describe('tiles', () => {
   test('2,000 tiles fit, with one SVG path per state', () => {
-    const states: TileState[] = Array.from({ length: 2000 }, (_, i) => (i < 500 ? 'done' : 'waiting'))
+    const states: TaskTileState[] = Array.from({ length: 2000 }, (_, i) => (i < 500 ? 'done' : 'waiting'))
     const area = { x: 32, y: 100, width: 460, height: 380 }
-    const { paths, counts, boxOf, side } = gridOf(states, area)
+    const { paths, counts, boxOf, side } = layOutTileGrid(states, area)
     expect(counts).toEqual({ waiting: 1500, running: 0, again: 0, done: 500 })
     expect(paths.done.match(/M/g)).toHaveLength(500)
     expect(paths.running).toBe('')
     expect(side).toBeGreaterThanOrEqual(4)
-    const last = boxOf(1999) as Box
+    const last = boxOf(1999) as FigureRect
     expect(last.y + last.height).toBeLessThanOrEqual(area.y + area.height)
     expect(boxOf(2000)).toBeUndefined()
   })
@@ -284,7 +290,7 @@ describe('messages between the nodes and the columns', () => {
   test('presenter mode leaves a gap between the last column and the code', () => {
     const size = { width: 1229, height: 900 }
     const end = (presenting: boolean) => {
-      const { output } = layOut(size, 1.45, { maps: 4, reducers: 3 }, 'map', { presenting }).columns
+      const { output } = layOutJob(size, 1.45, { maps: 4, reducers: 3 }, 'map', { presenting }).columns
       return output.x + output.width
     }
     expect(end(false) - end(true)).toBeCloseTo(32)

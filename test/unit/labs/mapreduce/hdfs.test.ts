@@ -2,19 +2,19 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
-import { capsulesOf } from '../../../../src/labs/mapreduce/hdfs/drawing/capsules.ts'
-import { drawHdfs, type HdfsDrawing } from '../../../../src/labs/mapreduce/hdfs/drawing/drawing.ts'
-import { layOut } from '../../../../src/labs/mapreduce/hdfs/drawing/layout.ts'
-import { hdfsPictureOf } from '../../../../src/labs/mapreduce/hdfs/picture/picture.ts'
+import { layOutHdfsMessages } from '../../../../src/labs/mapreduce/hdfs/drawing/capsules.ts'
+import { type HdfsFrameLayout, layOutHdfsFrame } from '../../../../src/labs/mapreduce/hdfs/drawing/drawing.ts'
+import { layOutHdfs } from '../../../../src/labs/mapreduce/hdfs/drawing/layout.ts'
+import { buildHdfsViewModel } from '../../../../src/labs/mapreduce/hdfs/picture/picture.ts'
 import {
-  formatStatus,
-  reasonsFor,
-  reasonsOfCopies,
-  sentenceOf,
+  evaluatePlacementCandidates,
+  explainPlacementRule,
+  explainReplicaLocations,
+  formatCandidateStatus,
 } from '../../../../src/labs/mapreduce/hdfs/picture/reasons.ts'
-import { seatingOf } from '../../../../src/labs/mapreduce/hdfs/picture/seating.ts'
-import { inRacks } from '../../../../src/labs/mapreduce/hdfs/racks.ts'
-import { datanodeWords } from '../../../../src/labs/mapreduce/hdfs/words.ts'
+import { reserveBlockSlots } from '../../../../src/labs/mapreduce/hdfs/picture/seating.ts'
+import { withRackCount } from '../../../../src/labs/mapreduce/hdfs/racks.ts'
+import { describeHdfsNode } from '../../../../src/labs/mapreduce/hdfs/words.ts'
 import { thumbnail } from '../../../../src/labs/mapreduce/JobThumbnail.tsx'
 import { workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
 import { formatPlacementReason } from '../../../../src/protocols/mapreduce/hdfs/reasonTexts.ts'
@@ -34,13 +34,13 @@ beforeAll(() => {
 })
 
 const pictureAt = ({ recording, config }: Recorded, cursor: number) =>
-  hdfsPictureOf(recording.frame(cursor) as Frame<unknown>, config)
+  buildHdfsViewModel(recording.frame(cursor) as Frame<unknown>, config)
 
-function drawingAt(recorded: Recorded, cursor: number, size = { width: 1008, height: 564 }): HdfsDrawing {
+function drawingAt(recorded: Recorded, cursor: number, size = { width: 1008, height: 564 }): HdfsFrameLayout {
   const picture = pictureAt(recorded, cursor)
   const layers = { heartbeats: true, daemons: false }
-  const layout = layOut(size, 1, picture.racks)
-  return drawHdfs(recorded.recording.frame(cursor) as Frame<unknown>, picture, layout, layers, picture.block)
+  const layout = layOutHdfs(size, 1, picture.racks)
+  return layOutHdfsFrame(recorded.recording.frame(cursor) as Frame<unknown>, picture, layout, layers, picture.block)
 }
 
 const overlaps = (a: PixelRect, b: PixelRect) =>
@@ -52,11 +52,11 @@ for (const name of ['silent', 'rebalance', 'append'])
   }, () => {
     const recorded = runOf(`mapreduce-hdfs-${name}`)
     const { recording, config } = recorded
-    const seating = seatingOf(recording, config)
+    const seating = reserveBlockSlots(recording, config)
     const places = new Map<string, string>()
     for (let cursor = 0; cursor <= recording.length; cursor++) {
       const { viewModel, layout, layers } = drawingAt(recorded, cursor)
-      const { map, datanodes } = drawHdfs(recording.frame(cursor), viewModel, layout, layers, undefined, seating)
+      const { map, datanodes } = layOutHdfsFrame(recording.frame(cursor), viewModel, layout, layers, undefined, seating)
       const marks = [
         ...map.files.flatMap(({ blocks }) => blocks.map(({ block, x, y }) => [block.id, `${x} ${y}`])),
         ...datanodes.flatMap((one) =>
@@ -88,7 +88,7 @@ describe('the view model of HDFS', () => {
     expect(lacking.map((lack) => lack.block)).toEqual(['blk_1', 'blk_2', 'blk_3'])
     expect(block).toBe('blk_1')
     expect(lacking[0].copy).toMatchObject({ from: 'w4', to: 'w5', reason: { kind: 'otherRack' } })
-    expect(sentenceOf(lacking[0].copy.reason)).toMatchInlineSnapshot(
+    expect(explainPlacementRule(lacking[0].copy.reason)).toMatchInlineSnapshot(
       `"This datanode is in a different rack, so the block survives a rack failure."`,
     )
   })
@@ -109,7 +109,7 @@ describe('the view model of HDFS', () => {
     const standing = pictureAt(silent, fallen).racks.flatMap(({ datanodes }) => datanodes)
     expect(standing.flatMap(({ name, isUp }) => (isUp ? [] : [name]))).toEqual(['w1', 'w3'])
     expect(silence(ordered)).toEqual([9, 0, 9, 0, 0, 0])
-    expect(datanodeWords('w1', silent.recording.frame(ordered), pictureAt(silent, ordered))).toMatchInlineSnapshot(
+    expect(describeHdfsNode('w1', silent.recording.frame(ordered), pictureAt(silent, ordered))).toMatchInlineSnapshot(
       `"2 blocks; no heartbeat for 9 s"`,
     )
   })
@@ -134,7 +134,9 @@ describe('the view model of HDFS', () => {
   test('the reasons for a replica’s placement match the namenode’s, and computing them changes no state', () => {
     const namenode = silent.recording.frame(ordered).state(NAMENODE) as NamenodeState
     const before = namenode.nextDatanode
-    const [first, , third] = pictureAt(silent, ordered).lacking.map((lack) => reasonsFor(namenode, lack))
+    const [first, , third] = pictureAt(silent, ordered).lacking.map((lack) =>
+      evaluatePlacementCandidates(namenode, lack),
+    )
     const statuses = (reasons) => Object.fromEntries(reasons.map(({ datanode, status }) => [datanode, status]))
     expect(statuses(first)).toEqual({
       w1: 'dead',
@@ -153,7 +155,7 @@ describe('the view model of HDFS', () => {
       w6: 'chosen',
     })
     expect(third[3].rack).toBe('r2')
-    expect([first, third].map((reasons) => reasons.map(formatStatus).join(', '))).toMatchInlineSnapshot(`
+    expect([first, third].map((reasons) => reasons.map(formatCandidateStatus).join(', '))).toMatchInlineSnapshot(`
       [
         "dead, eligible, dead, has replica, chosen, eligible",
         "dead, has replica, dead, rack r2, has replica, chosen",
@@ -166,7 +168,7 @@ describe('the view model of HDFS', () => {
 describe('the reason for a replica’s location', () => {
   const reasonsIn = (name: string, block: string) => {
     const { recording, config } = runOf(name)
-    return Object.fromEntries(reasonsOfCopies(recording.frame(recording.length), block, config))
+    return Object.fromEntries(explainReplicaLocations(recording.frame(recording.length), block, config))
   }
 
   test('is given for written, re-replicated, rebalanced and appended blocks', () => {
@@ -192,7 +194,7 @@ describe('the layout of HDFS', () => {
     [20, 1],
   ] as const) {
     test(`with ${datanodes} datanodes in ${racks} racks, no cards overlap at any stage size`, () => {
-      const spread = inRacks({ ...config, workers: datanodes }, racks)
+      const spread = withRackCount({ ...config, workers: datanodes }, racks)
       expect(new Set(workerConfigsOf(spread).map(({ rack }) => rack)).size).toBe(racks)
       const recorded = run({ ...silent.scenario, config: spread, actions: [] })
       for (const size of [
@@ -251,7 +253,7 @@ describe('the layout of HDFS', () => {
     expect(sent.messages.find(({ isData }) => isData).label).toMatchInlineSnapshot(`"replica of blk_1"`)
     const frame = silent.recording.frame(1) as Frame<unknown>
     const { layout, datanodes } = drawingAt(silent, 1)
-    expect(capsulesOf(frame, layout, datanodes, { heartbeats: false })).toEqual([])
+    expect(layOutHdfsMessages(frame, layout, datanodes, { heartbeats: false })).toEqual([])
   })
 
   test('as a file grows, the namenode shows replica locations, then block numbers, then small squares, then a count', {

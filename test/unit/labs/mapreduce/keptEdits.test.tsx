@@ -3,8 +3,8 @@ import { act, render, renderHook, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { openFiles } from '../../../../src/app/files.ts'
-import { useDraft } from '../../../../src/labs/mapreduce/functions/useDraft.ts'
-import { TextMenu } from '../../../../src/labs/mapreduce/TextMenu.tsx'
+import { useFunctionsDraft } from '../../../../src/labs/mapreduce/functions/useDraft.ts'
+import { InputTextMenu } from '../../../../src/labs/mapreduce/TextMenu.tsx'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
 import { useSession } from '../../../../src/store/session.ts'
 import { opened, scenarioOf } from '../../app/testLab.ts'
@@ -31,7 +31,7 @@ function expectUndoableChangeTo(text: string) {
 }
 
 test('the text menu keeps functions and disabled lines, and keeps typed text while it is closed', async () => {
-  render(<TextMenu />)
+  render(<InputTextMenu />)
   const trigger = screen.getByRole('button')
   await userEvent.click(trigger)
   expect(screen.getByRole<HTMLTextAreaElement>('textbox').value).toContain('The rose looks fair')
@@ -52,7 +52,7 @@ test('a dropped text keeps functions and disabled lines', { tags: ['slow'] }, as
 test('functions that were typed but not run are still there when the form opens again', () => {
   const initial = { ...functions, combine: '' }
   const typed = { ...initial, map: 'typed' }
-  const openForm = (job) => renderHook(() => useDraft(job, initial)).result
+  const openForm = (job) => renderHook(() => useFunctionsDraft(job, initial)).result
   const form = openForm(functions)
   act(() => form.current.update(() => ({ draft: typed })))
   expect(openForm({ ...functions }).current.draft).toEqual(typed)

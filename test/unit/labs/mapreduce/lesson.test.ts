@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { resolveKeySteps } from '../../../../src/engine/record/keySteps.ts'
-import { columnsOf } from '../../../../src/labs/mapreduce/drawing/flow.ts'
-import { formatGroups } from '../../../../src/labs/mapreduce/drawing/groups.ts'
-import { layOut } from '../../../../src/labs/mapreduce/drawing/layout.ts'
-import { partitionRows, wordsOfPartition } from '../../../../src/labs/mapreduce/drawing/partitions.ts'
-import { rowsOfReduce } from '../../../../src/labs/mapreduce/drawing/rows.ts'
-import { wordsOfMap } from '../../../../src/labs/mapreduce/drawing/words.ts'
-import { hdfsPictureOf } from '../../../../src/labs/mapreduce/hdfs/picture/picture.ts'
-import { detailsOf } from '../../../../src/labs/mapreduce/picture/details.ts'
-import { phaseOf } from '../../../../src/labs/mapreduce/picture/phase.ts'
-import { valuesOfRow } from '../../../../src/labs/mapreduce/picture/reduces.ts'
-import { bars, lanes } from '../../../../src/labs/mapreduce/timeline/bars.ts'
+import { widthInColumns } from '../../../../src/labs/mapreduce/drawing/flow.ts'
+import { formatKeyGroups } from '../../../../src/labs/mapreduce/drawing/groups.ts'
+import { layOutJob } from '../../../../src/labs/mapreduce/drawing/layout.ts'
+import { layOutPartitionPairs, layOutPartitionRows } from '../../../../src/labs/mapreduce/drawing/partitions.ts'
+import { layOutReducerRows } from '../../../../src/labs/mapreduce/drawing/rows.ts'
+import { layOutEmittedPairs } from '../../../../src/labs/mapreduce/drawing/words.ts'
+import { buildHdfsViewModel } from '../../../../src/labs/mapreduce/hdfs/picture/picture.ts'
+import { buildPhaseDetails } from '../../../../src/labs/mapreduce/picture/details.ts'
+import { currentJobPhase } from '../../../../src/labs/mapreduce/picture/phase.ts'
+import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/picture/reduces.ts'
+import { mapReduceLanes, mapReduceTaskBars } from '../../../../src/labs/mapreduce/timeline/bars.ts'
 import { pictureAt, type Recorded, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
@@ -20,7 +20,7 @@ const GROUP_BY_KEY = 5
 describe('word count in key steps', () => {
   test('the highlighted heading goes through the phases in order', () => {
     const phases = keyStepsOf(wordCount).map((step) =>
-      phaseOf(pictureAt(wordCount, step), wordCount.recording.step(step)),
+      currentJobPhase(pictureAt(wordCount, step), wordCount.recording.step(step)),
     )
     expect(phases).toEqual(['input', 'map', 'combine', 'combine', 'shuffle', 'shuffle', 'reduce', 'output'])
   })
@@ -32,16 +32,16 @@ describe('word count in key steps', () => {
   ])('on %s, every pair and every key → [values] is shown whole', (_, size, zoom, presenting) => {
     const { maps, reduces } = pictureAt(wordCount, keyStepsOf(wordCount)[GROUP_BY_KEY])
     const shape = { maps: 4, reducers: 3, keys: [6, 5, 2], hasBackups: false }
-    const layout = layOut(size, zoom, shape, 'map', { presenting, hasNodes: false })
+    const layout = layOutJob(size, zoom, shape, 'map', { presenting, hasNodes: false })
     const combined = maps.flatMap((map) =>
-      partitionRows(map, layout).flatMap((row) => wordsOfPartition(map.partitions[row.reducer], row, layout)),
+      layOutPartitionRows(map, layout).flatMap((row) => layOutPartitionPairs(map.partitions[row.reducer], row, layout)),
     )
-    expect(maps.flatMap((map) => wordsOfMap(map, layout)).filter(({ pair }) => pair)).toHaveLength(26)
+    expect(maps.flatMap((map) => layOutEmittedPairs(map, layout)).filter(({ pair }) => pair)).toHaveLength(26)
     expect(combined.filter(({ pair }) => pair)).toHaveLength(16)
     const groups = reduces.map((reduce) => {
-      const { rows } = rowsOfReduce(reduce, layout, undefined)
+      const { rows } = layOutReducerRows(reduce, layout, undefined)
       const wide = rows[0].width / (layout.fontSizes.mono * 0.6)
-      return formatGroups(
+      return formatKeyGroups(
         rows.map(({ row }) => row),
         wide,
       ).texts.map(({ key, values }) => `${key} ${values}`)
@@ -55,7 +55,7 @@ describe('word count in key steps', () => {
 
   test('the sidebar lists the data that the step’s reducer has from each map task', () => {
     const step = keyStepsOf(wordCount)[GROUP_BY_KEY]
-    const { rows } = detailsOf(pictureAt(wordCount, step), 'shuffle', wordCount.recording.step(step))
+    const { rows } = buildPhaseDetails(pictureAt(wordCount, step), 'shuffle', wordCount.recording.step(step))
     expect(rows.slice(0, 3).map(({ text }) => text)).toEqual(['("a", 3) ("is", 2)', '("be", 2)', '("be", 2) ("it", 2)'])
   })
 
@@ -79,25 +79,25 @@ test.each(['word-count', 'pairs', 'pairs-combined', 'hello-world', 'block-bounda
     expect(quoted).not.toEqual([])
     for (const { step, key, values } of quoted) {
       const rows = pictureAt(recorded, step).reduces.flatMap((reduce) => reduce.rows)
-      expect(valuesOfRow(rows.find(({ word }) => word === key)).join(', ')).toBe(values)
+      expect(valuesInReduceOrder(rows.find(({ word }) => word === key)).join(', ')).toBe(values)
     }
   },
 )
 
 test('a long key and a long list are truncated to the width of the box', () => {
   const row = { word: 'a rose by any other name', values: Array(20).fill(12), fresh: [], sum: 240 }
-  const { texts, valuesAt } = formatGroups([row], 20)
+  const { texts, valuesAt } = formatKeyGroups([row], 20)
   expect(texts).toEqual([{ key: '"a ros…"', values: '→ [12, 12 …]' }])
-  expect(valuesAt + columnsOf(texts[0].values)).toBeLessThanOrEqual(20)
+  expect(valuesAt + widthInColumns(texts[0].values)).toBeLessThanOrEqual(20)
 })
 
 describe('HDFS', () => {
-  const atEnd = ({ recording, config }: Recorded) => hdfsPictureOf(recording.frame(recording.length), config)
+  const atEnd = ({ recording, config }: Recorded) => buildHdfsViewModel(recording.frame(recording.length), config)
 
   test('its timeline shows messages, with lanes for the client and the namenode', () => {
     const { recording } = runOf('mapreduce-hdfs-write')
-    expect(bars(recording, recording.length)).toBeUndefined()
-    expect(lanes(recording).slice(0, 3)).toEqual(['client', 'namenode', 'w1'])
+    expect(mapReduceTaskBars(recording, recording.length)).toBeUndefined()
+    expect(mapReduceLanes(recording).slice(0, 3)).toEqual(['client', 'namenode', 'w1'])
   })
 
   test('the size of a block includes its appended records', () => {
@@ -113,7 +113,7 @@ describe('HDFS', () => {
   test('a tasktracker shows its task only while the task runs', () => {
     const cluster = runOf('mapreduce-hdfs-cluster')
     const busyAt = (step: number) =>
-      hdfsPictureOf(cluster.recording.frame(step), cluster.config)
+      buildHdfsViewModel(cluster.recording.frame(step), cluster.config)
         .racks.flatMap(({ datanodes }) => datanodes)
         .flatMap(({ name, tasks }) => (tasks.length > 0 ? name : []))
     expect(busyAt(keyStepsOf(cluster)[2])).toEqual(['w1', 'w2', 'w3'])

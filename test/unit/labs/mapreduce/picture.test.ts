@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { jobOf } from '../../../../src/labs/mapreduce/picture/picture.ts'
-import { shuffledBytes } from '../../../../src/labs/mapreduce/picture/shuffledBytes.ts'
-import { whereText } from '../../../../src/labs/mapreduce/picture/splits.ts'
-import { workerWords } from '../../../../src/labs/mapreduce/words.ts'
+import { findMasterJob } from '../../../../src/labs/mapreduce/picture/picture.ts'
+import { measureShuffleVolume } from '../../../../src/labs/mapreduce/picture/shuffledBytes.ts'
+import { formatSplitLocation } from '../../../../src/labs/mapreduce/picture/splits.ts'
+import { describeWorkerActivity } from '../../../../src/labs/mapreduce/words.ts'
 import { formatReducerLetterRange } from '../../../../src/protocols/mapreduce/partition.ts'
 import { MAPREDUCE_MASTER } from '../../../../src/protocols/mapreduce/state.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
@@ -46,7 +46,7 @@ describe('the view model of a job', () => {
       { hosts: ['w1', 'w2'] },
       { hosts: [], lostHosts: ['w1', 'w2'] },
     ])
-    expect(splits.map(whereText)).toMatchInlineSnapshot(`
+    expect(splits.map(formatSplitLocation)).toMatchInlineSnapshot(`
       [
         "not stored",
         "on w1, w2",
@@ -219,7 +219,7 @@ describe('bytes shuffled', () => {
   test('are 106 B with the combiner and 169 B without it', () => {
     const { recording } = wordCount
     const end = recording.frame(recording.length)
-    expect(shuffledBytes(end, jobOf(end), true)).toEqual({
+    expect(measureShuffleVolume(end, findMasterJob(end), true)).toEqual({
       with: { bytes: 106, pairs: 16 },
       without: { bytes: 169, pairs: 26 },
       combiner: true,
@@ -231,8 +231,8 @@ describe('bytes shuffled', () => {
     const plain = runOf('mapreduce-pairs').recording
     const combined = runOf('mapreduce-pairs-combined').recording
     const [a, b] = [plain.frame(plain.length), combined.frame(combined.length)]
-    const without = shuffledBytes(a, jobOf(a), false)
-    const with_ = shuffledBytes(b, jobOf(b), true)
+    const without = measureShuffleVolume(a, findMasterJob(a), false)
+    const with_ = measureShuffleVolume(b, findMasterJob(b), true)
     expect(without.with).toEqual(with_.with)
     expect(without.without).toEqual(with_.without)
     expect(without.fetched).toBe(without.without.bytes)
@@ -241,7 +241,7 @@ describe('bytes shuffled', () => {
 })
 
 describe('the status of a worker', () => {
-  const at = ({ recording }, cursor: number, worker: string) => workerWords(recording.frame(cursor), worker)
+  const at = ({ recording }, cursor: number, worker: string) => describeWorkerActivity(recording.frame(cursor), worker)
   const tasksIn = ({ text }) => numbersIn(text)
 
   test('names the running attempts, or else the last finished attempt', () => {

@@ -1,16 +1,20 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { addressOfJob, addressOfWritten, broughtAt } from '../../../../src/labs/mapreduce/result/brought.ts'
-import { finder, findWord } from '../../../../src/labs/mapreduce/result/find.ts'
 import {
-  csvOf,
-  having,
-  inOrder,
-  pairsHaving,
-  pairsInOrder,
-  ranked,
-  scaleFor,
-  tally,
+  parseWordCountInput,
+  urlSegmentForJob,
+  urlSegmentForOutput,
+} from '../../../../src/labs/mapreduce/result/brought.ts'
+import { createChunkSearcher, searchTextForWord } from '../../../../src/labs/mapreduce/result/find.ts'
+import {
+  barScaleLimit,
+  filterOutputPairs,
+  filterRankedWords,
+  formatSpreadsheetCsv,
+  mergeSpellings,
+  rankExactWords,
+  sortOutputPairs,
+  sortRankedWords,
 } from '../../../../src/labs/mapreduce/result/tally.ts'
 import { countWordsInChunks, createInlineWordCounter } from '../../../../src/protocols/mapreduce/countPieces.ts'
 import { normalizeWords } from '../../../../src/protocols/mapreduce/plainWords.ts'
@@ -56,7 +60,7 @@ describe('counting a text in pieces on several workers', () => {
             const threads = Array.from({ length: count }, (_, i) => slowly(createInlineWordCounter(how), pauses, i))
             const table = await countWordsInChunks(sourceOf(data), threads, undefined, pieceBytes)
             const standing = table?.top(Number.POSITIVE_INFINITY) ?? []
-            const counted = mode === 'plain' ? tally(standing) : ranked(standing)
+            const counted = mode === 'plain' ? mergeSpellings(standing) : rankExactWords(standing)
             expect(counted.flatMap(({ word, count }): string[] => Array(count).fill(word)).sort()).toEqual(
               expected.sort(),
             )
@@ -65,9 +69,9 @@ describe('counting a text in pieces on several workers', () => {
             const borders = ranges.map(({ offset }, i) => (i === 0 ? 0 : offset + 1))
             const wanted = { word: counted[0]?.word ?? 'none', mode, borders, size: data.length, countsAll }
             const readers = Array.from({ length: count }, (_, i) => {
-              const find = finder(wanted)
+              const find = createChunkSearcher(wanted)
               return slowly(
-                (task: Parameters<Parameters<typeof findWord>[1][0]>[0]) => ({
+                (task: Parameters<Parameters<typeof searchTextForWord>[1][0]>[0]) => ({
                   ...task,
                   ...find(task.piece),
                 }),
@@ -75,7 +79,7 @@ describe('counting a text in pieces on several workers', () => {
                 i,
               )
             })
-            const found = await findWord(sourceOf(data), readers, ranges.length, () => true, pieceBytes)
+            const found = await searchTextForWord(sourceOf(data), readers, ranges.length, () => true, pieceBytes)
             if (countsAll) expect(found?.words).toBe(expected.length)
             expect(found?.count).toBe(counted[0]?.count ?? 0)
             const lines = text.split('\n')
@@ -140,7 +144,7 @@ describe('the words of a text', () => {
   ] as const
 
   test('forms that differ in case or punctuation count as one word, with a count for each form', () => {
-    expect(tally(standing).slice(0, 2)).toEqual([
+    expect(mergeSpellings(standing).slice(0, 2)).toEqual([
       {
         word: 'rose',
         count: 7,
@@ -157,14 +161,18 @@ describe('the words of a text', () => {
   })
 
   test('can be searched and sorted alphabetically', () => {
-    const counted = ranked([
+    const counted = rankExactWords([
       ['rose', 5],
       ['Prose', 3],
       ['arose', 2],
       ['the', 1],
     ])
-    expect(having(inOrder(counted, 'alphabet'), ' ROSE').map(({ word }) => word)).toEqual(['arose', 'Prose', 'rose'])
-    expect(having(inOrder(counted, 'count'), '')).toBe(counted)
+    expect(filterRankedWords(sortRankedWords(counted, 'alphabet'), ' ROSE').map(({ word }) => word)).toEqual([
+      'arose',
+      'Prose',
+      'rose',
+    ])
+    expect(filterRankedWords(sortRankedWords(counted, 'count'), '')).toBe(counted)
   })
 
   test('the pairs of other jobs can also be searched and sorted', () => {
@@ -174,9 +182,9 @@ describe('the words of a text', () => {
       [1, 'be', 12],
     ] as const
     const keys = (found: readonly (readonly [number, string, unknown])[]) => found.map(([, key]) => key)
-    expect(keys(pairsInOrder(pairs, 'key'))).toEqual(['be', 'is', 'rose'])
-    expect(keys(pairsInOrder(pairs, 'value'))).toEqual(['be', 'is', 'rose'])
-    expect(keys(pairsHaving(pairs, 'D2'))).toEqual(['rose'])
+    expect(keys(sortOutputPairs(pairs, 'key'))).toEqual(['be', 'is', 'rose'])
+    expect(keys(sortOutputPairs(pairs, 'value'))).toEqual(['be', 'is', 'rose'])
+    expect(keys(filterOutputPairs(pairs, 'D2'))).toEqual(['rose'])
   })
 
   test('are escaped in CSV, so that a spreadsheet does not run them as formulas', () => {
@@ -185,14 +193,14 @@ describe('the words of a text', () => {
       ['a,"b"', 1],
       ['-', 1],
     ] as const
-    const lines = csvOf(['word', 'count'], rows).split('\r\n')
+    const lines = formatSpreadsheetCsv(['word', 'count'], rows).split('\r\n')
     expect(lines).toEqual(['\ufeffword,count', '"\'=1+1",-2', '"a,""b""",1', '"\'-",1', ''])
   })
 
   test('have bars on a rounded scale that fits the largest count', () => {
     for (const count of [1, 7, 76, 100, 12_151]) {
-      expect(scaleFor(count)).toBeGreaterThanOrEqual(count)
-      expect(scaleFor(count)).toBeLessThan(1.4 * count)
+      expect(barScaleLimit(count)).toBeGreaterThanOrEqual(count)
+      expect(barScaleLimit(count)).toBeLessThan(1.4 * count)
     }
   })
 })
@@ -200,7 +208,7 @@ describe('the words of a text', () => {
 describe('the URL of a counted text', () => {
   test('contains the input of a job, and reopens it', () => {
     const scenario = publicScenario('mapreduce-word-count')
-    const brought = broughtAt(addressOfJob(scenario))
+    const brought = parseWordCountInput(urlSegmentForJob(scenario))
     expect(brought).toMatchObject({
       kind: 'job',
       name: scenario.title,
@@ -213,7 +221,7 @@ describe('the URL of a counted text', () => {
       [0, 'is', 'd1, d2'],
       [1, 'rose', 3],
     ] as const
-    expect(broughtAt(addressOfWritten('Inverted index', pairs))).toEqual({
+    expect(parseWordCountInput(urlSegmentForOutput('Inverted index', pairs))).toEqual({
       kind: 'written',
       name: 'Inverted index',
       pairs,
@@ -221,6 +229,6 @@ describe('the URL of a counted text', () => {
   })
 
   test.each(['kept-9', '~x', '~', 'nothing'])('%s gives an error message', (place) => {
-    expect(broughtAt(place)).toMatch(/\.$/)
+    expect(parseWordCountInput(place)).toMatch(/\.$/)
   })
 })

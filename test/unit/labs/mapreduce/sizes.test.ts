@@ -3,15 +3,19 @@ import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import { cut, fitValues, wrap } from '../../../../src/labs/mapreduce/drawing/fit.ts'
-import { firstPart, scenarioOfDroppedText, scenarioOfText } from '../../../../src/labs/mapreduce/ownText.ts'
-import { plannedSplits } from '../../../../src/labs/mapreduce/picture/splits.ts'
+import { formatValuesToFit, truncateToCharCount, wrapToColumns } from '../../../../src/labs/mapreduce/drawing/fit.ts'
 import {
-  fewestWorkers,
-  splitBytesFor,
-  splitBytesOf,
-  splitsOf,
-  withWorkers,
+  createScenarioFromDroppedText,
+  createScenarioFromText,
+  truncateToFitFigure,
+} from '../../../../src/labs/mapreduce/ownText.ts'
+import { planInputSplits } from '../../../../src/labs/mapreduce/picture/splits.ts'
+import {
+  configuredSplitBytes,
+  countSplitsOfFiles,
+  findSplitSize,
+  minWorkerCount,
+  withWorkerCount,
 } from '../../../../src/labs/mapreduce/sizes.ts'
 import { type MapReduceConfig, workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../../src/protocols/mapreduce/input.ts'
@@ -37,7 +41,7 @@ describe('the number of mappers', () => {
       const client = recording.stateAt('client', 0)
       const master = recording.stateAt('master', recording.length)
       if (client?.role !== 'client' || master?.role !== 'master') throw new Error('other roles')
-      expect(plannedSplits(client.input, config)).toEqual(
+      expect(planInputSplits(client.input, config)).toEqual(
         master.job?.maps.map(({ split: { file, offset, length } }) => ({ file, offset, length })),
       )
     }
@@ -56,17 +60,17 @@ describe('the number of mappers', () => {
       })
     fc.assert(
       fc.property(files, fc.integer({ min: 1, max: 500 }), (texts, size) => {
-        const now = splitsOf(texts, size)
+        const now = countSplitsOfFiles(texts, size)
         const bytes = texts.reduce((sum, { length }) => sum + length, 0)
         const counts = Array.from({ length: 50 }, (_, i) => i + 1).filter((count) => {
           const part = Math.ceil(bytes / count)
-          return splitsOf(texts, part) === count && hasLines(texts, part)
+          return countSplitsOfFiles(texts, part) === count && hasLines(texts, part)
         })
-        const [more, fewer] = [splitBytesFor(texts, now + 1, 'more'), splitBytesFor(texts, now - 1, 'fewer')].map(
+        const [more, fewer] = [findSplitSize(texts, now + 1, 'more'), findSplitSize(texts, now - 1, 'fewer')].map(
           (size) => {
             if (size === undefined) return undefined
             expect(hasLines(texts, size)).toBe(true)
-            return splitsOf(texts, size)
+            return countSplitsOfFiles(texts, size)
           },
         )
         if (more !== undefined) expect(more).toBeGreaterThan(now)
@@ -80,16 +84,16 @@ describe('the number of mappers', () => {
   })
 
   test('workers that an action names cannot be removed', () => {
-    expect(fewestWorkers(publicScenario('mapreduce-worker-fails'))).toBe(3)
-    expect(fewestWorkers(publicScenario('mapreduce-word-count'))).toBe(1)
+    expect(minWorkerCount(publicScenario('mapreduce-worker-fails'))).toBe(3)
+    expect(minWorkerCount(publicScenario('mapreduce-word-count'))).toBe(1)
   })
 
   test('workers are added and removed at the end of the list, with unique names', () => {
     const { config } = runOf('mapreduce-text-file')
-    const names = (count: number) => workerConfigsOf(withWorkers(config, count)).map(({ name }) => name)
+    const names = (count: number) => workerConfigsOf(withWorkerCount(config, count)).map(({ name }) => name)
     expect(names(4)).toEqual(['w1', 'w2', 'w3', 'w4'])
     expect(names(8)).toEqual(['w1', 'w2', 'w3', 'w4', 'w5', 'w6', 'w7', 'w8'])
-    expect(withWorkers({ ...config, workers: 6 }, 9).workers).toBe(9)
+    expect(withWorkerCount({ ...config, workers: 6 }, 9).workers).toBe(9)
   })
 })
 
@@ -100,7 +104,7 @@ describe('the user’s own text', () => {
   }
 
   test('runs on a suitable cluster if no scenario is open', () => {
-    const scenario = scenarioOfText('words.txt', 'some words and some more words', undefined)
+    const scenario = createScenarioFromText('words.txt', 'some words and some more words', undefined)
     expect(accepted(scenario)).toEqual([])
     const { recording } = run(scenario)
     expect(recording.frame(recording.length).verdicts.every(({ holds }) => holds)).toBe(true)
@@ -109,10 +113,10 @@ describe('the user’s own text', () => {
   test('keeps the open scenario’s cluster, actions and number of splits, and takes a similar time', () => {
     const open = publicScenario('mapreduce-worker-fails')
     const text = 'one two three four five six seven eight nine ten\n'.repeat(200)
-    const scenario = scenarioOfText('numbers.txt', text, open)
+    const scenario = createScenarioFromText('numbers.txt', text, open)
     expect(accepted(scenario)).toEqual([])
     const config = scenario.config as MapReduceConfig
-    expect(splitsOf(filesOf(scenario), config.split_bytes as number)).toBe(4)
+    expect(countSplitsOfFiles(filesOf(scenario), config.split_bytes as number)).toBe(4)
     expect(scenario.actions).toEqual(open.actions)
     const before = simulate(getLoadedProtocol('mapreduce'), open).time_us
     expect(simulate(getLoadedProtocol('mapreduce'), scenario).time_us).toBeLessThan(3 * before)
@@ -125,7 +129,7 @@ describe('the user’s own text', () => {
     'mapreduce-average',
     'mapreduce-pairs',
   ])('is counted regardless of the open scenario: %s', (open) => {
-    const scenario = scenarioOfDroppedText('own', 'a rose is a rose\nis a rose', publicScenario(open), true)
+    const scenario = createScenarioFromDroppedText('own', 'a rose is a rose\nis a rose', publicScenario(open), true)
     expect(accepted(scenario)).toEqual([])
     const { output } = simulate(getLoadedProtocol('mapreduce'), scenario) as unknown as {
       output: { pairs: unknown[] }[]
@@ -141,8 +145,8 @@ describe('the user’s own text', () => {
 
   test('is split so that every map task gets a line', () => {
     const splits = (text: string) => {
-      const scenario = scenarioOfText('own', text, undefined)
-      return splitsOf(filesOf(scenario), splitBytesOf(scenario.config as MapReduceConfig))
+      const scenario = createScenarioFromText('own', text, undefined)
+      return countSplitsOfFiles(filesOf(scenario), configuredSplitBytes(scenario.config as MapReduceConfig))
     }
     expect(splits('a rose is a rose is a rose')).toBe(1)
     expect(splits('one line that is much longer than others\na\nb\n')).toBe(2)
@@ -151,14 +155,14 @@ describe('the user’s own text', () => {
   })
 
   test('is shortened to its first lines if it is too long to step through', () => {
-    expect(firstPart('one two\n'.repeat(3))).toBe('one two\n'.repeat(3))
-    expect(firstPart('one two\n'.repeat(1000))).toMatch(/^(one two\n){100,}one two$/)
-    expect(firstPart('Wörter '.repeat(1000))).toMatch(/^(Wörter ){100,}Wörter$/)
+    expect(truncateToFitFigure('one two\n'.repeat(3))).toBe('one two\n'.repeat(3))
+    expect(truncateToFitFigure('one two\n'.repeat(1000))).toMatch(/^(one two\n){100,}one two$/)
+    expect(truncateToFitFigure('Wörter '.repeat(1000))).toMatch(/^(Wörter ){100,}Wörter$/)
   })
 
   test('is accepted even if it is empty or has no line break', () => {
     for (const text of ['', 'word', 'ä ö ü']) {
-      const scenario = scenarioOfText('own', text, publicScenario('mapreduce-word-count'))
+      const scenario = createScenarioFromText('own', text, publicScenario('mapreduce-word-count'))
       expect(accepted(scenario)).toEqual([])
     }
   })
@@ -166,17 +170,17 @@ describe('the user’s own text', () => {
 
 describe('text in the figure', () => {
   test('wraps between words and at line breaks, and ends in an ellipsis if it does not fit', () => {
-    expect(wrap('a rose is\na rose', 10, 3)).toEqual(['a rose is', 'a rose'])
-    expect(wrap('to be or not to be', 8, 3)).toEqual(['to be or', 'not to', 'be'])
-    expect(wrap('to be or not to be', 8, 2)).toEqual(['to be or', 'not to…'])
-    expect(wrap('abcdefghij', 4, 3)).toEqual(['abcd', 'efgh', 'ij'])
-    expect(wrap('', 8, 2)).toEqual([''])
+    expect(wrapToColumns('a rose is\na rose', 10, 3)).toEqual(['a rose is', 'a rose'])
+    expect(wrapToColumns('to be or not to be', 8, 3)).toEqual(['to be or', 'not to', 'be'])
+    expect(wrapToColumns('to be or not to be', 8, 2)).toEqual(['to be or', 'not to…'])
+    expect(wrapToColumns('abcdefghij', 4, 3)).toEqual(['abcd', 'efgh', 'ij'])
+    expect(wrapToColumns('', 8, 2)).toEqual([''])
   })
 
   test('never exceeds the given width or number of lines', () => {
     fc.assert(
       fc.property(fc.string(), fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 5 }), (text, wide, most) => {
-        const lines = wrap(text, wide, most)
+        const lines = wrapToColumns(text, wide, most)
         expect(lines.length).toBeLessThanOrEqual(most)
         for (const line of lines) expect(line.length).toBeLessThanOrEqual(wide)
       }),
@@ -184,14 +188,14 @@ describe('text in the figure', () => {
   })
 
   test('is truncated with an ellipsis, without splitting a character', () => {
-    expect(cut('part 0', 6)).toBe('part 0')
-    expect(cut('part 10', 6)).toBe('part …')
-    expect(cut('👍👍👍', 2)).toBe('👍…')
+    expect(truncateToCharCount('part 0', 6)).toBe('part 0')
+    expect(truncateToCharCount('part 10', 6)).toBe('part …')
+    expect(truncateToCharCount('👍👍👍', 2)).toBe('👍…')
   })
 
   test('shows each value in full or not at all', () => {
-    expect(fitValues([2, 3, 6, 8], 10)).toBe('2, 3, 6, 8')
-    expect(fitValues([2, 3, 6, 8], 8)).toBe('2, 3 …')
-    expect(fitValues([12, 3], 3)).toBe('…')
+    expect(formatValuesToFit([2, 3, 6, 8], 10)).toBe('2, 3, 6, 8')
+    expect(formatValuesToFit([2, 3, 6, 8], 8)).toBe('2, 3 …')
+    expect(formatValuesToFit([12, 3], 3)).toBe('…')
   })
 })

@@ -3,9 +3,9 @@ import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Step } from '../../../../src/engine/record/step.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { drawJob, type JobDrawing } from '../../../../src/labs/mapreduce/drawing/drawing.ts'
-import { layOut, type Part } from '../../../../src/labs/mapreduce/drawing/layout.ts'
-import { type JobPicture, pictureOf, shapeOf } from '../../../../src/labs/mapreduce/picture/picture.ts'
+import { type JobFrameLayout, layOutJobFrame } from '../../../../src/labs/mapreduce/drawing/drawing.ts'
+import { type JobSection, layOutJob } from '../../../../src/labs/mapreduce/drawing/layout.ts'
+import { buildJobViewModel, countJobTasks, type JobViewModel } from '../../../../src/labs/mapreduce/picture/picture.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../../src/protocols/mapreduce/state.ts'
@@ -47,9 +47,9 @@ export function run(scenario: Scenario): Recorded {
   return { scenario, config: scenario.config as MapReduceConfig, recording }
 }
 
-export function pictureAt({ recording, config }: Recorded, cursor: number): JobPicture {
+export function pictureAt({ recording, config }: Recorded, cursor: number): JobViewModel {
   const frame = recording.frame(cursor) as Frame<unknown>
-  return pictureOf(frame, frameFocus(frame), config, true)
+  return buildJobViewModel(frame, frameFocus(frame), config, true)
 }
 
 /** Returns the layout of a frame on a stage of the given size. */
@@ -57,13 +57,13 @@ export function drawingAt(
   { recording, config }: Recorded,
   cursor: number,
   size = { width: 1008, height: 564 },
-  part: Part = 'map',
-): JobDrawing {
+  part: JobSection = 'map',
+): JobFrameLayout {
   const frame = recording.frame(cursor) as Frame<unknown>
   const focus = frameFocus(frame)
-  const layout = layOut(size, 1, shapeOf(recording.frame(cursor), config), part)
-  const picture = pictureOf(frame, focus, config, layout.scale === 'boxes')
-  return drawJob(frame, focus, picture, layout, undefined)
+  const layout = layOutJob(size, 1, countJobTasks(recording.frame(cursor), config), part)
+  const picture = buildJobViewModel(frame, focus, config, layout.scale === 'boxes')
+  return layOutJobFrame(frame, focus, picture, layout, undefined)
 }
 
 /** Returns the first step that matches. Throws if there is none. */

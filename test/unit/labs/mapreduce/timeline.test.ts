@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
-import { bars, lanes } from '../../../../src/labs/mapreduce/timeline/bars.ts'
-import { beatLine, heartbeatsOf } from '../../../../src/labs/mapreduce/timeline/heartbeats.ts'
+import { mapReduceLanes, mapReduceTaskBars } from '../../../../src/labs/mapreduce/timeline/bars.ts'
+import { findRecentHeartbeats, heartbeatSvgPath } from '../../../../src/labs/mapreduce/timeline/heartbeats.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalOf, markOf, type Recorded, run, runOf, stepWhere } from './support.ts'
 
-const all = ({ recording }: Recorded) => bars(recording as Recording<unknown>, recording.length)
+const all = ({ recording }: Recorded) => mapReduceTaskBars(recording as Recording<unknown>, recording.length)
 
 describe('the bars of the timeline', () => {
   const wordCount = runOf('mapreduce-word-count')
@@ -13,7 +13,7 @@ describe('the bars of the timeline', () => {
   const slow = runOf('mapreduce-slow-worker')
 
   test('the lanes are the workers', () => {
-    expect(lanes(wordCount.recording as Recording<unknown>)).toEqual(['w1', 'w2', 'w3', 'w4', 'w5', 'w6'])
+    expect(mapReduceLanes(wordCount.recording as Recording<unknown>)).toEqual(['w1', 'w2', 'w3', 'w4', 'w5', 'w6'])
   })
 
   test('a bar spans the steps from the start of its task to its end', () => {
@@ -88,8 +88,8 @@ describe('the bars of the timeline', () => {
   test('a growing recording gives the same bars as a complete recording', () => {
     const { recording } = failing
     const fresh = recording.prefix(recording.length) as Recording<unknown>
-    for (let length = 0; length <= recording.length; length += 7) bars(fresh, length)
-    expect(bars(fresh, recording.length)).toEqual(all(failing))
+    for (let length = 0; length <= recording.length; length += 7) mapReduceTaskBars(fresh, length)
+    expect(mapReduceTaskBars(fresh, recording.length)).toEqual(all(failing))
   })
 })
 
@@ -101,7 +101,7 @@ describe('heartbeats', () => {
   })
   const heartbeat_us = config.heartbeat_s * 1e6
   const at = (cursor: number, worker: string) =>
-    heartbeatsOf(recording, cursor, worker, recording.frame(cursor).now_us, 5 * heartbeat_us)
+    findRecentHeartbeats(recording, cursor, worker, recording.frame(cursor).now_us, 5 * heartbeat_us)
 
   test('none are shown before the first one arrives', () => {
     expect(at(3, 'w1')).toEqual({ beats: [], ago_us: undefined })
@@ -133,11 +133,11 @@ describe('heartbeats', () => {
   })
 
   test('the line has one spike per heartbeat, in order, and ends at the current time', () => {
-    const path = beatLine([1e6, 2e6, 3e6], 4e6, 5e6, 120)
+    const path = heartbeatSvgPath([1e6, 2e6, 3e6], 4e6, 5e6, 120)
     expect(path.match(/l4 -9/g)).toHaveLength(3)
     const starts = [...path.matchAll(/H([\d.]+)l/g)].map((match) => Number(match[1]))
     expect(starts).toEqual([...starts].sort((a, b) => a - b))
     expect(path.endsWith('H120')).toBe(true)
-    expect(beatLine([], 4e6, 5e6, 120)).toBe('M0 12H120')
+    expect(heartbeatSvgPath([], 4e6, 5e6, 120)).toBe('M0 12H120')
   })
 })

@@ -1,13 +1,13 @@
 import { describe, expect, test, vi } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
-import { drawJob } from '../../../../src/labs/mapreduce/drawing/drawing.ts'
-import { flow } from '../../../../src/labs/mapreduce/drawing/flow.ts'
-import { layOut } from '../../../../src/labs/mapreduce/drawing/layout.ts'
-import { threadOf } from '../../../../src/labs/mapreduce/drawing/thread.ts'
-import { wordsInLine, wordsOfMap, wordsOfSplit } from '../../../../src/labs/mapreduce/drawing/words.ts'
-import { journeyOf } from '../../../../src/labs/mapreduce/picture/journey.ts'
-import { sentenceOf } from '../../../../src/labs/mapreduce/picture/touchWords.ts'
-import { trailOf } from '../../../../src/labs/mapreduce/picture/trail.ts'
+import { layOutJobFrame } from '../../../../src/labs/mapreduce/drawing/drawing.ts'
+import { flowTextTokens } from '../../../../src/labs/mapreduce/drawing/flow.ts'
+import { layOutJob } from '../../../../src/labs/mapreduce/drawing/layout.ts'
+import { layOutWordPath } from '../../../../src/labs/mapreduce/drawing/thread.ts'
+import { layOutEmittedPairs, layOutSplitText, layOutTaskTextRow } from '../../../../src/labs/mapreduce/drawing/words.ts'
+import { summarizeWordByPhase } from '../../../../src/labs/mapreduce/picture/journey.ts'
+import { describeWordEvent } from '../../../../src/labs/mapreduce/picture/touchWords.ts'
+import { findWordEvents } from '../../../../src/labs/mapreduce/picture/trail.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
@@ -18,8 +18,9 @@ import { arrivalOf, pictureAt, type Recorded, run, runOf } from './support.ts'
 const wordCount = runOf('mapreduce-word-count')
 const shapeIn = ({ config }: Recorded) => mapReduceSettingsOf(config).shape
 const trailIn = (recorded: Recorded, word: string) =>
-  trailOf(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
-const journeyIn = (recorded: Recorded, word: string) => journeyOf(word, trailIn(recorded, word), shapeIn(recorded))
+  findWordEvents(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
+const journeyIn = (recorded: Recorded, word: string) =>
+  summarizeWordByPhase(word, trailIn(recorded, word), shapeIn(recorded))
 const countsOf = (journey) => Object.fromEntries(journey.map(({ kind, count }) => [kind, count]))
 const textsOf = (journey) => journey.map(({ count, words, places }) => `${count} ${words}: ${places}`)
 
@@ -42,7 +43,7 @@ describe('the steps that process a word', () => {
       ['output', 'w3', undefined, [4]],
     ])
     expect(
-      trail.map((touch) => sentenceToText(sentenceOf(touch, 'rose', trail, true))).slice(2),
+      trail.map((touch) => sentenceToText(describeWordEvent(touch, 'rose', trail, true))).slice(2),
     ).toMatchInlineSnapshot(`
       [
         "Map task 0 on worker w1 emits ("rose", 1) three times.",
@@ -58,8 +59,8 @@ describe('the steps that process a word', () => {
   test('are extended as the run grows, and an absent word has none', () => {
     const { recording } = withConfig({})
     const shape = shapeIn(wordCount)
-    const half = trailOf(recording, 125, 'rose', shape).length
-    expect(trailOf(recording, recording.length, 'rose', shape).length).toBeGreaterThan(half)
+    const half = findWordEvents(recording, 125, 'rose', shape).length
+    expect(findWordEvents(recording, recording.length, 'rose', shape).length).toBeGreaterThan(half)
     expect(trailIn(wordCount, 'ros')).toEqual([])
   })
 
@@ -70,7 +71,7 @@ describe('the steps that process a word', () => {
     const trail = trailIn(runOf(name), word)
     const emitted = trail.filter(({ kind }) => kind === 'map')
     expect(emitted.map((touch) => touch.values)).toContainEqual(values)
-    expect(emitted.map((touch) => sentenceToText(sentenceOf(touch, word, trail, true)))).toMatchSnapshot()
+    expect(emitted.map((touch) => sentenceToText(describeWordEvent(touch, word, trail, true)))).toMatchSnapshot()
   })
 
   test('in a large text, only candidates for the word are tokenized again, and a map step’s notes tokenize only the start of its split', {
@@ -148,8 +149,8 @@ describe('the counts along a word’s path', () => {
 })
 
 describe('a word’s path in the figure', () => {
-  const layout = layOut({ width: 1008, height: 564 }, 1, { maps: 4, reducers: 3 }, 'map')
-  const threadAt = (cursor: number, word: string) => threadOf(pictureAt(wordCount, cursor), layout, word)
+  const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 4, reducers: 3 }, 'map')
+  const threadAt = (cursor: number, word: string) => layOutWordPath(pictureAt(wordCount, cursor), layout, word)
 
   test('goes from both map tasks to the reducer and its file, with line widths proportional to the counts', () => {
     const { segments, boxKeys } = threadAt(wordCount.recording.length, 'rose')
@@ -172,19 +173,19 @@ describe('a word’s path in the figure', () => {
   test('the pairs of a map task are aligned with their input lines', () => {
     const { splits, maps } = pictureAt(wordCount, wordCount.recording.length)
     const lines = (words: readonly { y: number }[]) => [...new Set(words.map(({ y }) => y))]
-    const pairs = wordsOfMap(maps[0], layout)
+    const pairs = layOutEmittedPairs(maps[0], layout)
     expect(pairs.map(({ text }) => text).slice(0, 4)).toEqual(['("a", 1)', '("rose", 1)', '("is", 1)', '("a", 1)'])
-    expect(lines(pairs)).toEqual(lines(wordsOfSplit(splits[0], 'words', layout)))
+    expect(lines(pairs)).toEqual(lines(layOutSplitText(splits[0], 'words', layout)))
   })
 })
 
 test('a message with many pairs includes the followed word', () => {
   const many = withConfig({ input: { text: 'a b c d e\n'.repeat(3) }, reducers: 1, block_bytes: 10 })
   const frame = many.recording.frame(arrivalOf(many, 'piece') - 1)
-  const layout = layOut({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
+  const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
   const picture = pictureAt(many, frame.cursor)
   const followed = { word: 'e', isTold: false }
-  const { messages } = drawJob(frame, frameFocus(frame), picture, layout, undefined, true, followed)
+  const { messages } = layOutJobFrame(frame, frameFocus(frame), picture, layout, undefined, true, followed)
   expect(messages.flatMap(({ words }) => words ?? [])).toContain('e')
 })
 
@@ -193,30 +194,30 @@ test.each([
   ['map', 295, 'a 3, is 2, rose 3'],
   ['output', 295, 'a 4, any 1, be 4, by 1, is 2, it 2'],
 ] as const)('a phone shows the words of the current phase in one line: %s at step %i', (part, cursor, text) => {
-  const layout = layOut({ width: 360, height: 265 }, 1, { maps: 4, reducers: 3 }, part)
+  const layout = layOutJob({ width: 360, height: 265 }, 1, { maps: 4, reducers: 3 }, part)
   const box = { x: 12, y: 116, width: 336, height: 27 }
-  const words = wordsInLine(pictureAt(wordCount, cursor), 0, box, layout)
+  const words = layOutTaskTextRow(pictureAt(wordCount, cursor), 0, box, layout)
   expect(layout.usesTextRows).toBe(true)
   expect(words.map((word) => word.text).join(' ')).toBe(text)
 })
 
 test('presenter mode shows the emitted pairs in text of at least 27 px', () => {
-  const layout = layOut({ width: 1846, height: 781 }, 1.45, { maps: 4, reducers: 3 }, 'map', {
+  const layout = layOutJob({ width: 1846, height: 781 }, 1.45, { maps: 4, reducers: 3 }, 'map', {
     presenting: true,
     hasNodes: false,
   })
   const { maps } = pictureAt(wordCount, wordCount.recording.length)
   expect(layout.fontSizes.mono).toBeGreaterThanOrEqual(27)
-  expect(wordsOfMap(maps[0], layout).map(({ text }) => text)).toHaveLength(8)
+  expect(layOutEmittedPairs(maps[0], layout).map(({ text }) => text)).toHaveLength(8)
 })
 
 test('words that do not fit are replaced by an ellipsis that keeps their keys', () => {
   const token = (text: string) => ({ text, keys: [text] })
-  const lines = flow([['one', 'two'].map(token), ['three', 'four'].map(token)], 9, 1)
+  const lines = flowTextTokens([['one', 'two'].map(token), ['three', 'four'].map(token)], 9, 1)
   expect(lines[0]?.map(({ text }) => text)).toEqual(['one', 'two', '…'])
   expect(lines[0]?.at(-1)?.keys).toEqual(['three', 'four'])
-  expect(flow([[token('漢字漢字')]], 4, 3)[0]?.[0]?.text).toBe('漢字')
-  expect(flow([[token('abcdefgh')]], 4, 1)[0]?.map(({ text, at }) => [text, at])).toEqual([
+  expect(flowTextTokens([[token('漢字漢字')]], 4, 3)[0]?.[0]?.text).toBe('漢字')
+  expect(flowTextTokens([[token('abcdefgh')]], 4, 1)[0]?.map(({ text, at }) => [text, at])).toEqual([
     ['abc', 0],
     ['…', 3],
   ])

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { agentCells } from '../../../../src/labs/mesos/agents/cells.ts'
-import { cellAt, cellBox, gridOf } from '../../../../src/labs/mesos/agents/grid.ts'
-import { cellWords, mapWords, stateOf } from '../../../../src/labs/mesos/agents/words.ts'
-import { executorWords } from '../../../../src/labs/mesos/words.ts'
+import { buildAgentCells } from '../../../../src/labs/mesos/agents/cells.ts'
+import { findAgentCellAt, getAgentCellBox, layOutAgentGrid } from '../../../../src/labs/mesos/agents/grid.ts'
+import { describeAgentCell, describeAgentMap, getAgentCellState } from '../../../../src/labs/mesos/agents/words.ts'
+import { describeAgentExecutors } from '../../../../src/labs/mesos/words.ts'
 import type { AgentState, MesosState } from '../../../../src/protocols/mesos/state.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { drawn, recordedMesos } from './support.ts'
@@ -18,13 +18,13 @@ describe('many agents drawn as squares', () => {
         fc.integer({ min: 150, max: 1000 }),
         fc.double({ min: 0, max: 1, noNaN: true }),
         (count, width, height, part) => {
-          const grid = gridOf(count, { x: 10, y: 20, width, height })
-          const last = cellBox(grid, count - 1)
+          const grid = layOutAgentGrid(count, { x: 10, y: 20, width, height })
+          const last = getAgentCellBox(grid, count - 1)
           expect(last.y + last.height).toBeLessThanOrEqual(20 + height + 1e-6)
-          expect(cellBox(grid, grid.columns - 1).x + last.width).toBeLessThanOrEqual(10 + width + 1e-6)
+          expect(getAgentCellBox(grid, grid.columns - 1).x + last.width).toBeLessThanOrEqual(10 + width + 1e-6)
           const index = Math.floor(part * (count - 1))
-          const { x, y, width: size } = cellBox(grid, index)
-          expect(cellAt(grid, { x: x + size / 2, y: y + size / 2 })).toBe(index)
+          const { x, y, width: size } = getAgentCellBox(grid, index)
+          expect(findAgentCellAt(grid, { x: x + size / 2, y: y + size / 2 })).toBe(index)
         },
       ),
       { seed: 12, numRuns: 200 },
@@ -51,26 +51,26 @@ describe('many agents drawn as squares', () => {
 
   test('a square shows the resources that tasks use and the frameworks that have an offer', () => {
     const frame = run.frame(run.length) as World<MesosState>
-    const cells = agentCells(frame, ['S1', 'S300'])
+    const cells = buildAgentCells(frame, ['S1', 'S300'])
     expect(cells).toMatchObject([
       { held: [{ framework: 'Hadoop', share: 0.5 }], offeredTo: ['MPI'] },
       { held: [], offeredTo: ['MPI'] },
     ])
-    expect(cells.map(stateOf)).toEqual(['allocated', 'offered'])
-    expect(cells.map(cellWords)).toMatchInlineSnapshot(`
+    expect(cells.map(getAgentCellState)).toEqual(['allocated', 'offered'])
+    expect(cells.map(describeAgentCell)).toMatchInlineSnapshot(`
       [
         "S1: 50% used by Hadoop, offered to MPI",
         "S300: offered to MPI",
       ]
     `)
-    expect(mapWords(cells)).toMatchInlineSnapshot(`"2 agents: 1 allocated, 1 offered"`)
+    expect(describeAgentMap(cells)).toMatchInlineSnapshot(`"2 agents: 1 allocated, 1 offered"`)
   })
 
   test('a selected agent lists the first few tasks of each executor', () => {
     const attempt = (framework: string, task: number) => ({ framework, task: `task ${task}` })
     const tasks = [...[1, 2, 3, 4, 5].map((task) => attempt('Hadoop', task)), attempt('MPI', 7)]
     const state = { executors: { Hadoop: 1, MPI: 1, Spark: 1 }, tasks } as unknown as AgentState
-    expect(executorWords(state)).toMatchInlineSnapshot(
+    expect(describeAgentExecutors(state)).toMatchInlineSnapshot(
       `"Hadoop: task 1, task 2, task 3 and 2 more; MPI: task 7; Spark: idle"`,
     )
   })

@@ -1,13 +1,19 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
-import { actionOf, agentsFor, effectOf, leftOf, placeTheRest } from '../../../../src/labs/mesos/answer/draft.ts'
-import { sentenceOf } from '../../../../src/labs/mesos/answer/sentence.ts'
-import { openAnswers } from '../../../../src/labs/mesos/picture/answers.ts'
-import { frameworkWords } from '../../../../src/labs/mesos/words.ts'
+import {
+  findAgentsThatFit,
+  getRemainingResources,
+  offerDraftToAction,
+  placeRemainingTasks,
+  previewTaskPlacement,
+} from '../../../../src/labs/mesos/answer/draft.ts'
+import { narrateOfferDraft } from '../../../../src/labs/mesos/answer/sentence.ts'
+import { findOpenManualOffers } from '../../../../src/labs/mesos/picture/answers.ts'
+import { describeFrameworkStatus } from '../../../../src/labs/mesos/words.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { drawn, publicRun, recordedMesos } from './support.ts'
 
-const answersAtEnd = (run) => openAnswers(run.frame(run.length))
+const answersAtEnd = (run) => findOpenManualOffers(run.frame(run.length))
 const mine = (tasks) => recordedMesos(mesosScenario({ frameworks: [{ name: 'Mine', policy: 'manual', tasks }] }))
 const draft = (changes = {}) => ({
   framework: 'Mine',
@@ -20,7 +26,7 @@ const draft = (changes = {}) => ({
 })
 
 test('the user is not asked for an answer while no offer is open', () => {
-  expect(openAnswers(publicRun('mesos-answer-yourself').frame(0))).toEqual([])
+  expect(findOpenManualOffers(publicRun('mesos-answer-yourself').frame(0))).toEqual([])
   expect(answersAtEnd(publicRun('mesos-two-frameworks'))).toEqual([])
 })
 
@@ -36,7 +42,7 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
 
   test('a task fits on the agents that have enough resources left after the earlier placements', () => {
     const agentsOf = (task, places) =>
-      agentsFor(answer.waiting.find(([name]) => name === task)[1], leftOf(answer, places))
+      findAgentsThatFit(answer.waiting.find(([name]) => name === task)[1], getRemainingResources(answer, places))
     expect(agentsOf('task 2', {})).toEqual(['S2', 'S3'])
     expect(agentsOf('task 2', { 'task 1': 'S2' })).toEqual(['S3'])
     expect(agentsOf('task 4', {})).toEqual([])
@@ -44,45 +50,45 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
 
   test('the effect of a placement on other tasks is described in advance', () => {
     const places = { 'task 2': 'S3' }
-    expect(effectOf(answer, places, 'task 1', 'S2')).toMatchObject({
+    expect(previewTaskPlacement(answer, places, 'task 1', 'S2')).toMatchObject({
       isPossible: true,
       left: { cpus: 0, mem_gb: 14 },
       spent: ['cpus'],
       stranded: ['task 3'],
       others: ['S1', 'S3'],
     })
-    const words = sentenceToText(sentenceOf(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
+    const words = sentenceToText(narrateOfferDraft(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
     expect(words).toMatchInlineSnapshot(
       `"You are Mine’s scheduler. If you place task 1 on S2, that agent has no CPU left, and task 3 no longer fits anywhere. You could use S1, S3 instead."`,
     )
-    expect(effectOf(answer, places, 'task 4', 'S3').isPossible).toBe(false)
+    expect(previewTaskPlacement(answer, places, 'task 4', 'S3').isPossible).toBe(false)
   })
 
   test('a placement that affects no other task is described by the remaining resources', () => {
-    expect(effectOf(answer, {}, 'task 2', 'S2')).toMatchObject({
+    expect(previewTaskPlacement(answer, {}, 'task 2', 'S2')).toMatchObject({
       left: { cpus: 4, mem_gb: 4 },
       spent: [],
       stranded: [],
     })
-    expect(sentenceToText(sentenceOf(answer, draft({ held: 'task 2', over: 'S2' }), label))).toMatchInlineSnapshot(
-      `"You are Mine’s scheduler. If you place task 2 on S2, that agent has <4 CPU, 4 GB> left."`,
-    )
+    expect(
+      sentenceToText(narrateOfferDraft(answer, draft({ held: 'task 2', over: 'S2' }), label)),
+    ).toMatchInlineSnapshot(`"You are Mine’s scheduler. If you place task 2 on S2, that agent has <4 CPU, 4 GB> left."`)
   })
 
   test('automatic placement keeps the user’s placements', () => {
-    const places = placeTheRest(answer, { 'task 1': 'S3' }, run.frame(run.length).state('Mine'))
+    const places = placeRemainingTasks(answer, { 'task 1': 'S3' }, run.frame(run.length).state('Mine'))
     expect(places).toMatchObject({ 'task 1': 'S3', 'task 2': 'S2' })
     expect(places['task 4']).toBeUndefined()
   })
 
   test('placed tasks are launched, and without any the offer is declined for the chosen time', () => {
-    expect(actionOf(answer, draft({ places: { 'task 1': 'S2' } }))).toEqual({
+    expect(offerDraftToAction(answer, draft({ places: { 'task 1': 'S2' } }))).toEqual({
       do: 'accept',
       framework: 'Mine',
       launches: [{ task: 'task 1', agent: 'S2' }],
       refuse_s: 5,
     })
-    expect(actionOf(answer, draft({ refuse_s: 60 }))).toEqual({
+    expect(offerDraftToAction(answer, draft({ refuse_s: 60 }))).toEqual({
       do: 'decline',
       framework: 'Mine',
       refuse_s: 60,
@@ -101,7 +107,7 @@ test('a crashed framework shows no offer and does not ask for an answer', () => 
   expect(marks.tickets).toEqual([])
   expect(marks.frameworks.map(({ status }) => status)).toEqual(['down'])
   expect(marks.frameworks[0].words).toBe(
-    frameworkWords(run.frame(run.length).state('Mine'), [], marks.frameworks[0].identity),
+    describeFrameworkStatus(run.frame(run.length).state('Mine'), [], marks.frameworks[0].identity),
   )
   expect(marks.frameworks[0].words).toMatchInlineSnapshot(`"task 1 waiting: <1 CPU, 1 GB>"`)
 })

@@ -1,9 +1,13 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { getSchedulerLoad } from '../../../../src/experiments/mesos/utilizationLoads.ts'
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES } from '../../../../src/experiments/mesos/utilizationRun.ts'
-import { holesOf, momentOf, stopsOf } from '../../../../src/labs/mesos/four/moment.ts'
-import { formatPlace, readPlace } from '../../../../src/labs/mesos/four/place.ts'
-import { sentenceAt, whyOf } from '../../../../src/labs/mesos/four/sentences.ts'
+import {
+  findWastedIdleSpans,
+  getSchedulerEventTimes,
+  getSchedulerSnapshot,
+} from '../../../../src/labs/mesos/four/moment.ts'
+import { formatSchedulersUrl, parseSchedulersUrl } from '../../../../src/labs/mesos/four/place.ts'
+import { explainSchedulerWorkload, narrateSchedulerRuns } from '../../../../src/labs/mesos/four/sentences.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 
 const outcomesOf = (load) =>
@@ -12,7 +16,7 @@ const outcomesOf = (load) =>
 describe('the URL state of the scheduler architectures page', () => {
   test('survives a round trip', () => {
     const place = { load: 'slow', now_us: 17e6 } as const
-    expect(readPlace(formatPlace(place))).toEqual({ place, faults: [] })
+    expect(parseSchedulersUrl(formatSchedulersUrl(place))).toEqual({ place, faults: [] })
   })
 
   test.each([
@@ -20,7 +24,7 @@ describe('the URL state of the scheduler architectures page', () => {
     ['even/-1', { load: 'even', now_us: 0 }],
     ['even/x', { load: 'even', now_us: 0 }],
   ])('%s: an invalid value is reported and replaced by its default', (rest, place) => {
-    const read = readPlace(rest)
+    const read = parseSchedulersUrl(rest)
     expect(read.place).toEqual(place)
     expect(read.faults).toHaveLength(1)
     expect(read.faults[0]).toMatchSnapshot()
@@ -33,15 +37,15 @@ describe('the four runs at one point in time', () => {
     outcomes = outcomesOf('bursts')
   })
   const momentAt = (wanted, now_us) =>
-    momentOf(
+    getSchedulerSnapshot(
       outcomes.find(({ scheduler }) => scheduler === wanted),
       now_us,
     )
 
   test('each machine is running a task, locked or idle, and each submitted task is running, waiting or done', () => {
     for (const outcome of outcomes) {
-      for (const now_us of stopsOf(outcomes)) {
-        const { running, locked, idle, waits } = momentOf(outcome, now_us)
+      for (const now_us of getSchedulerEventTimes(outcomes)) {
+        const { running, locked, idle, waits } = getSchedulerSnapshot(outcome, now_us)
         expect(running + locked + idle).toBe(8)
         expect(idle).toBeGreaterThanOrEqual(0)
         const come = outcome.tasks.filter(({ arrived_us, to_us }) => arrived_us <= now_us && now_us < to_us)
@@ -51,14 +55,16 @@ describe('the four runs at one point in time', () => {
   })
 
   test('the global scheduler leaves no machine idle while a task waits, but static partitioning does', () => {
-    const holes = Object.fromEntries(outcomes.map((outcome) => [outcome.scheduler, holesOf(outcome).length]))
+    const holes = Object.fromEntries(
+      outcomes.map((outcome) => [outcome.scheduler, findWastedIdleSpans(outcome).length]),
+    )
     expect(holes.global).toBe(0)
     expect(holes.static).toBeGreaterThan(0)
   })
 
   test('the narration describes the waste of static partitioning, and the order in which the runs finish', () => {
     expect(momentAt('static', 10e6)).toMatchObject({ idle: 2, waiting: { Hadoop: 8, MPI: 0 } })
-    expect(sentenceAt(outcomes, 10e6)).toMatchInlineSnapshot(
+    expect(narrateSchedulerRuns(outcomes, 10e6)).toMatchInlineSnapshot(
       `"With static partitioning, 8 Hadoop tasks wait while 2 of MPI’s machines are idle."`,
     )
     expect(Object.fromEntries(outcomes.map(({ scheduler, figures }) => [scheduler, figures.makespan_s]))).toEqual({
@@ -67,7 +73,7 @@ describe('the four runs at one point in time', () => {
       sharedState: 31,
       static: 33,
     })
-    expect(sentenceAt(outcomes, 33e6)).toMatchInlineSnapshot(
+    expect(narrateSchedulerRuns(outcomes, 33e6)).toMatchInlineSnapshot(
       `"All tasks have finished. Total time: global scheduler 25 s, Mesos offers 30 s, shared state 31 s, static partitioning 33 s."`,
     )
   })
@@ -87,7 +93,7 @@ describe('the four runs at one point in time', () => {
 })
 
 test('the page explains why offers lose when MPI decides slowly', () => {
-  expect(whyOf(outcomesOf('slow'))).toMatchInlineSnapshot(
+  expect(explainSchedulerWorkload(outcomesOf('slow'))).toMatchInlineSnapshot(
     `"Utilization is 38% with Mesos and 47% with static partitioning. MPI takes 8 s per decision, and the machines offered to it stay locked during that time."`,
   )
 })
@@ -99,11 +105,11 @@ test('M4 (CS162 slide 52): splitting the same work into short tasks lets small j
     [87, 153],
   ])
   const arrival_us = getSchedulerLoad('coarse').bursts.find(({ at_s }) => at_s > 0).at_s * 1e6
-  expect(momentOf(outcomes[0], arrival_us).waiting.MPI).toBe(2)
-  expect(sentenceAt(outcomes, arrival_us)).toMatchInlineSnapshot(
+  expect(getSchedulerSnapshot(outcomes[0], arrival_us).waiting.MPI).toBe(2)
+  expect(narrateSchedulerRuns(outcomes, arrival_us)).toMatchInlineSnapshot(
     `"In the coarse-grained run, 2 MPI tasks must wait until a long Hadoop task ends. With short tasks, a machine becomes free every few seconds."`,
   )
-  expect(sentenceAt(outcomes, 201e6)).toMatchInlineSnapshot(
+  expect(narrateSchedulerRuns(outcomes, 201e6)).toMatchInlineSnapshot(
     `"All tasks have finished. Total time: fine-grained 153 s, coarse-grained 201 s."`,
   )
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { fillOf, identitiesOf } from '../../../../src/labs/mesos/identity.ts'
+import { getActiveFrameworkStyles, getFrameworkFill } from '../../../../src/labs/mesos/identity.ts'
 import type { MesosState } from '../../../../src/protocols/mesos/state.ts'
 import { publicNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
@@ -8,8 +8,8 @@ import { publicRun, recordedMesos } from './support.ts'
 
 /** Returns the fill of each framework in a frame, by name. */
 function fills(run: ReturnType<typeof recordedMesos>, cursor: number) {
-  const identities = identitiesOf(run.frame(cursor) as World<MesosState>)
-  return new Map([...identities.values()].map((identity) => [identity.name, fillOf(identity)]))
+  const identities = getActiveFrameworkStyles(run.frame(cursor) as World<MesosState>)
+  return new Map([...identities.values()].map((identity) => [identity.name, getFrameworkFill(identity)]))
 }
 
 test('a framework looks the same in every built-in scenario', { tags: ['slow'] }, () => {

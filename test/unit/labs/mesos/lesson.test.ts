@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { placeTheRest } from '../../../../src/labs/mesos/answer/draft.ts'
-import { checkGoal, formatFeedback, isGoalMet } from '../../../../src/labs/mesos/answer/goal.ts'
-import { openAnswers } from '../../../../src/labs/mesos/picture/answers.ts'
+import { placeRemainingTasks } from '../../../../src/labs/mesos/answer/draft.ts'
+import {
+  checkPlacementGoal,
+  formatPlacementFeedback,
+  isPlacementGoalMet,
+} from '../../../../src/labs/mesos/answer/goal.ts'
+import { findOpenManualOffers } from '../../../../src/labs/mesos/picture/answers.ts'
 import { locateKeySteps } from '../../../../src/scene/beats.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { run } from '../../protocols/mesos/support.ts'
@@ -71,26 +75,26 @@ describe('the goal of answering an offer', () => {
   const scenario = publicScenario('mesos-place-tasks')
   const recording = recordedMesos(scenario)
   const world = recording.frame(recording.length)
-  const check = (places) => checkGoal(world, 'Hadoop', places)
+  const check = (places) => checkPlacementGoal(world, 'Hadoop', places)
   const statuses = (parts) => parts.map(({ status }) => status)
   const solution = { 'task 1': 'S2', 'task 2': 'S1', 'task 3': 'S2' }
 
   test('is open before a task is placed, and met by the solution', () => {
     expect(statuses(check({}))).toEqual(['pending', 'pending', 'pending'])
-    expect(formatFeedback(check({}))).toBeUndefined()
-    expect(isGoalMet(check(solution))).toBe(true)
+    expect(formatPlacementFeedback(check({}))).toBeUndefined()
+    expect(isPlacementGoalMet(check(solution))).toBe(true)
   })
 
   test('is missed by a task that runs away from its input', () => {
     const parts = check({ 'task 2': 'S2' })
     expect(statuses(parts)).toEqual(['pending', 'violated', 'pending'])
-    expect(formatFeedback(parts)).toMatchInlineSnapshot(`"Agent S2 does not store H2’s input."`)
+    expect(formatPlacementFeedback(parts)).toMatchInlineSnapshot(`"Agent S2 does not store H2’s input."`)
   })
 
   test('is missed by automatic placement, which leaves no resources for MPI', () => {
-    const parts = check(placeTheRest(openAnswers(world)[0], {}, world.state('Hadoop')))
+    const parts = check(placeRemainingTasks(findOpenManualOffers(world)[0], {}, world.state('Hadoop')))
     expect(statuses(parts)).toEqual(['holds', 'holds', 'violated'])
-    expect(formatFeedback(parts)).toMatchInlineSnapshot(`"MPI’s task fits on no agent and must wait."`)
+    expect(formatPlacementFeedback(parts)).toMatchInlineSnapshot(`"MPI’s task fits on no agent and must wait."`)
   })
 
   test.each([
@@ -99,7 +103,7 @@ describe('the goal of answering an offer', () => {
   ])('agrees with the run after the answer %j', (places, isMet) => {
     const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
     const answered = { ...scenario, actions: [{ do: 'accept', framework: 'Hadoop', launches, at_step: 16 }] }
-    expect(isGoalMet(checkGoal(recordedMesos(answered).frame(17), 'Hadoop', {}))).toBe(isMet)
+    expect(isPlacementGoalMet(checkPlacementGoal(recordedMesos(answered).frame(17), 'Hadoop', {}))).toBe(isMet)
     expect(run(answered).tasks.at(-1)).toMatchObject({
       framework: 'MPI',
       state: isMet ? 'running' : 'waiting',

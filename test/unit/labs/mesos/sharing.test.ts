@@ -1,21 +1,30 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { type History, historyOf, nextMinute, USES } from '../../../../src/labs/mesos/sharing/history.ts'
-import { REMEDIES } from '../../../../src/labs/mesos/sharing/load.ts'
-import { FIRST_PLACE, formatPlace, readPlace } from '../../../../src/labs/mesos/sharing/place.ts'
-import { sentenceOf } from '../../../../src/labs/mesos/sharing/words.ts'
+import {
+  AGENT_USE_CATEGORIES,
+  averageHadoopAgentsNextMinute,
+  type SharingHistory,
+  simulateSharing,
+} from '../../../../src/labs/mesos/sharing/history.ts'
+import { STARVATION_REMEDIES } from '../../../../src/labs/mesos/sharing/load.ts'
+import {
+  DEFAULT_SHARING_URL_STATE,
+  formatSharingUrl,
+  parseSharingUrl,
+} from '../../../../src/labs/mesos/sharing/place.ts'
+import { narrateSharingSnapshot } from '../../../../src/labs/mesos/sharing/words.ts'
 
 const wanted = async () => true
 
 describe('100 agents shared over time (CS162 slide 62)', () => {
-  let plain: History
+  let plain: SharingHistory
   beforeAll(async () => {
-    plain = (await historyOf([], wanted)) as History
+    plain = (await simulateSharing([], wanted)) as SharingHistory
   })
 
   test('no agent is used twice, and no agent stays idle for long while tasks wait', () => {
     expect(plain).toHaveLength(301)
     for (const { counts } of plain) {
-      const used = USES.reduce((sum, use) => sum + counts[use], 0)
+      const used = AGENT_USE_CATEGORIES.reduce((sum, use) => sum + counts[use], 0)
       expect(used).toBeLessThanOrEqual(100)
     }
     expect(plain[20]?.counts).toEqual({ MPI: 0, Hadoop: 100, Spark: 0, offered: 0 })
@@ -23,18 +32,18 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
   })
 
   test('Hadoop starves while eight notebooks keep declining the resources that it needs', () => {
-    expect(nextMinute(plain, 60)).toBeGreaterThan(50)
-    expect(nextMinute(plain, 180)).toBeLessThan(15)
+    expect(averageHadoopAgentsNextMinute(plain, 60)).toBeGreaterThan(50)
+    expect(averageHadoopAgentsNextMinute(plain, 180)).toBeLessThan(15)
     expect(plain[180]?.waiting).toBeGreaterThan(500)
     expect(plain[180]?.counts.offered).toBeGreaterThan(40)
   })
 
-  for (const remedy of REMEDIES) {
+  for (const remedy of STARVATION_REMEDIES) {
     const tags = remedy === 'quota' ? [] : ['slow']
     test(`${remedy} helps from the time it is applied, and changes nothing earlier`, { tags }, async () => {
-      const helped = (await historyOf([{ remedy, at_s: 180 }], wanted)) as History
-      expect(nextMinute(helped, 180)).toBeGreaterThan(40)
-      expect(nextMinute(helped, 180)).toBeLessThan(100)
+      const helped = (await simulateSharing([{ remedy, at_s: 180 }], wanted)) as SharingHistory
+      expect(averageHadoopAgentsNextMinute(helped, 180)).toBeGreaterThan(40)
+      expect(averageHadoopAgentsNextMinute(helped, 180)).toBeLessThan(100)
       expect(helped.slice(0, 180)).toEqual(plain.slice(0, 180))
     })
   }
@@ -42,27 +51,27 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
   test('the narration says that Hadoop starves, and since when a remedy applies', () => {
     const applied = [{ remedy: 'quota', at_s: 180 }] as const
     expect(plain[180].counts.Hadoop).toBeLessThan(10)
-    expect(sentenceOf(plain[180], [], 180)).toMatchInlineSnapshot(
+    expect(narrateSharingSnapshot(plain[180], [], 180)).toMatchInlineSnapshot(
       `"Hadoop has 9 agents and 1,014 waiting tasks. Another 54 agents were offered to Spark notebooks, which declined them."`,
     )
-    expect(sentenceOf(plain[180], applied, 180)).toMatchInlineSnapshot(
+    expect(narrateSharingSnapshot(plain[180], applied, 180)).toMatchInlineSnapshot(
       `"From 180 s on: Hadoop has a quota of 50 agents. Hadoop has 9 agents and 1,014 waiting tasks."`,
     )
-    expect(sentenceOf(plain[20], applied, 220)).toMatchInlineSnapshot(
+    expect(narrateSharingSnapshot(plain[20], applied, 220)).toMatchInlineSnapshot(
       `"Since 180 s: Hadoop has a quota of 50 agents. Hadoop has 100 agents, MPI has 0, and the Spark notebooks have 0."`,
     )
   })
 
   test('a canceled run stops without a result', async () => {
-    expect(await historyOf([], async () => false)).toBeUndefined()
+    expect(await simulateSharing([], async () => false)).toBeUndefined()
   })
 })
 
 describe('the URL state', () => {
   test('survives a round trip', () => {
     const place = { now_s: 200, tried: 'quota', applied: [{ remedy: 'refuse', at_s: 180 }] } as const
-    expect(readPlace(formatPlace(place))).toEqual(place)
-    expect(readPlace('')).toEqual(FIRST_PLACE)
+    expect(parseSharingUrl(formatSharingUrl(place))).toEqual(place)
+    expect(parseSharingUrl('')).toEqual(DEFAULT_SHARING_URL_STATE)
   })
 
   test.each([
@@ -73,6 +82,6 @@ describe('the URL state', () => {
       { now_s: 10, tried: undefined, applied: [{ remedy: 'refuse', at_s: 200 }] },
     ],
   ])('ignores invalid values: %s', (rest, place) => {
-    expect(readPlace(rest)).toEqual(place)
+    expect(parseSharingUrl(rest)).toEqual(place)
   })
 })

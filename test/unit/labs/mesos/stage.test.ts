@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
-import { cellBox } from '../../../../src/labs/mesos/agents/grid.ts'
-import { type Box, layOut } from '../../../../src/labs/mesos/drawing/layout.ts'
-import { openAnswers } from '../../../../src/labs/mesos/picture/answers.ts'
-import { castOf } from '../../../../src/labs/mesos/picture/cast.ts'
-import { withRoles } from '../../../../src/labs/mesos/picture/ledgerRows.ts'
-import { decisionWords, reasonWords } from '../../../../src/labs/mesos/words.ts'
+import { getAgentCellBox } from '../../../../src/labs/mesos/agents/grid.ts'
+import { type Box, layOutMesosStage } from '../../../../src/labs/mesos/drawing/layout.ts'
+import { findOpenManualOffers } from '../../../../src/labs/mesos/picture/answers.ts'
+import { getMesosParticipants } from '../../../../src/labs/mesos/picture/cast.ts'
+import { buildOfferDecisionRows } from '../../../../src/labs/mesos/picture/ledgerRows.ts'
+import { describeOfferDecision, explainOfferDecision } from '../../../../src/labs/mesos/words.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import { formatResourceShare } from '../../../../src/protocols/mesos/resources.ts'
 import {
@@ -204,7 +204,7 @@ test('the ledger shows that a framework was skipped because it had suppressed of
     ['Hadoop', { Hadoop: 0, MPI: 67 }],
     ['Hadoop', { Hadoop: 0, MPI: 0 }],
   ])
-  expect(ledger.map((decision) => decisionWords(decision, allocator))).toMatchInlineSnapshot(`
+  expect(ledger.map((decision) => describeOfferDecision(decision, allocator))).toMatchInlineSnapshot(`
     [
       "to MPI (0%)",
       "to Hadoop (0%); MPI 67%",
@@ -223,7 +223,7 @@ test('DRF (NSDI 2011, section 4.1): the ledger gives the shares that decided eac
     ['B', { A: 44, B: 33 }],
     ['A', { A: 44, B: 67 }],
   ])
-  expect(ledger.map((decision) => decisionWords(decision, allocator))).toMatchInlineSnapshot(`
+  expect(ledger.map((decision) => describeOfferDecision(decision, allocator))).toMatchInlineSnapshot(`
     [
       "to A (0%)",
       "to B (0%); A 22%",
@@ -232,7 +232,7 @@ test('DRF (NSDI 2011, section 4.1): the ledger gives the shares that decided eac
       "to A (44%); B 67%",
     ]
   `)
-  expect(reasonWords(ledger.at(-1), allocator)).toMatchInlineSnapshot(
+  expect(explainOfferDecision(ledger.at(-1), allocator)).toMatchInlineSnapshot(
     `"The master chose A, which has the lowest dominant share (44% vs. B’s 67%)."`,
   )
 })
@@ -255,10 +255,10 @@ test('the ledger compares roles before their frameworks, and applies their weigh
     first: { name: 'shop', weight: 3 },
     second: { name: 'lab', weight: 1 },
   })
-  expect(reasonWords(decision, allocator)).toMatchInlineSnapshot(
+  expect(explainOfferDecision(decision, allocator)).toMatchInlineSnapshot(
     `"The master chose role shop, which has the lowest dominant share per unit of weight (0% vs. role lab’s 10%)."`,
   )
-  const rows = withRoles(decision.standings)
+  const rows = buildOfferDecisionRows(decision.standings)
   expect(rows.map(({ name, weight }) => `${name} ${weight}`).toSorted()).toEqual([
     'A 1',
     'B 1',
@@ -289,7 +289,7 @@ describe('an offer that waits for the user', () => {
     const { marks } = drawn(run, thinks + 1)
     expect(marks.tickets.map(({ tone, thinks }) => [tone, thinks])).toEqual([['open', true]])
     expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"deciding on an offer"`)
-    expect(openAnswers(run.frame(thinks + 1) as World<MesosState>)).toEqual([])
+    expect(findOpenManualOffers(run.frame(thinks + 1) as World<MesosState>)).toEqual([])
     expect(marks.scheduling).toMatchInlineSnapshot(`"shared state"`)
   })
 })
@@ -329,14 +329,14 @@ describe('no shapes overlap', () => {
   for (const [name, scenario] of casts) {
     for (const size of sizes) {
       test(`${name} at ${size.width} by ${size.height}: boxes and bars are on the stage and do not overlap`, () => {
-        const cast = castOf(new ScenarioRun(mesosProtocol, scenario).kernel)
-        const layout = layOut(cast, size, 1, 76)
+        const cast = getMesosParticipants(new ScenarioRun(mesosProtocol, scenario).kernel)
+        const layout = layOutMesosStage(cast, size, 1, 76)
         const boxes: Box[] = [
           ...layout.frameworks.values(),
           layout.master,
           layout.ticket,
           ...layout.agents.flatMap(({ bars }) => bars.map(({ box }) => box)),
-          ...(layout.map?.names.map((_, i) => cellBox(layout.map.grid, i)) ?? []),
+          ...(layout.map?.names.map((_, i) => getAgentCellBox(layout.map.grid, i)) ?? []),
         ]
         expect(layout.map?.names ?? layout.agents).toHaveLength(cast.agents.length)
         for (const [i, box] of boxes.entries()) {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
-import { useDraft } from '../../../../src/labs/mesos/answer/draft.ts'
-import { lessons } from '../../../../src/labs/mesos/lessons.ts'
+import { useOfferAnswerDraft } from '../../../../src/labs/mesos/answer/draft.ts'
+import { mesosLessons } from '../../../../src/labs/mesos/lessons.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import { useSession } from '../../../../src/store/session.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
@@ -15,7 +15,7 @@ const recordingEnds = () => vi.waitFor(() => expect(opened().isRecording).toBe(f
 async function trySuggestion(name: string) {
   await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: 100_000 })
   await recordingEnds()
-  lessons.byScenario[name].suggestion.run()
+  mesosLessons.byScenario[name].suggestion.run()
   await recordingEnds()
   return mesosProtocol.result(opened().recording.frame(opened().length))
 }
@@ -37,5 +37,5 @@ test.each([
 
 test('a waiting offer opens the answer sheet', async () => {
   await trySuggestion('mesos-place-tasks')
-  expect(useDraft.getState().draft.framework).toBe('Hadoop')
+  expect(useOfferAnswerDraft.getState().draft.framework).toBe('Hadoop')
 })

@@ -1,9 +1,9 @@
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { layOut } from '../../../../src/labs/mesos/drawing/layout.ts'
-import { mesosMarks } from '../../../../src/labs/mesos/drawing/marks.ts'
-import { castOf } from '../../../../src/labs/mesos/picture/cast.ts'
+import { layOutMesosStage } from '../../../../src/labs/mesos/drawing/layout.ts'
+import { buildMesosShapes } from '../../../../src/labs/mesos/drawing/marks.ts'
+import { getMesosParticipants } from '../../../../src/labs/mesos/picture/cast.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import type { MesosState } from '../../../../src/protocols/mesos/state.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
@@ -20,8 +20,13 @@ export const WIDE = { width: 1008, height: 564 }
 /** Returns the layout and shapes of a frame on a stage of the given size. */
 export function drawn(recording: Recording<unknown>, cursor: number, size = WIDE, zoom = 1) {
   const frame = recording.frame(cursor)
-  const layout = layOut(castOf(frame as World<MesosState>), size, zoom, size.width < 560 ? 8 : 76)
-  return { frame, layout, marks: mesosMarks(frame, frameFocus(frame), layout, undefined, { files: true }) }
+  const layout = layOutMesosStage(
+    getMesosParticipants(frame as World<MesosState>),
+    size,
+    zoom,
+    size.width < 560 ? 8 : 76,
+  )
+  return { frame, layout, marks: buildMesosShapes(frame, frameFocus(frame), layout, undefined, { files: true }) }
 }
 
 export const overlap = (a: PixelRect, b: PixelRect) =>

@@ -2,31 +2,39 @@ import { expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { NEVER_YIELD } from '../../../../src/experiments/chord/ring.ts'
-import { scenarioOf } from '../../../../src/labs/overlays/compare/asRun.ts'
-import { choiceOf } from '../../../../src/labs/overlays/compare/choices.ts'
-import { percentRight } from '../../../../src/labs/overlays/compare/counts.ts'
-import { fieldOf, meansOf } from '../../../../src/labs/overlays/compare/field.ts'
-import { FIRST, formatPlace, readPlace, withNodes } from '../../../../src/labs/overlays/compare/place.ts'
-import { legsAt, raceOf } from '../../../../src/labs/overlays/compare/race.ts'
-import { READINGS } from '../../../../src/labs/overlays/compare/readings.ts'
-import { prefixSketch } from '../../../../src/labs/overlays/compare/sketch/prefix.ts'
-import { ringSketch } from '../../../../src/labs/overlays/compare/sketch/ring.ts'
-import { treeSketch } from '../../../../src/labs/overlays/compare/sketch/tree.ts'
-import { zonesSketch } from '../../../../src/labs/overlays/compare/sketch/zones.ts'
-import { deedAt, sentenceAt } from '../../../../src/labs/overlays/compare/words.ts'
+import { createLookupScenario } from '../../../../src/labs/overlays/compare/asRun.ts'
+import { getPrefixRoutingChoice } from '../../../../src/labs/overlays/compare/choices.ts'
+import { getPercentCorrect } from '../../../../src/labs/overlays/compare/counts.ts'
+import { buildDhtNetworks, measureDhtMeans } from '../../../../src/labs/overlays/compare/field.ts'
+import {
+  DEFAULT_DHT_COMPARE_STATE,
+  formatDhtCompareUrl,
+  parseDhtCompareUrl,
+  withDhtCompareNodeCount,
+} from '../../../../src/labs/overlays/compare/place.ts'
+import { compareDhtLookups, getLookupHopsAtStep } from '../../../../src/labs/overlays/compare/race.ts'
+import { DHT_DESCRIPTIONS } from '../../../../src/labs/overlays/compare/readings.ts'
+import { layOutPrefixDiagram } from '../../../../src/labs/overlays/compare/sketch/prefix.ts'
+import { layOutChordDiagram } from '../../../../src/labs/overlays/compare/sketch/ring.ts'
+import { layOutKademliaDiagram } from '../../../../src/labs/overlays/compare/sketch/tree.ts'
+import { layOutCanDiagram } from '../../../../src/labs/overlays/compare/sketch/zones.ts'
+import { describeDhtLookupStep, narrateDhtComparison } from '../../../../src/labs/overlays/compare/words.ts'
 import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { read } from '../../../support/scenarios.ts'
 
 async function races(nodes, fail, count) {
-  const field = await fieldOf(nodes, fail, NEVER_YIELD)
-  return Array.from({ length: count }, (_, i) => raceOf(field, { key: `key ${i}`, from: `node ${i}` }))
+  const field = await buildDhtNetworks(nodes, fail, NEVER_YIELD)
+  return Array.from({ length: count }, (_, i) => compareDhtLookups(field, { key: `key ${i}`, from: `node ${i}` }))
 }
 
 async function expectColumnsToMatchTheirLabs(nodes, fail) {
   for (const { runs, networks } of await races(nodes, fail, 3))
     for (const trip of runs) {
-      const result = simulate(trip.name === 'chord' ? chordProtocol : overlayProtocol, read(scenarioOf(trip, fail)))
+      const result = simulate(
+        trip.name === 'chord' ? chordProtocol : overlayProtocol,
+        read(createLookupScenario(trip, fail)),
+      )
       const { owner, hops, timeouts = 0, ok } = result.operations[0]
       expect([trip.owner, trip.hops, trip.timeouts]).toEqual([owner, hops, timeouts])
       // The Chord lab checks answers against the ring's members, and there is no ring once a whole successor list is
@@ -46,18 +54,21 @@ test('with 64 nodes and a third of them failed, each column matches the run in i
 )
 
 test('the default lookup: Pastry goes from node 46 to node 43, and the five overlays name two owners', async () => {
-  const race = raceOf(await fieldOf(FIRST.nodes, FIRST.fail, NEVER_YIELD), FIRST)
+  const race = compareDhtLookups(
+    await buildDhtNetworks(DEFAULT_DHT_COMPARE_STATE.nodes, DEFAULT_DHT_COMPARE_STATE.fail, NEVER_YIELD),
+    DEFAULT_DHT_COMPARE_STATE,
+  )
   const pastry = race.runs.find(({ name }) => name === 'pastry')
-  expect(legsAt(pastry, 2)).toMatchObject([{ from: 46, to: 43 }])
+  expect(getLookupHopsAtStep(pastry, 2)).toMatchObject([{ from: 46, to: 43 }])
   expect(pastry).toMatchObject({ owner: 43, isRight: true, end: 3 })
   expect(new Set(race.runs.map(({ owner }) => owner)).size).toBe(2)
-  expect([0, race.end].map((step) => sentenceToText(sentenceAt(race, step)))).toMatchInlineSnapshot(`
+  expect([0, race.end].map((step) => sentenceToText(narrateDhtComparison(race, step)))).toMatchInlineSnapshot(`
     [
       "A distributed hash table (DHT) finds the node that stores a key. Node 8 looks up key 40 in five DHTs with the same 16 nodes.",
       "All five DHTs find the node responsible for key 40. Their rules differ, so they assign the key to 2 different nodes.",
     ]
   `)
-  expect([2, 3].map((step) => deedAt(pastry, step))).toMatchInlineSnapshot(`
+  expect([2, 3].map((step) => describeDhtLookupStep(pastry, step))).toMatchInlineSnapshot(`
     [
       "Hop: 46 → 43",
       "Found node 43",
@@ -68,10 +79,12 @@ test('the default lookup: Pastry goes from node 46 to node 43, and the five over
 test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups correctly', {
   tags: ['slow'],
 }, async () => {
-  const field = await fieldOf(1000, 50, NEVER_YIELD)
-  const [chordMeans] = await meansOf(field, NEVER_YIELD)
-  expect([field.live.length, percentRight(chordMeans)]).toEqual([500, 98])
-  expect(sentenceToText(sentenceAt(raceOf(field, FIRST), 0))).toMatchInlineSnapshot(
+  const field = await buildDhtNetworks(1000, 50, NEVER_YIELD)
+  const [chordMeans] = await measureDhtMeans(field, NEVER_YIELD)
+  expect([field.live.length, getPercentCorrect(chordMeans)]).toEqual([500, 98])
+  expect(
+    sentenceToText(narrateDhtComparison(compareDhtLookups(field, DEFAULT_DHT_COMPARE_STATE), 0)),
+  ).toMatchInlineSnapshot(
     `"Node 541 looks up key 2587 in five DHTs with the same 1,000 nodes. 500 nodes have crashed, and no routing table has been repaired."`,
   )
 })
@@ -79,11 +92,11 @@ test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups corre
 test('without failures, no hop moves away from the key in Chord or CAN, and Kademlia queries α nodes at once', async () => {
   for (const { runs } of await races(64, 0, 30)) {
     for (const trip of runs.slice(0, 2)) {
-      const distances = Array.from({ length: trip.end }, (_, step) => READINGS[trip.name].distance(trip, step))
+      const distances = Array.from({ length: trip.end }, (_, step) => DHT_DESCRIPTIONS[trip.name].distance(trip, step))
       expect(distances).toEqual(distances.toSorted((a, b) => b - a))
       expect([distances.at(-1), trip.queries.length]).toEqual([0, trip.hops])
     }
-    expect(legsAt(runs[4], 1)).toHaveLength(3)
+    expect(getLookupHopsAtStep(runs[4], 1)).toHaveLength(3)
     expect(runs[4].end).toBeGreaterThan(runs[4].hops)
   }
 })
@@ -91,13 +104,19 @@ test('without failures, no hop moves away from the key in Chord or CAN, and Kade
 test.each([16, 256])(
   'when half of %d nodes fail, every hop is drawn at its step and comes from a table row that contains it',
   async (nodes) => {
-    const sketchers = [ringSketch, zonesSketch, prefixSketch, prefixSketch, treeSketch]
+    const sketchers = [
+      layOutChordDiagram,
+      layOutCanDiagram,
+      layOutPrefixDiagram,
+      layOutPrefixDiagram,
+      layOutKademliaDiagram,
+    ]
     for (const { runs } of await races(nodes, 50, 5))
       for (const [i, trip] of runs.entries())
         for (const leg of trip.queries) {
           const sketch = sketchers[i](trip, leg.step, { width: 164, height: 200 }, nodes === 16)
           if (!leg.isUnanswered) expect(sketch.arrows.map((arrow) => arrow.leg)).toContain(leg)
-          if (sketchers[i] === prefixSketch) expect(choiceOf(trip, leg).cells).toContain(leg.to)
+          if (sketchers[i] === layOutPrefixDiagram) expect(getPrefixRoutingChoice(trip, leg).cells).toContain(leg.to)
           expect(JSON.stringify(sketch)).not.toMatch(/NaN|null/)
         }
   },
@@ -105,8 +124,8 @@ test.each([16, 256])(
 
 test('the URL keeps any key name, and invalid values fall back to their defaults', () => {
   const place = { nodes: 1000, fail: 33, key: 'a/b & 100% ü~41', from: '4095', step: 3 }
-  expect(readPlace(decodeURIComponent(formatPlace(place)))).toEqual({ place, faults: [] })
-  expect(withNodes(place, 16).from).toBe('63')
-  const bad = readPlace(`nodes=1e9&fail=constructor&key=64&from=${'x'.repeat(41)}&step=-1`)
-  expect([bad.place, bad.faults.length]).toEqual([FIRST, 5])
+  expect(parseDhtCompareUrl(decodeURIComponent(formatDhtCompareUrl(place)))).toEqual({ place, faults: [] })
+  expect(withDhtCompareNodeCount(place, 16).from).toBe('63')
+  const bad = parseDhtCompareUrl(`nodes=1e9&fail=constructor&key=64&from=${'x'.repeat(41)}&step=-1`)
+  expect([bad.place, bad.faults.length]).toEqual([DEFAULT_DHT_COMPARE_STATE, 5])
 })

@@ -1,15 +1,15 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
-import { bowed } from '../../../../src/labs/overlays/drawing/curves.ts'
-import { pointedAt } from '../../../../src/labs/overlays/drawing/plan.ts'
-import { roundTorus } from '../../../../src/labs/overlays/drawing/torus.ts'
-import { capsuleMarks, hopMarks } from '../../../../src/labs/overlays/drawing/traffic.ts'
-import { treeOf } from '../../../../src/labs/overlays/drawing/tree.ts'
-import { withNodes, withValues } from '../../../../src/labs/overlays/edits.ts'
-import { FIGURES } from '../../../../src/labs/overlays/figure/figures.tsx'
-import { pictureOf } from '../../../../src/labs/overlays/picture/picture.ts'
-import { progressOf, STATUS_WORDS } from '../../../../src/labs/overlays/picture/progress.ts'
-import { reasonOf } from '../../../../src/labs/overlays/picture/reason.ts'
+import { createBowedCurve } from '../../../../src/labs/overlays/drawing/curves.ts'
+import { findOverlayNodeAt } from '../../../../src/labs/overlays/drawing/plan.ts'
+import { routeAroundTorus } from '../../../../src/labs/overlays/drawing/torus.ts'
+import { layOutOverlayHops, layOutOverlayMessages } from '../../../../src/labs/overlays/drawing/traffic.ts'
+import { layOutIdTree } from '../../../../src/labs/overlays/drawing/tree.ts'
+import { withOverlayConfig, withOverlayNodeCount } from '../../../../src/labs/overlays/edits.ts'
+import { OVERLAY_FIGURE_COMPOSERS } from '../../../../src/labs/overlays/figure/figures.tsx'
+import { buildOverlayViewModel } from '../../../../src/labs/overlays/picture/picture.ts'
+import { buildOverlayProgressTable, CANDIDATE_STATUS_LABELS } from '../../../../src/labs/overlays/picture/progress.ts'
+import { getPrefixRoutingReason } from '../../../../src/labs/overlays/picture/reason.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { pointOnTravelPath, travelPathToSvg } from '../../../../src/scene/way.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
@@ -19,11 +19,11 @@ const ROOM = { x: 0, y: 0, width: 900, height: 450 }
 const LAYERS = { contacts: true, keys: true, route: true, table: false }
 
 const builtIn = (name) => publicScenario(`overlays-${name}`)
-const pictureAt = (name, step) => pictureOf(recorded(overlayProtocol, builtIn(name)).frame(step))
+const pictureAt = (name, step) => buildOverlayViewModel(recorded(overlayProtocol, builtIn(name)).frame(step))
 
 function rowsAt(name, step) {
   const { request, rules } = pictureAt(name, step)
-  return progressOf(request, rules).rows
+  return buildOverlayProgressTable(request, rules).rows
 }
 
 const textsAt = (name, step) => rowsAt(name, step).map((row) => row.join(' ').trim())
@@ -37,7 +37,7 @@ function hopsAt(name, step) {
   return rowsAt(name, step).map(([node, digits, , next], i) => [
     node,
     digits,
-    reasonOf(stations[i], errand).source,
+    getPrefixRoutingReason(stations[i], errand).source,
     next,
   ])
 }
@@ -93,15 +93,15 @@ describe('the route of a request', () => {
   })
 
   test('stays visible after a Kademlia lookup has ended, with its last reply', () => {
-    expect(rowsAt('kademlia-lookup', 20)[0]).toEqual([21, 1, 29, STATUS_WORDS.asked])
-    expect(rowsAt('kademlia-lookup', 22)[0]).toEqual([21, 1, 29, STATUS_WORDS.answered])
+    expect(rowsAt('kademlia-lookup', 20)[0]).toEqual([21, 1, 29, CANDIDATE_STATUS_LABELS.asked])
+    expect(rowsAt('kademlia-lookup', 22)[0]).toEqual([21, 1, 29, CANDIDATE_STATUS_LABELS.answered])
   })
 })
 
 test('a path around the torus leaves at one edge and re-enters at the opposite edge', () => {
   const box = { x: 0, y: 0, width: 100, height: 100 }
   const from = { x: 90, y: 10 }
-  const way = (to) => roundTorus(box, from, to, (end) => bowed(from, end, 0))
+  const way = (to) => routeAroundTorus(box, from, to, (end) => createBowedCurve(from, end, 0))
   expect(travelPathToSvg(way({ x: 10, y: 10 }))).toBe('M90 10Q95 10 100 10M0 10Q5 10 10 10')
   expect(way({ x: 50, y: 50 }).pieces).toHaveLength(1)
   expect(pointOnTravelPath(way({ x: 20, y: 90 }), 0.4)).toEqual({ x: expect.closeTo(2), y: expect.closeTo(2) })
@@ -111,7 +111,7 @@ test('a path around the torus leaves at one edge and re-enters at the opposite e
 test('in the tree, every key is placed between the nodes with lower and higher identifiers', () => {
   const ids = [4, 8, 18, 21, 23, 62]
   for (let key = 0; key < 64; key++) {
-    const tree = treeOf(ids, 6, ROOM, key)
+    const tree = layOutIdTree(ids, 6, ROOM, key)
     expect(ids.map((id) => Math.sign(tree.leaves.get(id).y - tree.key.at.y))).toEqual(
       ids.map((id) => Math.sign(id - key)),
     )
@@ -137,13 +137,13 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
       ]
       const recording = recorded(overlayProtocol, overlayScenario(config, actions))
       for (let step = 0; step <= recording.length; step += Math.ceil(recording.length / 12)) {
-        const picture = pictureOf(recording.frame(step))
-        const { plan, ground } = FIGURES[variant.overlay](picture, ROOM, LAYERS)
-        const messages = capsuleMarks(picture, plan, hopMarks(picture, plan), 1)
+        const picture = buildOverlayViewModel(recording.frame(step))
+        const { plan, ground } = OVERLAY_FIGURE_COMPOSERS[variant.overlay](picture, ROOM, LAYERS)
+        const messages = layOutOverlayMessages(picture, plan, layOutOverlayHops(picture, plan), 1)
         expect(renderToStaticMarkup(ground) + messages.map(({ curve }) => travelPathToSvg(curve)).join()).not.toMatch(
           /NaN|Infinity|(width|height)="-/,
         )
-        expect(pointedAt(plan, plan.marks.get(picture.focusedNode).at)).toBe(picture.focusedNode)
+        expect(findOverlayNodeAt(plan, plan.marks.get(picture.focusedNode).at)).toBe(picture.focusedNode)
       }
     },
   )
@@ -151,11 +151,11 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
 
 describe('changing a parameter', () => {
   test.each([4, 32, 256])('to %i nodes keeps the script valid', (count) => {
-    const { config, actions } = withNodes(builtIn('pastry-join'), count)
+    const { config, actions } = withOverlayNodeCount(builtIn('pastry-join'), count)
     expect(overlayResult(config, actions).nodes.filter(({ member }) => member)).toHaveLength(count + 1)
   })
 
   test('to larger digits rounds the identifier length up to whole digits', () => {
-    expect(withValues(builtIn('pastry-join'), { digitBits: 4 }).config.bits).toBe(8)
+    expect(withOverlayConfig(builtIn('pastry-join'), { digitBits: 4 }).config.bits).toBe(8)
   })
 })

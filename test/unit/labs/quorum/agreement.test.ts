@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import { conditionsOf } from '../../../../src/labs/quorum/picture/chances.ts'
-import { formatOverlapOutcome, overlapOutcome, promiseOf } from '../../../../src/labs/quorum/picture/promise.ts'
-import { shownOf } from '../../../../src/labs/quorum/picture/shown.ts'
-import { violatingGets, violationText } from '../../../../src/labs/quorum/picture/violationText.ts'
-import { withConfig, withQuorums, withReplicas } from '../../../../src/labs/quorum/sizes.ts'
+import { overlapGuaranteeConditions } from '../../../../src/labs/quorum/picture/chances.ts'
+import {
+  formatOverlapOutcome,
+  quorumOverlapOutcome,
+  replicationGuaranteeOf,
+} from '../../../../src/labs/quorum/picture/promise.ts'
+import { displayedOperationsAt } from '../../../../src/labs/quorum/picture/shown.ts'
+import { quorumViolationLabel, violatingGets } from '../../../../src/labs/quorum/picture/violationText.ts'
+import { withQuorumConfig, withQuorumSizes, withReplicaCount } from '../../../../src/labs/quorum/sizes.ts'
 import { getPutVersion } from '../../../../src/protocols/quorum/judgement.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/properties.ts'
 import { quorumMissProbability } from '../../../../src/protocols/quorum/subsets.ts'
@@ -20,10 +24,10 @@ const upTo = (most) => Array.from({ length: most }, (_, i) => i + 1)
  * gets.
  */
 const variantsOf = (old) => [
-  ...[-1, 1].map((more) => withReplicas(old, Math.max(1, old.config.n + more))),
-  ...upTo(old.config.n).flatMap((size) => [withQuorums(old, { w: size }), withQuorums(old, { r: size })]),
-  ...['asyncRepair', 'writeBack'].map((policy) => withConfig(old, { read: policy })),
-  withConfig(old, { versions: 'vectorClock' }),
+  ...[-1, 1].map((more) => withReplicaCount(old, Math.max(1, old.config.n + more))),
+  ...upTo(old.config.n).flatMap((size) => [withQuorumSizes(old, { w: size }), withQuorumSizes(old, { r: size })]),
+  ...['asyncRepair', 'writeBack'].map((policy) => withQuorumConfig(old, { read: policy })),
+  withQuorumConfig(old, { versions: 'vectorClock' }),
 ]
 
 const verdictOf = (frame, name) => frame.verdicts[quorumProperties.properties.findIndex((one) => one.name === name)]
@@ -61,7 +65,7 @@ function returnStep({ recording, operations }, id) {
 /** Checks the figure and the text of a frame against the engine's state. */
 function compare(scenario, frame) {
   const { n, w, r } = scenario.config
-  const { put, get } = shownOf(frame)
+  const { put, get } = displayedOperationsAt(frame)
   const marks = drawnOn(scenario, frame)
   for (const { kind, members, needed } of marks.sets) {
     const [operation, size] = kind === 'write' ? [put, w] : [get, r]
@@ -74,19 +78,20 @@ function compare(scenario, frame) {
   }
   const judgement = get && frame.operations[get.id - 1].judgement?.get
   compareReplicas(frame, { put, get }, marks, judgement)
-  const { kept } = promiseOf(scenario.config)
+  const { kept } = replicationGuaranteeOf(scenario.config)
   expect(quorumMissProbability(n, w, r) === 0).toBe(kept)
-  if (kept && conditionsOf(scenario).length === 0)
+  if (kept && overlapGuaranteeConditions(scenario).length === 0)
     expect(verdictOf(frame, 'SetsOverlap').holds !== false || verdictOf(frame, 'SetsOverlap').isUndecided).toBeTruthy()
   // The overlap guarantee does not cover a put that too few replicas acknowledged.
   const putEnded = put && frame.operations[put.id - 1].result
-  if (kept && putEnded) expect(overlapOutcome(frame, { put, get }, kept) === undefined).toBe(putEnded.status === 'ok')
+  if (kept && putEnded)
+    expect(quorumOverlapOutcome(frame, { put, get }, kept) === undefined).toBe(putEnded.status === 'ok')
   if (judgement === undefined) return
   const isDrawn = put && judgement.newest && isSamePut(getPutVersion(frame.operations[put.id - 1]), judgement.newest)
   if (isDrawn && marks.sets.length === 2) expect(marks.overlaps.length > 0).toBe(judgement.overlaps)
   const gets = frame.operations.filter(({ description }) => description.do === 'get')
   const place = gets.findIndex(({ id }) => id === get.id) + 1
-  const met = overlapOutcome(frame, { put, get }, kept)
+  const met = quorumOverlapOutcome(frame, { put, get }, kept)
   if (met !== undefined && !kept) expect(met.kind === 'overlap').toBe(judgement.overlaps)
   for (const [name, isRight] of [
     ['SetsOverlap', judgement.overlaps],
@@ -131,7 +136,9 @@ test('the stale gets of a run are named by their positions', () => {
   const recording = recordedQuorum(publicScenario('quorum-stale-read'))
   const frame = recording.frame(recording.length)
   expect(violatingGets('FreshReads', frame)).toEqual([1, 2])
-  expect(['FreshReads', 'SetsOverlap'].map((property) => violationText(property, frame, []))).toMatchInlineSnapshot(`
+  expect(
+    ['FreshReads', 'SetsOverlap'].map((property) => quorumViolationLabel(property, frame, [])),
+  ).toMatchInlineSnapshot(`
     [
       "2 reads are stale",
       "Quorums do not overlap",

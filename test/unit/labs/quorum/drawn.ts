@@ -1,9 +1,9 @@
 import type { Frame } from '../../../../src/engine/record/frame.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { layOut } from '../../../../src/labs/quorum/drawing/layout.ts'
-import { quorumMarks } from '../../../../src/labs/quorum/drawing/marks.ts'
-import { castOf, firstKey } from '../../../../src/labs/quorum/picture/cast.ts'
-import { shownOf } from '../../../../src/labs/quorum/picture/shown.ts'
+import { layOutQuorumStage } from '../../../../src/labs/quorum/drawing/layout.ts'
+import { layOutQuorumShapes } from '../../../../src/labs/quorum/drawing/marks.ts'
+import { initialDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/picture/cast.ts'
+import { displayedOperationsAt } from '../../../../src/labs/quorum/picture/shown.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
@@ -12,10 +12,10 @@ import { recordedQuorum } from '../../protocols/quorum/support.ts'
 /** Returns the shapes of a frame at the given stage size, computed as on the page. */
 export function drawnOn(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
   const config = scenario.config as QuorumConfig
-  const found = shownOf(frame)
-  const shown = { ...found, key: found.key ?? firstKey(config, scenario.actions) }
-  const cast = castOf(frame, config, scenario.actions, shown.key)
-  const layout = layOut(cast, width, height, 1)
+  const found = displayedOperationsAt(frame)
+  const shown = { ...found, key: found.key ?? initialDisplayedKey(config, scenario.actions) }
+  const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
+  const layout = layOutQuorumStage(cast, width, height, 1)
   const { read, scheme } = config
   const labelled = scenario.actions.some((action) => action.do === 'partition')
   const scene = {
@@ -29,7 +29,7 @@ export function drawnOn(scenario: Scenario, frame: Frame<unknown>, width = 1008,
     scheme,
     labelled,
   }
-  return quorumMarks(scene, { sets: true, ways: true })
+  return layOutQuorumShapes(scene, { sets: true, ways: true })
 }
 
 /** Returns a built-in scenario with its complete recording. */

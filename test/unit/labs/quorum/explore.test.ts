@@ -1,25 +1,35 @@
 import { describe, expect, test } from 'vitest'
-import { formatChoice, readChoice, START, withSizes } from '../../../../src/labs/quorum/explore/choice.ts'
-import { chanceText, FIGURES, type FigureId, figureOf } from '../../../../src/labs/quorum/explore/figures.ts'
-import { movedCell } from '../../../../src/labs/quorum/explore/grid.ts'
 import {
-  leastOverlap,
-  meeting,
-  namesText,
-  pairOf,
-  pairText,
-  shared,
-  systemText,
+  DEFAULT_EXPLORE_SETTINGS,
+  formatExploreSettings,
+  parseExploreSettings,
+  withExploreSizes,
+} from '../../../../src/labs/quorum/explore/choice.ts'
+import {
+  formatPreciseChance,
+  QUORUM_METRICS,
+  type QuorumMetricId,
+  quorumMetricById,
+} from '../../../../src/labs/quorum/explore/figures.ts'
+import { gridCellAfterKey } from '../../../../src/labs/quorum/explore/grid.ts'
+import {
+  describeOverlapGuarantee,
+  describeQuorumPair,
+  formatReplicaIndices,
+  quorumPairFromBitmasks,
+  sharedReplicas,
+  sharedReplicasWithValue,
+  smallestOverlapPair,
 } from '../../../../src/labs/quorum/explore/pair.ts'
-import { scenarioOf, stepThroughLink } from '../../../../src/labs/quorum/explore/stepThrough.ts'
+import { quorumPairScenario, quorumPairScenarioLink } from '../../../../src/labs/quorum/explore/stepThrough.ts'
 import { computeQuorumOverlapMatrix } from '../../../../src/protocols/quorum/subsets.ts'
 import { parseLink } from '../../../../src/store/link.ts'
 import { read } from '../../../support/scenarios.ts'
 import { quorumResult } from '../../protocols/quorum/support.ts'
 
 const system = (n: number, w: number, r: number, lost = 0, p = 0.01) => ({ n, w, r, lost, p })
-const value = (id: FigureId, of: ReturnType<typeof system>) => figureOf(id).of(of)
-const text = (id: FigureId, of: ReturnType<typeof system>) => figureOf(id).text(value(id, of))
+const value = (id: QuorumMetricId, of: ReturnType<typeof system>) => quorumMetricById(id).of(of)
+const text = (id: QuorumMetricId, of: ReturnType<typeof system>) => quorumMetricById(id).text(value(id, of))
 
 describe('the metrics for a choice of N, W and R', () => {
   test('P(stale) is 2/3, 1/3 and 1.88e-6 (Bailis et al. 2012, section 3.1), and 1/3, 0 and 0.1 with lost replicas', () => {
@@ -58,7 +68,7 @@ describe('the metrics for a choice of N, W and R', () => {
   })
 
   test('every metric fits in a table cell', () => {
-    for (const figure of FIGURES) {
+    for (const figure of QUORUM_METRICS) {
       for (const p of [0, 1e-4, 0.01, 0.5, 1]) {
         for (const [n, w, r] of [
           [1, 1, 1],
@@ -76,7 +86,7 @@ describe('the metrics for a choice of N, W and R', () => {
   })
 
   test('probabilities are formatted in a few characters', () => {
-    expect([0, 1, 1 / 3, 0.0476, 0.00123, 1.8812e-6].map(chanceText)).toEqual([
+    expect([0, 1, 1 / 3, 0.0476, 0.00123, 1.8812e-6].map(formatPreciseChance)).toEqual([
       '0%',
       '100%',
       '33.3%',
@@ -90,15 +100,15 @@ describe('the metrics for a choice of N, W and R', () => {
 describe('the URL state of the page', () => {
   test('contains every value and survives a round trip', () => {
     const choice = { n: 100, w: 30, r: 31, lost: 2, p: 0.013, figure: 'load' } as const
-    expect(formatChoice(choice)).toBe('n=100&w=30&r=31&p=0.013&lost=2&show=load')
-    expect(readChoice(formatChoice(choice))).toEqual({ choice, faults: [] })
-    expect(readChoice('')).toEqual({ choice: START, faults: [] })
-    expect(readChoice('n=3&w=2&r=2&p=0.01&lost=0')).toEqual({ choice: START, faults: [] })
+    expect(formatExploreSettings(choice)).toBe('n=100&w=30&r=31&p=0.013&lost=2&show=load')
+    expect(parseExploreSettings(formatExploreSettings(choice))).toEqual({ choice, faults: [] })
+    expect(parseExploreSettings('')).toEqual({ choice: DEFAULT_EXPLORE_SETTINGS, faults: [] })
+    expect(parseExploreSettings('n=3&w=2&r=2&p=0.01&lost=0')).toEqual({ choice: DEFAULT_EXPLORE_SETTINGS, faults: [] })
   })
 
   test('is validated: invalid values are reported, and the other values are used', () => {
-    const { settings, faults } = readChoice('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
-    expect(settings).toEqual({ ...START, n: 5 })
+    const { settings, faults } = parseExploreSettings('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
+    expect(settings).toEqual({ ...DEFAULT_EXPLORE_SETTINGS, n: 5 })
     expect(faults).toHaveLength(6)
     expect(faults).toMatchInlineSnapshot(`
       [
@@ -111,40 +121,41 @@ describe('the URL state of the page', () => {
       ]
     `)
     for (const rest of ['n=', 'n=101', 'n=1e3', 'n=2.5', 'w=0', 'p=NaN', '%%%', '/'.repeat(5)]) {
-      expect(readChoice(rest).settings, rest).toEqual(START)
-      expect(readChoice(rest).faults, rest).toHaveLength(1)
+      expect(parseExploreSettings(rest).settings, rest).toEqual(DEFAULT_EXPLORE_SETTINGS)
+      expect(parseExploreSettings(rest).faults, rest).toHaveLength(1)
     }
-    expect(readChoice('n=1').settings).toMatchObject({ n: 1, w: 1, r: 1 })
+    expect(parseExploreSettings('n=1').settings).toMatchObject({ n: 1, w: 1, r: 1 })
   })
 
   test('reducing N also reduces W, R and the number of lost replicas', () => {
-    const choice = { ...START, n: 7, w: 5, r: 6, lost: 4 }
-    expect(withSizes(choice, { n: 3 })).toMatchObject({ n: 3, w: 3, r: 3, lost: 3 })
-    expect(withSizes(choice, { w: 2 })).toMatchObject({ n: 7, w: 2, r: 6, lost: 2 })
+    const choice = { ...DEFAULT_EXPLORE_SETTINGS, n: 7, w: 5, r: 6, lost: 4 }
+    expect(withExploreSizes(choice, { n: 3 })).toMatchObject({ n: 3, w: 3, r: 3, lost: 3 })
+    expect(withExploreSizes(choice, { w: 2 })).toMatchObject({ n: 7, w: 2, r: 6, lost: 2 })
   })
 })
 
 describe('a pair of quorums', () => {
   test('quorums chosen from opposite ends have the minimum overlap of W + R − N replicas', () => {
-    expect(leastOverlap(system(5, 4, 3, 1))).toEqual({ write: [0, 1, 2, 3], lost: [3], read: [2, 3, 4] })
+    expect(smallestOverlapPair(system(5, 4, 3, 1))).toEqual({ write: [0, 1, 2, 3], lost: [3], read: [2, 3, 4] })
     for (let n = 1; n <= 7; n++) {
       for (let w = 1; w <= n; w++) {
-        for (let r = 1; r <= n; r++) expect(shared(leastOverlap(system(n, w, r)))).toHaveLength(Math.max(0, w + r - n))
+        for (let r = 1; r <= n; r++)
+          expect(sharedReplicas(smallestOverlapPair(system(n, w, r)))).toHaveLength(Math.max(0, w + r - n))
       }
     }
   })
 
   test('the text explains why the read is fresh or stale', () => {
     const pairs = [
-      pairOf(0b011, 0b110, 0),
-      pairOf(0b011, 0b110, 1),
-      pairOf(0b001, 0b110, 0),
-      pairOf(0b011, 0b011, 1),
-      pairOf(0b011, 0b011, 2),
+      quorumPairFromBitmasks(0b011, 0b110, 0),
+      quorumPairFromBitmasks(0b011, 0b110, 1),
+      quorumPairFromBitmasks(0b001, 0b110, 0),
+      quorumPairFromBitmasks(0b011, 0b011, 1),
+      quorumPairFromBitmasks(0b011, 0b011, 2),
     ]
-    expect(pairs.map(shared)).toEqual([[1], [1], [], [0, 1], [0, 1]])
-    expect(pairs.map(meeting)).toEqual([[1], [], [], [0], []])
-    expect(pairs.map(pairText)).toMatchInlineSnapshot(`
+    expect(pairs.map(sharedReplicas)).toEqual([[1], [1], [], [0, 1], [0, 1]])
+    expect(pairs.map(sharedReplicasWithValue)).toEqual([[1], [], [], [0], []])
+    expect(pairs.map(describeQuorumPair)).toMatchInlineSnapshot(`
       [
         "The quorums overlap in N2, so the read sees the write.",
         "The quorums overlap in N2, but that replica has lost its disk, so the read is stale.",
@@ -153,7 +164,7 @@ describe('a pair of quorums', () => {
         "The quorums overlap in N1 and N2, but those replicas have lost their disks, so the read is stale.",
       ]
     `)
-    expect([namesText([0, 1, 2, 3]), namesText([0, 1, 2, 3, 4])]).toMatchInlineSnapshot(`
+    expect([formatReplicaIndices([0, 1, 2, 3]), formatReplicaIndices([0, 1, 2, 3, 4])]).toMatchInlineSnapshot(`
       [
         "N1, N2, N3 and N4",
         "N1, N2, N3 and 2 more",
@@ -163,7 +174,7 @@ describe('a pair of quorums', () => {
 
   test('Q4 (slide 3): the text states the guarantee of the quorum sizes, including lost replicas', () => {
     const systems = [system(3, 2, 2), system(3, 2, 2, 1), system(5, 4, 3, 1), system(3, 1, 1)]
-    const texts = systems.map((one) => systemText(one, text('stale', one)))
+    const texts = systems.map((one) => describeOverlapGuarantee(one, text('stale', one)))
     // The share of stale gets is named only if some gets are stale.
     expect(texts.map((one) => one.match(/[\d.]+%/)?.[0])).toEqual([undefined, '33.3%', undefined, '66.7%'])
     expect(texts).toMatchInlineSnapshot(`
@@ -191,12 +202,12 @@ describe('a pair of quorums', () => {
             for (const write of writeSets) {
               for (const readBits of readSets) {
                 for (const lost of w > 1 ? [0, w - 1, w] : [0, w]) {
-                  const pair = pairOf(write, readBits, lost)
-                  const { operations } = quorumResult(read({ ...scenarioOf(n, pair) }))
+                  const pair = quorumPairFromBitmasks(write, readBits, lost)
+                  const { operations } = quorumResult(read({ ...quorumPairScenario(n, pair) }))
                   const [, put, get] = operations
                   expect(put).toMatchObject({ status: 'ok', acks: pair.write.map((i) => `N${i + 1}`) })
                   expect(get?.answers.map(({ from }) => from).sort()).toEqual(pair.read.map((i) => `N${i + 1}`))
-                  const isStale = meeting(pair).length === 0
+                  const isStale = sharedReplicasWithValue(pair).length === 0
                   // A replica that has lost its disk does not have v1 either.
                   const old = pair.read.every((i) => pair.lost.includes(i)) ? null : 'v1'
                   expect(get?.value).toBe(isStale ? old : 'v2')
@@ -212,15 +223,15 @@ describe('a pair of quorums', () => {
 
   test('the link to the simulation is valid up to the lab’s largest N', () => {
     for (const n of [1, 7, 50]) {
-      const link = stepThroughLink(n, leastOverlap(system(n, Math.ceil(n / 2), 1)))
+      const link = quorumPairScenarioLink(n, smallestOverlapPair(system(n, Math.ceil(n / 2), 1)))
       expect(parseLink(link?.slice(1) ?? '')).toMatchObject({ ok: true })
     }
-    expect(stepThroughLink(51, leastOverlap(system(51, 1, 1)))).toBeUndefined()
+    expect(quorumPairScenarioLink(51, smallestOverlapPair(system(51, 1, 1)))).toBeUndefined()
   })
 })
 
 describe('keyboard navigation in a grid', () => {
-  const press = (key: string, ctrlKey = false) => movedCell({ key, ctrlKey }, { row: 1, column: 2 }, 3, 4)
+  const press = (key: string, ctrlKey = false) => gridCellAfterKey({ key, ctrlKey }, { row: 1, column: 2 }, 3, 4)
   test('moves to adjacent cells and to the ends of the row or column', () => {
     expect(press('ArrowRight')).toEqual({ row: 1, column: 3 })
     expect(press('ArrowLeft')).toEqual({ row: 1, column: 1 })
@@ -240,7 +251,7 @@ describe('keyboard navigation in a grid', () => {
     ])
   })
   test('stays inside the grid, and ignores other keys', () => {
-    expect(movedCell({ key: 'ArrowRight', ctrlKey: false }, { row: 0, column: 3 }, 3, 4)).toEqual({
+    expect(gridCellAfterKey({ key: 'ArrowRight', ctrlKey: false }, { row: 0, column: 3 }, 3, 4)).toEqual({
       row: 0,
       column: 3,
     })

@@ -1,9 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict } from '../../../../src/engine/explore/property.ts'
-import { drawnOperations, historyLayout, historyMarks } from '../../../../src/labs/quorum/history/marks.ts'
-import { keysOf, operationsOf } from '../../../../src/labs/quorum/history/operations.ts'
-import { verdictOf } from '../../../../src/labs/quorum/history/verdict.ts'
-import { intervalText } from '../../../../src/labs/quorum/history/words.ts'
+import {
+  keyHistoryShapes,
+  layOutKeyHistory,
+  selectVisibleOperations,
+} from '../../../../src/labs/quorum/history/marks.ts'
+import { historyOperationsOfKey, keysOfRecording } from '../../../../src/labs/quorum/history/operations.ts'
+import { keyVerdictAt } from '../../../../src/labs/quorum/history/verdict.ts'
+import { describeHistoryInterval } from '../../../../src/labs/quorum/history/words.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/properties.ts'
 import { publicNames, publicScenario } from '../../../support/scenarios.ts'
 import { get, put, quorumScenario, recordedQuorum } from '../../protocols/quorum/support.ts'
@@ -12,14 +16,16 @@ const recordedName = (name: string) => recordedQuorum(publicScenario(name))
 
 /** Returns the history of the first key after `cursor` steps. By default, uses the end of the run. */
 function at(recording: ReturnType<typeof recordedName>, cursor = recording.length) {
-  const [key = ''] = keysOf(recording)
-  const operations = operationsOf(recording, key)
-  const verdict = verdictOf(recording, key, cursor)
-  const layout = historyLayout(operations, 320, (words) => words.length * 8)
+  const [key = ''] = keysOfRecording(recording)
+  const operations = historyOperationsOfKey(recording, key)
+  const verdict = keyVerdictAt(recording, key, cursor)
+  const layout = layOutKeyHistory(operations, 320, (words) => words.length * 8)
   return {
     operations,
     verdict,
-    marks: historyMarks(operations, layout, verdict, cursor, (one, standing) => intervalText(one, standing, recording)),
+    marks: keyHistoryShapes(operations, layout, verdict, cursor, (one, standing) =>
+      describeHistoryInterval(one, standing, recording),
+    ),
   }
 }
 
@@ -31,7 +37,7 @@ describe('the verdict at a step', () => {
     (name) => {
       const recording = recordedName(name)
       for (let cursor = 0; cursor <= recording.length; cursor++) {
-        const verdicts = keysOf(recording).map((key) => verdictOf(recording, key, cursor).linearizable)
+        const verdicts = keysOfRecording(recording).map((key) => keyVerdictAt(recording, key, cursor).linearizable)
         const outcome = outcomeOfVerdict(recording.frame(cursor).verdicts[place])
         expect(verdicts.includes(false), `step ${cursor}`).toBe(outcome === 'violated')
       }
@@ -47,14 +53,14 @@ describe('the verdict at a step', () => {
       ['alice', 'get', '1'],
       ['bob', 'get', null],
     ])
-    expect(operations.map((operation) => intervalText(operation, 'ok', recording))).toMatchInlineSnapshot(`
+    expect(operations.map((operation) => describeHistoryInterval(operation, 'ok', recording))).toMatchInlineSnapshot(`
       [
         "writer: put 1, called at step 1, returned at step 18",
         "alice: get → 1, called at step 5, returned at step 10",
         "bob: get → NIL, called at step 11, returned at step 17",
       ]
     `)
-    expect(intervalText(operations[2], 'pending', recording)).toMatchInlineSnapshot(
+    expect(describeHistoryInterval(operations[2], 'pending', recording)).toMatchInlineSnapshot(
       `"bob: get, called at step 11, still pending"`,
     )
     expect(operations).toMatchObject([{ call: 1, end: 18 }, {}, { call: 11, end: 17 }])
@@ -65,7 +71,7 @@ describe('the verdict at a step', () => {
     const { operations } = at(recordedName('quorum-new-then-old'))
     const everySecondStep = { timelinePositionOf: (step) => step / 2, stopAt: (number) => 2 * number }
     expect(
-      intervalText(operations[1], 'ok', everySecondStep)
+      describeHistoryInterval(operations[1], 'ok', everySecondStep)
         .match(/[\d.]+/g)
         .slice(-2),
     ).toEqual(['2.1', '5'])
@@ -156,13 +162,13 @@ describe('the history diagram', () => {
       label: '',
     }))
     const ids = (cursor: number, violation: number[] = []) =>
-      drawnOperations(many, { linearizable: false, violation, since: 0 }, cursor).map(({ id }) => id)
+      selectVisibleOperations(many, { linearizable: false, violation, since: 0 }, cursor).map(({ id }) => id)
     expect([ids(0).length, ids(0)[0], ids(200)[0]]).toEqual([60, 1, 41])
     expect(ids(150)).toContain(75)
     expect(ids(150)).toContain(87)
     expect(ids(200, [3])[0]).toBe(3)
-    const fitting = drawnOperations(many, { linearizable: false, violation: [3, 5], since: 0 }, 200, 12)
+    const fitting = selectVisibleOperations(many, { linearizable: false, violation: [3, 5], since: 0 }, 200, 12)
     expect(fitting.map(({ id }) => id)).toEqual([3, 5, ...ids(200).slice(-10)])
-    expect(drawnOperations(many.slice(0, 60), { linearizable: true, order: [] }, 0)).toHaveLength(60)
+    expect(selectVisibleOperations(many.slice(0, 60), { linearizable: true, order: [] }, 0)).toHaveLength(60)
   })
 })

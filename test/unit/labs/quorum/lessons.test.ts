@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { factsOfFrame, valueAtResultPath } from '../../../../src/engine/run/claim.ts'
-import { editSizes } from '../../../../src/labs/quorum/editSizes.ts'
-import { lessons } from '../../../../src/labs/quorum/lessons.ts'
-import { withConfig } from '../../../../src/labs/quorum/sizes.ts'
-import { isSliderRun } from '../../../../src/labs/quorum/sliders/sliderRun.ts'
+import { editQuorumSizes } from '../../../../src/labs/quorum/editSizes.ts'
+import { quorumLessons } from '../../../../src/labs/quorum/lessons.ts'
+import { withQuorumConfig } from '../../../../src/labs/quorum/sizes.ts'
+import { isQuorumSliderRun } from '../../../../src/labs/quorum/sliders/sliderRun.ts'
 import { loadBuiltInScenario } from '../../../../src/store/builtIn.ts'
 import { editScenario } from '../../../../src/store/editScenario.ts'
 import { useSession } from '../../../../src/store/session.ts'
@@ -48,7 +48,7 @@ test.each([
   ['cap-views', 'operations.3.outcome', 'refused'],
 ])('the suggestion after quorum-%s shows a step at which %s is %s', async (name, path, expected) => {
   await openAtEnd(`quorum-${name}`)
-  lessons.byScenario[`quorum-${name}`].suggestion.run()
+  quorumLessons.byScenario[`quorum-${name}`].suggestion.run()
   await recorded()
   expect(opened().source.builtIn).toBeUndefined()
   expect(fact(path)).toBe(expected)
@@ -56,13 +56,13 @@ test.each([
 
 test('a slider run stays the worst case when its sizes change, but not when a policy changes', async () => {
   await openAtEnd('quorum-sliders')
-  editSizes({ n: 5 })
+  editQuorumSizes({ n: 5 })
   await recorded()
-  expect(isSliderRun(opened())).toBe(true)
+  expect(isQuorumSliderRun(opened())).toBe(true)
   expect(fact('operations.2.outcome')).toBe('stale')
-  editSizes({ n: 3 })
+  editQuorumSizes({ n: 3 })
   await recorded()
   expect(opened().source.builtIn).toBe('quorum-sliders')
-  editScenario('the read policy', (old) => withConfig(old, { read: 'writeBack' }))
-  expect(isSliderRun(opened())).toBe(false)
+  editScenario('the read policy', (old) => withQuorumConfig(old, { read: 'writeBack' }))
+  expect(isQuorumSliderRun(opened())).toBe(false)
 })

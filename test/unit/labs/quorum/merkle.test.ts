@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { comparisonAt, storedByBoth } from '../../../../src/labs/quorum/merkle/comparison.ts'
-import { treesPlace } from '../../../../src/labs/quorum/merkle/place.ts'
-import { treeMarks } from '../../../../src/labs/quorum/merkle/treeMarks.ts'
-import { fullText, spentText } from '../../../../src/labs/quorum/merkle/words.ts'
+import { createSharedKeyTest, merkleComparisonAt } from '../../../../src/labs/quorum/merkle/comparison.ts'
+import { positionMerkleTrees } from '../../../../src/labs/quorum/merkle/place.ts'
+import { layOutMerkleTrees } from '../../../../src/labs/quorum/merkle/treeMarks.ts'
+import { formatAntiEntropyCost, formatFullExchangeCost } from '../../../../src/labs/quorum/merkle/words.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
@@ -13,7 +13,7 @@ function comparisons(depth = 3) {
   const config = { ...(scenario.config as QuorumConfig), merkleDepth: depth }
   const recording = recordedQuorum({ ...scenario, config })
   return Array.from({ length: recording.length + 1 }, (_, cursor) =>
-    comparisonAt(recording.frame(cursor), undefined, storedByBoth(config)),
+    merkleComparisonAt(recording.frame(cursor), undefined, createSharedKeyTest(config)),
   )
 }
 
@@ -27,7 +27,7 @@ const first = (depth?: number) => {
 describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
   test('children are compared only if their parent’s hashes differ', () => {
     const shown = first()
-    const nodes = treeMarks(shown as NonNullable<typeof shown>, 500, 160).trees[0]?.nodes ?? []
+    const nodes = layOutMerkleTrees(shown as NonNullable<typeof shown>, 500, 160).trees[0]?.nodes ?? []
     const outcomes = new Map(nodes.map(({ path, outcome }) => [path, outcome]))
     expect(outcomes.size).toBe(15)
     for (const [path, outcome] of outcomes) {
@@ -39,7 +39,7 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
 
   test('the trees mirror each other, with the keys of each leaf between them', () => {
     const shown = first()
-    const { trees, keys } = treeMarks(shown as NonNullable<typeof shown>, 500, 160)
+    const { trees, keys } = layOutMerkleTrees(shown as NonNullable<typeof shown>, 500, 160)
     const [left, right] = trees.map(({ nodes }) => new Map(nodes.map(({ path, at }) => [path, at])))
     for (const [path, at] of left ?? []) {
       expect(right?.get(path)).toEqual({ x: 500 - at.x, y: at.y })
@@ -57,7 +57,7 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
   test('the cost is shown beside the cost of a full exchange', () => {
     const shown = first() as NonNullable<ReturnType<typeof first>>
     expect(shown).toMatchObject({ hashes: 7, copies: 2, messages: 6, keys: 8 })
-    expect([spentText(shown), fullText(shown)]).toMatchInlineSnapshot(`
+    expect([formatAntiEntropyCost(shown), formatFullExchangeCost(shown)]).toMatchInlineSnapshot(`
       [
         "7 hashes and 2 values in 6 messages",
         "instead of 8 values",
@@ -72,7 +72,7 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
 
   test('a deep tree shows only the visited part, in a few rows', () => {
     const shown = first(8) as NonNullable<ReturnType<typeof first>>
-    const { trees, keys } = treeMarks(shown, 500, 160)
+    const { trees, keys } = layOutMerkleTrees(shown, 500, 160)
     const paths = trees[0]?.nodes.map(({ path }) => path) ?? []
     expect(Math.max(...paths.map((path) => path.length))).toBe(9)
     expect(paths.length).toBeLessThan(40)
@@ -85,7 +85,7 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
     [390, 420, false, false],
     [1200, 800, true, true],
   ])('on a stage of %i x %i, the trees are inside the stage or omitted', (width, height, presenting, fits) => {
-    const place = treesPlace(first() as never, { width, height }, 120, { zoom: 1, presenting, asTabs: false })
+    const place = positionMerkleTrees(first() as never, { width, height }, 120, { zoom: 1, presenting, asTabs: false })
     expect(place !== undefined).toBe(fits)
     if (place === undefined) return
     expect(place.left + place.width).toBeLessThanOrEqual(width)

@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { readHistory } from '../../../../src/engine/check/readHistory.ts'
-import { addressOfText, historyAt } from '../../../../src/labs/quorum/history/ownHistory.ts'
-import { keyHistories, operationText, reasonOf } from '../../../../src/labs/quorum/history/ownOperations.ts'
+import { decodeHistoryUrlState, historyUrlStateForText } from '../../../../src/labs/quorum/history/ownHistory.ts'
+import {
+  checkHistoriesByKey,
+  describeUserOperation,
+  explainKeyViolation,
+} from '../../../../src/labs/quorum/history/ownOperations.ts'
 
 const history = (...records) => records.map((one) => JSON.stringify(one)).join('\n')
-const of = (text, initial = null) => keyHistories(readHistory(text).operations, initial)
+const of = (text, initial = null) => checkHistoriesByKey(readHistory(text).operations, initial)
 
 describe('a history that the user provides', () => {
   test('is checked per key, with the violating key first and an explanation', () => {
@@ -23,7 +27,7 @@ describe('a history that the user provides', () => {
       true,
     ])
     expect(first.verdict.violation).toEqual([2, 3])
-    expect(reasonOf(first)).toMatchInlineSnapshot(
+    expect(explainKeyViolation(first)).toMatchInlineSnapshot(
       `"The write of 1 by client a completed before the read by client b began. Yet the later read returned the older value 0."`,
     )
   })
@@ -33,8 +37,8 @@ describe('a history that the user provides', () => {
       history({ do: 'put', value: 1, call: 1, return: 2 }, { do: 'get', value: '1', call: 3, return: 4 }),
     )
     expect(own.verdict).toMatchObject({ linearizable: false, violation: [2] })
-    expect(reasonOf(own)).toContain('"1"')
-    expect(reasonOf(own)).toMatchInlineSnapshot(
+    expect(explainKeyViolation(own)).toContain('"1"')
+    expect(explainKeyViolation(own)).toMatchInlineSnapshot(
       `"The read by the client returned "1", but no client wrote that value."`,
     )
   })
@@ -48,7 +52,7 @@ describe('a history that the user provides', () => {
       ),
     )
     expect(own.verdict).toMatchObject({ linearizable: false, violation: [3] })
-    expect([reasonOf(own), operationText(own.operations[2])]).toMatchInlineSnapshot(`
+    expect([explainKeyViolation(own), describeUserOperation(own.operations[2])]).toMatchInlineSnapshot(`
       [
         "The read by client a returned 2, but no client wrote that value. The operation “put 2” on line 2 does not count, because it failed.",
         "Line 3, a: get → 2, called at 5, returned at 6",
@@ -58,9 +62,9 @@ describe('a history that the user provides', () => {
 
   test('is stored in the URL, which is validated', async () => {
     const text = '{:process 0, :type :invoke, :f :read, :value nil}'
-    const address = await addressOfText('é.edn', text)
-    expect(historyAt(address)).toEqual({ name: 'é.edn', text, initial: '' })
-    const errors = [historyAt(address.slice(0, -8)), historyAt('kept-99')]
+    const address = await historyUrlStateForText('é.edn', text)
+    expect(decodeHistoryUrlState(address)).toEqual({ name: 'é.edn', text, initial: '' })
+    const errors = [decodeHistoryUrlState(address.slice(0, -8)), decodeHistoryUrlState('kept-99')]
     expect(errors).toEqual([expect.any(String), expect.any(String)])
     expect(errors[0]).not.toBe(errors[1])
     expect(errors).toMatchInlineSnapshot(`
@@ -69,6 +73,6 @@ describe('a history that the user provides', () => {
         "The history was too large to store in the link. Open its file again.",
       ]
     `)
-    expect(await addressOfText('a.txt', 'to be or not to be')).toBeUndefined()
+    expect(await historyUrlStateForText('a.txt', 'to be or not to be')).toBeUndefined()
   })
 })

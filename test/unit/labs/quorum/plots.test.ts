@@ -3,9 +3,9 @@ import type { LatencyDistribution } from '../../../../src/engine/network/latency
 import { warsDelaysForFit } from '../../../../src/experiments/quorum/fits.ts'
 import { boundedStalenessExperiment } from '../../../../src/experiments/quorum/pbs.ts'
 import { validateCliParameters } from '../../../../src/experiments/values.ts'
-import { type PlotsAsked, plotCurves } from '../../../../src/labs/quorum/plots/curves.ts'
-import { legsOf, meanOf, measuredElsewhere } from '../../../../src/labs/quorum/plots/delays.ts'
-import { answeredPicture, freshPicture } from '../../../../src/labs/quorum/plots/pictures.ts'
+import { simulateWarsCurves, type WarsPlotRequest } from '../../../../src/labs/quorum/plots/curves.ts'
+import { meanOfLatency, stalenessExperimentLink, warsDelaysOf } from '../../../../src/labs/quorum/plots/delays.ts'
+import { readFreshnessChart, readLatencyChart } from '../../../../src/labs/quorum/plots/pictures.ts'
 import { layOutChart } from '../../../../src/ui/chart/layout.ts'
 
 // There is no timeout, so a slow machine runs the same trials.
@@ -13,27 +13,30 @@ vi.setConfig({ testTimeout: 0 })
 
 const all = (latency: LatencyDistribution) => ({ W: latency, A: latency, R: latency, S: latency })
 const exponential = (mean: number): LatencyDistribution => ({ kind: 'exponential', mean })
-const drawn = async (asked: PlotsAsked, trials = 4000) => ({ asked, curves: await plotCurves(asked, trials) })
+const drawn = async (asked: WarsPlotRequest, trials = 4000) => ({
+  asked,
+  curves: await simulateWarsCurves(asked, trials),
+})
 const network = { latency_ms: 5, loss: 0, duplication: 0 }
 
 describe('the delays of the plots', () => {
   test('use each leg’s own latency, or else the network’s latency', () => {
-    expect(legsOf({ legs: { W: { kind: 'exponential', mean: 40 } } }, network)).toEqual({
+    expect(warsDelaysOf({ legs: { W: { kind: 'exponential', mean: 40 } } }, network)).toEqual({
       ...all(5),
       W: exponential(40),
     })
   })
 
   test('have the correct mean for each distribution', () => {
-    expect(meanOf(7)).toBe(7)
-    expect(meanOf({ kind: 'uniform', min: 2, max: 6 })).toBe(4)
-    expect(meanOf({ kind: 'pareto', xm: 3, alpha: 1.5 })).toBeCloseTo(9, 12)
-    expect(meanOf({ kind: 'pareto', xm: 3, alpha: 1 })).toBe(Number.POSITIVE_INFINITY)
+    expect(meanOfLatency(7)).toBe(7)
+    expect(meanOfLatency({ kind: 'uniform', min: 2, max: 6 })).toBe(4)
+    expect(meanOfLatency({ kind: 'pareto', xm: 3, alpha: 1.5 })).toBeCloseTo(9, 12)
+    expect(meanOfLatency({ kind: 'pareto', xm: 3, alpha: 1 })).toBe(Number.POSITIVE_INFINITY)
     const parts = [
       { weight: 3, kind: 'exponential', mean: 4 },
       { weight: 1, kind: 'uniform', min: 0, max: 8 },
     ] as const
-    expect(meanOf({ kind: 'mixture', parts })).toBe(4)
+    expect(meanOfLatency({ kind: 'mixture', parts })).toBe(4)
   })
 
   test.each([
@@ -43,7 +46,7 @@ describe('the delays of the plots', () => {
     ['no delay at all', all(0), false, 'rateW=1000'],
     ['tails without a mean', all({ kind: 'pareto', xm: 1, alpha: 0.5 }), false, 'rateW=0.001'],
   ])('%s can be measured in the experiment', (_, legs, exact, words) => {
-    const link = measuredElsewhere({ n: 5, w: 2, r: 3 }, legs)
+    const link = stalenessExperimentLink({ n: 5, w: 2, r: 3 }, legs)
     expect(link.exact).toBe(exact)
     expect(link.href).toContain(`#/quorum/experiments/pbs/n=5&w=2&r=3&${exact || words.startsWith('fit') ? words : ''}`)
     expect(link.href).toContain(words)
@@ -54,7 +57,7 @@ describe('the delays of the plots', () => {
 
 describe('gets answered within t ms', () => {
   test('constant delays give one vertical step that is the same for every R', async () => {
-    const picture = answeredPicture(await drawn({ n: 5, w: 3, r: 3, legs: all(10) }))
+    const picture = readLatencyChart(await drawn({ n: 5, w: 3, r: 3, legs: all(10) }))
     expect(picture.curves).toMatchObject([{ tone: 'now', before: true }])
     expect(picture.curves[0].name).toMatchInlineSnapshot(`"same for all R"`)
     const points = picture.curves[0]?.points ?? []
@@ -64,7 +67,7 @@ describe('gets answered within t ms', () => {
   })
 
   test('random delays give curves for R = 1, the chosen R and R = N, each slower than the previous one', async () => {
-    const picture = answeredPicture(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(5)) }))
+    const picture = readLatencyChart(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(5)) }))
     expect(picture.curves.map(({ name, tone }) => [name, tone])).toEqual([
       ['R = 1', 'reference'],
       ['R = 5', 'reference'],
@@ -76,7 +79,7 @@ describe('gets answered within t ms', () => {
   })
 
   test('N = R = 1 gives a single curve', async () => {
-    const { curves } = answeredPicture(await drawn({ n: 1, w: 1, r: 1, legs: all(exponential(5)) }))
+    const { curves } = readLatencyChart(await drawn({ n: 1, w: 1, r: 1, legs: all(exponential(5)) }))
     expect(curves.map(({ name }) => name)).toEqual(['R = 1'])
   })
 })
@@ -89,7 +92,7 @@ test('the labels in the sidebar’s plots do not overlap', async () => {
     { w: 2, r: 4 },
   ]) {
     const curves = await drawn({ n: 5, ...sizes, legs: all(exponential(5)) })
-    for (const picture of [answeredPicture(curves), freshPicture(curves)]) {
+    for (const picture of [readLatencyChart(curves), readFreshnessChart(curves)]) {
       const { labels } = layOutChart(picture, { width: 185, height: 80, fontSize: 13, small: true, measure })
       for (const [i, a] of labels.entries())
         for (const b of labels.slice(i + 1)) {
@@ -103,7 +106,7 @@ test('the labels in the sidebar’s plots do not overlap', async () => {
 
 describe('fresh gets t ms after a put', () => {
   test('with W + R > N, gets are always fresh, and W = R = 1 is shown for reference', async () => {
-    const { curves } = freshPicture(await drawn({ n: 3, w: 2, r: 2, legs: all(exponential(10)) }))
+    const { curves } = readFreshnessChart(await drawn({ n: 3, w: 2, r: 2, legs: all(exponential(10)) }))
     expect(curves.map(({ tone }) => tone)).toEqual(['reference', 'now'])
     expect(curves.map(({ name }) => name)).toMatchInlineSnapshot(`
       [
@@ -116,7 +119,7 @@ describe('fresh gets t ms after a put', () => {
   })
 
   test('PBS (Bailis et al. 2012): with identical exponential legs, N = 3 and W = R = 1, a fraction of 0.7518 is fresh immediately', async () => {
-    const { curves } = freshPicture(await drawn({ n: 3, w: 1, r: 1, legs: all(exponential(10)) }, 40_000))
+    const { curves } = readFreshnessChart(await drawn({ n: 3, w: 1, r: 1, legs: all(exponential(10)) }, 40_000))
     expect(curves).toHaveLength(1)
     expect(curves[0]?.name).toBe('W = R = 1')
     expect(Math.abs((curves[0]?.points[0]?.[1] ?? 0) - 0.7518)).toBeLessThan(0.009)
@@ -124,18 +127,18 @@ describe('fresh gets t ms after a put', () => {
   })
 
   test('with constant delays, gets are fresh immediately unless a write is lost, as the label says', async () => {
-    const { curves } = freshPicture(await drawn({ n: 5, w: 3, r: 1, legs: all(10) }))
+    const { curves } = readFreshnessChart(await drawn({ n: 5, w: 3, r: 1, legs: all(10) }))
     expect(curves).toHaveLength(1)
     expect(curves[0].points.every(([, share]) => share === 1)).toBe(true)
     expect(curves[0].name).toMatchInlineSnapshot(`"if no write is lost"`)
   })
 
   test('the label gives W and R separately if they differ', async () => {
-    const { curves } = freshPicture(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(10)) }))
+    const { curves } = readFreshnessChart(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(10)) }))
     expect(curves.map(({ name }) => name)).toEqual(['W = R = 1', 'W = 1, R = 2'])
   })
 
   test('before any trials have run, only the axes are drawn', () => {
-    expect([answeredPicture(undefined), freshPicture(undefined)].map(({ curves }) => curves)).toEqual([[], []])
+    expect([readLatencyChart(undefined), readFreshnessChart(undefined)].map(({ curves }) => curves)).toEqual([[], []])
   })
 })

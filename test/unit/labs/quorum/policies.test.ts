@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { groupsBeside } from '../../../../src/labs/quorum/drawing/cutLine.ts'
-import { appliedBy, outOfOrder } from '../../../../src/labs/quorum/picture/applied.ts'
-import { changesText, leaderAt, orderText } from '../../../../src/labs/quorum/picture/schemeNotes.ts'
-import { sidesOf } from '../../../../src/labs/quorum/picture/sides.ts'
+import { splitNodesByLine } from '../../../../src/labs/quorum/drawing/cutLine.ts'
+import { appliedValuesByReplica, findOutOfOrderReplicas } from '../../../../src/labs/quorum/picture/applied.ts'
+import {
+  formatUpdateOrder,
+  formatValueChanges,
+  leaderOfKeyAt,
+} from '../../../../src/labs/quorum/picture/schemeNotes.ts'
+import { letteredPartitionSides } from '../../../../src/labs/quorum/picture/sides.ts'
 import { drawnOn, run } from './drawn.ts'
 
 const byName = <T extends { readonly name: string }>(marks: readonly T[], name: string): T => {
@@ -141,7 +145,7 @@ describe('a network partition (CS162 and CAP)', () => {
   })
 
   test('a node that the partition does not list is isolated', () => {
-    const sides = sidesOf({ networkPartition: [['N1']], addresses: ['N1', 'N2', 'N3'] })
+    const sides = letteredPartitionSides({ networkPartition: [['N1']], addresses: ['N1', 'N2', 'N3'] })
     expect(sides.map(({ letter, members }) => [letter, members])).toEqual([
       ['A', ['N1']],
       ['B', ['N2']],
@@ -152,14 +156,14 @@ describe('a network partition (CS162 and CAP)', () => {
   test('a line drawn across the row partitions it, but a very short line or a line beside the row does not', () => {
     const { layout } = drawnOn(scenario, recording.frame(0))
     const x = ((layout.positions.get('N3')?.x ?? 0) + (layout.positions.get('N4')?.x ?? 0)) / 2
-    const down = groupsBeside({ x, y: 60 }, { x: x + 4, y: 380 }, layout, [])
+    const down = splitNodesByLine({ x, y: 60 }, { x: x + 4, y: 380 }, layout, [])
     expect(down?.map((names) => names.filter((name) => name.startsWith('N')))).toEqual([
       ['N1', 'N2', 'N3'],
       ['N4', 'N5'],
     ])
-    expect(groupsBeside({ x: x + 4, y: 380 }, { x, y: 60 }, layout, [])).toEqual(down)
-    expect(groupsBeside({ x, y: 200 }, { x, y: 210 }, layout, [])).toBeUndefined()
-    expect(groupsBeside({ x: 4, y: 60 }, { x: 4, y: 380 }, layout, [])).toBeUndefined()
+    expect(splitNodesByLine({ x: x + 4, y: 380 }, { x, y: 60 }, layout, [])).toEqual(down)
+    expect(splitNodesByLine({ x, y: 200 }, { x, y: 210 }, layout, [])).toBeUndefined()
+    expect(splitNodesByLine({ x: 4, y: 60 }, { x: 4, y: 380 }, layout, [])).toBeUndefined()
   })
 })
 
@@ -170,7 +174,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
     expect(
       replicas.map(({ name, note }) => [
         name,
-        appliedBy(recording.frame(recording.length), 'x').get(name),
+        appliedValuesByReplica(recording.frame(recording.length), 'x').get(name),
         note.differs,
       ]),
     ).toEqual([
@@ -194,12 +198,12 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
         ],
       ]
     `)
-    expect(appliedBy(recording.frame(0), 'x').size).toBe(0)
+    expect(appliedValuesByReplica(recording.frame(0), 'x').size).toBe(0)
   })
 
   test('without a majority order all replicas differ, but a list with missing updates does not', () => {
     expect([
-      ...outOfOrder(
+      ...findOutOfOrderReplicas(
         new Map([
           ['p', ['a', 'b']],
           ['q', ['b', 'a']],
@@ -207,7 +211,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
       ),
     ]).toEqual(['p', 'q'])
     expect([
-      ...outOfOrder(
+      ...findOutOfOrderReplicas(
         new Map([
           ['p', ['a', 'b']],
           ['q', ['b']],
@@ -220,7 +224,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
   test('N1 leads term 1, and after it crashes N2 leads term 2', () => {
     const { recording, draw } = run('quorum-leader-lost')
     const leaders = Array.from({ length: recording.length + 1 }, (_, cursor) =>
-      leaderAt(recording.frame(cursor), ['N1', 'N2', 'N3'], 'x'),
+      leaderOfKeyAt(recording.frame(cursor), ['N1', 'N2', 'N3'], 'x'),
     )
     expect(leaders[0]).toEqual({ name: 'N1', term: 1 })
     expect(leaders.at(-1)).toEqual({ name: 'N2', term: 2 })
@@ -235,8 +239,13 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
   })
 
   test('long lists show only their last entries', () => {
-    expect(orderText(['a', 'b'])).toBe('1 a, 2 b')
-    expect(orderText(['a', 'b', 'c', 'd', 'e'])).toBe('… 3 c, 4 d, 5 e')
-    expect([[], ['1'], ['1', '2'], ['1', '2', '3', '4']].map(changesText)).toEqual(['', '', '1 → 2', '… 2 → 3 → 4'])
+    expect(formatUpdateOrder(['a', 'b'])).toBe('1 a, 2 b')
+    expect(formatUpdateOrder(['a', 'b', 'c', 'd', 'e'])).toBe('… 3 c, 4 d, 5 e')
+    expect([[], ['1'], ['1', '2'], ['1', '2', '3', '4']].map(formatValueChanges)).toEqual([
+      '',
+      '',
+      '1 → 2',
+      '… 2 → 3 → 4',
+    ])
   })
 })

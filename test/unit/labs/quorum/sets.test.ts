@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { layOut } from '../../../../src/labs/quorum/drawing/layout.ts'
-import { outlineOf, runsOf } from '../../../../src/labs/quorum/drawing/setOutlines.ts'
+import { layOutQuorumStage } from '../../../../src/labs/quorum/drawing/layout.ts'
+import { contiguousMemberRanges, layOutQuorumOutline } from '../../../../src/labs/quorum/drawing/setOutlines.ts'
 
 const names = ['a', 'b', 'c', 'd', 'e']
-const layout = layOut(
+const layout = layOutQuorumStage(
   { replicas: names, order: names, others: [], top: [], bottom: [], hasNotes: false, sides: [], isPartitioned: false },
   1008,
   390,
@@ -32,7 +32,7 @@ describe('the outline of a quorum', () => {
     fc.assert(
       fc.property(fc.constantFrom('write', 'read'), fc.integer({ min: 1, max: 31 }), (kind, bits) => {
         const isMember = (i: number) => ((bits >> i) & 1) === 1
-        const outline = outlineOf(kind, row, isMember, layout)
+        const outline = layOutQuorumOutline(kind, row, isMember, layout)
         const polygon = corners(outline?.path ?? '')
         row.forEach(({ x, y }, i) => {
           // Check the whole circle: its center, top and bottom.
@@ -44,18 +44,18 @@ describe('the outline of a quorum', () => {
   })
 
   test('is absent for an empty quorum', () => {
-    expect(outlineOf('write', row, () => false, layout)).toBeUndefined()
+    expect(layOutQuorumOutline('write', row, () => false, layout)).toBeUndefined()
   })
 
   test('the write and read outlines of the same replicas do not coincide', () => {
-    const [write, read] = (['write', 'read'] as const).map((kind) => outlineOf(kind, row, () => true, layout))
+    const [write, read] = (['write', 'read'] as const).map((kind) => layOutQuorumOutline(kind, row, () => true, layout))
     expect(write?.top).not.toBe(read?.top)
     expect(write?.bottom).not.toBe(read?.bottom)
     expect(write?.left).not.toBe(read?.left)
   })
 
   test('adjacent members are grouped into ranges', () => {
-    expect(runsOf(6, (i) => [0, 1, 3, 5].includes(i))).toEqual([
+    expect(contiguousMemberRanges(6, (i) => [0, 1, 3, 5].includes(i))).toEqual([
       [0, 1],
       [3, 3],
       [5, 5],

@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { conditionsOf, missText, percentText, verdictText } from '../../../../src/labs/quorum/picture/chances.ts'
-import { promiseOf, whyNoChances } from '../../../../src/labs/quorum/picture/promise.ts'
-import { replicaSlider } from '../../../../src/labs/quorum/replicaSlider.ts'
-import { withQuorums, withReplicas } from '../../../../src/labs/quorum/sizes.ts'
+import {
+  describeQuorumGuarantee,
+  explainStaleReadChance,
+  formatWholePercent,
+  overlapGuaranteeConditions,
+} from '../../../../src/labs/quorum/picture/chances.ts'
+import { explainNoStalenessTable, replicationGuaranteeOf } from '../../../../src/labs/quorum/picture/promise.ts'
+import { createReplicaCountEditor } from '../../../../src/labs/quorum/replicaSlider.ts'
+import { withQuorumSizes, withReplicaCount } from '../../../../src/labs/quorum/sizes.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { publicNames, publicScenario, refusal } from '../../../support/scenarios.ts'
 
@@ -13,25 +18,25 @@ describe('changing N', () => {
   const scenario = publicScenario('quorum-put-at-3-get-at-3')
 
   test('a smaller N limits W and R, and placements and gets keep their first replicas', () => {
-    const { n, w, r, nodes, placement } = configOf(withReplicas(scenario, 2))
+    const { n, w, r, nodes, placement } = configOf(withReplicaCount(scenario, 2))
     expect([n, w, r]).toEqual([2, 2, 2])
     expect(nodes).toHaveLength(5)
     expect(placement).toEqual({ k14: ['N1', 'N2'] })
-    const get = withReplicas(scenario, 4).actions.find((action) => action.do === 'get')
+    const get = withReplicaCount(scenario, 4).actions.find((action) => action.do === 'get')
     expect(get?.from).toEqual(['N4', 'N3'])
-    expect(withReplicas(scenario, 2).actions.find((action) => action.do === 'get')).not.toHaveProperty('from')
+    expect(withReplicaCount(scenario, 2).actions.find((action) => action.do === 'get')).not.toHaveProperty('from')
   })
 
   test('a larger N adds nodes with unused names and extends the placements', () => {
-    const { nodes, placement } = configOf(withReplicas(scenario, 7))
+    const { nodes, placement } = configOf(withReplicaCount(scenario, 7))
     expect(nodes).toEqual(['N1', 'N2', 'N3', 'N4', 'N5', 'N6', 'N7'])
     expect(placement.k14).toEqual(nodes)
     const taken = { ...scenario, actions: [{ do: 'get', client: 'N6', key: 'k14' }] }
-    expect(configOf(withReplicas(taken, 6)).nodes.at(-1)).toBe('N7')
+    expect(configOf(withReplicaCount(taken, 6)).nodes.at(-1)).toBe('N7')
   })
 
   test('actions on individual messages are kept, because the session decides which still apply', () => {
-    for (const edited of [withReplicas(scenario, 5), withQuorums(scenario, { w: 2 })])
+    for (const edited of [withReplicaCount(scenario, 5), withQuorumSizes(scenario, { w: 2 })])
       expect(edited.actions.map((one) => ({ ...one, mark: undefined }))).toEqual(
         scenario.actions.map((one) => ({ ...one, mark: undefined })),
       )
@@ -41,22 +46,22 @@ describe('changing N', () => {
     const marksOf = ({ actions }: Scenario) => actions.map(({ mark }) => mark)
     const alone = publicScenario('quorum-n3-alone-nil')
     expect(marksOf(alone).at(-1)).toBeDefined()
-    expect(marksOf(withQuorums(alone, { r: 2 })).at(-1)).toBeUndefined()
+    expect(marksOf(withQuorumSizes(alone, { r: 2 })).at(-1)).toBeUndefined()
     const stale = publicScenario('quorum-stale-read')
-    expect(marksOf(withQuorums(stale, { w: 3, r: 2 }))).toEqual(marksOf(stale))
+    expect(marksOf(withQuorumSizes(stale, { w: 3, r: 2 }))).toEqual(marksOf(stale))
     // If all replicas must acknowledge a put, its write quorum differs from the quorum that the refusal's mark
     // describes.
     const overlap = publicScenario('quorum-overlap')
     const markedRefusals = ({ actions }: Scenario) => actions.filter((action) => action.do === 'refuse' && action.mark)
     expect(markedRefusals(overlap)).toHaveLength(3)
-    expect(markedRefusals(withQuorums(overlap, { w: 3 }))).toEqual([])
+    expect(markedRefusals(withQuorumSizes(overlap, { w: 3 }))).toEqual([])
   })
 
   test.each(publicNames.filter((name) => name.startsWith('quorum-')))('%s is valid for every N, W and R', (name) => {
     for (let n = 1; n <= 7; n++) {
-      const moved = withReplicas(publicScenario(name), n)
+      const moved = withReplicaCount(publicScenario(name), n)
       expect(refusal(moved)).toEqual([])
-      for (let w = 1; w <= n; w++) expect(refusal(withQuorums(moved, { w, r: n - w + 1 }))).toEqual([])
+      for (let w = 1; w <= n; w++) expect(refusal(withQuorumSizes(moved, { w, r: n - w + 1 }))).toEqual([])
     }
   })
 })
@@ -67,7 +72,7 @@ describe('the slider for N', () => {
       const scenario = publicScenario(name)
       const { n } = configOf(scenario)
       for (const way of [[1, n], [7, n], [1, 7, 2, n], [n]]) {
-        const slide = replicaSlider()
+        const slide = createReplicaCountEditor()
         const moved = way.reduce(slide, scenario)
         expect(moved, `${name} ${way.join(' ')}`).toEqual(scenario)
       }
@@ -75,19 +80,19 @@ describe('the slider for N', () => {
   })
 
   test('values that the slider reduced are restored, but values that the user has chosen since are kept', () => {
-    const slide = replicaSlider()
+    const slide = createReplicaCountEditor()
     const scenario = publicScenario('quorum-put-k14')
     const small = slide(scenario, 1)
     expect(configOf(small)).toMatchObject({ w: 1, r: 1, placement: { K14: ['N1'] } })
     expect(configOf(slide({ ...small, seed: 9 }, 3))).toMatchObject({ w: 2, r: 2 })
     const four = slide(slide(small, 3), 4)
-    const chosen = slide(withQuorums(four, { w: 4 }), 2)
+    const chosen = slide(withQuorumSizes(four, { w: 4 }), 2)
     expect(configOf(slide(chosen, 4))).toMatchObject({ w: 4, r: 2 })
     expect(slide({ ...chosen, seed: 9 }, 3).seed).toBe(9)
   })
 
   test('it starts over for another scenario or a changed scenario', () => {
-    const slide = replicaSlider()
+    const slide = createReplicaCountEditor()
     slide(publicScenario('quorum-put-at-3-get-at-3'), 2)
     const other = publicScenario('quorum-put-k14')
     expect(slide(other, 3)).toEqual(other)
@@ -96,7 +101,7 @@ describe('the slider for N', () => {
   })
 
   test('restoring N restores the removed actions on messages, and keeps newly added actions', () => {
-    const slide = replicaSlider()
+    const slide = createReplicaCountEditor()
     const scenario = publicScenario('quorum-put-at-3-get-at-3')
     const moved = slide(scenario, 4)
     const left = { ...moved, actions: moved.actions.filter(({ message }) => message === undefined) }
@@ -111,15 +116,19 @@ describe('the slider for N', () => {
     const scenario = publicScenario('quorum-put-k14')
     const gets = ({ actions }: Scenario) => actions.filter(({ do: verb }) => verb === 'get')
     expect(gets(scenario).map(({ mark }) => mark)).not.toContain(undefined)
-    for (const get of gets(withReplicas(scenario, 1))) expect(get).not.toHaveProperty('mark')
-    expect(gets(withReplicas(scenario, 4))).toEqual(gets(scenario))
+    for (const get of gets(withReplicaCount(scenario, 1))) expect(get).not.toHaveProperty('mark')
+    expect(gets(withReplicaCount(scenario, 4))).toEqual(gets(scenario))
   })
 })
 
 describe('the text about the quorum sizes', () => {
   test('states their guarantee', () => {
-    expect(verdictText(9, 8, 8)).toContain('7')
-    expect([verdictText(5, 3, 3), verdictText(5, 5, 5), verdictText(5, 2, 3)]).toMatchInlineSnapshot(`
+    expect(describeQuorumGuarantee(9, 8, 8)).toContain('7')
+    expect([
+      describeQuorumGuarantee(5, 3, 3),
+      describeQuorumGuarantee(5, 5, 5),
+      describeQuorumGuarantee(5, 2, 3),
+    ]).toMatchInlineSnapshot(`
       [
         "W + R > N: the quorums overlap in at least 1 replica.",
         "W + R > N: the quorums overlap in at least 5 replicas.",
@@ -130,12 +139,12 @@ describe('the text about the quorum sizes', () => {
 
   test('says that W and R guarantee nothing in the leader and unordered schemes', () => {
     const sizes = { n: 3, w: 2, r: 2, ackAfter: 0 }
-    expect(promiseOf({ ...sizes, scheme: 'quorum' })).toMatchObject({ on: '2 + 2 > 3', kept: true })
-    expect(promiseOf({ ...sizes, scheme: 'everyone' })).toMatchObject({ kept: false })
-    expect(promiseOf({ ...sizes, scheme: 'everyone' }).on).toMatchInlineSnapshot(`"Unordered"`)
-    expect(promiseOf({ ...sizes, scheme: 'leader' })).toMatchObject({ on: 'F = 0', kept: false })
+    expect(replicationGuaranteeOf({ ...sizes, scheme: 'quorum' })).toMatchObject({ on: '2 + 2 > 3', kept: true })
+    expect(replicationGuaranteeOf({ ...sizes, scheme: 'everyone' })).toMatchObject({ kept: false })
+    expect(replicationGuaranteeOf({ ...sizes, scheme: 'everyone' }).on).toMatchInlineSnapshot(`"Unordered"`)
+    expect(replicationGuaranteeOf({ ...sizes, scheme: 'leader' })).toMatchObject({ on: 'F = 0', kept: false })
     // An F above the number of followers means all followers.
-    const led = promiseOf({ ...sizes, scheme: 'leader', ackAfter: 9 })
+    const led = replicationGuaranteeOf({ ...sizes, scheme: 'leader', ackAfter: 9 })
     expect(led).toMatchObject({ on: 'F = 2', kept: true })
     expect(led.text).toContain('3')
     expect(led.text).toMatchInlineSnapshot(
@@ -144,11 +153,9 @@ describe('the text about the quorum sizes', () => {
   })
 
   test('shows probabilities only for the quorum scheme', () => {
-    expect((['quorum', 'leader', 'everyone'] as const).map((one) => whyNoChances(one) === undefined)).toEqual([
-      true,
-      false,
-      false,
-    ])
+    expect(
+      (['quorum', 'leader', 'everyone'] as const).map((one) => explainNoStalenessTable(one) === undefined),
+    ).toEqual([true, false, false])
   })
 
   test.each([
@@ -156,20 +163,20 @@ describe('the text about the quorum sizes', () => {
     ['quorum-sloppy', 1],
     ['quorum-lost-copy', 1],
   ])('%s: the overlap guarantee has %i conditions', (name, count) => {
-    const conditions = conditionsOf(publicScenario(name))
+    const conditions = overlapGuaranteeConditions(publicScenario(name))
     expect(conditions).toHaveLength(count)
     expect(conditions).toMatchSnapshot()
   })
 
   test('lists the conditions instead of an unconditional guarantee', () => {
-    const text = verdictText(5, 3, 3, ['<first>', '<second>'])
+    const text = describeQuorumGuarantee(5, 3, 3, ['<first>', '<second>'])
     expect(text).toMatch(/<first>.*<second>/)
     expect(text).toMatchInlineSnapshot(`"W + R > N: reads see the latest write if <first> and <second>."`)
-    expect(verdictText(5, 2, 3, ['<first>'])).toBe(verdictText(5, 2, 3))
+    expect(describeQuorumGuarantee(5, 2, 3, ['<first>'])).toBe(describeQuorumGuarantee(5, 2, 3))
   })
 
   test('counts the quorum pairs if there are few, and the formula agrees with the count', () => {
-    const texts = [missText(5, 2, 3), missText(5, 3, 3), missText(20, 1, 10)]
+    const texts = [explainStaleReadChance(5, 2, 3), explainStaleReadChance(5, 3, 3), explainStaleReadChance(20, 1, 10)]
     expect(texts.map((text) => text.match(/\d+/g).map(Number))).toEqual([
       [10, 100, 3, 3, 5, 3, 10],
       [0, 100, 2, 3, 5, 3, 0],
@@ -185,6 +192,6 @@ describe('the text about the quorum sizes', () => {
   })
 
   test('does not round a small probability to zero', () => {
-    expect([0, 0.001, 0.1, 0.295].map(percentText)).toEqual(['0%', '<1%', '10%', '30%'])
+    expect([0, 0.001, 0.1, 0.295].map(formatWholePercent)).toEqual(['0%', '<1%', '10%', '30%'])
   })
 })

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { claimChecksPass, factsOfFrame } from '../../../../src/engine/run/claim.ts'
-import { replicaName } from '../../../../src/labs/quorum/explore/pair.ts'
+import { replicaNameAt } from '../../../../src/labs/quorum/explore/pair.ts'
 import { MAX_SLIDER_N } from '../../../../src/labs/quorum/sizes.ts'
 import { layOutWorstCase } from '../../../../src/labs/quorum/sliders/layout.ts'
-import { setupEndStep, sliderScenario } from '../../../../src/labs/quorum/sliders/scenario.ts'
+import { buildSliderScenario, sliderSetupEndStep } from '../../../../src/labs/quorum/sliders/scenario.ts'
 import {
-  formatHeadline,
-  formatMajority,
-  formatMissCount,
-  formatOpposite,
-  isMajority,
+  describeMajorityRule,
+  describeOppositeSizes,
+  formatStaleQuorumCount,
+  formatWorstCaseHeadline,
+  isWriteQuorumMajority,
 } from '../../../../src/labs/quorum/sliders/text.ts'
-import { oppositeSizes, worstCase } from '../../../../src/labs/quorum/sliders/worstCase.ts'
+import { sizesWithOppositeOutcome, worstCaseQuorums } from '../../../../src/labs/quorum/sliders/worstCase.ts'
 import { countQuorumPairs } from '../../../../src/protocols/quorum/subsets.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { locateKeySteps } from '../../../../src/scene/beats.ts'
@@ -25,16 +25,16 @@ const ALL_SIZES = upTo(MAX_SLIDER_N).flatMap(sizesFor)
 function expectDrawnCases(n: number) {
   const protocol = getLoadedProtocol('quorum')
   for (const sizes of sizesFor(n)) {
-    const scenario = sliderScenario(sizes)
+    const scenario = buildSliderScenario(sizes)
     const recording = recorded(protocol, scenario)
     const factsAt = (step: number) => factsOfFrame(protocol, recording.frame(step))
     const valuesAt = (step: number) => Object.values(factsAt(step).replicas.k14).map(({ value }) => value)
-    const { write, read, isStale, result } = worstCase(sizes)
+    const { write, read, isStale, result } = worstCaseQuorums(sizes)
     const [, put, get] = factsAt(recording.length).operations
     const keySteps = locateKeySteps(recording, scenario.beats, true)
     expect({
       sizes,
-      before: valuesAt(setupEndStep(n)),
+      before: valuesAt(sliderSetupEndStep(n)),
       after: valuesAt(recording.length),
       put: [put.status, put.acks],
       get: [get.outcome, get.value, get.answers.map(({ from }) => from)],
@@ -43,8 +43,8 @@ function expectDrawnCases(n: number) {
       sizes,
       before: upTo(n).map(() => 'v1'),
       after: upTo(n).map((_, i) => (write.includes(i) ? 'v2' : 'v1')),
-      put: ['ok', write.map(replicaName)],
-      get: [isStale ? 'stale' : 'fresh', result, read.map(replicaName)],
+      put: ['ok', write.map(replicaNameAt)],
+      get: [isStale ? 'stale' : 'fresh', result, read.map(replicaNameAt)],
       trueKeySteps: scenario.beats.length,
     })
     expect(isStale).toBe(sizes.w + sizes.r <= n)
@@ -57,20 +57,20 @@ describe('the simulation matches the case that is drawn', () => {
 })
 
 test('the built-in file is the generated scenario for N = 3, W = 2 and R = 2', () => {
-  const { config, network, actions, beats } = sliderScenario({ n: 3, w: 2, r: 2 })
+  const { config, network, actions, beats } = buildSliderScenario({ n: 3, w: 2, r: 2 })
   expect(publicScenario('quorum-sliders')).toMatchObject({ config, network, actions, beats })
 })
 
 test('W > N/2 holds exactly when any two write quorums overlap', () => {
   const sizes = upTo(7).flatMap(sizesFor)
-  expect(sizes.map(isMajority)).toEqual(sizes.map(({ n, w }) => countQuorumPairs(n, w, w).apart === 0))
+  expect(sizes.map(isWriteQuorumMajority)).toEqual(sizes.map(({ n, w }) => countQuorumPairs(n, w, w).apart === 0))
 })
 
 test('the suggested sizes are valid and have the opposite outcome', () => {
   const wrong = ALL_SIZES.filter((sizes) => {
-    const { n, w, r } = oppositeSizes(sizes)
+    const { n, w, r } = sizesWithOppositeOutcome(sizes)
     const isValid = Math.min(w, r) >= 1 && Math.max(w, r) <= n
-    return !isValid || worstCase({ n, w, r }).isStale === worstCase(sizes).isStale
+    return !isValid || worstCaseQuorums({ n, w, r }).isStale === worstCaseQuorums(sizes).isStale
   })
   expect(wrong).toEqual([])
 })
@@ -82,7 +82,7 @@ test.each([
   for (const sizes of ALL_SIZES) {
     const { writer, reader, writeQuorum, readQuorum, centers } = layOutWorstCase(sizes, size)
     const inside = ({ x, width }) => centers.flatMap((center, i) => (center > x && center < x + width ? [i] : []))
-    const { write, read } = worstCase(sizes)
+    const { write, read } = worstCaseQuorums(sizes)
     const overflowing = [writer, reader, writeQuorum, readQuorum].filter(
       ({ x, y, width, height }) => x < 0 || x + width > size.width || y + height > size.height,
     )
@@ -101,7 +101,12 @@ test('the texts follow the sizes', () => {
     [1, 1, 1],
   ].map(([n, w, r]) => {
     const sizes = { n, w, r }
-    return [sentenceToText(formatHeadline(sizes)), formatOpposite(sizes), formatMissCount(sizes), formatMajority(sizes)]
+    return [
+      sentenceToText(formatWorstCaseHeadline(sizes)),
+      describeOppositeSizes(sizes),
+      formatStaleQuorumCount(sizes),
+      describeMajorityRule(sizes),
+    ]
   })
   expect(texts).toMatchSnapshot()
 })

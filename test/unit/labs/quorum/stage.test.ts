@@ -1,10 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { layOut } from '../../../../src/labs/quorum/drawing/layout.ts'
-import { quorumMarks } from '../../../../src/labs/quorum/drawing/marks.ts'
-import { castOf, firstKey } from '../../../../src/labs/quorum/picture/cast.ts'
-import { ageOf, latestVersions, readSet, shownOf, writeSet } from '../../../../src/labs/quorum/picture/shown.ts'
+import { layOutQuorumStage } from '../../../../src/labs/quorum/drawing/layout.ts'
+import { layOutQuorumShapes } from '../../../../src/labs/quorum/drawing/marks.ts'
+import { initialDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/picture/cast.ts'
+import {
+  displayedOperationsAt,
+  latestVersionsOfKey,
+  readQuorumOf,
+  replicaFreshnessOf,
+  writeQuorumOf,
+} from '../../../../src/labs/quorum/picture/shown.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
 import { pointOnCurve } from '../../../../src/scene/geometry.ts'
@@ -19,12 +25,12 @@ const LAYERS = { sets: true, ways: true }
 /** Returns the layout and shapes of a frame on a stage of the given size. */
 function drawn(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
   const config = scenario.config as QuorumConfig
-  const found = shownOf(frame)
-  const shown = { ...found, key: found.key ?? firstKey(config, scenario.actions) }
-  const cast = castOf(frame, config, scenario.actions, shown.key)
-  const layout = layOut(cast, width, height, 1)
+  const found = displayedOperationsAt(frame)
+  const shown = { ...found, key: found.key ?? initialDisplayedKey(config, scenario.actions) }
+  const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
+  const layout = layOutQuorumStage(cast, width, height, 1)
   return {
-    marks: quorumMarks({ frame, focus: frameFocus(frame), shown, cast, layout, selected: undefined }, LAYERS),
+    marks: layOutQuorumShapes({ frame, focus: frameFocus(frame), shown, cast, layout, selected: undefined }, LAYERS),
     layout,
     shown,
   }
@@ -39,7 +45,7 @@ describe('the put and the get in the figure', () => {
   test('with W = R = 3, after the second reply, the figure shows the quorums, replica ages and arrows', () => {
     const { scenario, frame } = at('quorum-put-at-3-get-at-3', 28)
     const { marks, shown } = drawn(scenario, frame)
-    expect([writeSet(shown.put), readSet(shown.get)]).toEqual([
+    expect([writeQuorumOf(shown.put), readQuorumOf(shown.get)]).toEqual([
       ['N1', 'N2', 'N3'],
       ['N5', 'N4', 'N3'],
     ])
@@ -130,24 +136,27 @@ describe('the put and the get in the figure', () => {
   test('a get from before the put is not shown beside the put', () => {
     const scenario = quorumScenario([get(), put('V14')])
     const recording = recordedQuorum(scenario)
-    expect(shownOf(recording.frame(recording.length)).get).toBeUndefined()
-    expect(shownOf(recording.frame(1)).get?.client).toBe('reader')
+    expect(displayedOperationsAt(recording.frame(recording.length)).get).toBeUndefined()
+    expect(displayedOperationsAt(recording.frame(1)).get?.client).toBe('reader')
   })
 
   test('a late acknowledgment is shown with its own put, even if another put has begun', () => {
     const scenario = quorumScenario([put('old'), put('new', { at_ms: 15 })], { config: { w: 1 } })
     const recording = recordedQuorum(scenario)
-    const values = recording.steps.map((step) => [step.time_us, shownOf(recording.frame(step.index)).put?.value])
+    const values = recording.steps.map((step) => [
+      step.time_us,
+      displayedOperationsAt(recording.frame(step.index)).put?.value,
+    ])
     expect(values).toContainEqual([20_000, 'old'])
     expect(values.at(-1)).toEqual([35_000, 'new'])
   })
 
   test('a replica without a value is missing only if the key has been written', () => {
     const { frame } = at('quorum-put-at-3-get-at-3', 28)
-    const latest = latestVersions(frame, 'k14')
+    const latest = latestVersionsOfKey(frame, 'k14')
     expect(latest).toMatchObject([{ seq: 2 }])
-    expect(ageOf(undefined, latest)).toEqual({ kind: 'missing' })
-    expect(ageOf(undefined, [])).toBeUndefined()
+    expect(replicaFreshnessOf(undefined, latest)).toEqual({ kind: 'missing' })
+    expect(replicaFreshnessOf(undefined, [])).toBeUndefined()
   })
 })
 
@@ -303,7 +312,7 @@ describe('layout', () => {
         sides: [],
         isPartitioned: false,
       }
-      const { positions, boxes, radius, below } = layOut(cast, width, height, 1)
+      const { positions, boxes, radius, below } = layOutQuorumStage(cast, width, height, 1)
       const rows = [...new Set([...positions.values()].map(({ y }) => y))]
       const edges = (name: string) => {
         const { at, height: high } = boxes.get(name) as { at: { y: number }; height: number }

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict } from '../../../../src/engine/explore/property.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { layOut } from '../../../../src/labs/quorum/drawing/layout.ts'
-import { quorumMarks } from '../../../../src/labs/quorum/drawing/marks.ts'
-import { castOf } from '../../../../src/labs/quorum/picture/cast.ts'
-import { shownOf } from '../../../../src/labs/quorum/picture/shown.ts'
-import { missedBy, staleText, whereText } from '../../../../src/labs/quorum/picture/staleness.ts'
+import { layOutQuorumStage } from '../../../../src/labs/quorum/drawing/layout.ts'
+import { layOutQuorumShapes } from '../../../../src/labs/quorum/drawing/marks.ts'
+import { quorumParticipantsOf } from '../../../../src/labs/quorum/picture/cast.ts'
+import { displayedOperationsAt } from '../../../../src/labs/quorum/picture/shown.ts'
+import { explainStaleRead, findMissedPut, summarizeMissedPut } from '../../../../src/labs/quorum/picture/staleness.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/properties.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
@@ -14,15 +14,15 @@ import { findSteps, recordedQuorum } from '../../protocols/quorum/support.ts'
 
 function at(scenario: Scenario, cursor: number) {
   const frame = recordedQuorum(scenario).frame(cursor)
-  const shown = shownOf(frame)
-  const cast = castOf(frame, scenario.config as QuorumConfig, scenario.actions, shown.key)
-  const layout = layOut(cast, 1008, 390, 1)
+  const shown = displayedOperationsAt(frame)
+  const cast = quorumParticipantsOf(frame, scenario.config as QuorumConfig, scenario.actions, shown.key)
+  const layout = layOutQuorumStage(cast, 1008, 390, 1)
   const scene = { frame, focus: frameFocus(frame), shown, cast, layout, selected: undefined }
   return {
     ...shown,
     recording: frame.recording,
-    missed: missedBy(frame, shown.get),
-    marks: quorumMarks(scene, { sets: true, ways: true }),
+    missed: findMissedPut(frame, shown.get),
+    marks: layOutQuorumShapes(scene, { sets: true, ways: true }),
   }
 }
 
@@ -37,7 +37,11 @@ describe('a stale get', () => {
     const reader = marks.boxes.find(({ name }) => name === 'reader')
     expect(reader.tone).toBe('failed')
     expect(marks.replicas.filter((replica) => replica.missed)).toMatchObject([{ name: 'N2', standing: 'answeredLate' }])
-    expect([whereText(missed), staleText(get, missed, recording), reader.outcome]).toMatchInlineSnapshot(`
+    expect([
+      summarizeMissedPut(missed),
+      explainStaleRead(get, missed, recording),
+      reader.outcome,
+    ]).toMatchInlineSnapshot(`
       [
         "missed the write of v2",
         "The write of v2 completed on N2 at step 14. This later read used only N3, which did not have the value.",
@@ -54,7 +58,7 @@ describe('a stale get', () => {
     const { get, missed, marks, recording } = at(nilScenario, findSteps(nilScenario, { milestone: 'getOk()' })[0].index)
     const reader = marks.boxes.find((box) => box.name === 'reader')
     expect([missed.value, reader.tone]).toEqual([value, 'failed'])
-    expect([staleText(get, missed, recording), reader.outcome]).toMatchSnapshot()
+    expect([explainStaleRead(get, missed, recording), reader.outcome]).toMatchSnapshot()
   })
 
   test('replicas that were updated later are not marked as missed: at step 29, N3 (which replied v1) and N4 hold v2', () => {
@@ -81,7 +85,7 @@ describe('a stale get', () => {
     const lost = publicScenario('quorum-lost-update')
     const { get, missed, marks, recording } = at(lost, recordedQuorum(lost).length)
     expect(missed).toMatchObject({ value: 'book+pen', returnedStep: 14, isDropped: true })
-    expect(staleText(get, missed, recording)).toMatchInlineSnapshot(
+    expect(explainStaleRead(get, missed, recording)).toMatchInlineSnapshot(
       `"The write of book+pen completed at step 14, before this read began. The replicas discarded it, because book has a later timestamp."`,
     )
     expect(marks.replicas.some(({ missed: is }) => is)).toBe(false)
@@ -105,7 +109,7 @@ describe('a stale get', () => {
       let stale = false
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const frame = recording.frame(cursor)
-        const isSaid = missedBy(frame, shownOf(frame).get) !== undefined
+        const isSaid = findMissedPut(frame, displayedOperationsAt(frame).get) !== undefined
         stale ||= isSaid
         expect(outcomeOfVerdict(frame.verdicts[fresh]) === 'violated', `step ${cursor}`).toBe(stale)
       }

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkLinearizability } from '../../../../src/engine/check/linearizability.ts'
-import { type ConflictOperation, conflictOf } from '../../../../src/labs/quorum/history/conflict.ts'
-import { keysOf, operationsOf } from '../../../../src/labs/quorum/history/operations.ts'
-import { verdictOf } from '../../../../src/labs/quorum/history/verdict.ts'
-import { violationText } from '../../../../src/labs/quorum/history/words.ts'
+import { type ConflictOperation, findLinearizabilityConflict } from '../../../../src/labs/quorum/history/conflict.ts'
+import { historyOperationsOfKey, keysOfRecording } from '../../../../src/labs/quorum/history/operations.ts'
+import { keyVerdictAt } from '../../../../src/labs/quorum/history/verdict.ts'
+import { explainConflictingOperations } from '../../../../src/labs/quorum/history/words.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
 
@@ -71,12 +71,12 @@ describe('the explanation of a linearizability violation', () => {
       undefined,
     ],
   ] as const)('%s', (_, operations, kind) => {
-    expect(conflictOf(operations)?.kind).toBe(kind)
-    expect(violationText(operations)).toMatchSnapshot()
+    expect(findLinearizabilityConflict(operations)?.kind).toBe(kind)
+    expect(explainConflictingOperations(operations)).toMatchSnapshot()
   })
 
   test('get → NIL [10,20] is no conflict with a put [0,10] that returns at the instant the get begins', () => {
-    expect(conflictOf([put('w', '1', 0, 10), get('r', null, 10, 20)])).toBeUndefined()
+    expect(findLinearizabilityConflict([put('w', '1', 0, 10), get('r', null, 10, 20)])).toBeUndefined()
   })
 
   test.each([
@@ -87,12 +87,12 @@ describe('the explanation of a linearizability violation', () => {
     ['quorum-lost-update', 'crossed'],
   ])('at the end of %s', (name, kind) => {
     const recording = recordedQuorum(publicScenario(name))
-    const [key = ''] = keysOf(recording)
-    const verdict = verdictOf(recording, key, recording.length)
+    const [key = ''] = keysOfRecording(recording)
+    const verdict = keyVerdictAt(recording, key, recording.length)
     const set = verdict.linearizable === false ? verdict.violation : []
-    const violating = operationsOf(recording, key).filter(({ id }) => set.includes(id))
-    expect(conflictOf(violating)?.kind).toBe(kind)
-    expect(violationText(violating)).toMatchSnapshot()
+    const violating = historyOperationsOfKey(recording, key).filter(({ id }) => set.includes(id))
+    expect(findLinearizabilityConflict(violating)?.kind).toBe(kind)
+    expect(explainConflictingOperations(violating)).toMatchSnapshot()
   })
 })
 
@@ -122,7 +122,7 @@ test('a history with unique values has a conflict exactly when it is not lineari
         }),
       )
       seen[verdict === true ? 'explained' : 'violated']++
-      expect(conflictOf(operations) === undefined).toBe(verdict)
+      expect(findLinearizabilityConflict(operations) === undefined).toBe(verdict)
     }),
     { numRuns: 3000 },
   )

@@ -1,19 +1,28 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { PARTS, readAddress } from '../../../../src/labs/raft/figure8/address.ts'
-import { ballotOf, panelOf, termsOf } from '../../../../src/labs/raft/figure8/picture.ts'
-import { ENDINGS, FILES, type Stories, storiesOf } from '../../../../src/labs/raft/figure8/runs.ts'
-import { consequenceOf, fateOf, sentenceOf } from '../../../../src/labs/raft/figure8/words.ts'
+import { FIGURE8_PARTS, parseFigure8Url } from '../../../../src/labs/raft/figure8/address.ts'
+import { buildFigure8Panel, findLastElection, getLogTerms } from '../../../../src/labs/raft/figure8/picture.ts'
+import {
+  FIGURE8_ENDINGS,
+  FIGURE8_SCENARIOS,
+  type Figure8RunsByRule,
+  recordFigure8Runs,
+} from '../../../../src/labs/raft/figure8/runs.ts'
+import {
+  describeFigure8Consequence,
+  describeFigure8EntryStatus,
+  narrateFigure8Panel,
+} from '../../../../src/labs/raft/figure8/words.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
-let stories: Stories
+let stories: Figure8RunsByRule
 beforeAll(() => {
-  stories = storiesOf(FILES.map(publicScenario))
+  stories = recordFigure8Runs(FIGURE8_SCENARIOS.map(publicScenario))
 })
 
 describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, with the line %s', (line) => {
   test('the five parts have the leaders and logs of the paper', () => {
-    const drawn = PARTS.map((part) => panelOf(stories[line], part)).map(
-      ({ leader, rows }) => `${leader}: ${rows.map((row) => termsOf(row).join('')).join(' ')}`,
+    const drawn = FIGURE8_PARTS.map((part) => buildFigure8Panel(stories[line], part)).map(
+      ({ leader, rows }) => `${leader}: ${rows.map((row) => getLogTerms(row).join('')).join(' ')}`,
     )
     expect(drawn).toEqual([
       'S1: 12 12 1 1 1',
@@ -26,8 +35,8 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
 
   test('S5 wins the election in (d), and loses it in (e)', () => {
     expect(
-      ENDINGS.map((ending) =>
-        ballotOf(stories[line][ending])
+      FIGURE8_ENDINGS.map((ending) =>
+        findLastElection(stories[line][ending])
           .voters.map(({ says }) => says)
           .join(' '),
       ),
@@ -35,23 +44,28 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
   })
 
   test('the line decides whether (c) commits, and therefore whether (d) loses a committed entry', () => {
-    expect(panelOf(stories[line], 'c').wasCommitted).toBe(line === 'out')
-    expect(panelOf(stories[line], 'd')).toMatchObject({
+    expect(buildFigure8Panel(stories[line], 'c').wasCommitted).toBe(line === 'out')
+    expect(buildFigure8Panel(stories[line], 'd')).toMatchObject({
       holders: [],
       isLost: line === 'out',
       isAnswered: line === 'out',
     })
-    expect(panelOf(stories[line], 'e')).toMatchObject({ wasCommitted: true, isLost: false })
-    expect(ENDINGS.map((ending) => ballotOf(stories[line][ending]).wins)).toEqual([true, false])
+    expect(buildFigure8Panel(stories[line], 'e')).toMatchObject({ wasCommitted: true, isLost: false })
+    expect(FIGURE8_ENDINGS.map((ending) => findLastElection(stories[line][ending]).wins)).toEqual([true, false])
     expect(
-      ENDINGS.map((ending) => `${fateOf(panelOf(stories[line], ending))}: ${consequenceOf(stories[line], ending)}`),
+      FIGURE8_ENDINGS.map(
+        (ending) =>
+          `${describeFigure8EntryStatus(buildFigure8Panel(stories[line], ending))}: ${describeFigure8Consequence(stories[line], ending)}`,
+      ),
     ).toMatchSnapshot()
-    expect(PARTS.map((part) => sentenceOf(stories[line], panelOf(stories[line], part)))).toMatchSnapshot()
+    expect(
+      FIGURE8_PARTS.map((part) => narrateFigure8Panel(stories[line], buildFigure8Panel(stories[line], part))),
+    ).toMatchSnapshot()
   })
 })
 
 test('valid values in the URL are kept, and invalid values are reported', () => {
-  const { place, faults } = readAddress('part=z&line=out')
+  const { place, faults } = parseFigure8Url('part=z&line=out')
   expect(place).toEqual({ part: 'a', line: 'out' })
   expect(faults).toHaveLength(1)
   expect(faults).toMatchInlineSnapshot(`

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { raftElectionExperiment } from '../../../../src/experiments/raft/election.ts'
-import { picturesOf } from '../../../../src/labs/experiments/pictures.ts'
-import { breachWords } from '../../../../src/labs/raft/picture/breach.ts'
+import { buildExperimentCharts } from '../../../../src/labs/experiments/pictures.ts'
+import { describeRaftViolation } from '../../../../src/labs/raft/picture/breach.ts'
 import { raftProtocol } from '../../../../src/protocols/raft/protocol.ts'
 import { findFirstViolations } from '../../../../src/scene/breaches.ts'
 import { withEditDescription } from '../../../../src/store/editedWords.ts'
@@ -20,7 +20,7 @@ test.each([
     return Object.fromEntries(
       findFirstViolations(recording, raftProtocol.suite.properties).map(({ property, step }) => [
         property.name,
-        breachWords(property.name, recording.frame(step)),
+        describeRaftViolation(property.name, recording.frame(step)),
       ]),
     )
   }
@@ -69,7 +69,7 @@ test('a sweep omits the points of elections that timed out, and says so', async 
   const results = await Promise.all(
     [0, 50].map((spread_ms) => runExperiment(raftElectionExperiment.name, { spread_ms, trials: 2 })),
   )
-  const [{ curves }] = picturesOf(raftElectionExperiment, { sweep: 0, results }, [])
+  const [{ curves }] = buildExperimentCharts(raftElectionExperiment, { sweep: 0, results }, [])
   expect(curves[0].points.map(([x]) => x)).toEqual([50])
   expect(curves.at(-1).points.map(([, y]) => y)).toEqual([10_000, 10_000])
   expect(curves.at(-1).source).toMatchInlineSnapshot(

@@ -1,12 +1,12 @@
 import { beforeAll, expect, test } from 'vitest'
 import { isRoutineStep } from '../../../../src/engine/record/step.ts'
-import { planOf } from '../../../../src/labs/stack/drawing/plan.ts'
-import { trafficOf } from '../../../../src/labs/stack/drawing/traffic.ts'
-import { withMachines, withPart } from '../../../../src/labs/stack/edits.ts'
-import { costsOf } from '../../../../src/labs/stack/picture/costs.ts'
-import { outagesOf } from '../../../../src/labs/stack/picture/outages.ts'
-import { pictureOf } from '../../../../src/labs/stack/picture/picture.ts'
-import { standings } from '../../../../src/labs/stack/picture/words.ts'
+import { layOutStack } from '../../../../src/labs/stack/drawing/plan.ts'
+import { layOutStackMessages } from '../../../../src/labs/stack/drawing/traffic.ts'
+import { withStackMachineCount, withStackPartConfig } from '../../../../src/labs/stack/edits.ts'
+import { layerCrashEffects } from '../../../../src/labs/stack/picture/costs.ts'
+import { machineOutagesOf } from '../../../../src/labs/stack/picture/outages.ts'
+import { buildStackViewModel } from '../../../../src/labs/stack/picture/picture.ts'
+import { describeLayerStatuses } from '../../../../src/labs/stack/picture/words.ts'
 import { layerConsidersAlive } from '../../../../src/protocols/stack/layers.ts'
 import { stackProtocol } from '../../../../src/protocols/stack/protocol.ts'
 import { pointOnTravelPath } from '../../../../src/scene/way.ts'
@@ -15,19 +15,19 @@ import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const scenario = publicScenario('stack-machine-dies')
 let recording: ReturnType<typeof recorded>
-let outage: ReturnType<typeof outagesOf>[number]
+let outage: ReturnType<typeof machineOutagesOf>[number]
 beforeAll(() => {
   recording = recorded(stackProtocol, scenario)
-  outage = outagesOf(recording)[0]
+  outage = machineOutagesOf(recording)[0]
 }, 300_000)
 
 const tasksIn = (text: string) => text.match(/\b[mr]\d+/g)
 const at = (step: number) =>
-  pictureOf(recording.frame(step), scenario.config, step < outage.crashStep.index ? undefined : outage)
+  buildStackViewModel(recording.frame(step), scenario.config, step < outage.crashStep.index ? undefined : outage)
 const marked = (mark: string) => at(recording.milestones.find(({ id }) => id === mark).step)
 
 test('each layer detects the crash in the step in which it stops relying on the machine, with Chord first and HDFS last', () => {
-  const costs = costsOf(at(recording.length))
+  const costs = layerCrashEffects(at(recording.length))
   for (const { layer, detectionStep } of costs)
     expect([-1, 0].map((by) => layerConsidersAlive(recording.frame(detectionStep.index + by), layer, 'w3'))).toEqual([
       true,
@@ -59,9 +59,9 @@ test('each layer detects the crash in the step in which it stops relying on the 
 })
 
 test('the table reveals no event in advance, and later work does not change the recovery time of Mesos', () => {
-  for (const cost of costsOf(marked('crashMachine(w3)')))
+  for (const cost of layerCrashEffects(marked('crashMachine(w3)')))
     expect(cost).toMatchObject({ noticed: undefined, isBlind: true, mended: undefined, whole: undefined })
-  expect(costsOf(marked('crashMachine(w3)')).map(({ when }) => when)).toMatchInlineSnapshot(`
+  expect(layerCrashEffects(marked('crashMachine(w3)')).map(({ when }) => when)).toMatchInlineSnapshot(`
     [
       "not yet",
       "not yet",
@@ -70,8 +70,10 @@ test('the table reveals no event in advance, and later work does not change the 
       "not yet",
     ]
   `)
-  expect(costsOf(marked('mapsDone()'))[1].recoveryTime).toMatch(/^\d\.\d s$/)
-  expect(costsOf(marked('jobDone()'))[1].recoveryTime).toBe(costsOf(marked('mapsDone()'))[1].recoveryTime)
+  expect(layerCrashEffects(marked('mapsDone()'))[1].recoveryTime).toMatch(/^\d\.\d s$/)
+  expect(layerCrashEffects(marked('jobDone()'))[1].recoveryTime).toBe(
+    layerCrashEffects(marked('mapsDone()'))[1].recoveryTime,
+  )
 })
 
 test('HDFS never detects a crash if the machine recovers quickly', () => {
@@ -82,7 +84,9 @@ test('HDFS never detects a crash if the machine recovers quickly', () => {
       { do: 'recover', node: 'w3', at_ms: 900 },
     ],
   })
-  const [, , hdfs] = costsOf(pictureOf(brief.frame(brief.length), scenario.config, outagesOf(brief)[0]))
+  const [, , hdfs] = layerCrashEffects(
+    buildStackViewModel(brief.frame(brief.length), scenario.config, machineOutagesOf(brief)[0]),
+  )
   expect(hdfs).toMatchObject({ noticed: undefined, isBlind: false, blind_s: 0.4 })
   expect([hdfs.when, hdfs.why]).toMatchInlineSnapshot(`
     [
@@ -102,8 +106,8 @@ test('the repairs after one crash are not attributed to another crash', { tags: 
       { do: 'crash', node: 'w3' },
     ],
   })
-  const [first, second] = outagesOf(twice).map((one) =>
-    costsOf(pictureOf(twice.frame(twice.length), scenario.config, one)).map(({ repair }) => repair),
+  const [first, second] = machineOutagesOf(twice).map((one) =>
+    layerCrashEffects(buildStackViewModel(twice.frame(twice.length), scenario.config, one)).map(({ repair }) => repair),
   )
   expect([tasksIn(first[0]), first[2]]).toEqual([['m0', 'm1'], undefined])
   expect([second[0], second[2]]).toEqual([undefined, expect.stringMatching(/\d/)])
@@ -111,7 +115,7 @@ test('the repairs after one crash are not attributed to another crash', { tags: 
 
 test('a task is traced down to its block, and a get to its result', () => {
   expect(marked('rerunTask(m0)').currentTask).toEqual({ task: 'm0', machine: 'w1', block: 'blk_1' })
-  const [answer] = standings(marked('getOk(4)')).quorum
+  const [answer] = describeLayerStatuses(marked('getOk(4)')).quorum
   expect(answer).toMatch(/rose\D+4/)
   expect(answer).toMatchInlineSnapshot(`"get("rose") → 4"`)
 })
@@ -119,9 +123,9 @@ test('a task is traced down to its block, and a get to its result', () => {
 test('at every stop, the messages are inside the figure and the narrated message has a label', {
   tags: ['slow'],
 }, () => {
-  const plan = planOf(scenario.config, 860, 350)
+  const plan = layOutStack(scenario.config, 860, 350)
   const faulty = recording.steps.filter((step) => {
-    const messages = isRoutineStep(step) ? [] : trafficOf(at(step.index), plan, true)
+    const messages = isRoutineStep(step) ? [] : layOutStackMessages(at(step.index), plan, true)
     const isInside = messages
       .map(({ curve, rest }) => pointOnTravelPath(curve, rest))
       .every(({ x, y }) => x > 0 && x < 860 && y > 0 && y < 350)
@@ -131,9 +135,11 @@ test('at every stop, the messages are inside the figure and the narrated message
 })
 
 test('reducing the number of machines also reduces N and W', () => {
-  expect(withMachines(withPart(scenario, 'quorum', { n: 6, w: 5 }), 4).config.parts.quorum).toEqual({
-    n: 4,
-    w: 4,
-    r: 2,
-  })
+  expect(withStackMachineCount(withStackPartConfig(scenario, 'quorum', { n: 6, w: 5 }), 4).config.parts.quorum).toEqual(
+    {
+      n: 4,
+      w: 4,
+      r: 2,
+    },
+  )
 })

@@ -4,23 +4,23 @@ import type { World } from '../../../../src/engine/kernel/world.ts'
 import { worldOfPart } from '../../../../src/engine/parts/part.ts'
 import { findListingLine } from '../../../../src/engine/record/narrate.ts'
 import { runningLine } from '../../../../src/engine/record/step.ts'
-import { ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
-import { stageLayout } from '../../../../src/labs/chord/drawing/stageLayout.ts'
-import { drawJob } from '../../../../src/labs/mapreduce/drawing/drawing.ts'
-import { layOut as jobLayout } from '../../../../src/labs/mapreduce/drawing/layout.ts'
-import { drawHdfs } from '../../../../src/labs/mapreduce/hdfs/drawing/drawing.ts'
-import { layOut as hdfsLayout } from '../../../../src/labs/mapreduce/hdfs/drawing/layout.ts'
-import { hdfsPictureOf } from '../../../../src/labs/mapreduce/hdfs/picture/picture.ts'
-import { pictureOf, shapeOf } from '../../../../src/labs/mapreduce/picture/picture.ts'
-import { layOut as mesosLayout } from '../../../../src/labs/mesos/drawing/layout.ts'
-import { mesosMarks } from '../../../../src/labs/mesos/drawing/marks.ts'
-import { castOf as mesosCast } from '../../../../src/labs/mesos/picture/cast.ts'
-import { layOut as quorumLayout } from '../../../../src/labs/quorum/drawing/layout.ts'
-import { quorumMarks } from '../../../../src/labs/quorum/drawing/marks.ts'
-import { castOf } from '../../../../src/labs/quorum/picture/cast.ts'
-import { shownOf } from '../../../../src/labs/quorum/picture/shown.ts'
-import { LENSES } from '../../../../src/labs/stack/zoom/lenses.ts'
-import { projector } from '../../../../src/labs/stack/zoom/projector.ts'
+import { layOutChordRing } from '../../../../src/labs/chord/drawing/marks.ts'
+import { layOutRingWithCards } from '../../../../src/labs/chord/drawing/stageLayout.ts'
+import { layOutJobFrame } from '../../../../src/labs/mapreduce/drawing/drawing.ts'
+import { layOutJob } from '../../../../src/labs/mapreduce/drawing/layout.ts'
+import { layOutHdfsFrame } from '../../../../src/labs/mapreduce/hdfs/drawing/drawing.ts'
+import { layOutHdfs } from '../../../../src/labs/mapreduce/hdfs/drawing/layout.ts'
+import { buildHdfsViewModel } from '../../../../src/labs/mapreduce/hdfs/picture/picture.ts'
+import { buildJobViewModel, countJobTasks } from '../../../../src/labs/mapreduce/picture/picture.ts'
+import { layOutMesosStage } from '../../../../src/labs/mesos/drawing/layout.ts'
+import { buildMesosShapes } from '../../../../src/labs/mesos/drawing/marks.ts'
+import { getMesosParticipants } from '../../../../src/labs/mesos/picture/cast.ts'
+import { layOutQuorumStage } from '../../../../src/labs/quorum/drawing/layout.ts'
+import { layOutQuorumShapes } from '../../../../src/labs/quorum/drawing/marks.ts'
+import { quorumParticipantsOf } from '../../../../src/labs/quorum/picture/cast.ts'
+import { displayedOperationsAt } from '../../../../src/labs/quorum/picture/shown.ts'
+import { STACK_LAYER_LENSES } from '../../../../src/labs/stack/zoom/lenses.ts'
+import { createLayerProjector } from '../../../../src/labs/stack/zoom/projector.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
@@ -57,7 +57,7 @@ function whole(name: string): OpenRun {
     recorder.advance(37)
     const { length } = recording
     const opened = { ...run, length, cursor: length, frame: recording.frame(length) }
-    for (const lens of LENSES) lens.project(opened)
+    for (const lens of STACK_LAYER_LENSES) lens.project(opened)
     runs.set(name, opened)
   }
   return whole(name)
@@ -72,34 +72,50 @@ const DRAW: Readonly<Record<StackLayer, (run: OpenRun) => { readonly messages: r
   {
     mapreduce({ frame, scenario }) {
       const [config, focus] = [scenario.config as MapReduceConfig, frameFocus(frame)]
-      const layout = jobLayout(SIZE, 1, shapeOf(frame as World<never>, config), 'map', false)
-      return drawJob(frame, focus, pictureOf(frame, focus, config, true), layout, undefined, true, undefined)
+      const layout = layOutJob(SIZE, 1, countJobTasks(frame as World<never>, config), 'map', false)
+      return layOutJobFrame(
+        frame,
+        focus,
+        buildJobViewModel(frame, focus, config, true),
+        layout,
+        undefined,
+        true,
+        undefined,
+      )
     },
     mesos: ({ frame }) =>
-      mesosMarks(
+      buildMesosShapes(
         frame,
         frameFocus(frame),
-        mesosLayout(mesosCast(frame as World<never>), SIZE, 1, 68),
+        layOutMesosStage(getMesosParticipants(frame as World<never>), SIZE, 1, 68),
         undefined,
         ALL_ON,
       ),
     hdfs({ frame, scenario }) {
-      const picture = hdfsPictureOf(frame, scenario.config as MapReduceConfig)
-      return drawHdfs(frame, picture, hdfsLayout(SIZE, 1, picture.racks, false), ALL_ON, picture.block, undefined)
+      const picture = buildHdfsViewModel(frame, scenario.config as MapReduceConfig)
+      return layOutHdfsFrame(
+        frame,
+        picture,
+        layOutHdfs(SIZE, 1, picture.racks, false),
+        ALL_ON,
+        picture.block,
+        undefined,
+      )
     },
-    chord: ({ frame }) => ringMarks(frame, frameFocus(frame), stageLayout(SIZE, 256, 1, false), undefined, ALL_ON),
+    chord: ({ frame }) =>
+      layOutChordRing(frame, frameFocus(frame), layOutRingWithCards(SIZE, 256, 1, false), undefined, ALL_ON),
     quorum({ frame, scenario }) {
-      const [config, shown] = [scenario.config as QuorumConfig, shownOf(frame)]
-      const cast = castOf(frame, config, scenario.actions, shown.key)
-      const layout = quorumLayout(cast, SIZE.width, SIZE.height, 1, false)
-      return quorumMarks(
+      const [config, shown] = [scenario.config as QuorumConfig, displayedOperationsAt(frame)]
+      const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
+      const layout = layOutQuorumStage(cast, SIZE.width, SIZE.height, 1, false)
+      return layOutQuorumShapes(
         { ...config, frame, focus: frameFocus(frame), shown, cast, layout, selected: undefined, labelled: false },
         ALL_ON,
       )
     },
   }
 
-describe.each(LENSES)('inside $id', (lens) => {
+describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
   for (const name of publicNames.filter((one) => one.startsWith('stack-')))
     test(`each stop and each kind of background event in ${name} has a figure, a narration and a pseudocode line`, {
       tags: name === 'stack-new' ? [] : ['slow'],
@@ -135,7 +151,7 @@ describe.each(LENSES)('inside $id', (lens) => {
       const now = at(run, cursor)
       expect(facts(lens.project(now).frame)).toEqual(facts(worldOfPart(lens.part, now.frame)))
     }
-    const [followed, atOnce] = [lens.project(run).recording, projector(lens.id as StackLayer)(run).recording]
+    const [followed, atOnce] = [lens.project(run).recording, createLayerProjector(lens.id as StackLayer)(run).recording]
     for (const list of ['messages', 'timers', 'operationRecords'] as const) expect(followed[list]).toEqual(atOnce[list])
   })
 
@@ -149,14 +165,14 @@ describe.each(LENSES)('inside $id', (lens) => {
 })
 
 test('a node that receives a word is shown among the replicas of that word', { tags: ['slow'] }, () => {
-  const run = projector('quorum')(whole('stack-replica-dies'))
+  const run = createLayerProjector('quorum')(whole('stack-replica-dies'))
   const handed = run.recording.steps.filter((step) => !step.isRoutine && runningLine(step) === 'share.keep')
   expect(handed).not.toEqual([])
   for (const { index, node } of handed) {
     const { frame } = at(run, index)
-    const { key } = shownOf(frame)
+    const { key } = displayedOperationsAt(frame)
     expect(sentenceToText(frameCaption(frame, run.protocol, ''))).toContain(key)
-    expect(castOf(frame, run.scenario.config as QuorumConfig, [], key).replicas).toContain(node)
+    expect(quorumParticipantsOf(frame, run.scenario.config as QuorumConfig, [], key).replicas).toContain(node)
   }
 })
 

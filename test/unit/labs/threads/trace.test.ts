@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest'
-import { pictureOf } from '../../../../src/labs/threads/picture.ts'
-import { traceRows } from '../../../../src/labs/threads/trace/traceRows.ts'
+import { buildThreadsViewModel } from '../../../../src/labs/threads/picture.ts'
+import { threadTraceRows } from '../../../../src/labs/threads/trace/traceRows.ts'
 import { threadsProtocol } from '../../../../src/protocols/threads/protocol.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const recording = recorded(threadsProtocol, publicScenario('threads-counter'))
 const rowsAt = (step: number, count = 10) =>
-  traceRows(pictureOf(recording.frame(step)), count).map(({ number, thread, watched }) => [number, thread, watched])
+  threadTraceRows(buildThreadsViewModel(recording.frame(step)), count).map(({ number, thread, watched }) => [
+    number,
+    thread,
+    watched,
+  ])
 
 test('the trace of the lost update shows two writes that both leave the counter at 1', () => {
   expect(rowsAt(recording.length)).toEqual([

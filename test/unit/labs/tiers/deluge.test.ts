@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest'
-import { formatPlace, readAddress, START, STOPS } from '../../../../src/labs/tiers/deluge/address.ts'
-import { pictureOf } from '../../../../src/labs/tiers/deluge/chart.ts'
-import { firstYearShort, standingIn } from '../../../../src/labs/tiers/deluge/growth.ts'
-import { sentenceOf } from '../../../../src/labs/tiers/deluge/words.ts'
+import {
+  DATA_GROWTH_SLIDER_STOPS,
+  DEFAULT_DATA_GROWTH,
+  formatDataGrowthUrl,
+  parseDataGrowthUrl,
+} from '../../../../src/labs/tiers/deluge/address.ts'
+import { dataGrowthChart } from '../../../../src/labs/tiers/deluge/chart.ts'
+import { firstYearWithTooFewMachines, projectDataGrowth } from '../../../../src/labs/tiers/deluge/growth.ts'
+import { dataGrowthHeadline } from '../../../../src/labs/tiers/deluge/words.ts'
 import { describeChart } from '../../../../src/ui/chart/picture.ts'
 
 test('S1, White, Hadoop: The Definitive Guide: reading a terabyte takes over 2.5 hours on one disk, and under 2 minutes on 100 disks', () => {
-  expect(standingIn({ ...START, data_tb: 1 }, 2010)).toMatchObject({
+  expect(projectDataGrowth({ ...DEFAULT_DATA_GROWTH, data_tb: 1 }, 2010)).toMatchObject({
     alone_s: 10_000,
     together_s: 100,
     toHold: 1,
@@ -14,34 +19,42 @@ test('S1, White, Hadoop: The Definitive Guide: reading a terabyte takes over 2.5
 })
 
 test('S1, White: extrapolating twenty years back gives the disk of 1990, with 1,370 MB and 4.4 MB/s', () => {
-  const { disk_bytes, rate_bytes_s } = standingIn(START, 1990)
+  const { disk_bytes, rate_bytes_s } = projectDataGrowth(DEFAULT_DATA_GROWTH, 1990)
   expect(disk_bytes / 1370e6).toBeCloseTo(1, 1)
   expect(rate_bytes_s / 4.4e6).toBeCloseTo(1, 1)
 })
 
 test('S1: the first year in which a scan takes more than a day follows from the data size, transfer rate and number of machines', () => {
   // One disk reads 8.64 TB per day, and the data grows through 1, 2, 4, 8 and 16 TB.
-  const doubling = { ...START, data_tb: 1, data_percent: 100, rate_percent: 0 }
-  expect([1, 2, 100].map((machines) => firstYearShort(doubling, 'toRead', machines))).toEqual([2014, 2015, 2020])
-  expect(firstYearShort({ ...doubling, rate_mb_s: 10 }, 'toRead', 1)).toBe(2010)
-  expect(firstYearShort({ ...doubling, data_percent: 0 }, 'toRead', 1)).toBeUndefined()
-  expect(sentenceOf({ ...doubling, data_percent: 0 })).toMatchInlineSnapshot(
+  const doubling = { ...DEFAULT_DATA_GROWTH, data_tb: 1, data_percent: 100, rate_percent: 0 }
+  expect([1, 2, 100].map((machines) => firstYearWithTooFewMachines(doubling, 'toRead', machines))).toEqual([
+    2014, 2015, 2020,
+  ])
+  expect(firstYearWithTooFewMachines({ ...doubling, rate_mb_s: 10 }, 'toRead', 1)).toBe(2010)
+  expect(firstYearWithTooFewMachines({ ...doubling, data_percent: 0 }, 'toRead', 1)).toBeUndefined()
+  expect(dataGrowthHeadline({ ...doubling, data_percent: 0 })).toMatchInlineSnapshot(
     `"In 2020, one machine needs 2.8 hours to scan 1 TB of data. Even in 2030, a scan takes at most a day."`,
   )
 })
 
 test('S1: a faster disk postpones that year from 2020 to 2022, and 200 machines read the data in 4.2 minutes', () => {
-  const faster = { ...START, rate_mb_s: STOPS.rate_mb_s[STOPS.rate_mb_s.indexOf(START.rate_mb_s) + 1] }
-  expect([START, faster].map((place) => firstYearShort(place, 'toRead', 1))).toEqual([2020, 2022])
-  expect(sentenceOf(START)).toMatchInlineSnapshot(
+  const faster = {
+    ...DEFAULT_DATA_GROWTH,
+    rate_mb_s:
+      DATA_GROWTH_SLIDER_STOPS.rate_mb_s[DATA_GROWTH_SLIDER_STOPS.rate_mb_s.indexOf(DEFAULT_DATA_GROWTH.rate_mb_s) + 1],
+  }
+  expect([DEFAULT_DATA_GROWTH, faster].map((place) => firstYearWithTooFewMachines(place, 'toRead', 1))).toEqual([
+    2020, 2022,
+  ])
+  expect(dataGrowthHeadline(DEFAULT_DATA_GROWTH)).toMatchInlineSnapshot(
     `"In 2020, one machine needs 1.2 days to scan 48 TB of data. From *2020* on, a scan takes more than a day."`,
   )
-  const { together_s } = standingIn({ ...faster, machines: 200 }, faster.year)
+  const { together_s } = projectDataGrowth({ ...faster, machines: 200 }, faster.year)
   expect(together_s / 60).toBeCloseTo(4.2, 1)
 })
 
 test('the chart formats years without separators, and sizes with their units', () => {
-  const picture = pictureOf({ ...START, show: 'size' })
+  const picture = dataGrowthChart({ ...DEFAULT_DATA_GROWTH, show: 'size' })
   expect(picture.curves.slice(0, 3).map(({ points }) => points[0])).toEqual([
     [2010, 500e9],
     [2010, 1e12],
@@ -53,9 +66,9 @@ test('the chart formats years without separators, and sizes with their units', (
 })
 
 test('the URL keeps the values, and reports values that no slider offers', () => {
-  const place = { ...START, data_tb: 0.02, machines: 10_000 }
-  expect(readAddress(formatPlace(place))).toEqual({ place, faults: [] })
-  const refused = readAddress('machines=0')
-  expect(refused).toEqual({ place: START, faults: [expect.stringContaining('machines')] })
+  const place = { ...DEFAULT_DATA_GROWTH, data_tb: 0.02, machines: 10_000 }
+  expect(parseDataGrowthUrl(formatDataGrowthUrl(place))).toEqual({ place, faults: [] })
+  const refused = parseDataGrowthUrl('machines=0')
+  expect(refused).toEqual({ place: DEFAULT_DATA_GROWTH, faults: [expect.stringContaining('machines')] })
   expect(refused.faults[0]).toMatchInlineSnapshot(`"“0” is not a valid value for “machines”."`)
 })

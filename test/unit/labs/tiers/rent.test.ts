@@ -1,11 +1,15 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { formatPlace, readAddress, START } from '../../../../src/labs/tiers/rent/address.ts'
-import { costsOf, total_ct } from '../../../../src/labs/tiers/rent/costs.ts'
-import { idlePlace } from '../../../../src/labs/tiers/rent/idlePlace.ts'
-import { LOADS, stroked } from '../../../../src/labs/tiers/rent/loads.ts'
-import { providedText, SERVICES, yoursText } from '../../../../src/labs/tiers/rent/services.ts'
-import { breakEvenText, loadSentence, shareText } from '../../../../src/labs/tiers/rent/words.ts'
+import { DEFAULT_OWN_OR_RENT, formatOwnOrRentUrl, parseOwnOrRentUrl } from '../../../../src/labs/tiers/rent/address.ts'
+import { billTotal_ct, computeCapacityCosts } from '../../../../src/labs/tiers/rent/costs.ts'
+import { findIdleCardPosition } from '../../../../src/labs/tiers/rent/idlePlace.ts'
+import { applyLoadStroke, LOAD_PRESETS } from '../../../../src/labs/tiers/rent/loads.ts'
+import {
+  CLOUD_SERVICE_MODELS,
+  formatProviderManagedLayers,
+  formatUserManagedLayers,
+} from '../../../../src/labs/tiers/rent/services.ts'
+import { describeBreakEven, describeLoadProfile, formatCapacityPercent } from '../../../../src/labs/tiers/rent/words.ts'
 
 const price = fc.integer({ min: 1, max: 20 })
 const plans = fc.record({
@@ -16,32 +20,35 @@ const plans = fc.record({
 })
 
 test('K1: if the peak load is ten times the mean, owning costs ten times as much as renting at the same price', () => {
-  const costs = costsOf({ ...START, own_ct: 10, rent_ct: 10 })
+  const costs = computeCapacityCosts({ ...DEFAULT_OWN_OR_RENT, own_ct: 10, rent_ct: 10 })
   expect(costs).toMatchObject({ peak: 100, mean: 10, use: 0.1, turnedAway: 0 })
-  expect([costs.owning, costs.renting].map(total_ct)).toEqual([24_000, 2400])
+  expect([costs.owning, costs.renting].map(billTotal_ct)).toEqual([24_000, 2400])
 })
 
 test('K1: owning is cheaper than renting exactly above the break-even utilization that the page gives', () => {
   fc.assert(
     fc.property(plans, (plan) => {
-      const { use, breakEven, owning } = costsOf(plan)
-      const { renting } = costsOf({ ...plan, load: plan.load.map((need) => Math.min(need, plan.owned)) })
-      expect(total_ct(owning) < total_ct(renting)).toBe(use > breakEven)
+      const { use, breakEven, owning } = computeCapacityCosts(plan)
+      const { renting } = computeCapacityCosts({ ...plan, load: plan.load.map((need) => Math.min(need, plan.owned)) })
+      expect(billTotal_ct(owning) < billTotal_ct(renting)).toBe(use > breakEven)
     }),
   )
-  const [cheap, dear] = [costsOf(START), costsOf({ ...START, own_ct: 10 })]
+  const [cheap, dear] = [
+    computeCapacityCosts(DEFAULT_OWN_OR_RENT),
+    computeCapacityCosts({ ...DEFAULT_OWN_OR_RENT, own_ct: 10 }),
+  ]
   expect([cheap.breakEven, dear.breakEven]).toEqual([0.4, 1])
-  expect(breakEvenText(cheap)).toMatchInlineSnapshot(`"Owning is cheaper above 40% utilization"`)
-  expect(breakEvenText(dear)).toMatchInlineSnapshot(`"Owning is never cheaper"`)
-  expect(loadSentence(START.load, cheap)).toMatchInlineSnapshot(
+  expect(describeBreakEven(cheap)).toMatchInlineSnapshot(`"Owning is cheaper above 40% utilization"`)
+  expect(describeBreakEven(dear)).toMatchInlineSnapshot(`"Owning is never cheaper"`)
+  expect(describeLoadProfile(DEFAULT_OWN_OR_RENT.load, cheap)).toMatchInlineSnapshot(
     `"At 20:00 the load peaks at *100 machines*; the average is 10. If you own enough for the peak, you pay for 10 times as many machine-hours as you use."`,
   )
 })
 
 test('K1: with infrastructure as a service, the user runs the application and the operating system', () => {
-  const service = SERVICES[2]
+  const service = CLOUD_SERVICE_MODELS[2]
   expect(service.layers.slice(0, service.yours)).toEqual(['app', 'guestOs'])
-  expect([yoursText(service), providedText(service)]).toMatchInlineSnapshot(`
+  expect([formatUserManagedLayers(service), formatProviderManagedLayers(service)]).toMatchInlineSnapshot(`
     [
       "app, OS",
       "hypervisor, hardware",
@@ -56,30 +63,31 @@ test('the reported cheapest plan is the minimum over all numbers of owned machin
       const bills = Array.from({ length: 101 }, (_, own) =>
         plan.load.reduce((sum, need) => sum + hours * (own * plan.own_ct + Math.max(0, need - own) * plan.rent_ct), 0),
       )
-      expect(total_ct(costsOf(plan).cheapest)).toBe(Math.min(...bills))
+      expect(billTotal_ct(computeCapacityCosts(plan).cheapest)).toBe(Math.min(...bills))
     }),
   )
 })
 
 test('zero load, zero owned machines and very small fractions are described correctly', () => {
-  const load = LOADS.sale.map(() => 0)
-  expect(costsOf({ ...START, load })).toMatchObject({ use: 0, turnedAway: 0 })
-  expect(loadSentence(load, costsOf({ ...START, load }))).toMatchInlineSnapshot(
+  const load = LOAD_PRESETS.sale.map(() => 0)
+  expect(computeCapacityCosts({ ...DEFAULT_OWN_OR_RENT, load })).toMatchObject({ use: 0, turnedAway: 0 })
+  expect(describeLoadProfile(load, computeCapacityCosts({ ...DEFAULT_OWN_OR_RENT, load }))).toMatchInlineSnapshot(
     `"The load is zero for the whole day. Drag on the chart to draw a load."`,
   )
-  expect(costsOf({ ...START, owned: 0 })).toMatchObject({ use: 0, turnedAway: 1 })
-  expect([1 / 2400, 0.475, 0.999].map(shareText).map(Number.parseFloat)).toEqual([0.04, 47.5, 99.9])
+  expect(computeCapacityCosts({ ...DEFAULT_OWN_OR_RENT, owned: 0 })).toMatchObject({ use: 0, turnedAway: 1 })
+  expect([1 / 2400, 0.475, 0.999].map(formatCapacityPercent).map(Number.parseFloat)).toEqual([0.04, 47.5, 99.9])
 })
 
 test('a fast drag fills exactly the time slots that it crosses', () => {
-  expect(stroked([1, 1, 1, 1, 40, 1], { slot: 4, machines: 40 }, { slot: 1, machines: 10 })).toEqual([
+  expect(applyLoadStroke([1, 1, 1, 1, 40, 1], { slot: 4, machines: 40 }, { slot: 1, machines: 10 })).toEqual([
     1, 10, 20, 30, 40, 1,
   ])
-  expect(stroked([1, 1, 1], { slot: 1, machines: 5 }, { slot: 1, machines: 9 })).toEqual([1, 9, 1])
+  expect(applyLoadStroke([1, 1, 1], { slot: 1, machines: 5 }, { slot: 1, machines: 9 })).toEqual([1, 9, 1])
 })
 
 test('the label for the idle share covers no bar', () => {
-  const place = (load: number[]) => idlePlace(load, 100, 0, { width: 400, height: 100 }, { width: 200, height: 50 })
+  const place = (load: number[]) =>
+    findIdleCardPosition(load, 100, 0, { width: 400, height: 100 }, { width: 200, height: 50 })
   expect(place([0, 90, 20, 0])).toEqual({ x: 300, y: 40 })
   expect(place([0, 90, 0, 90])).toBeUndefined()
 })
@@ -87,8 +95,8 @@ test('the label for the idle share covers no bar', () => {
 test('every plan survives a round trip through the URL', () => {
   fc.assert(
     fc.property(plans, (plan) => {
-      const place = { ...START, ...plan }
-      expect(readAddress(formatPlace(place))).toEqual({ place, faults: [] })
+      const place = { ...DEFAULT_OWN_OR_RENT, ...plan }
+      expect(parseOwnOrRentUrl(formatOwnOrRentUrl(place))).toEqual({ place, faults: [] })
     }),
   )
 })
@@ -101,5 +109,8 @@ test.each([
   'rent_ct=0',
   'show=x',
 ])('%s is rejected with a message', (rest) => {
-  expect(readAddress(rest)).toEqual({ place: START, faults: [expect.stringContaining(rest.split('=')[0])] })
+  expect(parseOwnOrRentUrl(rest)).toEqual({
+    place: DEFAULT_OWN_OR_RENT,
+    faults: [expect.stringContaining(rest.split('=')[0])],
+  })
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { FAN_OUTS, readAddress } from '../../../../src/labs/tiers/slowest/address.ts'
-import { formatSlowChance, headlineOf } from '../../../../src/labs/tiers/slowest/headline.ts'
-import { exampleOf, sampleRequests } from '../../../../src/labs/tiers/slowest/sample.ts'
+import { FAN_OUT_SLIDER_STOPS, parseSlowestPageUrl } from '../../../../src/labs/tiers/slowest/address.ts'
+import { formatSlowChance, slowestPageHeadline } from '../../../../src/labs/tiers/slowest/headline.ts'
+import { pickExampleRequest, sampleRequests } from '../../../../src/labs/tiers/slowest/sample.ts'
 import { tiersProtocol } from '../../../../src/protocols/tiers/protocol.ts'
 import { getTiersLatency } from '../../../../src/protocols/tiers/result.ts'
 import { recorded } from '../../../support/scenarios.ts'
@@ -10,18 +10,18 @@ const slowCount = (fanOut: number) => sampleRequests(fanOut).filter(({ isSlow })
 
 test('Dean and Barroso 2013: with 100 servers, 63% of requests are slow', () => {
   expect([1, 10, 100].map(formatSlowChance)).toEqual(['1%', '10%', '63%'])
-  expect([1, 100].map(headlineOf)).toMatchSnapshot()
+  expect([1, 100].map(slowestPageHeadline)).toMatchSnapshot()
 })
 
 test('more servers make more of the sampled requests slow', { tags: ['slow'] }, () => {
-  const counts = FAN_OUTS.map(slowCount)
+  const counts = FAN_OUT_SLIDER_STOPS.map(slowCount)
   expect(counts).toEqual(counts.toSorted((a, b) => a - b))
   expect(counts[0]).toBeLessThanOrEqual(1)
   expect(Math.abs(slowCount(100) - 0.63 * 20)).toBeLessThan(3)
 })
 
 test('the simulated request is the request that is drawn', () => {
-  const { scenario, replies_ms, slowest_ms, isSlow } = exampleOf(sampleRequests(20))
+  const { scenario, replies_ms, slowest_ms, isSlow } = pickExampleRequest(sampleRequests(20))
   const recording = recorded(tiersProtocol, scenario)
   expect(isSlow).toBe(true)
   expect(replies_ms).toHaveLength(20)
@@ -30,6 +30,6 @@ test('the simulated request is the request that is drawn', () => {
 })
 
 test('a link sets k, and a value that is not on the slider is reported', () => {
-  expect(readAddress('k=10')).toEqual({ fanOut: 10, faults: [] })
-  expect(readAddress('k=1e9')).toEqual({ fanOut: 100, faults: [expect.stringContaining('1e9')] })
+  expect(parseSlowestPageUrl('k=10')).toEqual({ fanOut: 10, faults: [] })
+  expect(parseSlowestPageUrl('k=1e9')).toEqual({ fanOut: 100, faults: [expect.stringContaining('1e9')] })
 })

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict } from '../../../../src/engine/explore/property.ts'
 import { resolveKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { StepStream } from '../../../../src/engine/record/stepStream.ts'
-import { hiddenProperties } from '../../../../src/labs/chord/hiddenProperties.ts'
+import { hiddenChordProperties } from '../../../../src/labs/chord/hiddenProperties.ts'
 import { FingerTracker } from '../../../../src/protocols/chord/fingerTracker.ts'
 import { CircularIdSet } from '../../../../src/protocols/chord/idCircle.ts'
 import {
@@ -94,8 +94,8 @@ describe('FingersCorrect', () => {
   })
 
   test('is listed on the page only if lookups use fingers', () => {
-    expect(hiddenProperties({ routing: 'finger' })).not.toContain('FingersCorrect')
-    expect(hiddenProperties({ routing: 'successor' })).toContain('FingersCorrect')
+    expect(hiddenChordProperties({ routing: 'finger' })).not.toContain('FingersCorrect')
+    expect(hiddenChordProperties({ routing: 'successor' })).toContain('FingersCorrect')
   })
 
   test('is the only property for which the model checker runs fix_fingers', () => {

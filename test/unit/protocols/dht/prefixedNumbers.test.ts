@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { scenarioJsonSchema } from '../../../../src/cli/json-schema.ts'
 import { run } from '../../../../src/cli/library.ts'
-import { idOfText, needOf } from '../../../../src/labs/overlays/compare/place.ts'
+import { parseIdOrHashName, validateIdOrName } from '../../../../src/labs/overlays/compare/place.ts'
 import { withIdentifierBits } from '../../../../src/protocols/dht/names.ts'
 import { hashNameToId } from '../../../../src/protocols/dht/naming.ts'
 import { faultPaths } from '../../../support/faultPaths.ts'
@@ -71,6 +71,10 @@ test('an exported file in which "0x2c" was hashed keeps its identifier', () => {
 })
 
 test('the comparison page reads prefixed numbers', () => {
-  expect([idOfText('0x1f', 8), idOfText('0b101', 8), needOf('0x1f', 16)]).toEqual([31, 5, undefined])
-  expect(needOf('0xffffffffff', 16)).toBeDefined()
+  expect([parseIdOrHashName('0x1f', 8), parseIdOrHashName('0b101', 8), validateIdOrName('0x1f', 16)]).toEqual([
+    31,
+    5,
+    undefined,
+  ])
+  expect(validateIdOrName('0xffffffffff', 16)).toBeDefined()
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { finder, findWord } from '../../../../src/labs/mapreduce/result/find.ts'
+import { createChunkSearcher, searchTextForWord } from '../../../../src/labs/mapreduce/result/find.ts'
 import { countWordsInChunks, createInlineWordCounter } from '../../../../src/protocols/mapreduce/countPieces.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
 import {
@@ -104,9 +104,15 @@ describe('a line ends at CR, LF or CRLF', () => {
   )
 
   test.each([2, 3, 4, 100])('a search in chunks of %i bytes reports the right line numbers', async (pieceBytes) => {
-    const find = finder({ word: 'a', mode: 'asTheyStand', borders: [0], size: TEXT.length, countsAll: false })
+    const find = createChunkSearcher({
+      word: 'a',
+      mode: 'asTheyStand',
+      borders: [0],
+      size: TEXT.length,
+      countsAll: false,
+    })
     const thread = async (task) => ({ ...task, ...find(task.piece) })
-    const found = await findWord(sourceOf(TEXT), [thread], 1, () => true, pieceBytes)
+    const found = await searchTextForWord(sourceOf(TEXT), [thread], 1, () => true, pieceBytes)
     expect(found?.splits[0]?.hits.map(({ line }) => line)).toEqual([1, 3, 7])
   })
 })

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest'
-import { outputPictures } from '../../../../src/labs/mapreduce/picture/outputs.ts'
+import { buildOutputFileViewModels } from '../../../../src/labs/mapreduce/picture/outputs.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
 import { job, outputPairs, record, resultOf } from './support.ts'
 
@@ -27,7 +27,9 @@ test('a rounded average stays a string, and the output file has no type markers'
 
 test('the figure never rounds a string value in an output file', () => {
   const recording = record(job({ job: { map: '() => [["pi", 1]]', reduce: '() => "3.14159"' } }))
-  const shown = recording.steps.flatMap(({ index }) => outputPictures(recording.frame(index), [false], true)[0].pairs)
+  const shown = recording.steps.flatMap(
+    ({ index }) => buildOutputFileViewModels(recording.frame(index), [false], true)[0].pairs,
+  )
   expect(new Set(shown.map(([, value]) => value))).toEqual(new Set(['3.14159']))
 })
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { hdfsPictureOf } from '../../../../src/labs/mapreduce/hdfs/picture/picture.ts'
+import { buildHdfsViewModel } from '../../../../src/labs/mapreduce/hdfs/picture/picture.ts'
 import { sampleFileText } from '../../../../src/protocols/mapreduce/hdfs/user.ts'
 import { type Document, read } from '../../../support/scenarios.ts'
 import { rest, write } from './hdfsSupport.ts'
@@ -122,7 +122,7 @@ describe('lease recovery', () => {
       stepOnLine(recording, 'allocate.refuse'),
       milestoneStep(recording, 'leaseRecovered(diary)'),
     ]
-    const files = steps.map(({ index }) => hdfsPictureOf(recording.frame(index), scenario.config).files)
+    const files = steps.map(({ index }) => buildHdfsViewModel(recording.frame(index), scenario.config).files)
     expect(files.map(([file]) => [file?.isOpen, file?.leaseHolder])).toEqual([
       [true, 'client'],
       [true, 'client'],

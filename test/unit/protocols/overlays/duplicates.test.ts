@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { runningLine } from '../../../../src/engine/record/step.ts'
-import { pictureOf } from '../../../../src/labs/overlays/picture/picture.ts'
+import { buildOverlayViewModel } from '../../../../src/labs/overlays/picture/picture.ts'
 import { OVERLAY_NAMES } from '../../../../src/protocols/overlays/config.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { overlayScenario, responsibleFor } from '../../../support/overlays.ts'
@@ -72,7 +72,7 @@ test.each([0.3, 1])('a CAN lookup of 32 hops takes at most 4 steps per hop at du
 test('the figure does not show a node that discards a duplicate as the end of the path', () => {
   const { recording, discarded } = record(configOf('pastry'), SCRIPTS.lookup, { duplication: 1 })
   const { index, node } = discarded.find(({ input }) => input.kind === 'route')
-  expect(pictureOf(recording.frame(index)).request.hops.at(-1)).toMatchObject({
+  expect(buildOverlayViewModel(recording.frame(index)).request.hops.at(-1)).toMatchObject({
     id: 36,
     passed: { to: node },
   })

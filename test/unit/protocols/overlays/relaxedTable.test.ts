@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { kademliaColumns, kademliaPlan } from '../../../../src/labs/overlays/drawing/kademliaPlan.ts'
-import { pictureOf } from '../../../../src/labs/overlays/picture/picture.ts'
+import { getKademliaColumns, layOutKademlia } from '../../../../src/labs/overlays/drawing/kademliaPlan.ts'
+import { buildOverlayViewModel } from '../../../../src/labs/overlays/picture/picture.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { recorded } from '../../../support/scenarios.ts'
@@ -64,7 +64,11 @@ test('computed tables contain the whole nearest subtree', () => {
 test('the figure counts every contact of a bucket that has grown beyond k', () => {
   const recording = recorded(overlayProtocol, overlayScenario(config, joins))
   const box = { x: 0, y: 0, width: 900, height: 500 }
-  const { bands, marks } = kademliaPlan(pictureOf(recording.frame(recording.length), 1), box, kademliaColumns(box))
+  const { bands, marks } = layOutKademlia(
+    buildOverlayViewModel(recording.frame(recording.length), 1),
+    box,
+    getKademliaColumns(box),
+  )
   expect(bands).toMatchObject([{ bucket: 5, known: 4, live: 4 }])
   expect([...marks.values()].filter(({ isUnknown }) => isUnknown)).toEqual([])
 })

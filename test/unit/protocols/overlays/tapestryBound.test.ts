@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { dhtPathLengthExperiment } from '../../../../src/experiments/overlays/pathLength.ts'
 import { dhtTableSizeExperiment } from '../../../../src/experiments/overlays/state.ts'
 import { defaultParameterValues } from '../../../../src/experiments/values.ts'
-import { publishedFor } from '../../../../src/labs/experiments/comparison.ts'
+import { findPublishedValues } from '../../../../src/labs/experiments/comparison.ts'
 import { overlayResult } from '../../../support/overlays.ts'
 
 test('5 Tapestry nodes can need one hop for each of 4 digits, although log4 5 is below 2', () => {
@@ -14,7 +14,7 @@ test('5 Tapestry nodes can need one hop for each of 4 digits, although log4 5 is
 
 test.each([16, 4096])("Tapestry's published bounds follow from the namespace of 2^32, with %i nodes", (nodes) => {
   const published = (experiment, figure) =>
-    publishedFor(experiment, { ...defaultParameterValues(experiment), nodes }, figure).map(({ value }) => value)
+    findPublishedValues(experiment, { ...defaultParameterValues(experiment), nodes }, figure).map(({ value }) => value)
   expect(published(dhtPathLengthExperiment, 'tapestryHops')).toEqual([16])
   expect(published(dhtTableSizeExperiment, 'tapestryEntries')).toEqual([3 * 4 * 16])
   expect(published(dhtPathLengthExperiment, 'pastryHops')).toEqual([Math.log2(nodes) / 2])

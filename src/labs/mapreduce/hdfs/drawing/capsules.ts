@@ -4,19 +4,19 @@ import type { Point } from '../../../../scene/geometry.ts'
 import { byMessageImportance, type MessageAppearance, visibleMessages } from '../../../../scene/messages.ts'
 import type { RoundedPolyline } from '../../../../scene/way.ts'
 import type { DrawnMessage } from '../../../../ui/MessageLayer.tsx'
-import { blockOf } from '../picture/event.ts'
-import type { DatanodeMark } from './disks.ts'
+import { blockIdOfMessage } from '../picture/event.ts'
+import type { DatanodeShape } from './disks.ts'
 import type { HdfsLayout } from './layout.ts'
-import { type Ends, endsOf } from './ports.ts'
+import { findHdfsRouteEnds, type HdfsRouteEnds } from './ports.ts'
 
 /** The dimensions of a message capsule, in pixels before zoom. */
 const CAPSULE = { height: 28, character: 9.05, padding: 24, gap: 8, lane: 33 } as const
 const DOT = 11
 
 /** The positions that a capsule may take, as fractions of the horizontal segment of its path, best first. */
-const RESTS = [0.5, 0.4, 0.6, 0.25, 0.75, 0.1, 0.9, 0, 1]
+const CANDIDATE_POSITIONS = [0.5, 0.4, 0.6, 0.25, 0.75, 0.1, 0.9, 0, 1]
 
-interface Flying extends Ends {
+interface InFlightMessage extends HdfsRouteEnds {
   readonly id: number
   readonly look: MessageAppearance
   readonly words: string
@@ -28,62 +28,67 @@ interface Flying extends Ends {
  * Lays out the messages in flight. All of them pass through the corridor between the namenode and the racks. Each
  * capsule gets a position there that touches no other capsule. If no position is free, the message is drawn as a dot.
  */
-export function capsulesOf(
+export function layOutHdfsMessages(
   frame: Frame<unknown>,
   layout: HdfsLayout,
-  datanodes: readonly DatanodeMark[],
+  datanodes: readonly DatanodeShape[],
   layers: { readonly heartbeats: boolean },
 ): DrawnMessage<RoundedPolyline>[] {
-  const most = Math.floor((layout.size.width / layout.zoom - 60) / CAPSULE.character)
+  const maxLabelLength = Math.floor((layout.size.width / layout.zoom - 60) / CAPSULE.character)
   const busy: number[] = []
-  const flying = visibleMessages(frame)
+  const inFlight = visibleMessages(frame)
     .sort((a, b) => byMessageImportance(a.look, b.look))
-    .map(({ record, look }): Flying => {
+    .map(({ record, look }): InFlightMessage => {
       const message = record.message as MapReduceMessage
       const words = mapReduceMessageLabel(message)
       return {
         id: record.id,
         look,
-        ...endsOf({ from: record.from, to: record.to, block: blockOf(message) }, layout, datanodes, busy),
-        words: words.length > most ? `${words.slice(0, most - 1)}…` : words,
+        ...findHdfsRouteEnds(
+          { from: record.from, to: record.to, block: blockIdOfMessage(message) },
+          layout,
+          datanodes,
+          busy,
+        ),
+        words: words.length > maxLabelLength ? `${words.slice(0, maxLabelLength - 1)}…` : words,
         isData: 'data' in message && message.data !== null,
         isRoutine: ['heartbeat', 'ping', 'pong'].includes(message.kind) && look.tone !== 'told',
       }
     })
   // Heartbeats are hidden while the narration is about a message in flight.
-  const hasTold = flying.some(({ look }) => look.tone === 'told')
-  const shown = flying.filter(({ isRoutine }) => !isRoutine || (layers.heartbeats && !hasTold))
-  const drawn = [1, 2, 3].map((lanes) => inLanes(shown, lanes, layout))
+  const hasNarrated = inFlight.some(({ look }) => look.tone === 'told')
+  const shown = inFlight.filter(({ isRoutine }) => !isRoutine || (layers.heartbeats && !hasNarrated))
+  const drawn = [1, 2, 3].map((lanes) => placeInLanes(shown, lanes, layout))
   // Pick the arrangement that shows the most labels. On a tie, fewer lanes look less cluttered.
   const words = (messages: readonly DrawnMessage<RoundedPolyline>[]) => messages.filter(({ small }) => !small).length
   return drawn.reduce((a, b) => (words(b) > words(a) ? b : a)).reverse()
 }
 
-function inLanes(
-  flying: readonly Flying[],
+function placeInLanes(
+  inFlight: readonly InFlightMessage[],
   lanes: number,
   { corridor, zoom, size }: HdfsLayout,
 ): DrawnMessage<RoundedPolyline>[] {
   const pitch = (corridor.bottom - corridor.top) / lanes
   const ys = Array.from({ length: lanes }, (_, i) => corridor.top + (i + 0.5) * pitch)
-  const hasRoom = pitch >= CAPSULE.lane * zoom || lanes === 1
+  const hasSpace = pitch >= CAPSULE.lane * zoom || lanes === 1
   const taken: { x: number; y: number; width: number }[] = []
   // The vertical segments of the paths, which capsules should not cover.
-  const upright = flying.map(({ id, from, to }) => ({
+  const verticalSegments = inFlight.map(({ id, from, to }) => ({
     id,
     xs: [(from.at(-1) as Point).x, (to[0] as Point).x],
   }))
-  return flying.map(({ id, look, from, to, words, isData, isRoutine }): DrawnMessage<RoundedPolyline> => {
+  return inFlight.map(({ id, look, from, to, words, isData, isRoutine }): DrawnMessage<RoundedPolyline> => {
     const width = (words.length * CAPSULE.character + CAPSULE.padding) * zoom
     const [start, end] = [(from.at(-1) as Point).x, (to[0] as Point).x]
-    const places = ys.flatMap((y) => RESTS.map((rest) => ({ rest, y, x: start + (end - start) * rest })))
+    const places = ys.flatMap((y) => CANDIDATE_POSITIONS.map((rest) => ({ rest, y, x: start + (end - start) * rest })))
     const isFree = ({ x, y }: { x: number; y: number }) =>
       x - width / 2 >= 4 &&
       x + width / 2 <= size.width - 4 &&
       taken.every((other) => other.y !== y || Math.abs(other.x - x) >= (other.width + width) / 2 + CAPSULE.gap * zoom)
     const isClear = ({ x }: { x: number }) =>
-      upright.every((other) => other.id === id || other.xs.every((at) => Math.abs(at - x) > width / 2 + 2))
-    const free = isRoutine || !hasRoom ? [] : places.filter(isFree)
+      verticalSegments.every((other) => other.id === id || other.xs.every((at) => Math.abs(at - x) > width / 2 + 2))
+    const free = isRoutine || !hasSpace ? [] : places.filter(isFree)
     const found = free.find(isClear) ?? free[0]
     const { rest, y, x } = found ?? { rest: 0.5, y: ys[0] as number, x: 0 }
     if (found !== undefined) taken.push({ x, y, width })
@@ -93,7 +98,7 @@ function inLanes(
       id,
       label: words,
       curve: { corners },
-      rest: restOn(corners, from.length, rest),
+      rest: toPathFraction(corners, from.length, rest),
       width: found === undefined ? DOT * zoom : width,
       small: found === undefined,
       isData,
@@ -102,7 +107,7 @@ function inLanes(
 }
 
 /** Converts a position on segment number `part` into a fraction of the whole path. */
-function restOn(corners: readonly Point[], part: number, rest: number): number {
+function toPathFraction(corners: readonly Point[], part: number, rest: number): number {
   const lengths = corners.slice(1).map(({ x, y }, i) => {
     const before = corners[i] as Point
     return Math.hypot(x - before.x, y - before.y)

@@ -1,7 +1,7 @@
 import { estimateTextWidth } from '../../../../scene/fitText.ts'
 import type { PixelRect, Point } from '../../../../scene/geometry.ts'
 
-export interface Layers {
+export interface HdfsLayers {
   readonly heartbeats: boolean
   readonly daemons: boolean
 }
@@ -10,7 +10,7 @@ export interface Layers {
  * The boxes for the software on a worker machine: a tasktracker and a datanode above the local file system (lecture row
  * H4).
  */
-export interface Daemons {
+export interface DaemonBoxesLayout {
   readonly tasktracker: PixelRect
   readonly datanode: PixelRect
   readonly files: PixelRect
@@ -21,7 +21,7 @@ export interface Daemons {
 }
 
 /** The positions of the elements on a datanode's card. */
-export interface CardParts {
+export interface DatanodeCardLayout {
   /** The box for the datanode's name. It is on the left, or at the top of a narrow card. */
   readonly id: PixelRect
   /** Whether the word "datanode" fits above the name. */
@@ -33,22 +33,27 @@ export interface CardParts {
   /** The position of the disk usage label, below the name. */
   readonly fill: Point | undefined
   readonly disk: PixelRect
-  readonly daemons: Daemons | undefined
+  readonly daemons: DaemonBoxesLayout | undefined
   /** The y coordinate of the heartbeat line. Undefined if the line is hidden or does not fit. */
   readonly heartbeatY: number | undefined
 }
 
 /** The width of the label "Linux file system", before zoom. */
-const FILE_SYSTEM = 112
+const FILE_SYSTEM_LABEL_PX = 112
 /** Width of the label "datanode" with its padding, before zoom. */
 const ROLE_WIDTH = 70
 
 /** @param longest the longest datanode name, so that all cards get the same layout. */
-export function cardParts(card: PixelRect, longest: string, zoom: number, layers: Layers): CardParts {
+export function layOutDatanodeCard(
+  card: PixelRect,
+  longest: string,
+  zoom: number,
+  layers: HdfsLayers,
+): DatanodeCardLayout {
   const isTiny = card.width < 80 * zoom
   const isSmall = card.width < 150 * zoom
   const isNarrow = isSmall && card.height > 80 * zoom
-  const hasBeats = layers.heartbeats && card.height >= (layers.daemons ? 130 : 62) * zoom
+  const hasHeartbeats = layers.heartbeats && card.height >= (layers.daemons ? 130 : 62) * zoom
   const inset = 6 * zoom
   const margin = (isTiny ? 2 : isSmall ? 5 : 9) * zoom
   const hasRole = !layers.daemons && card.width >= 200 * zoom && card.height >= 44 * zoom
@@ -69,9 +74,9 @@ export function cardParts(card: PixelRect, longest: string, zoom: number, layers
     x: card.x + left,
     y: card.y + inset + head,
     width: card.width - left - inset,
-    height: card.height - head - inset - (hasBeats ? 24 * zoom : inset),
+    height: card.height - head - inset - (hasHeartbeats ? 24 * zoom : inset),
   }
-  const { daemons, disk } = layers.daemons && !isTiny ? withDaemons(area, zoom) : { daemons: undefined, disk: area }
+  const { daemons, disk } = layers.daemons && !isTiny ? layOutDaemons(area, zoom) : { daemons: undefined, disk: area }
   const id = {
     x: card.x + margin,
     y: isNarrow ? card.y + inset : area.y + (area.height - height) / 2,
@@ -87,12 +92,15 @@ export function cardParts(card: PixelRect, longest: string, zoom: number, layers
     fill: hasFill ? { x: id.x + width / 2, y: id.y + height + 6 * zoom } : undefined,
     disk,
     daemons,
-    heartbeatY: hasBeats ? card.y + card.height - 13 * zoom : undefined,
+    heartbeatY: hasHeartbeats ? card.y + card.height - 13 * zoom : undefined,
   }
 }
 
 /** Places the two daemons side by side above the file system box, which contains the blocks. */
-function withDaemons({ x, y, width, height }: PixelRect, zoom: number): { daemons: Daemons; disk: PixelRect } {
+function layOutDaemons(
+  { x, y, width, height }: PixelRect,
+  zoom: number,
+): { daemons: DaemonBoxesLayout; disk: PixelRect } {
   const gap = 4 * zoom
   // The tasktracker's box gets the extra width, because it also names its task.
   const datanodeWidth = Math.min((width - gap) / 2, ROLE_WIDTH * Math.max(1, zoom))
@@ -102,7 +110,7 @@ function withDaemons({ x, y, width, height }: PixelRect, zoom: number): { daemon
   const isHigh = files.height >= 44 * zoom
   const isWide = width >= 170 * zoom
   const above = isHigh ? 17 * zoom : 0
-  const beside = isHigh || !isWide ? 0 : FILE_SYSTEM * zoom
+  const beside = isHigh || !isWide ? 0 : FILE_SYSTEM_LABEL_PX * zoom
   return {
     daemons: {
       tasktracker: { x, y, width: trackerWidth, height: row },

@@ -2,63 +2,65 @@ import type { Frame } from '../../../../engine/record/frame.ts'
 import type { UnderReplicatedBlock } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import type { RoundedPolyline } from '../../../../scene/way.ts'
 import type { DrawnMessage } from '../../../../ui/MessageLayer.tsx'
-import type { HdfsPicture } from '../picture/picture.ts'
-import type { Seating } from '../picture/seating.ts'
-import { capsulesOf } from './capsules.ts'
-import type { Layers } from './cardParts.ts'
-import { type DatanodeMark, placeDatanodes } from './disks.ts'
+import type { HdfsViewModel } from '../picture/picture.ts'
+import type { ReservedBlockSlots } from '../picture/seating.ts'
+import { layOutHdfsMessages } from './capsules.ts'
+import type { HdfsLayers } from './cardParts.ts'
+import { type DatanodeShape, layOutDatanodes } from './disks.ts'
 import type { HdfsLayout } from './layout.ts'
-import { type NamenodeMap, placeFiles, seatFiles } from './map.ts'
+import { layOutFilesInSlots, layOutNamenodeFiles, type NamenodeFilesLayout } from './map.ts'
 
 /** One row of the re-replication queue. */
-export interface QueueRow {
+export interface ReplicationQueueRow {
   readonly lack: UnderReplicatedBlock
   readonly y: number
 }
 
 /** Everything that the HDFS figure draws for one frame. */
-export interface HdfsDrawing {
-  readonly viewModel: HdfsPicture
+export interface HdfsFrameLayout {
+  readonly viewModel: HdfsViewModel
   readonly layout: HdfsLayout
-  readonly layers: Layers
+  readonly layers: HdfsLayers
   /** The highlighted block: the block that the user selected, or else the block in the current event. */
   readonly block: string | undefined
-  readonly map: NamenodeMap
-  readonly queue: { readonly rows: readonly QueueRow[]; readonly rowHeight: number }
-  readonly datanodes: readonly DatanodeMark[]
+  readonly map: NamenodeFilesLayout
+  readonly queue: { readonly rows: readonly ReplicationQueueRow[]; readonly rowHeight: number }
+  readonly datanodes: readonly DatanodeShape[]
   readonly messages: readonly DrawnMessage<RoundedPolyline>[]
 }
 
-export function drawHdfs(
+export function layOutHdfsFrame(
   frame: Frame<unknown>,
-  picture: HdfsPicture,
+  viewModel: HdfsViewModel,
   layout: HdfsLayout,
-  layers: Layers,
+  layers: HdfsLayers,
   block: string | undefined,
-  seating?: Seating,
-): HdfsDrawing {
-  const datanodes = placeDatanodes(
+  slots?: ReservedBlockSlots,
+): HdfsFrameLayout {
+  const datanodes = layOutDatanodes(
     layout,
-    picture.racks.flatMap((rack) => rack.datanodes),
+    viewModel.racks.flatMap((rack) => rack.datanodes),
     layers,
-    seating,
+    slots,
   )
   return {
-    viewModel: picture,
+    viewModel,
     layout,
     layers,
     block,
-    map: (seating && seatFiles(layout, picture, seating)) ?? placeFiles(layout, picture.files, picture.targetReplicas),
-    queue: placeQueue(picture.lacking, layout),
+    map:
+      (slots && layOutFilesInSlots(layout, viewModel, slots)) ??
+      layOutNamenodeFiles(layout, viewModel.files, viewModel.targetReplicas),
+    queue: layOutQueue(viewModel.lacking, layout),
     datanodes,
-    messages: capsulesOf(frame, layout, datanodes, layers),
+    messages: layOutHdfsMessages(frame, layout, datanodes, layers),
   }
 }
 
-function placeQueue(
+function layOutQueue(
   lacking: readonly UnderReplicatedBlock[],
   { queue, fontSizes, zoom, isShort }: HdfsLayout,
-): HdfsDrawing['queue'] {
+): HdfsFrameLayout['queue'] {
   const rowHeight = isShort ? fontSizes.text + 6 * zoom : 31 * zoom
   const top = queue.y + fontSizes.text + (isShort ? 9 : 22) * zoom
   const fits = Math.max(1, Math.floor((queue.y + queue.height - top - (isShort ? 0 : 4 * zoom)) / rowHeight))

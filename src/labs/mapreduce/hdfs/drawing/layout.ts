@@ -1,20 +1,20 @@
 import type { PixelRect } from '../../../../scene/geometry.ts'
 import type { ElementSize } from '../../../../ui/useSize.ts'
-import { BEFORE_CODE } from '../../drawing/layout.ts'
-import type { RackPicture } from '../picture/picture.ts'
+import { GAP_BEFORE_CODE_PX } from '../../drawing/layout.ts'
+import type { RackViewModel } from '../picture/picture.ts'
 
 /**
  * The position of a datanode in its rack. `left` and `right` are the x coordinates of the gaps through which messages
  * reach cards below the top row.
  */
-export interface CardPlace extends PixelRect {
+export interface DatanodeCardBox extends PixelRect {
   readonly name: string
   readonly isOnTop: boolean
   readonly left: number
   readonly right: number
 }
 
-export interface RackPlace extends PixelRect {
+export interface RackBox extends PixelRect {
   readonly name: string
 }
 
@@ -34,27 +34,30 @@ export interface HdfsLayout {
   readonly map: PixelRect
   readonly queue: PixelRect
   readonly corridor: { readonly top: number; readonly bottom: number }
-  readonly racks: readonly RackPlace[]
-  readonly cards: readonly CardPlace[]
+  readonly racks: readonly RackBox[]
+  readonly cards: readonly DatanodeCardBox[]
 }
 
-const PHONE = 560
+const PHONE_WIDTH_PX = 560
 /** The height reserved for the action buttons below the figure. It is smaller on a phone. */
-const ACTIONS = { phone: 56, other: 68 } as const
+const ACTION_BAR_HEIGHT_PX = { phone: 56, other: 68 } as const
 
-const CARD = { width: 280, height: 92 } as const
+const IDEAL_CARD_SIZE = { width: 280, height: 92 } as const
 
-export function layOut(
+export function layOutHdfs(
   size: ElementSize,
   zoom: number,
-  racks: readonly Pick<RackPicture, 'name' | 'datanodes'>[],
+  racks: readonly Pick<RackViewModel, 'name' | 'datanodes'>[],
   presenting = false,
 ): HdfsLayout {
-  const isPhone = size.width < PHONE
+  const isPhone = size.width < PHONE_WIDTH_PX
   const margin = isPhone ? 12 : size.width < 700 ? 20 : 32
   const top = 6
-  const height = Math.max(160, size.height - top - (presenting ? 8 : isPhone ? ACTIONS.phone : ACTIONS.other))
-  const width = size.width - 2 * margin - (presenting && !isPhone ? BEFORE_CODE : 0)
+  const height = Math.max(
+    160,
+    size.height - top - (presenting ? 8 : isPhone ? ACTION_BAR_HEIGHT_PX.phone : ACTION_BAR_HEIGHT_PX.other),
+  )
+  const width = size.width - 2 * margin - (presenting && !isPhone ? GAP_BEFORE_CODE_PX : 0)
   const isLow = height < 330 * zoom
   const headHeight = Math.min((isPhone ? 0.4 : 0.36) * height, 152 * zoom)
   const corridor = Math.min(100 * zoom, Math.max(38 * zoom, 0.18 * height))
@@ -70,7 +73,7 @@ export function layOut(
     fontSizes: { title: isLow ? text : 17 * zoom, text, small: Math.max(13, 13 * zoom) },
     client,
     namenode,
-    ...partsOf(namenode, zoom),
+    ...splitNamenodeBox(namenode, zoom),
     corridor: { top: top + headHeight, bottom },
     ...placeRacks(area, racks, zoom, isPhone),
   }
@@ -95,7 +98,7 @@ function stacked({ x, y, width, height }: PixelRect): Pick<HdfsLayout, 'client' 
   }
 }
 
-function partsOf({ x, y, width, height }: PixelRect, zoom: number): Pick<HdfsLayout, 'map' | 'queue'> {
+function splitNamenodeBox({ x, y, width, height }: PixelRect, zoom: number): Pick<HdfsLayout, 'map' | 'queue'> {
   const right = Math.min(0.54 * width, Math.max(230 * zoom, Math.min(300 * zoom, 0.37 * width)))
   return {
     map: { x, y, width: width - right, height },
@@ -106,7 +109,7 @@ function partsOf({ x, y, width, height }: PixelRect, zoom: number): Pick<HdfsLay
 /** Places the racks side by side. Each rack is as wide as its columns of datanodes. */
 function placeRacks(
   area: PixelRect,
-  racks: readonly Pick<RackPicture, 'name' | 'datanodes'>[],
+  racks: readonly Pick<RackViewModel, 'name' | 'datanodes'>[],
   zoom: number,
   isPhone: boolean,
 ): Pick<HdfsLayout, 'racks' | 'cards'> {
@@ -128,18 +131,18 @@ function placeRacks(
       height: (area.height - label - pad - (rows - 1) * gap) / rows,
     }
   }
-  const most = Math.max(1, ...racks.map(({ datanodes }) => datanodes.length))
-  const fits = Array.from({ length: most }, (_, i) => ({ rows: i + 1, ...cardFor(i + 1) }))
+  const maxRows = Math.max(1, ...racks.map(({ datanodes }) => datanodes.length))
+  const fits = Array.from({ length: maxRows }, (_, i) => ({ rows: i + 1, ...cardFor(i + 1) }))
   const score = (card: { width: number; height: number }) =>
-    Math.min(card.width / CARD.width, card.height / CARD.height)
+    Math.min(card.width / IDEAL_CARD_SIZE.width, card.height / IDEAL_CARD_SIZE.height)
   const best = fits.reduce((a, b) => (score(b) > score(a) ? b : a))
-  const places: RackPlace[] = []
-  const cards: CardPlace[] = []
+  const rackBoxes: RackBox[] = []
+  const cards: DatanodeCardBox[] = []
   let x = area.x
   racks.forEach(({ name, datanodes }, i) => {
     const columns = best.columns[i] as number
     const width = columns * best.width + (columns - 1) * 2 * gap + 2 * pad
-    places.push({ name, x, y: area.y, width, height: area.height })
+    rackBoxes.push({ name, x, y: area.y, width, height: area.height })
     datanodes.forEach((datanode, k) => {
       const [row, column] = [Math.floor(k / columns), k % columns]
       const left = x + pad + column * (best.width + 2 * gap)
@@ -156,5 +159,5 @@ function placeRacks(
     })
     x += width + between
   })
-  return { racks: places, cards }
+  return { racks: rackBoxes, cards }
 }

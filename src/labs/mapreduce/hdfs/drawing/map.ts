@@ -1,49 +1,53 @@
 import { estimateTextWidth, fitText } from '../../../../scene/fitText.ts'
 import type { PixelRect, Point } from '../../../../scene/geometry.ts'
-import { counted } from '../../words.ts'
-import type { BlockPicture, CopyPlace, FilePicture, HdfsPicture } from '../picture/picture.ts'
-import type { Seating } from '../picture/seating.ts'
+import { formatCountWithUnit } from '../../words.ts'
+import type { BlockReplicaLocation, HdfsBlockViewModel, HdfsFileViewModel, HdfsViewModel } from '../picture/picture.ts'
+import type { ReservedBlockSlots } from '../picture/seating.ts'
 import type { HdfsLayout } from './layout.ts'
 
-export interface CopyMark extends PixelRect, CopyPlace {
+export interface ReplicaLocationChip extends PixelRect, BlockReplicaLocation {
   readonly label: string
 }
 
 /**
  * A block in the namenode's metadata. It is drawn as a document icon with its replica locations, or as a small square.
  */
-export interface MapBlock extends PixelRect {
-  readonly block: BlockPicture
+export interface NamenodeBlockShape extends PixelRect {
+  readonly block: HdfsBlockViewModel
   readonly label: string | undefined
-  readonly replicas: readonly CopyMark[]
+  readonly replicas: readonly ReplicaLocationChip[]
 }
 
-export interface MapFile extends Point {
-  readonly file: FilePicture
+export interface NamenodeFileShape extends Point {
+  readonly file: HdfsFileViewModel
   readonly name: string
   /** A caption such as "3 replicas" or "leased to w1", or the number of blocks if they are not drawn. */
   readonly caption: string
   readonly captionX: number
-  readonly blocks: readonly MapBlock[]
+  readonly blocks: readonly NamenodeBlockShape[]
 }
 
-export interface NamenodeMap {
-  readonly files: readonly MapFile[]
+export interface NamenodeFilesLayout {
+  readonly files: readonly NamenodeFileShape[]
   /** The number of files that do not fit. */
   readonly more: number
   readonly moreAt: Point
 }
 
 /** Returns the padding between the edge of the namenode's box and its text. */
-export const insetOf = ({ map, zoom }: HdfsLayout) => (map.width < 320 * zoom ? 10 : 18) * zoom
+export const namenodePadding = ({ map, zoom }: HdfsLayout) => (map.width < 320 * zoom ? 10 : 18) * zoom
 
 /**
  * Lays out the files in the most detailed form that fits: with replica locations, with blocks as small squares, or with
  * block counts only.
  */
-export function placeFiles(layout: HdfsLayout, files: readonly FilePicture[], wanted: number): NamenodeMap {
+export function layOutNamenodeFiles(
+  layout: HdfsLayout,
+  files: readonly HdfsFileViewModel[],
+  wanted: number,
+): NamenodeFilesLayout {
   const { map, zoom, fontSizes } = layout
-  const inset = insetOf(layout)
+  const inset = namenodePadding(layout)
   const head = fontSizes.title * 1.25 + (layout.isShort ? 7 : 12) * zoom
   const area = {
     x: map.x + inset,
@@ -52,79 +56,79 @@ export function placeFiles(layout: HdfsLayout, files: readonly FilePicture[], wa
     height: map.height - head - (layout.isShort ? 2 : 6) * zoom,
   }
   // A surplus replica goes into the same row as the others if a second row does not fit.
-  const most = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
+  const maxCount = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
   return (
-    withCopies(area, files, wanted, Math.min(wanted, 3), layout) ??
-    withCopies(area, files, wanted, most, layout) ??
-    inColumns(area, files, most, layout) ??
-    inColumns(area, files, 0, layout) ??
-    inLines(area, files, layout)
+    layOutWithReplicas(area, files, wanted, Math.min(wanted, 3), layout) ??
+    layOutWithReplicas(area, files, wanted, maxCount, layout) ??
+    layOutInColumns(area, files, maxCount, layout) ??
+    layOutInColumns(area, files, 0, layout) ??
+    layOutInLines(area, files, layout)
   )
 }
 
 /** Lays out the current files in slots that stay fixed for the whole run. Returns undefined if a block has no slot. */
-export function seatFiles(
+export function layOutFilesInSlots(
   layout: HdfsLayout,
-  { files, targetReplicas }: HdfsPicture,
-  seating: Seating,
-): NamenodeMap | undefined {
+  { files, targetReplicas }: HdfsViewModel,
+  slots: ReservedBlockSlots,
+): NamenodeFilesLayout | undefined {
   const openFile = (name: string) => files.find((file) => file.name === name && file.isOpen)
-  const whole = placeFiles(
+  const whole = layOutNamenodeFiles(
     layout,
-    seating.files.map((file) => ({ ...file, ...openFile(file.name), blocks: file.blocks })),
+    slots.files.map((file) => ({ ...file, ...openFile(file.name), blocks: file.blocks })),
     targetReplicas,
   )
-  const marks: MapFile[] = []
+  const shapes: NamenodeFileShape[] = []
   for (const file of files) {
-    const mark = whole.files.find((one) => one.file.name === file.name)
+    const shape = whole.files.find((one) => one.file.name === file.name)
     const blocks = file.blocks.flatMap((block) => {
-      const seat = mark?.blocks.find((one) => one.block.id === block.id)
-      if (seat === undefined) return []
-      const copies = seat.replicas.flatMap((box, k) => {
+      const slot = shape?.blocks.find((one) => one.block.id === block.id)
+      if (slot === undefined) return []
+      const replicas = slot.replicas.flatMap((box, k) => {
         const place = block.locations[k]
         return place === undefined ? [] : { ...box, ...place, label: place.datanode }
       })
-      return { ...seat, block, replicas: copies }
+      return { ...slot, block, replicas }
     })
-    if (mark === undefined || blocks.length < file.blocks.length) return undefined
-    marks.push({ ...mark, file, blocks })
+    if (shape === undefined || blocks.length < file.blocks.length) return undefined
+    shapes.push({ ...shape, file, blocks })
   }
-  return marks.length === 0 ? undefined : { ...whole, files: marks, more: 0 }
+  return shapes.length === 0 ? undefined : { ...whole, files: shapes, more: 0 }
 }
 
 /** Lays out each block with its replica locations below it. Returns undefined if that does not fit. */
-function withCopies(
+function layOutWithReplicas(
   area: PixelRect,
-  files: readonly FilePicture[],
+  files: readonly HdfsFileViewModel[],
   wanted: number,
   inRow: number,
   { fontSizes, zoom }: HdfsLayout,
-): NamenodeMap | undefined {
+): NamenodeFilesLayout | undefined {
   const names = files.flatMap(({ blocks }) =>
     blocks.flatMap(({ locations }) => locations.map((place) => place.datanode)),
   )
-  const usual = Math.min(wanted, 3)
+  const defaultPerRow = Math.min(wanted, 3)
   // A row with more replicas than normal uses less padding, and reserves no width for the file's caption.
-  const isTight = inRow > usual
+  const isTight = inRow > defaultPerRow
   const padding = (isTight ? 4 : 9) * zoom
   const chip = padding + Math.max(19 * zoom, ...names.map((name) => estimateTextWidth(name, fontSizes.small)))
   const chipHeight = 21 * zoom
   const perRow = Math.max(1, inRow)
   const sheet = { width: 56 * zoom, height: 28 * zoom }
-  const widthOf = (blocks: readonly BlockPicture[]) =>
+  const widthOf = (blocks: readonly HdfsBlockViewModel[]) =>
     blocks.reduce((sum, { locations }) => {
-      const chips = Math.min(perRow, Math.max(usual, locations.length))
+      const chips = Math.min(perRow, Math.max(defaultPerRow, locations.length))
       return sum + Math.max(sheet.width, chips * (chip + 3 * zoom) - 3 * zoom) + 14 * zoom
     }, 0)
   const title = fontSizes.text + 8 * zoom
-  const most = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
-  const lineHeight = title + sheet.height + Math.ceil(most / perRow) * (chipHeight + 3 * zoom) + 8 * zoom
-  const marks: MapFile[] = []
+  const maxCount = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
+  const lineHeight = title + sheet.height + Math.ceil(maxCount / perRow) * (chipHeight + 3 * zoom) + 8 * zoom
+  const shapes: NamenodeFileShape[] = []
   let [x, y] = [area.x, area.y]
   for (const file of files) {
     const width = Math.max(
       widthOf(file.blocks),
-      estimateTextWidth(isTight ? file.name : `${file.name} ${wordsOf(file, wanted)}`, fontSizes.text) + 26 * zoom,
+      estimateTextWidth(isTight ? file.name : `${file.name} ${fileCaption(file, wanted)}`, fontSizes.text) + 26 * zoom,
     )
     if (x > area.x && x + width - 14 * zoom > area.x + area.width) {
       x = area.x
@@ -132,9 +136,15 @@ function withCopies(
     }
     if (x + width - 14 * zoom > area.x + area.width || y + lineHeight - 8 * zoom > area.y + area.height)
       return undefined
-    marks.push({
-      ...fileWords(file, { x, y: y + fontSizes.text }, width - 14 * zoom, fontSizes.text, wordsOf(file, wanted)),
-      blocks: file.blocks.map((block, i): MapBlock => {
+    shapes.push({
+      ...layOutFileLabel(
+        file,
+        { x, y: y + fontSizes.text },
+        width - 14 * zoom,
+        fontSizes.text,
+        fileCaption(file, wanted),
+      ),
+      blocks: file.blocks.map((block, i): NamenodeBlockShape => {
         const at = { x: x + widthOf(file.blocks.slice(0, i)), y: y + title }
         return {
           ...at,
@@ -154,22 +164,22 @@ function withCopies(
     })
     x += width + 8 * zoom
   }
-  return { files: marks, more: 0, moreAt: area }
+  return { files: shapes, more: 0, moreAt: area }
 }
 
 /** Bold text is wider than regular text by this factor. */
-const BOLD = 1.06
+const BOLD_WIDTH_FACTOR = 1.06
 
 /**
  * Lays out many single-block files, as a job produces them, with one line per file and up to `places` replica
  * locations. Returns undefined if that does not fit.
  */
-function inColumns(
+function layOutInColumns(
   area: PixelRect,
-  files: readonly FilePicture[],
+  files: readonly HdfsFileViewModel[],
   places: number,
   { fontSizes, zoom }: HdfsLayout,
-): NamenodeMap | undefined {
+): NamenodeFilesLayout | undefined {
   const [height, sheet, gap] = [20 * zoom, 26 * zoom, 2 * zoom]
   const lines = Math.min(Math.max(4, Math.ceil(files.length / 2)), Math.floor((area.height + gap) / (height + gap)))
   if (files.length < 3 || lines < 1 || files.some(({ blocks }) => blocks.length > 1)) return undefined
@@ -177,7 +187,7 @@ function inColumns(
     Math.max(0, ...names.map((name) => estimateTextWidth(name, size)))
   const datanodes = files.flatMap(({ blocks }) => blocks[0]?.locations.map(({ datanode }) => datanode) ?? [])
   const chip = widest(datanodes, fontSizes.small) + 2 * gap
-  const marks: MapFile[] = []
+  const shapes: NamenodeFileShape[] = []
   let x = area.x
   for (let first = 0; first < files.length; first += lines) {
     const column = files.slice(first, first + lines)
@@ -187,14 +197,14 @@ function inColumns(
         column.map(({ name }) => name),
         fontSizes.text,
       ) *
-        BOLD +
+        BOLD_WIDTH_FACTOR +
       3 * gap
     const placeX = (k: number) => left + sheet + gap + k * (chip + gap)
     if (placeX(places) > area.x + area.width) return undefined
     for (const [i, file] of column.entries()) {
       const y = area.y + i * (height + gap)
       const blocks = file.blocks.map(
-        (block): MapBlock => ({
+        (block): NamenodeBlockShape => ({
           block,
           x: left,
           y,
@@ -206,7 +216,7 @@ function inColumns(
             .map((place, k) => ({ ...place, label: place.datanode, x: placeX(k), y, width: chip, height })),
         }),
       )
-      marks.push({
+      shapes.push({
         file,
         name: file.name,
         caption: '',
@@ -218,7 +228,7 @@ function inColumns(
     }
     x = placeX(places) + 6 * gap
   }
-  return { files: marks, more: 0, moreAt: area }
+  return { files: shapes, more: 0, moreAt: area }
 }
 
 /** The possible sizes of blocks that are drawn without replica locations, largest first. */
@@ -228,14 +238,14 @@ const SQUARES = [
 ] as const
 
 /** Lays out each file as its name followed by its blocks, or by the number of blocks if they do not fit. */
-function inLines(
+function layOutInLines(
   area: PixelRect,
-  files: readonly FilePicture[],
+  files: readonly HdfsFileViewModel[],
   { fontSizes, zoom, isShort }: HdfsLayout,
-): NamenodeMap {
+): NamenodeFilesLayout {
   const textHeight = fontSizes.text + (isShort ? 5 : 8) * zoom
-  const most = Math.max(1, Math.floor(area.height / textHeight))
-  const shown = files.length <= most ? files : files.slice(0, most - 1)
+  const maxCount = Math.max(1, Math.floor(area.height / textHeight))
+  const shown = files.length <= maxCount ? files : files.slice(0, maxCount - 1)
   const names = shown.map(({ name }) => estimateTextWidth(name, fontSizes.text))
   const nameWidth = Math.min(0.45 * area.width, Math.max(0, ...names) + 10 * zoom)
   const sizes = SQUARES.map((square) => {
@@ -250,15 +260,15 @@ function inLines(
     ({ columns, heights }) => columns > 0 && heights.reduce((sum, height) => sum + height, 0) <= area.height + 2,
   )
   let y = area.y
-  const marks = shown.map((file, i): MapFile => {
+  const shapes = shown.map((file, i): NamenodeFileShape => {
     const top = y
     y += square?.heights[i] ?? textHeight
     const name = fitText(file.name, nameWidth, fontSizes.text)
-    const words = square === undefined ? counted(file.blocks.length, 'block') : ''
+    const caption = square === undefined ? formatCountWithUnit(file.blocks.length, 'block') : ''
     const at = {
       file,
       name,
-      caption: words,
+      caption,
       x: area.x,
       y: top + (square?.isNamed ? square.height * zoom * 0.5 + fontSizes.text * 0.36 : fontSizes.text),
       captionX: area.x + nameWidth,
@@ -278,16 +288,16 @@ function inLines(
       })),
     }
   })
-  return { files: marks, more: files.length - shown.length, moreAt: { x: area.x, y: y + fontSizes.text } }
+  return { files: shapes, more: files.length - shown.length, moreAt: { x: area.x, y: y + fontSizes.text } }
 }
 
-function wordsOf({ isOpen, leaseHolder, blocks }: FilePicture, wanted: number): string {
+function fileCaption({ isOpen, leaseHolder, blocks }: HdfsFileViewModel, wanted: number): string {
   if (leaseHolder !== undefined) return `leased to ${leaseHolder}`
   if (!isOpen && blocks.length === 0) return 'empty'
   return isOpen ? 'being written' : `${wanted} ${wanted === 1 ? 'replica' : 'replicas'}`
 }
 
-function fileWords(file: FilePicture, at: Point, width: number, size: number, words: string) {
+function layOutFileLabel(file: HdfsFileViewModel, at: Point, width: number, size: number, caption: string) {
   const name = fitText(file.name, width, size)
   const wordsX = at.x + estimateTextWidth(name, size) + 8
   return {
@@ -295,6 +305,6 @@ function fileWords(file: FilePicture, at: Point, width: number, size: number, wo
     name,
     ...at,
     captionX: wordsX,
-    caption: wordsX + estimateTextWidth(words, size) > at.x + width ? '' : words,
+    caption: wordsX + estimateTextWidth(caption, size) > at.x + width ? '' : caption,
   }
 }

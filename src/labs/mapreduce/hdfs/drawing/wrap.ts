@@ -2,8 +2,8 @@
  * Wraps a text to `width` pixels, at spaces and line breaks if possible. If it needs more than `maxLines` lines, the
  * last line ends with an ellipsis.
  */
-export function wrapText(text: string, width: number, character: number, most = 9): string[] {
-  const fits = Math.max(4, Math.floor(width / character))
+export function wrapToPixelWidth(text: string, width: number, charWidth: number, maxLines = 9): string[] {
+  const fits = Math.max(4, Math.floor(width / charWidth))
   const lines: string[] = []
   for (const line of text.split('\n').filter((part) => part !== '')) {
     let rest = line
@@ -15,6 +15,6 @@ export function wrapText(text: string, width: number, character: number, most = 
     }
     lines.push(rest)
   }
-  if (lines.length <= most) return lines
-  return [...lines.slice(0, most - 1), `${(lines[most - 1] as string).slice(0, fits - 1)}…`]
+  if (lines.length <= maxLines) return lines
+  return [...lines.slice(0, maxLines - 1), `${(lines[maxLines - 1] as string).slice(0, fits - 1)}…`]
 }

@@ -1,10 +1,10 @@
 import { MAPREDUCE_CLIENT } from '../../../../protocols/mapreduce/state.ts'
-import { clientLines } from '../drawing/client.ts'
-import type { HdfsDrawing } from '../drawing/drawing.ts'
+import { layOutClientCard } from '../drawing/client.ts'
+import type { HdfsFrameLayout } from '../drawing/drawing.ts'
 import styles from './figure.module.css'
 
 /** Draws the client with the latest request and the data that a read returned. */
-export function ClientCard({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boolean }) {
+export function HdfsClientCard({ drawing, isUp }: { drawing: HdfsFrameLayout; isUp: boolean }) {
   const { layout, viewModel } = drawing
   const { client, zoom } = layout
   const looks = [styles.card, !isUp && styles.down, viewModel.active.has(MAPREDUCE_CLIENT) && styles.active]
@@ -16,7 +16,7 @@ export function ClientCard({ drawing, isUp }: { drawing: HdfsDrawing; isUp: bool
       data-read={viewModel.lastRequest?.text}
     >
       <rect className={styles.frame} {...client} rx={Math.min(12 * zoom, client.height / 3)} />
-      {clientLines(layout, viewModel.lastRequest).map(({ text, look, x, y, size }, i) => (
+      {layOutClientCard(layout, viewModel.lastRequest).map(({ text, look, x, y, size }, i) => (
         <text key={i} className={styles[look]} x={x} y={y} fontSize={size}>
           {text}
         </text>

@@ -1,15 +1,15 @@
 import { fitText } from '../../../../scene/fitText.ts'
-import type { Daemons } from '../drawing/cardParts.ts'
+import type { DaemonBoxesLayout } from '../drawing/cardParts.ts'
 import styles from './figure.module.css'
 
 /** Draws the daemons of a worker machine above its local file system. */
-export function DaemonBoxes({
+export function HadoopDaemonBoxes({
   daemons,
   tasks,
   size,
   zoom,
 }: {
-  daemons: Daemons
+  daemons: DaemonBoxesLayout
   tasks: readonly string[]
   size: number
   zoom: number

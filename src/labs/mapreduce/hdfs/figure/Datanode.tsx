@@ -1,14 +1,14 @@
 import { fitText } from '../../../../scene/fitText.ts'
-import { counted } from '../../words.ts'
-import type { DatanodeMark, SheetMark } from '../drawing/disks.ts'
-import type { HdfsDrawing } from '../drawing/drawing.ts'
-import { Beats } from './Beats.tsx'
-import { DaemonBoxes } from './DaemonBoxes.tsx'
+import { formatCountWithUnit } from '../../words.ts'
+import type { DatanodeShape, DiskBlockShape } from '../drawing/disks.ts'
+import type { HdfsFrameLayout } from '../drawing/drawing.ts'
+import { DatanodeHeartbeats } from './Beats.tsx'
+import { HadoopDaemonBoxes } from './DaemonBoxes.tsx'
 import styles from './figure.module.css'
-import { Sheet, type SheetLook } from './Sheet.tsx'
+import { type BlockIconStyle, HdfsBlockIcon } from './Sheet.tsx'
 
 /** A datanode with the blocks on its disk. */
-export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsDrawing }) {
+export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsFrameLayout }) {
   const { viewModel, x, y, width, height, id, blockShapes, free, count, disk } = mark
   const { layout, block, viewModel: hdfs } = drawing
   const { zoom, fontSizes } = layout
@@ -42,14 +42,14 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
         </text>
       )}
       {mark.daemons && (
-        <DaemonBoxes daemons={mark.daemons} tasks={viewModel.tasks} size={fontSizes.small} zoom={zoom} />
+        <HadoopDaemonBoxes daemons={mark.daemons} tasks={viewModel.tasks} size={fontSizes.small} zoom={zoom} />
       )}
       {free.map((box, i) => (
-        <Sheet key={i} box={box} look="free" />
+        <HdfsBlockIcon key={i} box={box} look="free" />
       ))}
       {blockShapes.map((sheet) => (
         <g key={sheet.id} data-node={sheet.id} data-block={`${sheet.id} ${viewModel.name}`} data-look={sheet.status}>
-          <Sheet
+          <HdfsBlockIcon
             box={sheet}
             look={lookOf(sheet, block)}
             label={sheet.label}
@@ -59,16 +59,16 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
       ))}
       {count !== undefined && (
         <text className={styles.plain} x={disk.x} y={disk.y + disk.height / 2} dy="0.35em" fontSize={fontSizes.text}>
-          {mark.isTiny || disk.width < 70 * zoom ? count : counted(count, 'block')}
+          {mark.isTiny || disk.width < 70 * zoom ? count : formatCountWithUnit(count, 'block')}
         </text>
       )}
       {mark.heartbeatY !== undefined && (
-        <Beats mark={mark} y={mark.heartbeatY} zoom={zoom} fontSize={fontSizes.small} />
+        <DatanodeHeartbeats mark={mark} y={mark.heartbeatY} zoom={zoom} fontSize={fontSizes.small} />
       )}
     </g>
   )
 }
 
-function lookOf({ id, status }: SheetMark, chosen: string | undefined): SheetLook {
+function lookOf({ id, status }: DiskBlockShape, chosen: string | undefined): BlockIconStyle {
   return status === 'stored' ? (id === chosen ? 'chosen' : 'plain') : status
 }

@@ -2,10 +2,10 @@ import { memo } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../../protocols/mapreduce/state.ts'
 import type { PixelRect } from '../../../../scene/geometry.ts'
-import type { HdfsDrawing } from '../drawing/drawing.ts'
-import { rackWords } from '../picture/reasons.ts'
-import { ClientCard } from './ClientCard.tsx'
-import { Datanode } from './Datanode.tsx'
+import type { HdfsFrameLayout } from '../drawing/drawing.ts'
+import { formatRackName } from '../picture/reasons.ts'
+import { HdfsClientCard } from './ClientCard.tsx'
+import { DatanodeCard } from './Datanode.tsx'
 import styles from './figure.module.css'
 import { NamenodeBox } from './NamenodeBox.tsx'
 
@@ -18,7 +18,7 @@ export const HdfsFigure = memo(function HdfsFigure({
   selected,
   down,
 }: {
-  drawing: HdfsDrawing
+  drawing: HdfsFrameLayout
   selected: Address | undefined
   /** Contains the client's and the namenode's address if that node is down. */
   down: readonly Address[]
@@ -34,26 +34,26 @@ export const HdfsFigure = memo(function HdfsFigure({
   const chosen = selected === undefined ? undefined : boxes.get(selected)
   return (
     <g data-key-object>
-      <ClientCard drawing={drawing} isUp={!down.includes(MAPREDUCE_CLIENT)} />
+      <HdfsClientCard drawing={drawing} isUp={!down.includes(MAPREDUCE_CLIENT)} />
       <NamenodeBox drawing={drawing} isUp={!down.includes(NAMENODE)} />
       {layout.racks.map(({ name, x, y, width, height }) => (
         <g key={name} data-rack={name}>
           <rect className={styles.rack} x={x} y={y} width={width} height={height} rx={12 * zoom} />
           <text className={styles.rackName} x={x + width / 2} y={y + height - 7 * zoom} fontSize={fontSizes.text}>
-            {hasRoles ? rackWords(name) : `${name} datanodes`}
+            {hasRoles ? formatRackName(name) : `${name} datanodes`}
           </text>
         </g>
       ))}
       {datanodes.map((mark) => (
-        <Datanode key={mark.name} mark={mark} drawing={drawing} />
+        <DatanodeCard key={mark.name} mark={mark} drawing={drawing} />
       ))}
-      {chosen && <Halo box={chosen} zoom={zoom} />}
+      {chosen && <SelectionOutline box={chosen} zoom={zoom} />}
     </g>
   )
 })
 
 /** The extra outline around the selected node, as in every lab. */
-function Halo({ box: { x, y, width, height }, zoom }: { box: PixelRect; zoom: number }) {
+function SelectionOutline({ box: { x, y, width, height }, zoom }: { box: PixelRect; zoom: number }) {
   const gap = 4 * zoom
   return (
     <rect

@@ -1,15 +1,15 @@
 import { NAMENODE } from '../../../../protocols/mapreduce/state.ts'
-import type { HdfsDrawing } from '../drawing/drawing.ts'
-import { insetOf, type MapBlock, type MapFile } from '../drawing/map.ts'
+import type { HdfsFrameLayout } from '../drawing/drawing.ts'
+import { type NamenodeBlockShape, type NamenodeFileShape, namenodePadding } from '../drawing/map.ts'
 import styles from './figure.module.css'
-import { Queue } from './Queue.tsx'
-import { Sheet } from './Sheet.tsx'
+import { ReReplicationQueue } from './Queue.tsx'
+import { HdfsBlockIcon } from './Sheet.tsx'
 
 /** Draws the namenode's metadata: the location of every replica, and the re-replication queue. */
-export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boolean }) {
+export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFrameLayout; isUp: boolean }) {
   const { layout, map, viewModel } = drawing
   const { namenode, queue, fontSizes, zoom } = layout
-  const inset = insetOf(layout)
+  const inset = namenodePadding(layout)
   const looks = [styles.card, styles.namenode, !isUp && styles.down]
   const isActive = viewModel.active.has(NAMENODE)
   return (
@@ -43,7 +43,7 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
           {map.files.length === 0 ? `${map.more} files` : `and ${map.more} more ${map.more === 1 ? 'file' : 'files'}`}
         </text>
       )}
-      <Queue drawing={drawing} />
+      <ReReplicationQueue drawing={drawing} />
     </g>
   )
 }
@@ -51,13 +51,13 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
 /** Smaller blocks are scaled down for teaching, and the subtitle says so. */
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
 
-function subtitleOf({ layers, viewModel }: HdfsDrawing): string {
+function subtitleOf({ layers, viewModel }: HdfsFrameLayout): string {
   if (layers.daemons) return 'and jobtracker (master), on one machine'
   if (viewModel.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return 'files and block locations'
   return `Here ${viewModel.blockBytes} bytes stand in for 64 MB`
 }
 
-function FileRow({ mark, drawing }: { mark: MapFile; drawing: HdfsDrawing }) {
+function FileRow({ mark, drawing }: { mark: NamenodeFileShape; drawing: HdfsFrameLayout }) {
   const { fontSizes } = drawing.layout
   return (
     <g data-file={mark.file.name}>
@@ -76,7 +76,7 @@ function FileRow({ mark, drawing }: { mark: MapFile; drawing: HdfsDrawing }) {
   )
 }
 
-function Block({ mark, drawing, isOpen }: { mark: MapBlock; drawing: HdfsDrawing; isOpen: boolean }) {
+function Block({ mark, drawing, isOpen }: { mark: NamenodeBlockShape; drawing: HdfsFrameLayout; isOpen: boolean }) {
   const { layout, block: chosen } = drawing
   const { block, label, replicas } = mark
   const { zoom, fontSizes } = layout
@@ -87,7 +87,7 @@ function Block({ mark, drawing, isOpen }: { mark: MapBlock; drawing: HdfsDrawing
   return (
     <g data-node={block.id} data-live={live}>
       <title>{`${block.id}, ${live} live ${live === 1 ? 'replica' : 'replicas'}`}</title>
-      <Sheet box={mark} look={look} label={label} size={fontSizes.text} />
+      <HdfsBlockIcon box={mark} look={look} label={label} size={fontSizes.text} />
       {replicas.map(({ datanode, status, label: name, x, y, width, height }) => (
         <g key={datanode} className={`${styles.copy} ${styles[status]}`}>
           <rect x={x} y={y} width={width} height={height} rx={height / 2} />

@@ -1,10 +1,10 @@
 import type { UnderReplicatedBlock } from '../../../../protocols/mapreduce/hdfs/state.ts'
-import type { HdfsDrawing } from '../drawing/drawing.ts'
+import type { HdfsFrameLayout } from '../drawing/drawing.ts'
 import styles from './figure.module.css'
-import { Sheet } from './Sheet.tsx'
+import { HdfsBlockIcon } from './Sheet.tsx'
 
 /** Draws the under-replicated blocks in the order in which they will be copied. */
-export function Queue({ drawing }: { drawing: HdfsDrawing }) {
+export function ReReplicationQueue({ drawing }: { drawing: HdfsFrameLayout }) {
   const { layout, queue, block, viewModel } = drawing
   const { fontSizes, zoom } = layout
   const box = layout.queue
@@ -47,8 +47,13 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
               height={queue.rowHeight}
               rx={6 * zoom}
             />
-            <Sheet box={sheet} look={chosen ? 'chosen' : 'plain'} label={lack.block} size={Math.max(13, 14 * zoom)} />
-            {hasCopies && <Copies lack={lack} x={left} y={middle} zoom={zoom} />}
+            <HdfsBlockIcon
+              box={sheet}
+              look={chosen ? 'chosen' : 'plain'}
+              label={lack.block}
+              size={Math.max(13, 14 * zoom)}
+            />
+            {hasCopies && <ReplicaIcons lack={lack} x={left} y={middle} zoom={zoom} />}
             <text
               className={chosen ? styles.strong : styles.ink}
               x={hasCopies ? left + (18 * Math.min(4, lack.wanted) + 5) * zoom : left}
@@ -75,9 +80,9 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
 }
 
 /** Draws a small icon for each live replica and for each missing replica. */
-function Copies({ lack, x, y, zoom }: { lack: UnderReplicatedBlock; x: number; y: number; zoom: number }) {
+function ReplicaIcons({ lack, x, y, zoom }: { lack: UnderReplicatedBlock; x: number; y: number; zoom: number }) {
   return Array.from({ length: Math.min(4, lack.wanted) }, (_, i) => (
-    <Sheet
+    <HdfsBlockIcon
       key={i}
       box={{ x: x + i * 18 * zoom, y: y - 8 * zoom, width: 14 * zoom, height: 16 * zoom }}
       look={i < lack.live ? 'chosen' : 'missing'}

@@ -1,17 +1,17 @@
 import type { PixelRect } from '../../../../scene/geometry.ts'
 import styles from './figure.module.css'
 
-export type SheetLook = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'free' | 'missing'
+export type BlockIconStyle = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'free' | 'missing'
 
 /** Draws a block as a document icon with a folded corner. */
-export function Sheet({
+export function HdfsBlockIcon({
   box: { x, y, width, height },
   look,
   label,
   size,
 }: {
   box: PixelRect
-  look: SheetLook
+  look: BlockIconStyle
   label?: string | undefined
   size?: number
 }) {

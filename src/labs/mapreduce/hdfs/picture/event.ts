@@ -5,27 +5,27 @@ import type { FrameFocus } from '../../../../scene/focus.ts'
 import { narratedMessages } from '../../../../scene/messages.ts'
 
 /** Returns the block that a message concerns, if any. */
-export function blockOf(message: unknown): BlockId | undefined {
+export function blockIdOfMessage(message: unknown): BlockId | undefined {
   const { block, blocks } = message as { block?: BlockId | null; blocks?: readonly BlockId[] }
   if (typeof block === 'string') return block
   return (message as HdfsMessage).kind === 'discard' ? blocks?.[0] : undefined
 }
 
 /** How many steps to search backward for a block. Many heartbeats can lie between two relevant steps. */
-const FURTHEST = 500
+const MAX_LOOKBACK_STEPS = 500
 
 /**
  * Returns the block of the current event. It checks the messages just sent, then the message just delivered, then
  * earlier steps.
  */
-export function blockInEvent(frame: Frame<unknown>, { lastStep }: FrameFocus): BlockId | undefined {
-  const told = narratedMessages(frame).map(({ message }) => blockOf(message))
-  const arrived = lastStep?.kind === 'message' ? blockOf(lastStep.input) : undefined
-  const found = [...told, arrived].find((block) => block !== undefined)
+export function findCurrentBlock(frame: Frame<unknown>, { lastStep }: FrameFocus): BlockId | undefined {
+  const narrated = narratedMessages(frame).map(({ message }) => blockIdOfMessage(message))
+  const arrived = lastStep?.kind === 'message' ? blockIdOfMessage(lastStep.input) : undefined
+  const found = [...narrated, arrived].find((block) => block !== undefined)
   if (found !== undefined) return found
-  for (let index = frame.cursor; index > 0 && index > frame.cursor - FURTHEST; index--) {
+  for (let index = frame.cursor; index > 0 && index > frame.cursor - MAX_LOOKBACK_STEPS; index--) {
     const step = frame.recording.step(index)
-    const block = step?.kind === 'message' ? blockOf(step.input) : undefined
+    const block = step?.kind === 'message' ? blockIdOfMessage(step.input) : undefined
     if (block !== undefined) return block
   }
   return undefined

@@ -6,29 +6,29 @@ import type { BlockId, NamenodeState, UnderReplicatedBlock } from '../../../../p
 import type { MapAttempt, MapReduceState, ReduceAttempt } from '../../../../protocols/mapreduce/state.ts'
 import { type MapReduceCluster, mapReduceClusterOf } from '../../../../protocols/mapreduce/world.ts'
 import { type FrameFocus, frameFocus } from '../../../../scene/focus.ts'
-import { hasEnded } from '../../picture/attempts.ts'
-import { blockInEvent } from './event.ts'
-import { lastUse, type Use } from './use.ts'
+import { hasAttemptEnded } from '../../picture/attempts.ts'
+import { findCurrentBlock } from './event.ts'
+import { findLastHdfsRequest, type HdfsRequestSummary } from './use.ts'
 
 /**
  * The location of a replica as the namenode sees it. The replica is on a live datanode, on a datanode that is marked
  * dead, or in transfer.
  */
-export interface CopyPlace {
+export interface BlockReplicaLocation {
   readonly datanode: string
   readonly status: 'live' | 'dead' | 'coming'
 }
 
-export interface BlockPicture {
+export interface HdfsBlockViewModel {
   readonly id: BlockId
   readonly file: string
   readonly index: number
   /** The size of the block. Undefined while its file is being written. */
   readonly bytes: number | undefined
-  readonly locations: readonly CopyPlace[]
+  readonly locations: readonly BlockReplicaLocation[]
 }
 
-export interface FilePicture {
+export interface HdfsFileViewModel {
   readonly name: string
   /**
    * Whether the file is being written. The namenode has then only allocated its blocks, so their locations are taken
@@ -37,19 +37,19 @@ export interface FilePicture {
   readonly isOpen: boolean
   /** The user who holds the lease on an open file. */
   readonly leaseHolder?: Address | undefined
-  readonly blocks: readonly BlockPicture[]
+  readonly blocks: readonly HdfsBlockViewModel[]
 }
 
 /**
- * A block on a datanode's disk. `coming` means in transfer to this disk, `garbage` means that the namenode no longer
+ * A block on a datanode's disk. `incoming` means in transfer to this disk, `garbage` means that the namenode no longer
  * lists the replica, and `lost` means that the datanode is down.
  */
-export interface DiskBlock {
+export interface DiskBlockViewModel {
   readonly id: BlockId
   readonly status: 'stored' | 'coming' | 'garbage' | 'lost'
 }
 
-export interface DatanodePicture {
+export interface DatanodeViewModel {
   readonly name: string
   readonly rack: string
   readonly isUp: boolean
@@ -58,7 +58,7 @@ export interface DatanodePicture {
   /** The number of heartbeats that the namenode has missed. */
   readonly missed: number
   readonly silent_s: number
-  readonly blocks: readonly DiskBlock[]
+  readonly blocks: readonly DiskBlockViewModel[]
   /** The bytes in use, and the capacity of the disk in bytes if it is limited. */
   readonly used: number
   readonly disk: number | undefined
@@ -68,77 +68,77 @@ export interface DatanodePicture {
   readonly tasks: readonly string[]
 }
 
-export interface RackPicture {
+export interface RackViewModel {
   readonly name: string
-  readonly datanodes: readonly DatanodePicture[]
+  readonly datanodes: readonly DatanodeViewModel[]
 }
 
 type Sizes = Pick<MapReduceConfig, 'heartbeat_s' | 'block_bytes'>
 
 /** The state of HDFS for one frame: the namenode's metadata and the contents of the disks. */
-export interface HdfsPicture {
+export interface HdfsViewModel {
   /** The replication factor, limited to the number of datanodes. */
   readonly targetReplicas: number
   readonly blockBytes: number
-  readonly files: readonly FilePicture[]
+  readonly files: readonly HdfsFileViewModel[]
   readonly lacking: readonly UnderReplicatedBlock[]
-  readonly racks: readonly RackPicture[]
+  readonly racks: readonly RackViewModel[]
   /** The current or most recent file system request. */
-  readonly lastRequest: Use | undefined
+  readonly lastRequest: HdfsRequestSummary | undefined
   /** The block that the current event concerns. */
   readonly block: BlockId | undefined
   /** The nodes that take part in the event. */
   readonly active: ReadonlySet<Address>
 }
 
-export function hdfsPictureOf(
+export function buildHdfsViewModel(
   frame: Frame<unknown>,
   config: Sizes,
   focus: FrameFocus = frameFocus(frame),
-): HdfsPicture {
+): HdfsViewModel {
   const cluster = mapReduceClusterOf(frame as World<MapReduceState>)
   const { namenode } = cluster
-  const coming = copiesComing(cluster)
-  const racks = new Map<string, DatanodePicture[]>()
+  const incoming = findIncomingReplicas(cluster)
+  const racks = new Map<string, DatanodeViewModel[]>()
   for (const worker of cluster.workers) {
     const { rack } = worker.state
-    const datanode = datanodeOf(worker, namenode, coming, config)
+    const datanode = datanodeOf(worker, namenode, incoming, config)
     racks.set(rack, [...(racks.get(rack) ?? []), datanode])
   }
   return {
     targetReplicas: Math.min(namenode.replication, cluster.workers.length),
     blockBytes: config.block_bytes,
-    files: filesOf(cluster, coming),
+    files: filesOf(cluster, incoming),
     lacking: namenode.lacking ?? [],
     racks: [...racks].map(([name, datanodes]) => ({ name, datanodes })),
-    lastRequest: lastUse(cluster, frame.operations),
-    block: blockInEvent(frame, focus),
+    lastRequest: findLastHdfsRequest(cluster, frame.operations),
+    block: findCurrentBlock(frame, focus),
     active: new Set(focus.nodes),
   }
 }
 
-type Coming = ReadonlyMap<BlockId, readonly string[]>
+type IncomingReplicas = ReadonlyMap<BlockId, readonly string[]>
 
 /**
  * Returns the datanodes that each block is being transferred to, by order of the namenode or in a writer's pipeline.
  */
-function copiesComing({ namenode, client, workers }: MapReduceCluster): Coming {
-  const coming = new Map<BlockId, readonly string[]>()
-  for (const { block, copy } of namenode.lacking ?? []) if (copy !== null) coming.set(block, [copy.to])
-  for (const { block, phase, to } of namenode.balancing?.moves ?? []) if (phase === 'copying') coming.set(block, [to])
+function findIncomingReplicas({ namenode, client, workers }: MapReduceCluster): IncomingReplicas {
+  const incoming = new Map<BlockId, readonly string[]>()
+  for (const { block, copy } of namenode.lacking ?? []) if (copy !== null) incoming.set(block, [copy.to])
+  for (const { block, phase, to } of namenode.balancing?.moves ?? []) if (phase === 'copying') incoming.set(block, [to])
   for (const user of [client, ...workers.map(({ state }) => state)]) {
     for (const { phase, block, pipeline } of Object.values(user.writes ?? {})) {
-      if (phase === 'send' && block !== null) coming.set(block, pipeline)
+      if (phase === 'send' && block !== null) incoming.set(block, pipeline)
     }
   }
-  return coming
+  return incoming
 }
 
-function filesOf({ namenode, workers }: MapReduceCluster, coming: Coming): FilePicture[] {
-  const standingOf = (datanode: string) => (namenode.datanodes[datanode]?.alive ? 'live' : 'dead')
+function filesOf({ namenode, workers }: MapReduceCluster, incoming: IncomingReplicas): HdfsFileViewModel[] {
+  const statusOf = (datanode: string) => (namenode.datanodes[datanode]?.alive ? 'live' : 'dead')
   const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
   const files = Object.entries(namenode.files).map(
-    ([name, blocks]): FilePicture => ({
+    ([name, blocks]): HdfsFileViewModel => ({
       name,
       isOpen: false,
       blocks: blocks.map(({ id, bytes, replicas }, index) => ({
@@ -148,8 +148,8 @@ function filesOf({ namenode, workers }: MapReduceCluster, coming: Coming): FileP
         // An append makes a block longer without notifying the namenode, so check the disks too.
         bytes: Math.max(bytes, ...replicas.map((name) => disks.get(name)?.[id]?.data.length ?? 0)),
         locations: [
-          ...replicas.map((datanode): CopyPlace => ({ datanode, status: standingOf(datanode) })),
-          ...(coming.get(id) ?? []).flatMap((datanode): CopyPlace[] =>
+          ...replicas.map((datanode): BlockReplicaLocation => ({ datanode, status: statusOf(datanode) })),
+          ...(incoming.get(id) ?? []).flatMap((datanode): BlockReplicaLocation[] =>
             replicas.includes(datanode) ? [] : [{ datanode, status: 'coming' }],
           ),
         ],
@@ -157,7 +157,7 @@ function filesOf({ namenode, workers }: MapReduceCluster, coming: Coming): FileP
     }),
   )
   const open = Object.values(namenode.open).map(
-    ({ file, blocks, lease }): FilePicture => ({
+    ({ file, blocks, lease }): HdfsFileViewModel => ({
       name: file,
       isOpen: true,
       leaseHolder: lease?.holder,
@@ -166,9 +166,9 @@ function filesOf({ namenode, workers }: MapReduceCluster, coming: Coming): FileP
         file,
         index,
         bytes: undefined,
-        locations: workers.flatMap(({ name, state }): CopyPlace[] => {
-          if (state.blocks[id] !== undefined) return [{ datanode: name, status: standingOf(name) }]
-          return coming.get(id)?.includes(name) ? [{ datanode: name, status: 'coming' }] : []
+        locations: workers.flatMap(({ name, state }): BlockReplicaLocation[] => {
+          if (state.blocks[id] !== undefined) return [{ datanode: name, status: statusOf(name) }]
+          return incoming.get(id)?.includes(name) ? [{ datanode: name, status: 'coming' }] : []
         }),
       })),
     }),
@@ -176,16 +176,16 @@ function filesOf({ namenode, workers }: MapReduceCluster, coming: Coming): FileP
   return [...files, ...open]
 }
 
-function running(kind: string, attempts: Readonly<Record<string, MapAttempt | ReduceAttempt>>): string[] {
-  return Object.values(attempts).flatMap((attempt) => (hasEnded(attempt) ? [] : `${kind} ${attempt.task}`))
+function runningTaskNames(kind: string, attempts: Readonly<Record<string, MapAttempt | ReduceAttempt>>): string[] {
+  return Object.values(attempts).flatMap((attempt) => (hasAttemptEnded(attempt) ? [] : `${kind} ${attempt.task}`))
 }
 
 function datanodeOf(
   { name, isUp, state }: MapReduceCluster['workers'][number],
   namenode: NamenodeState,
-  coming: Coming,
+  incoming: IncomingReplicas,
   { heartbeat_s, block_bytes }: Sizes,
-): DatanodePicture {
+): DatanodeViewModel {
   const tracked = namenode.datanodes[name]
   const open = new Set(Object.values(namenode.open).flatMap(({ blocks }) => blocks))
   const counted = new Set(
@@ -193,14 +193,14 @@ function datanodeOf(
       blocks.flatMap(({ id, replicas }) => (replicas.includes(name) ? [id] : [])),
     ),
   )
-  const isCounted = (id: BlockId) => counted.has(id) || open.has(id) || coming.get(id)?.includes(name)
+  const isCounted = (id: BlockId) => counted.has(id) || open.has(id) || incoming.get(id)?.includes(name)
   const stored = Object.keys(state.blocks).map(
-    (id): DiskBlock => ({
+    (id): DiskBlockViewModel => ({
       id,
       status: !isUp ? 'lost' : isCounted(id) ? 'stored' : 'garbage',
     }),
   )
-  const arriving = [...coming].flatMap(([id, to]): DiskBlock[] =>
+  const arriving = [...incoming].flatMap(([id, to]): DiskBlockViewModel[] =>
     to.includes(name) && state.blocks[id] === undefined ? [{ id, status: 'coming' }] : [],
   )
   // A datanode that is late by less than one heartbeat interval does not count as silent yet.
@@ -218,6 +218,6 @@ function datanodeOf(
     used,
     disk,
     freeBlocks: disk === undefined ? undefined : Math.floor((disk - used) / block_bytes) - arriving.length,
-    tasks: isUp ? [...running('map', state.maps), ...running('reduce', state.reduces)] : [],
+    tasks: isUp ? [...runningTaskNames('map', state.maps), ...runningTaskNames('reduce', state.reduces)] : [],
   }
 }

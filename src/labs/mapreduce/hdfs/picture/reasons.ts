@@ -15,15 +15,15 @@ import type {
 import { NAMENODE } from '../../../../protocols/mapreduce/state.ts'
 
 /** A datanode, with the reason why it is or is not chosen for a new replica. */
-export interface Reason {
+export interface PlacementCandidate {
   readonly datanode: string
-  readonly status: CandidateStatus
+  readonly status: PlacementCandidateStatus
   readonly rack: string
 }
 
-export type CandidateStatus = 'chosen' | 'eligible' | 'hasReplica' | 'dead' | 'full' | 'wrongRack'
+export type PlacementCandidateStatus = 'chosen' | 'eligible' | 'hasReplica' | 'dead' | 'full' | 'wrongRack'
 
-const STATUS_TEXTS: Readonly<Record<Exclude<CandidateStatus, 'wrongRack'>, string>> = {
+const STATUS_TEXTS: Readonly<Record<Exclude<PlacementCandidateStatus, 'wrongRack'>, string>> = {
   chosen: 'chosen',
   eligible: 'eligible',
   hasReplica: 'has replica',
@@ -31,26 +31,29 @@ const STATUS_TEXTS: Readonly<Record<Exclude<CandidateStatus, 'wrongRack'>, strin
   full: 'disk full',
 }
 
-export const formatStatus = ({ status, rack }: Reason): string =>
-  status === 'wrongRack' ? rackWords(rack) : STATUS_TEXTS[status]
+export const formatCandidateStatus = ({ status, rack }: PlacementCandidate): string =>
+  status === 'wrongRack' ? formatRackName(rack) : STATUS_TEXTS[status]
 
 /**
  * Returns the status of every datanode as a target for the replica that is being created. It runs the namenode's own
  * placement rule once per datanode, with all other datanodes excluded.
  */
-export function reasonsFor(namenode: NamenodeState, { file, index, copy }: UnderReplicatedBlock): Reason[] {
+export function evaluatePlacementCandidates(
+  namenode: NamenodeState,
+  { file, index, copy }: UnderReplicatedBlock,
+): PlacementCandidate[] {
   const info = namenode.files[file]?.[index]
   if (copy === null || info === undefined) return []
   const names = Object.keys(namenode.datanodes)
   const has = liveReplicasOf(namenode, info).filter((name) => name !== copy.to)
-  const statusOf = (datanode: string): CandidateStatus => {
+  const statusOf = (datanode: string): PlacementCandidateStatus => {
     if (datanode === copy.to) return 'chosen'
     if (has.includes(datanode)) return 'hasReplica'
     if (namenode.datanodes[datanode]?.alive !== true) return 'dead'
     const excluded = names.filter((name) => name !== datanode)
-    const wish = { source: copy.from, has, count: has.length + 1, bytes: info.bytes, excluded }
+    const request = { source: copy.from, has, count: has.length + 1, bytes: info.bytes, excluded }
     // Pass a copy, because the rule advances the round-robin position and the frame must not change.
-    const [place] = chooseReplicaTargets({ ...namenode }, wish)
+    const [place] = chooseReplicaTargets({ ...namenode }, request)
     if (place === undefined) return 'full'
     return isSameData(place.reason, copy.reason) || copy.reason.kind === 'fallback' ? 'eligible' : 'wrongRack'
   }
@@ -62,10 +65,10 @@ export function reasonsFor(namenode: NamenodeState, { file, index, copy }: Under
 }
 
 /** Returns "rack r1", or the name unchanged if it already starts with "rack". */
-export const rackWords = (name: string) => (name.startsWith('rack') ? name : `rack ${name}`)
+export const formatRackName = (name: string) => (name.startsWith('rack') ? name : `rack ${name}`)
 
 /** Returns the placement rule that chose a datanode, as a sentence. */
-export function sentenceOf(reason: PlacementReason): string {
+export function explainPlacementRule(reason: PlacementReason): string {
   switch (reason.kind) {
     case 'writer':
       return 'This datanode is on the machine that writes the file.'
@@ -86,7 +89,7 @@ export function sentenceOf(reason: PlacementReason): string {
  * Returns a short reason for each datanode that was given a replica of the block, such as "in another rack". It reruns
  * the namenode's placement rule on the namenode's state at that time.
  */
-export function reasonsOfCopies(
+export function explainReplicaLocations(
   { recording, cursor }: Frame<unknown>,
   block: BlockId,
   { block_bytes }: Pick<MapReduceConfig, 'block_bytes'>,
@@ -94,23 +97,23 @@ export function reasonsOfCopies(
   const found = new Map<string, string>()
   for (const { message, sentStep } of recording.messages) {
     if (sentStep > cursor) break
-    const told = message as HdfsMessage
-    if (!('block' in told) || told.block !== block) continue
+    const sent = message as HdfsMessage
+    if (!('block' in sent) || sent.block !== block) continue
     const namenodeAt = (step: number) => recording.stateAt(NAMENODE, step) as NamenodeState
-    if (told.kind === 'copy') {
+    if (sent.kind === 'copy') {
       const { lacking = [], balancing } = namenodeAt(sentStep)
       const order = lacking.find((one) => one.block === block)?.copy
-      const move = balancing?.moves.findLast((one) => one.block === block && one.to === told.to)
-      const why = told.moves ? move && formatBlockMoveReason(move) : order && formatPlacementReason(order.reason)
-      if (why) found.set(told.to, why)
+      const move = balancing?.moves.findLast((one) => one.block === block && one.to === sent.to)
+      const why = sent.moves ? move && formatBlockMoveReason(move) : order && formatPlacementReason(order.reason)
+      if (why) found.set(sent.to, why)
     }
     const before = namenodeAt(sentStep - 1)
     const isNew = !Object.values(before.files).some((blocks) => blocks.some(({ id }) => id === block))
-    if (isNew && (told.kind === 'allocated' || told.kind === 'primary')) {
+    if (isNew && (sent.kind === 'allocated' || sent.kind === 'primary')) {
       const step = recording.step(sentStep)
       const { bytes = block_bytes, excluded = [] } = (step?.input ?? {}) as Partial<ReplicaPlacementRequest>
-      const wish = { source: step?.from as Address, has: [], count: before.replication, bytes, excluded }
-      for (const { datanode, reason } of chooseReplicaTargets({ ...before }, wish))
+      const request = { source: step?.from as Address, has: [], count: before.replication, bytes, excluded }
+      for (const { datanode, reason } of chooseReplicaTargets({ ...before }, request))
         found.set(datanode, formatPlacementReason(reason))
     }
   }

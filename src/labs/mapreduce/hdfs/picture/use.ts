@@ -5,13 +5,13 @@ import type { HdfsClientState, NamenodeState } from '../../../../protocols/mapre
 import { MAPREDUCE_CLIENT } from '../../../../protocols/mapreduce/state.ts'
 import { decodeUtf8 } from '../../../../protocols/mapreduce/text.ts'
 import type { MapReduceCluster } from '../../../../protocols/mapreduce/world.ts'
-import { CLIENT_WORDS } from '../../words.ts'
+import { CLIENT_PHASE_LABELS } from '../../words.ts'
 
 /** A record starts with its name, such as "rec 2". */
 const RECORD_NAME_LENGTH = 7
 
 /** A user's current or most recent operation on a file. */
-export interface Use {
+export interface HdfsRequestSummary {
   readonly user: Address
   /** A summary such as "reads log.txt" or "has written log.txt". */
   readonly words: string
@@ -27,30 +27,30 @@ export interface Use {
  * Returns the most recently started request of any user. Operations are numbered in the order in which they start.
  * Finished requests on files that no longer exist are ignored.
  */
-export function lastUse(
+export function findLastHdfsRequest(
   { client, workers, namenode }: MapReduceCluster,
   operations: readonly UserOperation[],
-): Use | undefined {
+): HdfsRequestSummary | undefined {
   const users: [Address, HdfsClientState][] = [
     [MAPREDUCE_CLIENT, client],
     ...workers.map(({ name, state }): [Address, HdfsClientState] => [name, state]),
   ]
-  const uses = users.flatMap(([user, asked]) => usesOf(user, asked, namenode))
+  const requests = users.flatMap(([user, userState]) => requestsOf(user, userState, namenode))
   const deletions = operations.flatMap(finishedDeletion)
-  if (uses.length + deletions.length === 0 && client.input.length > 0 && client.phase !== 'writing')
+  if (requests.length + deletions.length === 0 && client.input.length > 0 && client.phase !== 'writing')
     return {
       user: MAPREDUCE_CLIENT,
-      words: CLIENT_WORDS[client.phase],
+      words: CLIENT_PHASE_LABELS[client.phase],
       detail: '',
       file: '',
       isOver: false,
       text: undefined,
     }
   // Writing a job's input is not a numbered operation, so it needs a special case.
-  if (uses.length === 0 && client.write)
-    return usesOf(MAPREDUCE_CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
-  const isThere = ({ use }: (typeof uses)[number]) => !use.isOver || Object.hasOwn(namenode.files, use.file)
-  return [...uses.filter(isThere), ...deletions].sort((a, b) => b.number - a.number)[0]?.use
+  if (requests.length === 0 && client.write)
+    return requestsOf(MAPREDUCE_CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
+  const isRelevant = ({ use }: (typeof requests)[number]) => !use.isOver || Object.hasOwn(namenode.files, use.file)
+  return [...requests.filter(isRelevant), ...deletions].sort((a, b) => b.number - a.number)[0]?.use
 }
 
 /** A client forgets a deletion once it has ended, so only the list of operations has it. */
@@ -60,7 +60,7 @@ function finishedDeletion({
   description,
   result,
   returned_us,
-}: UserOperation): { number: number; use: Use }[] {
+}: UserOperation): { number: number; use: HdfsRequestSummary }[] {
   const { do: action, file } = description as { do: string; file: string }
   if (action !== 'delete' || returned_us === undefined) return []
   const { why } = result as { why?: string | null }
@@ -68,12 +68,12 @@ function finishedDeletion({
   return [{ number: id, use: { user: node, words, detail: why ?? '', file, isOver: true, text: undefined } }]
 }
 
-function usesOf(
+function requestsOf(
   user: Address,
   { reads = {}, writes = {}, deletes = {}, appends = {} }: HdfsClientState,
   { revokedLeases, files }: NamenodeState,
 ) {
-  const numbered = (operation: string, use: Omit<Use, 'user'>) => ({
+  const numbered = (operation: string, use: Omit<HdfsRequestSummary, 'user'>) => ({
     number: Number(operation.split(' ')[1]),
     use: { user, ...use },
   })
@@ -84,7 +84,7 @@ function usesOf(
         numbered(reader, {
           file,
           isOver: phase === 'done',
-          words: `${verb(phase, 'reads', 'has read', 'cannot read')} ${file}`,
+          words: `${verbForPhase(phase, 'reads', 'has read', 'cannot read')} ${file}`,
           detail: why
             ? formatHdfsFailure(why)
             : `${phase === 'done' ? data.length : to - from} bytes at offset ${from}`,
@@ -109,7 +109,7 @@ function usesOf(
         return numbered(writer, {
           file,
           isOver: phase === 'done',
-          words: `${verb(phase, 'writes', 'has written', 'cannot write')} ${file}`,
+          words: `${verbForPhase(phase, 'writes', 'has written', 'cannot write')} ${file}`,
           detail: why ? formatHdfsFailure(why) : `${data.length} bytes`,
           text: undefined,
         })
@@ -118,7 +118,7 @@ function usesOf(
       numbered(writer, {
         file,
         isOver: phase === 'done',
-        words: `${verb(phase, 'appends to', 'has appended to', 'cannot append to')} ${file}`,
+        words: `${verbForPhase(phase, 'appends to', 'has appended to', 'cannot append to')} ${file}`,
         detail: why
           ? formatHdfsFailure(why)
           : `“${data.slice(0, RECORD_NAME_LENGTH).trim()}”, ${data.length} bytes${offset === null ? '' : ` at offset ${offset}`}`,
@@ -131,6 +131,6 @@ function usesOf(
   ]
 }
 
-function verb(phase: string, doing: string, done: string, failed: string): string {
+function verbForPhase(phase: string, doing: string, done: string, failed: string): string {
   return phase === 'done' ? done : phase === 'failed' ? failed : doing
 }

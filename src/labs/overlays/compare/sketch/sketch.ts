@@ -1,14 +1,14 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { BezierCurve, Point } from '../../../../scene/geometry.ts'
 import type { ElementSize } from '../../../../ui/useSize.ts'
-import type { Leg, Trip } from '../race.ts'
+import type { DhtLookupHop, DhtLookupRun } from '../race.ts'
 
-export interface Shape {
+export interface DhtDiagramShape {
   readonly kind: 'band' | 'line' | 'mesh' | 'cell' | 'chosen' | 'owned' | 'keyWay' | 'key' | 'dot' | 'vacant' | 'cross'
   readonly path: string
 }
 
-export interface Word {
+export interface DhtDiagramLabel {
   readonly kind: 'plain' | 'failed' | 'digit' | 'keyDigit'
   readonly text: string
   readonly at: Point
@@ -16,24 +16,29 @@ export interface Word {
 }
 
 /** The pill-shaped label of a node that the lookup has reached. */
-export interface Pill extends ElementSize {
+export interface DhtDiagramPill extends ElementSize {
   readonly id: DhtId
   readonly at: Point
 }
 
-export interface Arrow {
-  readonly leg: Leg
+export interface DhtDiagramArrow {
+  readonly leg: DhtLookupHop
   /** There are several curves if the hop wraps around an edge of CAN's square. */
   readonly curves: readonly BezierCurve[]
 }
 
 /** The contents of one column's diagram, from the bottom layer to the top layer. */
-export interface Sketch {
-  readonly shapes: readonly Shape[]
-  readonly arrows: readonly Arrow[]
-  readonly words: readonly Word[]
-  readonly pills: readonly Pill[]
+export interface DhtDiagramLayout {
+  readonly shapes: readonly DhtDiagramShape[]
+  readonly arrows: readonly DhtDiagramArrow[]
+  readonly words: readonly DhtDiagramLabel[]
+  readonly pills: readonly DhtDiagramPill[]
 }
 
 /** Lays out the diagram of one DHT. If `isNamed` is true, every node is labeled with its ID. */
-export type Sketcher = (trip: Trip, step: number, size: ElementSize, isNamed: boolean) => Sketch
+export type DhtDiagramLayoutFunction = (
+  trip: DhtLookupRun,
+  step: number,
+  size: ElementSize,
+  isNamed: boolean,
+) => DhtDiagramLayout

@@ -1,34 +1,36 @@
 import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../scene/geometry.ts'
-import { diamondPath } from '../../drawing/curves.ts'
-import { treeOf } from '../../drawing/tree.ts'
-import { legsAt } from '../race.ts'
-import { nameOf, pillOf, widthOf } from './nodes.ts'
-import type { Sketcher } from './sketch.ts'
+import { svgDiamondPath } from '../../drawing/curves.ts'
+import { layOutIdTree } from '../../drawing/tree.ts'
+import { getLookupHopsAtStep } from '../race.ts'
+import { createDhtDiagramLabel, createDhtDiagramPill, estimateIdWidth } from './nodes.ts'
+import type { DhtDiagramLayoutFunction } from './sketch.ts'
 
-const ROW = 15
+const MIN_ROW_HEIGHT = 15
 
 /**
  * Lays out Kademlia as a binary tree of IDs. In a large network, the tree has only as many queried nodes as fit,
  * preferring the nodes queried closest to this step.
  */
-export const treeSketch: Sketcher = (trip, step, { width, height }, isNamed) => {
-  const { workload, testbed, queries, from, owner } = trip
-  const asked = queries.toSorted((a, b) => Math.abs(a.step - step) - Math.abs(b.step - step)).map(({ to }) => to)
+export const layOutKademliaDiagram: DhtDiagramLayoutFunction = (run, step, { width, height }, isNamed) => {
+  const { workload, testbed, queries, from, owner } = run
+  const queried = queries.toSorted((a, b) => Math.abs(a.step - step) - Math.abs(b.step - step)).map(({ to }) => to)
   const ids = sortIdsAscending(
-    isNamed ? testbed.tables.keys() : [...new Set([from, owner ?? from, ...asked])].slice(0, Math.max(2, height / ROW)),
+    isNamed
+      ? testbed.tables.keys()
+      : [...new Set([from, owner ?? from, ...queried])].slice(0, Math.max(2, height / MIN_ROW_HEIGHT)),
   )
-  const label = widthOf(2 ** workload.bits) + 16
+  const label = estimateIdWidth(2 ** workload.bits) + 16
   const box = { x: 2, y: 4, width: 0.68 * width - label, height: height - 8 }
-  const tree = treeOf(ids, workload.bits, box, trip.key)
+  const tree = layOutIdTree(ids, workload.bits, box, run.key)
   const right = box.x + box.width + label
   const at = (id: DhtId, x: number): Point => ({ x, y: (tree.leaves.get(id) as Point).y })
-  const met = [from, ...(step < trip.end ? legsAt(trip, step).map(({ to }) => to) : [owner])]
+  const highlighted = [from, ...(step < run.end ? getLookupHopsAtStep(run, step).map(({ to }) => to) : [owner])]
   return {
     shapes: [
       { kind: 'line', path: tree.edges.map(({ path }) => path).join('') },
       { kind: 'keyWay', path: tree.key?.path ?? '' },
-      { kind: 'key', path: tree.key ? diamondPath(tree.key.at, 6) : '' },
+      { kind: 'key', path: tree.key ? svgDiamondPath(tree.key.at, 6) : '' },
     ],
     arrows: queries
       .filter(({ to }) => tree.leaves.has(to))
@@ -37,9 +39,11 @@ export const treeSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
         const x = right + (width - right) * (0.4 + (0.8 * Math.abs(to.y - start.y)) / height)
         return { leg, curves: [{ from: start, control: at(from, x), control2: at(leg.to, x), to }] }
       }),
-    words: ids.filter((id) => !met.includes(id)).map((id) => nameOf(trip, id, at(id, right - label / 2))),
+    words: ids
+      .filter((id) => !highlighted.includes(id))
+      .map((id) => createDhtDiagramLabel(run, id, at(id, right - label / 2))),
     pills: ids
-      .filter((id) => met.includes(id))
-      .map((id) => pillOf(id, at(id, right - label / 2), Math.max(14, Math.min(24, tree.pitch)))),
+      .filter((id) => highlighted.includes(id))
+      .map((id) => createDhtDiagramPill(id, at(id, right - label / 2), Math.max(14, Math.min(24, tree.pitch)))),
   }
 }

@@ -1,39 +1,39 @@
 import { describe, expect, test } from 'vitest'
 import {
-  actionStarts,
-  type Column,
-  type Comparison,
-  cursorOf,
-  standingsOf,
+  type ComparedVariant,
+  findActionPositions,
+  getVariantInvariants,
+  type VariantComparison,
+  variantStepAt,
 } from '../../../../../src/labs/chord/compare/comparison.ts'
 import {
-  areRingsBroken,
-  brokenWords,
-  placeWords,
-  summaryWords,
+  describeScriptPosition,
+  describeVariantSummaries,
+  describeVariantViolations,
+  isRingCountViolated,
 } from '../../../../../src/labs/chord/compare/sentences.ts'
-import { goingOnWords } from '../../../../../src/labs/chord/drawing/bestSuccessors.ts'
-import { ringMembers, ringsWords } from '../../../../../src/labs/chord/picture/rings.ts'
+import { describeBestSuccessors } from '../../../../../src/labs/chord/drawing/bestSuccessors.ts'
+import { formatRingCount, formatRingMembers } from '../../../../../src/labs/chord/picture/rings.ts'
 import { surveyRing } from '../../../../../src/protocols/chord/survey.ts'
 import { publicScenario } from '../../../../support/scenarios.ts'
 import { comparisonOf } from './support.ts'
 
-const actionAt = ({ script, alignment }: Comparison, position: number) => script[alignment.partAt(position) - 1]
+const actionAt = ({ script, alignment }: VariantComparison, position: number) => script[alignment.partAt(position) - 1]
 
 /** Returns the contents of each column at a timeline position. */
-function at(comparison: Comparison, position: number) {
+function at(comparison: VariantComparison, position: number) {
   return comparison.columns.map((column, index) => {
-    const frame = column.recording.frame(cursorOf(comparison, index, position))
-    const standings = standingsOf(comparison, column, frame)
+    const frame = column.recording.frame(variantStepAt(comparison, index, position))
+    const standings = getVariantInvariants(comparison, column, frame)
     return {
       variant: column.variant,
-      rings: ringsWords(frame),
+      rings: formatRingCount(frame),
       cycles: surveyRing(frame).cycles,
-      members: ringMembers(frame),
+      members: formatRingMembers(frame),
       violated: standings.flatMap(({ property, state }) => (state === 'violated' ? property.name : [])),
-      goingOn: goingOnWords(frame),
-      ringsBroken: areRingsBroken(standings),
-      broken: brokenWords(standings),
+      goingOn: describeBestSuccessors(frame),
+      ringsBroken: isRingCountViolated(standings),
+      broken: describeVariantViolations(standings),
       standings,
     }
   })
@@ -49,7 +49,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
       ['corrected', '25 → 60 → 25'],
     ])
     expect(end.map(({ violated }) => violated)).toEqual([[], ['AtMostOneRing', 'ValidSuccessorList'], []])
-    expect(summaryWords(end)).toMatchInlineSnapshot(
+    expect(describeVariantSummaries(end)).toMatchInlineSnapshot(
       `"lecture: one ring; paper: two rings, violates “At most one ring exists”, “Successor lists skip no live node”; corrected: one ring."`,
     )
   })
@@ -90,7 +90,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     const breaks = comparison.alignment.positionOf(1, 38)
     expect(actionAt(comparison, breaks)).toMatchObject({ do: 'fail', node: 19 })
-    expect(placeWords(comparison, breaks)).toMatchInlineSnapshot(`"Action 8 of 10: fail 19"`)
+    expect(describeScriptPosition(comparison, breaks)).toMatchInlineSnapshot(`"Action 8 of 10: fail 19"`)
     expect(at(comparison, breaks - 1).map(({ broken }) => broken)).toEqual([undefined, undefined, undefined])
     const paper = at(comparison, breaks)[1]
     expect(paper?.standings.find(({ property }) => property.name === 'AtMostOneRing')).toMatchObject({
@@ -102,7 +102,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
 
   test('the timeline is red exactly where an invariant is violated', async () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
-    comparison.columns.forEach((column: Column, index) => {
+    comparison.columns.forEach((column: ComparedVariant, index) => {
       for (let position = 0; position <= comparison.alignment.length; position++) {
         const isRed = column.broken.some(({ from, to }) => from <= position && position <= to)
         expect([position, isRed]).toEqual([position, at(comparison, position)[index]?.broken !== undefined])
@@ -117,7 +117,7 @@ test('Zave 2012, figure "AtLeastOneRing": at the end, the paper variant has no r
   expect(end.map(({ cycles }) => cycles.length)).toEqual([1, 0, 1])
   expect(end[1]?.rings).toMatchInlineSnapshot(`"no ring"`)
   expect(actionAt(comparison, comparison.columns[1]?.broken[0]?.from)).toBe(comparison.script[7])
-  expect(placeWords(comparison, comparison.columns[1]?.broken[0]?.from)).toMatchInlineSnapshot(
+  expect(describeScriptPosition(comparison, comparison.columns[1]?.broken[0]?.from)).toMatchInlineSnapshot(
     `"Action 8 of 8: stabilize 6"`,
   )
 })
@@ -125,25 +125,27 @@ test('Zave 2012, figure "AtLeastOneRing": at the end, the paper variant has no r
 test('a result that all variants share is stated once', async () => {
   const comparison = await comparisonOf(publicScenario('chord-join-50'))
   const [{ rings }] = at(comparison, 0)
-  expect(summaryWords(at(comparison, 0)).split(rings)).toHaveLength(2)
-  expect(summaryWords(at(comparison, 0))).toMatchInlineSnapshot(`"All three versions: one ring."`)
-  expect(placeWords(comparison, 0)).toMatchInlineSnapshot(`"Start"`)
+  expect(describeVariantSummaries(at(comparison, 0)).split(rings)).toHaveLength(2)
+  expect(describeVariantSummaries(at(comparison, 0))).toMatchInlineSnapshot(`"All three versions: one ring."`)
+  expect(describeScriptPosition(comparison, 0)).toMatchInlineSnapshot(`"Start"`)
 })
 
 test('at the last position every run is at its end, including background events', async () => {
   const comparison = await comparisonOf(publicScenario('chord-replicas-15'))
   const { alignment, columns } = comparison
-  expect(columns.map((_, index) => cursorOf(comparison, index, alignment.length))).toEqual(
+  expect(columns.map((_, index) => variantStepAt(comparison, index, alignment.length))).toEqual(
     columns.map(({ recording }) => recording.length),
   )
 })
 
 test('stepping by action goes to the first step of each action', async () => {
   const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
-  const starts = actionStarts(comparison)
+  const starts = findActionPositions(comparison)
   expect(starts.map((start) => comparison.alignment.partAt(start))).toEqual(Array.from({ length: 10 }, (_, i) => i + 1))
   for (const start of starts) {
-    const steps = comparison.columns.map(({ recording }, index) => recording.step(cursorOf(comparison, index, start)))
+    const steps = comparison.columns.map(({ recording }, index) =>
+      recording.step(variantStepAt(comparison, index, start)),
+    )
     for (const step of steps) expect(['command', 'crash']).toContain(step?.kind)
   }
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { parseScenario, serializeScenario } from '../../../../../src/engine/scenario/parse.ts'
 import { recordVariants, type VariantRun } from '../../../../../src/labs/chord/compare/recordVariants.ts'
-import { underVariant } from '../../../../../src/labs/chord/compare/variants.ts'
+import { adaptScenarioToVariant } from '../../../../../src/labs/chord/compare/variants.ts'
 import type { ChordConfig } from '../../../../../src/protocols/chord/config.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../../../src/protocols/registry.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../../../support/scenarios.ts'
@@ -31,7 +31,7 @@ describe('a scenario under the three variants', () => {
   test('each variant’s scenario is valid, even with a long title', () => {
     const scenario = { ...publicScenario('chord-join-50'), title: 'a'.repeat(120) }
     for (const variant of ['lecture', 'paper', 'corrected'] as const) {
-      const text = serializeScenario(underVariant(scenario, variant).scenario)
+      const text = serializeScenario(adaptScenarioToVariant(scenario, variant).scenario)
       expect(parseScenario(text, scenarioFormats)).toMatchObject({ ok: true })
     }
   })
@@ -39,7 +39,7 @@ describe('a scenario under the three variants', () => {
   test('the scenario’s expectations are not applied to the other variants', () => {
     const scenario = publicScenario('chord-broken-two-rings')
     expect(scenario.expect.length).toBeGreaterThan(0)
-    expect(underVariant(scenario, 'corrected').scenario.expect).toEqual([])
+    expect(adaptScenarioToVariant(scenario, 'corrected').scenario.expect).toEqual([])
   })
 
   test('a run that is too long is truncated', async () => {

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../../../src/engine/scenario/scenario.ts'
-import { type Comparison, compare } from '../../../../../src/labs/chord/compare/comparison.ts'
+import { compareVariants, type VariantComparison } from '../../../../../src/labs/chord/compare/comparison.ts'
 import { recordVariants, type VariantRun } from '../../../../../src/labs/chord/compare/recordVariants.ts'
 import { getLoadedProtocol, loadProtocol } from '../../../../../src/protocols/registry.ts'
 
@@ -11,6 +11,6 @@ export async function runsOf(scenario: Scenario, maxSteps?: number): Promise<rea
   })
 }
 
-export async function comparisonOf(scenario: Scenario): Promise<Comparison> {
-  return compare(getLoadedProtocol('chord'), scenario, await runsOf(scenario))
+export async function comparisonOf(scenario: Scenario): Promise<VariantComparison> {
+  return compareVariants(getLoadedProtocol('chord'), scenario, await runsOf(scenario))
 }
