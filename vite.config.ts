@@ -4,8 +4,8 @@ import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 import { manual } from './scripts/manual/plugin.ts'
-import { homePictures } from './src/app/home/picturesPlugin.ts'
-import { player } from './src/app/player/playerPlugin.ts'
+import { thumbnailsPlugin } from './src/app/home/picturesPlugin.ts'
+import { standalonePlayerPlugin } from './src/app/player/playerPlugin.ts'
 
 const LICENCES = 'licenses.txt'
 
@@ -66,10 +66,10 @@ export default defineConfig({
   plugins: [
     react(),
     strictContentSecurityPolicy(),
-    homePictures(),
+    thumbnailsPlugin(),
     manual(),
     licencesOfServiceWorker(),
-    player(['LICENSES', 'OFL'].map((name) => readFileSync(`public/fonts/${name}.txt`, 'utf8'))),
+    standalonePlayerPlugin(['LICENSES', 'OFL'].map((name) => readFileSync(`public/fonts/${name}.txt`, 'utf8'))),
     VitePWA({
       // A new version waits until the user accepts it, so the page never reloads in the middle of a lecture.
       registerType: 'prompt',

@@ -1,5 +1,5 @@
 /** The Clusterscope logo: two nodes on a ring, with a message between them. */
-export function Brand() {
+export function Logo() {
   return (
     <svg width="26" height="26" viewBox="0 0 26 26" fill="none" aria-hidden="true">
       <circle cx="13" cy="13" r="9.4" stroke="var(--ink)" strokeWidth="2.4" />

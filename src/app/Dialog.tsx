@@ -22,21 +22,21 @@ export function Dialog({
   children: ReactNode
 }) {
   const dialog = useRef<HTMLDialogElement>(null)
-  const pressedBeside = useRef(false)
+  const pressedOnBackdrop = useRef(false)
   const titleId = useId()
 
   useLayoutEffect(() => {
     const element = dialog.current
-    const before = document.activeElement
+    const previouslyFocused = document.activeElement
     element?.showModal()
     return () => {
       element?.close()
       // The browser restores the focus only if the dialog is closed before it is removed from the DOM.
-      if (before instanceof HTMLElement && before.isConnected) before.focus()
+      if (previouslyFocused instanceof HTMLElement && previouslyFocused.isConnected) previouslyFocused.focus()
     }
   }, [])
 
-  const isBeside = (event: MouseEvent) => event.target === dialog.current
+  const isOnBackdrop = (event: MouseEvent) => event.target === dialog.current
 
   return (
     // The keyboard equivalent of a backdrop click is Esc, which the browser reports as a `cancel` event.
@@ -50,11 +50,11 @@ export function Dialog({
         onClose()
       }}
       onMouseDown={(event) => {
-        pressedBeside.current = isBeside(event)
+        pressedOnBackdrop.current = isOnBackdrop(event)
       }}
       onClick={(event) => {
         // A text selection that ends on the backdrop must not count as a backdrop click.
-        if (pressedBeside.current && isBeside(event)) onClose()
+        if (pressedOnBackdrop.current && isOnBackdrop(event)) onClose()
       }}
     >
       <div className={styles.content}>

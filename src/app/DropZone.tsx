@@ -1,18 +1,18 @@
 import { FileJson } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import styles from './DropZone.module.css'
-import { openFiles, setPicker } from './files.ts'
+import { openFiles, setFileInput } from './files.ts'
 
 /**
  * Accepts scenario files, histories and text files. The user can drop them anywhere on the page or choose them through
  * the hidden input that `openFilePicker` clicks. Render it once per page.
  */
-export function DropZone() {
+export function FileDropZone() {
   const isOver = useFileDrop(openFiles)
   return (
     <>
       <input
-        ref={setPicker}
+        ref={setFileInput}
         type="file"
         accept=".json,application/json,.txt,text/plain,.jsonl,.ndjson,.edn,.log"
         hidden
@@ -37,7 +37,7 @@ export function DropZone() {
 }
 
 /** Passes dropped files to the callback. Returns whether files are currently being dragged over the page. */
-function useFileDrop(take: (files: readonly File[]) => Promise<void>): boolean {
+function useFileDrop(onFiles: (files: readonly File[]) => Promise<void>): boolean {
   const [isOver, setOver] = useState(false)
   useEffect(() => {
     // The dragenter event of an element fires before the dragleave event of its parent, so the drag has left the page
@@ -65,7 +65,7 @@ function useFileDrop(take: (files: readonly File[]) => Promise<void>): boolean {
       event.preventDefault()
       depth = 0
       setOver(false)
-      void take([...(event.dataTransfer?.files ?? [])])
+      void onFiles([...(event.dataTransfer?.files ?? [])])
     }
     window.addEventListener('dragenter', enter)
     window.addEventListener('dragover', over)
@@ -77,7 +77,7 @@ function useFileDrop(take: (files: readonly File[]) => Promise<void>): boolean {
       window.removeEventListener('dragleave', leave)
       window.removeEventListener('drop', drop)
     }
-  }, [take])
+  }, [onFiles])
   return isOver
 }
 

@@ -1,7 +1,7 @@
 import { Component, type ReactNode } from 'react'
 import { Button } from '../ui/Button.tsx'
 import styles from './ErrorPage.module.css'
-import { currentLink } from './useLink.ts'
+import { getCurrentLink } from './useLink.ts'
 
 interface State {
   readonly error: unknown
@@ -11,7 +11,7 @@ interface State {
 /**
  * Catches rendering errors. Shows the error, a link to the current step, and options to reload or go to the start page.
  */
-export class ErrorPage extends Component<{ readonly children: ReactNode }, State> {
+export class ErrorBoundary extends Component<{ readonly children: ReactNode }, State> {
   override state: State = { error: undefined, copied: 'no' }
 
   static getDerivedStateFromError(error: unknown): Partial<State> {
@@ -22,7 +22,7 @@ export class ErrorPage extends Component<{ readonly children: ReactNode }, State
   override render(): ReactNode {
     const { error, copied } = this.state
     if (error === undefined) return this.props.children
-    const details = detailsOf(error)
+    const details = formatErrorDetails(error)
     const copy = () => {
       navigator.clipboard.writeText(details).then(
         () => this.setState({ copied: 'yes' }),
@@ -33,8 +33,8 @@ export class ErrorPage extends Component<{ readonly children: ReactNode }, State
       <main className={styles.page}>
         <h1>Something went wrong</h1>
         <p role="alert">
-          Clusterscope stopped because of an error: {messageOf(error)}. Reload the page to return to the step that you
-          were viewing.
+          Clusterscope stopped because of an error: {formatErrorMessage(error)}. Reload the page to return to the step
+          that you were viewing.
         </p>
         <p className={styles.buttons}>
           <Button weight="solid" onClick={() => location.reload()}>
@@ -48,7 +48,7 @@ export class ErrorPage extends Component<{ readonly children: ReactNode }, State
         <p>
           If the error happens again, <a href="./">go to the start page</a>. This is the link to the step that failed:
         </p>
-        <pre>{linkOf()}</pre>
+        <pre>{safeCurrentLink()}</pre>
         <details>
           <summary>Details</summary>
           <pre>{details}</pre>
@@ -59,19 +59,19 @@ export class ErrorPage extends Component<{ readonly children: ReactNode }, State
 }
 
 /** Returns the link to the current step. It must not throw, because the error page itself uses it. */
-function linkOf(): string {
+function safeCurrentLink(): string {
   try {
-    return currentLink() ?? location.href
+    return getCurrentLink() ?? location.href
   } catch {
     return location.href
   }
 }
 
-function messageOf(error: unknown): string {
+function formatErrorMessage(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).replace(/\.$/, '')
 }
 
-function detailsOf(error: unknown): string {
+function formatErrorDetails(error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error)
-  return `${stack}\n\n${linkOf()}\n${navigator.userAgent}`
+  return `${stack}\n\n${safeCurrentLink()}\n${navigator.userAgent}`
 }

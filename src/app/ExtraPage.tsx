@@ -10,21 +10,21 @@ import type { PageRoute } from '../store/view.ts'
 import { SharedSvgDefs } from '../ui/FigureDefs.tsx'
 import { LectureClaimContext } from '../ui/Narration.tsx'
 import styles from './ExtraPage.module.css'
-import { keepInAddress } from './useLink.ts'
+import { savePageStateInUrl } from './useLink.ts'
 
-const loadVersus = async (): Promise<ComponentType<LabPageProps>> =>
-  (await import('./versus/VersusPage.tsx')).VersusPage
+const loadComparePage = async (): Promise<ComponentType<LabPageProps>> =>
+  (await import('./versus/VersusPage.tsx')).CompareRunsPage
 
 /** A lab page that is not a run, such as an experiment. It is loaded on demand and fills the space below the header. */
-export function ExtraPage({ lab, page }: { lab: LabWithContents; page: Extract<PageRoute, { kind: 'lab' }> }) {
+export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: Extract<PageRoute, { kind: 'lab' }> }) {
   const entry = lab.pages.find(({ id }) => id === page.id)
   const [Content, setContent] = useState<ComponentType<LabPageProps>>()
   useEffect(() => {
-    let wanted = true
+    let isCurrent = true
     if (entry === undefined) return
-    const { load = loadVersus } = entry
+    const { load = loadComparePage } = entry
     load().then(
-      (loaded) => wanted && setContent(() => loaded),
+      (loaded) => isCurrent && setContent(() => loaded),
       () =>
         useNotices.getState().show({
           kind: 'error',
@@ -33,10 +33,10 @@ export function ExtraPage({ lab, page }: { lab: LabWithContents; page: Extract<P
         }),
     )
     return () => {
-      wanted = false
+      isCurrent = false
     }
   }, [entry])
-  const claim = useClaim(entry, page.rest)
+  const claim = useVerifiedClaim(entry, page.rest)
   return (
     <main
       className={styles.page}
@@ -52,7 +52,7 @@ export function ExtraPage({ lab, page }: { lab: LabWithContents; page: Extract<P
             runs={entry?.runs}
             lab={lab.id}
             urlState={page.rest}
-            saveUrlState={(rest) => keepInAddress(page.lab, page.id, rest)}
+            saveUrlState={(rest) => savePageStateInUrl(page.lab, page.id, rest)}
           />
         </LectureClaimContext>
       )}
@@ -64,24 +64,24 @@ export function ExtraPage({ lab, page }: { lab: LabWithContents; page: Extract<P
  * Returns the headline of the key step that matches the page's URL state, once the headline is verified to be true.
  * Returns undefined outside Key steps mode.
  */
-function useClaim(entry: LabPageEntry | undefined, rest: string): Sentence | undefined {
+function useVerifiedClaim(entry: LabPageEntry | undefined, rest: string): Sentence | undefined {
   // The mode may be left over from an earlier run, so it applies only during a lecture.
-  const byBeats = usePlayer((player) => player.steppingMode === 'beats') && isInLecture()
-  const [judged, setJudged] = useState<{ readonly rest: string; readonly claim: Sentence }>()
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats') && isInLecture()
+  const [verified, setVerified] = useState<{ readonly rest: string; readonly claim: Sentence }>()
   useEffect(() => {
-    let wanted = byBeats
-    const judge = async () => {
+    let isCurrent = isKeyStepMode
+    const verify = async () => {
       const page = await entry?.loadKeySteps?.()
-      const beat = page?.beats.find((one) => one.rest === rest)
-      if (!wanted || page === undefined || beat === undefined) return
-      const holds = claimChecksPass(beat, await page.facts(rest))
-      if (wanted && holds) setJudged({ rest, claim: parseClaim(beat.claim, []) })
+      const keyStep = page?.beats.find((one) => one.rest === rest)
+      if (!isCurrent || page === undefined || keyStep === undefined) return
+      const holds = claimChecksPass(keyStep, await page.facts(rest))
+      if (isCurrent && holds) setVerified({ rest, claim: parseClaim(keyStep.claim, []) })
     }
     // If the key steps fail to load, the page still shows its own description.
-    judge().catch(() => undefined)
+    verify().catch(() => undefined)
     return () => {
-      wanted = false
+      isCurrent = false
     }
-  }, [entry, rest, byBeats])
-  return byBeats && judged?.rest === rest ? judged.claim : undefined
+  }, [entry, rest, isKeyStepMode])
+  return isKeyStepMode && verified?.rest === rest ? verified.claim : undefined
 }

@@ -4,10 +4,10 @@ import type { CommandGroup } from './commandGroups.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogs.ts'
 import styles from './HelpDialog.module.css'
-import { Keys } from './Keys.tsx'
+import { KeyCaps } from './Keys.tsx'
 import { keyCommands } from './keyCommands.ts'
 import { ManualLinks } from './ManualLinks.tsx'
-import { Signs } from './Signs.tsx'
+import { FigureLegend } from './Signs.tsx'
 
 const GROUPS: readonly { readonly group: CommandGroup; readonly title: string }[] = [
   { group: 'steps', title: 'Stepping through a run' },
@@ -34,7 +34,7 @@ export function HelpDialog({ signs }: { signs: readonly LegendEntry[] }) {
                     <div key={id}>
                       <dt>{words}</dt>
                       <dd>
-                        <Keys keys={keys} />
+                        <KeyCaps keys={keys} />
                       </dd>
                     </div>
                   ))}
@@ -47,12 +47,12 @@ export function HelpDialog({ signs }: { signs: readonly LegendEntry[] }) {
               )}
             </section>
           ))}
-          <LetterKeys />
+          <SingleKeyShortcutToggle />
         </div>
         <div>
           <section className={styles.part}>
             <h3>Legend</h3>
-            <Signs own={signs} />
+            <FigureLegend own={signs} />
           </section>
           <section className={styles.part}>
             <h3>Dragging</h3>
@@ -84,7 +84,7 @@ export function HelpDialog({ signs }: { signs: readonly LegendEntry[] }) {
   )
 }
 
-function LetterKeys() {
+function SingleKeyShortcutToggle() {
   const letterKeys = usePreferences((preferences) => preferences.letterKeys)
   const setLetterKeys = usePreferences((preferences) => preferences.setLetterKeys)
   return (

@@ -1,22 +1,22 @@
 import { useEffect } from 'react'
 import { useDialogs } from './dialogs.ts'
-import { commandFor, movesRange, watchPointing } from './keys.ts'
+import { findCommandForKeyEvent, trackInputModality, wouldMoveSlider } from './keys.ts'
 
 /** Installs the global keyboard shortcuts. Render it once per page. */
-export function Keyboard() {
+export function KeyboardShortcuts() {
   useEffect(() => {
-    const unwatch = watchPointing()
-    window.addEventListener('keydown', press)
+    const unwatch = trackInputModality()
+    window.addEventListener('keydown', handleKeyDown)
     return () => {
-      window.removeEventListener('keydown', press)
+      window.removeEventListener('keydown', handleKeyDown)
       unwatch()
     }
   }, [])
   return null
 }
 
-function press(event: KeyboardEvent): void {
-  const command = commandFor(event)
+function handleKeyDown(event: KeyboardEvent): void {
+  const command = findCommandForKeyEvent(event)
   if (command?.enabled()) {
     event.preventDefault()
     // Some browsers click the focused button when Space is released.
@@ -26,7 +26,7 @@ function press(event: KeyboardEvent): void {
     // Otherwise the browser's own search would open on top of the palette.
     event.preventDefault()
     if (useDialogs.getState().open === 'palette') useDialogs.getState().close()
-  } else if (movesRange(event)) {
+  } else if (wouldMoveSlider(event)) {
     // The scrubber must not move on its own, even at either end of the run or for a key that has no command.
     event.preventDefault()
   }

@@ -1,15 +1,15 @@
 import { Fragment } from 'react'
 import styles from './Keys.module.css'
-import { keyName } from './keys.ts'
+import { formatKeyName } from './keys.ts'
 
 /** Draws the alternative shortcuts of a command as key caps. */
-export function Keys({ keys }: { keys: readonly string[] }) {
+export function KeyCaps({ keys }: { keys: readonly string[] }) {
   return (
     <span className={styles.keys}>
       {keys.map((key, i) => (
         <Fragment key={key}>
           {i > 0 && <span className="visually-hidden"> or </span>}
-          <kbd>{keyName(key)}</kbd>
+          <kbd>{formatKeyName(key)}</kbd>
         </Fragment>
       ))}
     </span>

@@ -19,25 +19,25 @@ import { LaneSourceContext } from '../ui/useNodeTone.ts'
 import { StepNarration } from '../ui/Voice.tsx'
 import { WHY_PANE } from '../ui/why/pane.ts'
 import { WhyButton } from '../ui/why/WhyThisStep.tsx'
-import { useInertWhileAwaited } from './asked.ts'
+import { useInertWhileNavigating } from './asked.ts'
 import styles from './LabPage.module.css'
 import { LabContext } from './labContext.ts'
-import { panesOf } from './panesOf.ts'
+import { selectSidebarPanes } from './panesOf.ts'
 import sidebar from './Sidebar.module.css'
 import { Sidebar } from './Sidebar.tsx'
-import { Stuck } from './Stuck.tsx'
+import { StuckNotice } from './Stuck.tsx'
 import { SummaryCard } from './summary/SummaryCard.tsx'
-import { SUMMARY, useSummaryPlace } from './summary/useSummaryPlace.ts'
+import { SUMMARY_PANE, useSummaryTarget } from './summary/useSummaryPlace.ts'
 import { TopicLine } from './TopicLine.tsx'
 import { useKeyStepNotice } from './useKeyStepNotice.ts'
-import { usePrint } from './usePrint.ts'
+import { usePrintScaling } from './usePrint.ts'
 
-export { challengePane } from './challengePane.ts'
+export { GOAL_PANE } from './challengePane.ts'
 
 /** In presenter mode, a figure without a sidebar is this many times larger than a figure beside the code. */
-const ALONE = 1.433
+const FULL_WIDTH_ZOOM = 1.433
 /** The What if? thumbnails need less height than the code, so the figure beside them keeps almost its full size. */
-const BESIDE_ORDERS = 1.29
+const ZOOM_BESIDE_WHAT_IF = 1.29
 
 interface Props {
   readonly lab: Pick<Lab, 'id' | 'title'> & Partial<Pick<LabContents, 'scenarios'>>
@@ -49,41 +49,48 @@ interface Props {
 }
 
 /** The page for a run of any lab: narration and figure, with the sidebar beside them and the timeline below. */
-export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Props) {
+export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: Props) {
   const opened = useSession((session) => session.opened)
   const presenting = useView((view) => view.presenting)
   const predicting = useView((view) => view.predicting)
   const said = useView((view) => view.narrationOverride)
   const pane = useView((view) => view.pane)
   // In presenter mode, a key step shows only its headline. The stuck notice is for All messages mode.
-  const byBeats = usePlayer((player) => player.steppingMode === 'beats')
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
   const pageZoom = usePresenterZoom()
   const figure = useRef<HTMLDivElement>(null)
-  usePrint(figure)
-  const run = useInertWhileAwaited()
-  const asksFutures = useWhatIfStore((asked) => asked.isOpen)
-  const asksWhy = useWhyStore((why) => why.questions.length > 0)
+  usePrintScaling(figure)
+  const run = useInertWhileNavigating()
+  const isWhatIfOpen = useWhatIfStore((asked) => asked.isOpen)
+  const isWhyOpen = useWhyStore((why) => why.questions.length > 0)
   const isLayer = WholeRunScope !== Fragment
   // A single layer of the stack has only some of the milestones.
   useKeyStepNotice(isLayer ? undefined : opened)
-  const summaryPlace = useSummaryPlace(isLayer ? undefined : opened)
-  const shownLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
+  const summaryTarget = useSummaryTarget(isLayer ? undefined : opened)
+  const currentLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
   if (opened === undefined) return <main className={styles.page} />
   const { scenario } = opened
-  const labPanes = panesOf(views, scenario, presenting, pane, isLayer)
+  const labPanes = selectSidebarPanes(views, scenario, presenting, pane, isLayer)
   // In presenter mode, the last step keeps the full width. The summary appears after one more key press.
-  const hasSummary = summaryPlace === 'sidebar' && (!presenting || pane === 'Summary')
-  const panes = asksWhy ? [WHY_PANE] : asksFutures ? [WHAT_IF_PANE] : hasSummary ? [SUMMARY, ...labPanes] : labPanes
-  const isAsking = predicting && !asksFutures && !asksWhy
-  const Around = asksWhy || asksFutures ? WholeRunScope : Fragment
-  const isAlone = panes.length === 0
-  const zoom = pageZoom * (isAlone ? ALONE : presenting && (asksFutures || asksWhy) ? BESIDE_ORDERS : 1)
-  const hasIntro = opened.cursor === 0 && !predicting && !asksWhy && !asksFutures && views.intro?.isFor(opened)
+  const hasSummary = summaryTarget === 'sidebar' && (!presenting || pane === 'Summary')
+  const panes = isWhyOpen
+    ? [WHY_PANE]
+    : isWhatIfOpen
+      ? [WHAT_IF_PANE]
+      : hasSummary
+        ? [SUMMARY_PANE, ...labPanes]
+        : labPanes
+  const showsPredict = predicting && !isWhatIfOpen && !isWhyOpen
+  const SidebarWrapper = isWhyOpen || isWhatIfOpen ? WholeRunScope : Fragment
+  const isFullWidth = panes.length === 0
+  const zoom =
+    pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && (isWhatIfOpen || isWhyOpen) ? ZOOM_BESIDE_WHAT_IF : 1)
+  const hasIntro = opened.cursor === 0 && !predicting && !isWhyOpen && !isWhatIfOpen && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
   const topicLine = <TopicLine opened={opened} lessons={views.lessons} />
   return (
     <LaneSourceContext value={views}>
-      <LabContext value={shownLab}>
+      <LabContext value={currentLab}>
         <main
           ref={run}
           className={`${styles.page} ${presenting ? styles.presenting : ''}`}
@@ -115,14 +122,14 @@ export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Prop
                 <div className={styles.sentence}>
                   <StepNarration opened={opened} />
                 </div>
-                {said === undefined && !(presenting && byBeats) && (
-                  <Stuck opened={opened} views={views} presenting={presenting} />
+                {said === undefined && !(presenting && isKeyStepMode) && (
+                  <StuckNotice opened={opened} views={views} presenting={presenting} />
                 )}
               </div>
               <div
                 className={styles.figure}
                 ref={figure}
-                data-figure={isAlone ? 'alone' : ''}
+                data-figure={isFullWidth ? 'alone' : ''}
                 style={{ '--zoom': zoom } as CSSProperties}
               >
                 <FigureZoomContext value={zoom}>
@@ -131,8 +138,8 @@ export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Prop
               </div>
             </section>
           )}
-          {summaryPlace instanceof HTMLElement && createPortal(<SummaryCard />, summaryPlace)}
-          {isAsking && (
+          {summaryTarget instanceof HTMLElement && createPortal(<SummaryCard />, summaryTarget)}
+          {showsPredict && (
             <LazyPredictView
               opened={opened}
               figure={figure}
@@ -140,10 +147,10 @@ export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Prop
               loadQuestions={views.loadQuestions}
             />
           )}
-          {!Intro && !isAlone && (presenting || !isAsking) && (
-            <Around>
+          {!Intro && !isFullWidth && (presenting || !showsPredict) && (
+            <SidebarWrapper>
               <Sidebar panes={panes} presenting={presenting} QuickSettings={views.QuickSettings} />
-            </Around>
+            </SidebarWrapper>
           )}
           {(presenting || !Intro) && (
             <div className={styles.timeline} data-part="timeline">

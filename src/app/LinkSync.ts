@@ -9,23 +9,23 @@ import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
 import { steppingModeForLink } from '../store/steppingMode.ts'
 import { type PageRoute, useView } from '../store/view.ts'
-import { askFor } from './asked.ts'
-import { listLab } from './labParts.ts'
-import { loadTarget } from './linkTarget.ts'
-import { stopMotion } from './openScenario.ts'
-import { showTarget } from './showTarget.ts'
+import { startNavigation } from './asked.ts'
+import { loadLabWithContents } from './labParts.ts'
+import { loadLinkTarget } from './linkTarget.ts'
+import { stopPlayback } from './openScenario.ts'
+import { showLinkTarget } from './showTarget.ts'
 
 /** Browsers limit URL updates to about 100 in 10 to 30 seconds. */
-const WRITE_EVERY_ms = 300
+const URL_WRITE_INTERVAL_ms = 300
 
-const HOME = '/'
-const LECTURE = /^\/(lecture-[12])$/
+const HOME_PATH = '/'
+const LECTURE_PATH = /^\/(lecture-[12])$/
 
 /**
  * Keeps the URL and the session in sync, in both directions. Moving within a run replaces the current history entry.
  * Opening another scenario or branch adds an entry, so that the Back button returns to the previous one.
  */
-export class LinkSync {
+export class UrlSync {
   readonly #labs: readonly Lab[]
   #stop: () => void = () => {}
   /** The last valid path that was written to the URL or opened from it. */
@@ -54,7 +54,7 @@ export class LinkSync {
 
   start(): void {
     const navigated = () => {
-      const path = pathInAddress()
+      const path = getPathFromUrl()
       // Back fires both popstate and hashchange, so ignore the duplicate. While a link is loading, `#writtenPath` is
       // still the previous path, and Back may return to it.
       if (path === (this.#loading ? this.#requestedPath : this.#writtenPath)) return
@@ -78,7 +78,7 @@ export class LinkSync {
       }),
       useView.subscribe(({ page, lens }, before) => {
         if (lens !== before.lens) this.#onLayerChange(lens?.id)
-        if (nameOf(page) !== nameOf(before.page)) useNotices.getState().clearPageNotices()
+        if (getPageKey(page) !== getPageKey(before.page)) useNotices.getState().clearPageNotices()
       }),
     ]
     this.#stop = () => {
@@ -87,7 +87,7 @@ export class LinkSync {
       window.removeEventListener('pagehide', flush)
       for (const end of unsubscribe) end()
     }
-    void this.#open(pathInAddress())
+    void this.#open(getPathFromUrl())
   }
 
   stop(): void {
@@ -108,39 +108,40 @@ export class LinkSync {
    * Returns whether the URL has changed and the browser has not fired the event yet. That URL must not be overwritten.
    */
   #hasUrlChanged(): boolean {
-    return this.#writtenPath !== undefined && pathInAddress() !== this.#writtenPath
+    return this.#writtenPath !== undefined && getPathFromUrl() !== this.#writtenPath
   }
 
   // ---- From the URL to the session
 
   /** Opens a path. This supersedes any scenario that is still loading, for example from a file. */
   #open(found: string): Promise<void> {
-    return askFor(() => this.#openPath(found))
+    return startNavigation(() => this.#openPath(found))
   }
 
   async #openPath(found: string): Promise<void> {
-    const turn = ++this.#navigationId
+    const navigationId = ++this.#navigationId
     this.#requestedPath = found
     clearTimeout(this.#writeTimer)
     this.#writeTimer = undefined
     const path = found.length > MAX_LINK_LENGTH ? found : repairLinkPath(found)
-    if (path === HOME) return this.#openHome()
-    const lecture = LECTURE.exec(path)?.[1]
+    if (path === HOME_PATH) return this.#openHome()
+    const lecture = LECTURE_PATH.exec(path)?.[1]
     if (lecture !== undefined) return this.#openPage({ kind: 'lecture', id: lecture }, path)
     if (this.#restoreUnlinkedRun(path)) return
     this.#loading = true
     const page = await this.#findLabPage(path)
-    if (turn !== this.#navigationId) return
+    if (navigationId !== this.#navigationId) return
     if (page !== undefined) return this.#openPage(page, path)
-    const target = await loadTarget(path, this.#labs)
-    if (turn !== this.#navigationId) return
-    const shown = 'title' in target ? target : await showTarget(target, (show) => this.#applyIfCurrent(turn, show))
-    if (turn !== this.#navigationId) return
+    const target = await loadLinkTarget(path, this.#labs)
+    if (navigationId !== this.#navigationId) return
+    const shown =
+      'title' in target ? target : await showLinkTarget(target, (show) => this.#applyIfCurrent(navigationId, show))
+    if (navigationId !== this.#navigationId) return
     this.#loading = false
     const { opened } = useSession.getState()
     // If no run is open, the lab's first scenario or the home page is better than an empty page.
-    const first = this.#fallbackPath(path)
-    if (opened === undefined) await this.#open(path === first ? HOME : first)
+    const fallback = this.#fallbackPath(path)
+    if (opened === undefined) await this.#open(path === fallback ? HOME_PATH : fallback)
     else if ('title' in shown && useView.getState().page?.kind === 'home') this.#openHome()
     if ('title' in shown) {
       const { title, lines, canRetry } = shown
@@ -156,8 +157,8 @@ export class LinkSync {
   }
 
   /** Applies a link's change to the session, unless a later navigation has started. Returns whether it was applied. */
-  #applyIfCurrent(turn: number, show: () => void): boolean {
-    if (turn !== this.#navigationId) return false
+  #applyIfCurrent(navigationId: number, show: () => void): boolean {
+    if (navigationId !== this.#navigationId) return false
     this.#isApplyingUrl = true
     show()
     this.#isApplyingUrl = false
@@ -166,21 +167,21 @@ export class LinkSync {
   }
 
   #openHome(): void {
-    this.#openPage({ kind: 'home' }, HOME)
+    this.#openPage({ kind: 'home' }, HOME_PATH)
   }
 
   /** The current run stays open behind the page. */
   #openPage(page: PageRoute, path: string): void {
     this.#loading = false
-    stopMotion()
+    stopPlayback()
     useView.getState().showPage(page)
     this.#replace(path)
   }
 
   /** Replaces the path in the URL without adding a history entry. */
   #replace(path: string): void {
-    if (path !== pathInAddress()) history.replaceState(null, '', `#${path}`)
-    this.#writtenPath = pathInAddress()
+    if (path !== getPathFromUrl()) history.replaceState(null, '', `#${path}`)
+    this.#writtenPath = getPathFromUrl()
   }
 
   /** Returns the lab page for a path of the form `/LAB/PAGE/…`. */
@@ -189,7 +190,7 @@ export class LinkSync {
     const [, lab = '', id = '', ...rest] = path.split('/')
     const named = this.#labs.find((one) => one.id === lab)
     // Ignore a load error here. The code that loads the rest of the lab reports it.
-    const contents = named && (await listLab(named).catch(() => undefined))
+    const contents = named && (await loadLabWithContents(named).catch(() => undefined))
     return contents?.pages.some((page) => page.id === id) ? { kind: 'lab', lab, id, rest: rest.join('/') } : undefined
   }
 
@@ -221,7 +222,7 @@ export class LinkSync {
   /** Returns the fallback for an invalid link: the lab that it names, or else the home page. */
   #fallbackPath(path: string): string {
     const named = path.split('/')[1]
-    return this.#labs.some(({ id }) => id === named) ? `/${named}` : HOME
+    return this.#labs.some(({ id }) => id === named) ? `/${named}` : HOME_PATH
   }
 
   // ---- From the session to the URL
@@ -229,21 +230,21 @@ export class LinkSync {
   #onRunChange(opened: OpenRun | undefined): void {
     if (opened === undefined || this.#isApplyingUrl) return
     const before = this.#syncedRun
-    const isOther =
+    const isOtherRun =
       before === undefined ||
       opened.scenario !== before.scenario ||
       opened.tree !== before.tree ||
       opened.branch !== before.branch
     if (this.#loading) {
       // The user opened another run while a link was loading. The newer request wins.
-      if (!isOther) return
+      if (!isOtherRun) return
       this.#navigationId++
       this.#loading = false
     }
-    if (isOther) {
+    if (isOtherRun) {
       this.flush()
       this.#syncedRun = opened
-      const isFirst = before === undefined && this.#writtenPath !== HOME
+      const isFirst = before === undefined && this.#writtenPath !== HOME_PATH
       this.#write(isFirst || this.#isStillEditing() ? 'replace' : 'push', opened)
     } else {
       this.#syncedRun = opened
@@ -255,7 +256,7 @@ export class LinkSync {
   }
 
   #writeSoon(): void {
-    this.#writeTimer ??= setTimeout(() => this.flush(), WRITE_EVERY_ms)
+    this.#writeTimer ??= setTimeout(() => this.flush(), URL_WRITE_INTERVAL_ms)
   }
 
   /** Entering or leaving a layer adds a history entry. */
@@ -274,16 +275,16 @@ export class LinkSync {
     return last !== undefined && last !== this.#lastUndoEntry && last.before === this.#lastUndoEntry?.before
   }
 
-  #write(how: 'push' | 'replace', opened: OpenRun): void {
+  #write(mode: 'push' | 'replace', opened: OpenRun): void {
     const path = this.#pathOf(opened)
     this.#lastUndoEntry = entryToUndo(useSession.getState().undoHistory)
     try {
-      if (how === 'push' && path !== pathInAddress()) history.pushState(null, '', `#${path}`)
+      if (mode === 'push' && path !== getPathFromUrl()) history.pushState(null, '', `#${path}`)
       this.#replace(path)
     } catch {
       // The browser is throttling URL updates. Try again later with the current step.
-      this.#writtenPath = pathInAddress()
-      this.#writeTimer ??= setTimeout(() => this.flush(), 10 * WRITE_EVERY_ms)
+      this.#writtenPath = getPathFromUrl()
+      this.#writeTimer ??= setTimeout(() => this.flush(), 10 * URL_WRITE_INTERVAL_ms)
     }
   }
 
@@ -298,19 +299,19 @@ export class LinkSync {
         lines: ['You will lose it if you reload the page. To keep or share it, save it as a file.'],
       })
     }
-    const stands = `/${opened.scenario.lab}`
-    this.#unlinked = { path: stands, scenario: opened.scenario }
-    return stands
+    const placeholderPath = `/${opened.scenario.lab}`
+    this.#unlinked = { path: placeholderPath, scenario: opened.scenario }
+    return placeholderPath
   }
 }
 
-function pathInAddress(): string {
+function getPathFromUrl(): string {
   const path = location.hash.slice(1)
-  return path === '' ? HOME : path
+  return path === '' ? HOME_PATH : path
 }
 
 /** Identifies a page, ignoring its URL state. Returns undefined while a run is shown. */
-function nameOf(page: PageRoute | undefined): string | undefined {
+function getPageKey(page: PageRoute | undefined): string | undefined {
   if (page === undefined || page.kind === 'home') return page?.kind
   return page.kind === 'lab' ? `${page.lab}/${page.id}` : page.id
 }

@@ -7,7 +7,7 @@ import styles from './Notices.module.css'
 /** Further lines are only counted, because nobody fixes that many errors at once. */
 const MAX_LINES = 12
 /** The time to read an informational notice that has no action. Other notices stay until they are dismissed. */
-const NOTE_ms = 6000
+const AUTO_DISMISS_ms = 6000
 
 /**
  * Shows error and information notices. Both live regions are always mounted, because screen readers announce only
@@ -15,12 +15,12 @@ const NOTE_ms = 6000
  *
  * @param onlyErrors hides the informational notices.
  */
-export function Notices({ onlyErrors = false }: { onlyErrors?: boolean }) {
+export function NoticeList({ onlyErrors = false }: { onlyErrors?: boolean }) {
   const notices = useNotices(({ notices }) => notices)
   const ofKind = (kind: Notice['kind']) =>
     notices
       .filter((notice) => notice.kind === kind)
-      .map((notice) => <Card key={notice.id} notice={notice} />)
+      .map((notice) => <NoticeCard key={notice.id} notice={notice} />)
       // Put the newest notice on top, where it is never scrolled out of view.
       .reverse()
   return (
@@ -35,10 +35,10 @@ export function Notices({ onlyErrors = false }: { onlyErrors?: boolean }) {
   )
 }
 
-function Card({ notice }: { notice: Notice }) {
+function NoticeCard({ notice }: { notice: Notice }) {
   const dismiss = useNotices((state) => state.dismiss)
   const { id, kind, title, lines, action, isPersistent } = notice
-  const card = useLeavingAlone(kind === 'info' && action === undefined && !isPersistent, () => dismiss(id))
+  const card = useAutoDismiss(kind === 'info' && action === undefined && !isPersistent, () => dismiss(id))
   const more = lines.length - MAX_LINES
   const isList = lines.length > 3
   return (
@@ -82,23 +82,23 @@ function Card({ notice }: { notice: Notice }) {
 }
 
 /** Calls `onDismiss` after a delay, as soon as the element is neither hovered nor focused. */
-function useLeavingAlone(isLeaving: boolean, leave: () => void) {
+function useAutoDismiss(isEnabled: boolean, onDismiss: () => void) {
   const element = useRef<HTMLElement>(null)
-  const [left, setLeft] = useState(false)
+  const [isExpired, setExpired] = useState(false)
   useEffect(() => {
-    if (!isLeaving) return
-    const timer = setTimeout(() => setLeft(true), NOTE_ms)
+    if (!isEnabled) return
+    const timer = setTimeout(() => setExpired(true), AUTO_DISMISS_ms)
     return () => clearTimeout(timer)
-  }, [isLeaving])
+  }, [isEnabled])
   useEffect(() => {
-    if (!left) return
-    const look = () => {
+    if (!isExpired) return
+    const dismissIfIdle = () => {
       const card = element.current
-      if (card?.matches(':hover') !== true && card?.contains(document.activeElement) !== true) leave()
+      if (card?.matches(':hover') !== true && card?.contains(document.activeElement) !== true) onDismiss()
     }
-    look()
-    const timer = setInterval(look, 1000)
+    dismissIfIdle()
+    const timer = setInterval(dismissIfIdle, 1000)
     return () => clearInterval(timer)
-  }, [left, leave])
+  }, [isExpired, onDismiss])
   return element
 }

@@ -3,7 +3,7 @@ import type { Lab, LabCommand, LabWithContents } from '../labs/lab.ts'
 import { useNotices } from '../store/notices.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogs.ts'
-import { listLabs } from './labParts.ts'
+import { loadLabsWithContents } from './labParts.ts'
 import styles from './Palette.module.css'
 import type { PaletteListProps } from './PaletteList.tsx'
 
@@ -13,7 +13,7 @@ interface Loaded {
 }
 
 /** The command palette. Its list and the cmdk library are loaded when it first opens. */
-export function Palette({
+export function CommandPalette({
   labs,
   commands,
 }: {
@@ -28,7 +28,7 @@ export function Palette({
   // React.lazy would cache a failed load, and the next opening would not try again.
   useEffect(() => {
     if (!isOpen || loaded !== undefined) return
-    Promise.all([import('./PaletteList.tsx'), listLabs(labs)]).then(
+    Promise.all([import('./PaletteList.tsx'), loadLabsWithContents(labs)]).then(
       ([{ PaletteList }, listed]) => setLoaded({ List: PaletteList, listed }),
       () => {
         close()

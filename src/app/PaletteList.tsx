@@ -4,8 +4,8 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { LabCommand, LabWithContents } from '../labs/lab.ts'
 import { COMMAND_GROUP_LABELS, type CommandGroup as GroupName } from './commandGroups.ts'
 import { listCommands } from './commands.ts'
-import { Keys } from './Keys.tsx'
-import type { Command } from './keyCommands.ts'
+import { KeyCaps } from './Keys.tsx'
+import type { AppCommand } from './keyCommands.ts'
 import styles from './Palette.module.css'
 import { searchCommands } from './searchCommands.ts'
 
@@ -27,9 +27,9 @@ export function PaletteList({ labs, labCommands, onDone }: PaletteListProps) {
     [labs, labCommands],
   )
   const found = searchCommands(commands, query)
-  const groups = groupsOf(found, query)
+  const groups = orderGroups(found, query)
 
-  const choose = (command: Command) => {
+  const choose = (command: AppCommand) => {
     // Close the palette first, so that the focus is back on the page before the command moves it.
     onDone()
     command.run()
@@ -49,7 +49,7 @@ export function PaletteList({ labs, labCommands, onDone }: PaletteListProps) {
         />
       </div>
       <CommandList className={styles.list} label="Commands">
-        <CommandEmpty className={styles.empty}>{nothingFound(query)}</CommandEmpty>
+        <CommandEmpty className={styles.empty}>{formatNoResults(query)}</CommandEmpty>
         {groups.map((group) => (
           <CommandGroup key={group} heading={COMMAND_GROUP_LABELS[group]} className={styles.group}>
             {found
@@ -62,7 +62,7 @@ export function PaletteList({ labs, labCommands, onDone }: PaletteListProps) {
                   onSelect={() => choose(command)}
                 >
                   <span>{command.title}</span>
-                  <Keys keys={command.keys} />
+                  <KeyCaps keys={command.keys} />
                 </CommandItem>
               ))}
           </CommandGroup>
@@ -72,14 +72,14 @@ export function PaletteList({ labs, labCommands, onDone }: PaletteListProps) {
   )
 }
 
-const ORDER = Object.keys(COMMAND_GROUP_LABELS) as readonly GroupName[]
+const GROUP_ORDER = Object.keys(COMMAND_GROUP_LABELS) as readonly GroupName[]
 
 /** Returns the command groups in their default order or, during a search, ordered by their best match. */
-function groupsOf(commands: readonly Command[], query: string): readonly GroupName[] {
+function orderGroups(commands: readonly AppCommand[], query: string): readonly GroupName[] {
   const groups = [...new Set(commands.map(({ group }) => group))]
-  return query.trim() === '' ? ORDER.filter((group) => groups.includes(group)) : groups
+  return query.trim() === '' ? GROUP_ORDER.filter((group) => groups.includes(group)) : groups
 }
 
-function nothingFound(query: string): string {
+function formatNoResults(query: string): string {
   return /^\s*\d+\s*$/.test(query) ? `This run has no step ${query.trim()}.` : `No command matches “${query.trim()}”.`
 }

@@ -1,15 +1,15 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import styles from './QrCode.module.css'
-import { isOfThisMachine } from './useLink.ts'
+import { isLocalOnlyLink } from './useLink.ts'
 
 /** With a longer link, the squares of the QR code are too small to scan from the back of a lecture hall. */
-const LONGEST_LINK = 600
+const MAX_QR_LINK_LENGTH = 600
 
 /** Returns the reason why an audience cannot open the link by QR code, or undefined if it can. */
-export function whyNobodyElse(link: string | undefined): string | undefined {
-  if (link === undefined || link.length > LONGEST_LINK)
+export function explainQrUnavailable(link: string | undefined): string | undefined {
+  if (link === undefined || link.length > MAX_QR_LINK_LENGTH)
     return 'The link to this run is too long for a QR code. Show a built-in scenario instead, or save this one as a file and share the file.'
-  return isOfThisMachine(link)
+  return isLocalOnlyLink(link)
     ? 'This link works only on this computer. To show a QR code, open Clusterscope from a server that your audience can reach.'
     : undefined
 }
@@ -24,9 +24,9 @@ export function QrCode({
   className?: string | undefined
   children?: ReactNode
 }) {
-  const why = whyNobodyElse(link)
-  const path = useCode(why === undefined ? link : undefined)
-  if (why !== undefined) return <p>{why}</p>
+  const reason = explainQrUnavailable(link)
+  const path = useQrPath(reason === undefined ? link : undefined)
+  if (reason !== undefined) return <p>{reason}</p>
   return (
     path && (
       <>
@@ -44,14 +44,14 @@ export function QrCode({
   )
 }
 
-interface Code {
+interface QrPath {
   readonly size: number
   readonly d: string
 }
 
 /** Returns the dark squares of the link's QR code as one SVG path, or undefined until it is computed. */
-function useCode(link: string | undefined): Code | undefined {
-  const [code, setCode] = useState<Code>()
+function useQrPath(link: string | undefined): QrPath | undefined {
+  const [code, setCode] = useState<QrPath>()
   useEffect(() => {
     if (link === undefined) return
     void import('uqr').then(({ encode }) => {

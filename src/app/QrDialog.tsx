@@ -2,9 +2,9 @@ import { useEffect, useState } from 'react'
 import { Button } from '../ui/Button.tsx'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogs.ts'
-import { QrCode, whyNobodyElse } from './QrCode.tsx'
+import { explainQrUnavailable, QrCode } from './QrCode.tsx'
 import styles from './QrDialog.module.css'
-import { currentLink } from './useLink.ts'
+import { getCurrentLink } from './useLink.ts'
 
 /** Shows a QR code that opens the current step on the audience's phones. */
 export function QrDialog() {
@@ -14,7 +14,7 @@ export function QrDialog() {
 
 function OpenQrDialog() {
   const { close, show } = useDialogs.getState()
-  const [link] = useState(currentLink)
+  const [link] = useState(getCurrentLink)
   // R opens and closes the dialog. A clicker has no Esc key, so its keys close the dialog too.
   useEffect(() => {
     const end = (event: KeyboardEvent) => {
@@ -31,7 +31,7 @@ function OpenQrDialog() {
         <QrCode link={link} className={styles.code}>
           <p>Scan the code to open this step on your phone and continue on your own.</p>
         </QrCode>
-        {whyNobodyElse(link) !== undefined && (
+        {explainQrUnavailable(link) !== undefined && (
           <>
             <p>You can also export the run as a single HTML file and share that.</p>
             <Button onClick={() => show('take-along')}>Export…</Button>

@@ -5,12 +5,12 @@ import { useDialogs } from './dialogs.ts'
 import styles from './RunDialog.module.css'
 
 /** Shows the results of the current run: the same values that `cli run` prints for the scenario. */
-export function RunDialog() {
+export function AboutRunDialog() {
   const open = useDialogs((dialogs) => dialogs.open === 'run')
-  return open ? <OpenRunDialog /> : null
+  return open ? <AboutRunContent /> : null
 }
 
-function OpenRunDialog() {
+function AboutRunContent() {
   const close = useDialogs((dialogs) => dialogs.close)
   const opened = useSession((session) => session.opened)
   const complete = opened?.recording.complete === true

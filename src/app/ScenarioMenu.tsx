@@ -4,11 +4,11 @@ import type { LabWithContents } from '../labs/lab.ts'
 import type { Topic } from '../labs/topics.ts'
 import menu from '../ui/Menu.module.css'
 import { useDialogs } from './dialogs.ts'
-import { exportScenario, pickFile } from './files.ts'
-import { STOP_PICTURE, type StopPicture } from './home/pictures.ts'
-import { newScenario } from './newScenario.ts'
+import { exportScenario, openFilePicker } from './files.ts'
+import { STOP_THUMBNAIL_SIZE, type StopThumbnail } from './home/pictures.ts'
+import { openNewScenario } from './newScenario.ts'
 import { openPath } from './openPath.ts'
-import { MAX_THUMBNAILS, pickerSections } from './pickerSections.ts'
+import { buildPickerSections, MAX_THUMBNAILS } from './pickerSections.ts'
 import styles from './ScenarioMenu.module.css'
 
 export interface ScenarioMenuProps {
@@ -23,7 +23,7 @@ export interface ScenarioMenuProps {
 /** The content of the scenario picker. It starts with the lessons of the current topic. */
 export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) {
   const showDialog = useDialogs((dialogs) => dialogs.show)
-  const pictures = usePictures()
+  const thumbnails = useThumbnails()
   return (
     <DropdownMenu.Portal>
       <DropdownMenu.Content
@@ -34,7 +34,7 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
       >
         <DropdownMenu.RadioGroup className={styles.sections} value={current ?? ''}>
           {topic &&
-            pickerSections(lab, topic).map(({ heading, entries }, section) => (
+            buildPickerSections(lab, topic).map(({ heading, entries }, section) => (
               <DropdownMenu.Group key={heading} aria-label={heading}>
                 <DropdownMenu.Label className={menu.title}>{heading}</DropdownMenu.Label>
                 {entries.map(({ name, title: label, hint }, i) => (
@@ -46,7 +46,7 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
                     onSelect={() => openPath(`/${lab.id}/${name}`)}
                   >
                     {section === 0 && i < MAX_THUMBNAILS && (
-                      <Tile picture={pictureOf(`/${lab.id}/${name}`, pictures)} />
+                      <MenuThumbnail picture={findThumbnail(`/${lab.id}/${name}`, thumbnails)} />
                     )}
                     {label}
                     {hint && <span className={menu.hint}>{hint}</span>}
@@ -57,7 +57,7 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
         </DropdownMenu.RadioGroup>
         <DropdownMenu.Separator className={menu.separator} />
         <div className={styles.commands}>
-          <DropdownMenu.Item className={menu.item} onSelect={() => void newScenario(lab)}>
+          <DropdownMenu.Item className={menu.item} onSelect={() => void openNewScenario(lab)}>
             New scenario
             <span className={menu.hint}>Build your own from scratch</span>
           </DropdownMenu.Item>
@@ -66,7 +66,7 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
               Rename…
             </DropdownMenu.Item>
           )}
-          <DropdownMenu.Item className={menu.item} onSelect={pickFile}>
+          <DropdownMenu.Item className={menu.item} onSelect={openFilePicker}>
             Open a file…
             <span className={menu.hint}>Or drop it on the page</span>
           </DropdownMenu.Item>
@@ -82,29 +82,29 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
   )
 }
 
-type Pictures = Readonly<Record<string, StopPicture>>
-const NONE: Pictures = {}
+type ThumbnailsByPath = Readonly<Record<string, StopThumbnail>>
+const NO_THUMBNAILS: ThumbnailsByPath = {}
 
 /** Loads the thumbnails of the lecture stops, keyed by path. */
-function usePictures(): Pictures {
-  const [pictures, setPictures] = useState(NONE)
+function useThumbnails(): ThumbnailsByPath {
+  const [thumbnails, setThumbnails] = useState(NO_THUMBNAILS)
   useEffect(() => {
     // If the thumbnails fail to load, the menu still shows its text.
     void import('virtual:lecture-pictures').then(
-      (module) => setPictures(module.default),
+      (module) => setThumbnails(module.default),
       () => {},
     )
   }, [])
-  return pictures
+  return thumbnails
 }
 
 /** A page with several URL states uses the thumbnail of its first state. */
-function pictureOf(path: string, pictures: Pictures): StopPicture | undefined {
-  return pictures[path] ?? Object.entries(pictures).find(([place]) => place.startsWith(`${path}/`))?.[1]
+function findThumbnail(path: string, thumbnails: ThumbnailsByPath): StopThumbnail | undefined {
+  return thumbnails[path] ?? Object.entries(thumbnails).find(([place]) => place.startsWith(`${path}/`))?.[1]
 }
 
-function Tile({ picture }: { picture: StopPicture | undefined }) {
-  const { width, height } = STOP_PICTURE
+function MenuThumbnail({ picture }: { picture: StopThumbnail | undefined }) {
+  const { width, height } = STOP_THUMBNAIL_SIZE
   return (
     picture && (
       <svg

@@ -38,10 +38,10 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   const openTab = presenting || !has('Checks') ? undefined : tabs.includes(chosenTab) ? chosenTab : 'step'
   const tabPanes = openTab === undefined ? panes : panes.filter(({ id }) => sidebarTabOf(id) === openTab)
   const tab = tabPanes.some(({ id }) => id === chosen) ? chosen : tabPanes[0]?.id
-  const sharing = presenting ? [] : panes.filter(({ id, tabbed }) => tabbed && sidebarTabOf(id) === 'step')
-  const inFront = useInFront(sharing)
+  const tabbedPanes = presenting ? [] : panes.filter(({ id, tabbed }) => tabbed && sidebarTabOf(id) === 'step')
+  const inFront = useActiveTabbedPane(tabbedPanes)
   const heightOf = (pane: SidebarPane) =>
-    sharing.includes(pane) ? 'tabbed' : TALL_PANES.includes(pane.id) ? 'full' : pane.kind
+    tabbedPanes.includes(pane) ? 'tabbed' : TALL_PANES.includes(pane.id) ? 'full' : pane.kind
   // A summary that opens automatically takes the height of the pane that it replaces, so that the figure keeps its
   // size.
   const replaced = tab === 'Summary' && chosen !== 'Summary' ? tabPanes[1] : undefined
@@ -65,11 +65,13 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
       <InvariantSlotsContext value={slots}>
         {panes.map((pane) => {
           const { id, Content, kind, onlyNarrow } = pane
-          const sharesPlace = sharing.includes(pane)
+          const isTabbed = tabbedPanes.includes(pane)
           const isInClosedTab = openTab !== undefined && sidebarTabOf(id) !== openTab
           return (
             <Fragment key={id}>
-              {pane === sharing[0] && !isInClosedTab && <SharedPlace panes={sharing} inFront={inFront} />}
+              {pane === tabbedPanes[0] && !isInClosedTab && (
+                <TabbedPaneSwitcher panes={tabbedPanes} inFront={inFront} />
+              )}
               <div
                 data-pane={id}
                 data-shown={tab === id ? heightOf(replaced ?? pane) : undefined}
@@ -77,8 +79,8 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
                   styles[kind],
                   onlyNarrow && !presenting && styles.onlyNarrow,
                   id === 'Settings' && styles.settings,
-                  sharesPlace && styles.tabbed,
-                  (isInClosedTab || (sharesPlace && id !== inFront)) && styles.behind,
+                  isTabbed && styles.tabbed,
+                  (isInClosedTab || (isTabbed && id !== inFront)) && styles.behind,
                   kind !== 'code' && presenting && styles.projected,
                   tab === id && styles.shown,
                 ]
@@ -102,7 +104,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
 }
 
 /** Returns which of the tabbed panes is visible. Selecting a node brings the State pane to the front. */
-function useInFront(sharing: readonly SidebarPane[]): PaneId | undefined {
+function useActiveTabbedPane(tabbedPanes: readonly SidebarPane[]): PaneId | undefined {
   const chosen = useView((view) => view.pane)
   const showPane = useView((view) => view.showPane)
   const selected = useView((view) => view.selected)
@@ -110,11 +112,11 @@ function useInFront(sharing: readonly SidebarPane[]): PaneId | undefined {
     // Presenter mode keeps the pane that the presenter chose.
     if (selected !== undefined && !useView.getState().presenting) showPane('State')
   }, [selected, showPane])
-  return sharing.some(({ id }) => id === chosen) ? chosen : sharing[0]?.id
+  return tabbedPanes.some(({ id }) => id === chosen) ? chosen : tabbedPanes[0]?.id
 }
 
 /** The tab buttons for the panes that share one slot in the sidebar. */
-function SharedPlace({ panes, inFront }: { panes: readonly SidebarPane[]; inFront: PaneId | undefined }) {
+function TabbedPaneSwitcher({ panes, inFront }: { panes: readonly SidebarPane[]; inFront: PaneId | undefined }) {
   const showPane = useView((view) => view.showPane)
   const hasChosen = useView((view) => panes.some(({ id }) => id === view.pane))
   // A challenge puts all its panes in these tabs, so it keeps the full row of buttons.

@@ -2,7 +2,7 @@ import type { LegendEntry } from '../labs/lab.ts'
 import styles from './Signs.module.css'
 
 /** The legend entries for shapes that all labs use. */
-const SIGNS: readonly LegendEntry[] = [
+const COMMON_ENTRIES: readonly LegendEntry[] = [
   {
     drawing: (
       <>
@@ -63,10 +63,10 @@ const SIGNS: readonly LegendEntry[] = [
 ]
 
 /** Explains the shapes in the figure: first the common shapes, then the shapes of the current lab. */
-export function Signs({ own }: { own: readonly LegendEntry[] }) {
+export function FigureLegend({ own }: { own: readonly LegendEntry[] }) {
   return (
     <ul className={styles.signs}>
-      {[...SIGNS, ...own].map(({ drawing, name, meaning }) => (
+      {[...COMMON_ENTRIES, ...own].map(({ drawing, name, meaning }) => (
         <li key={name}>
           <svg width="64" height="32" viewBox="0 0 64 32" aria-hidden="true">
             {drawing}

@@ -3,18 +3,18 @@ import { GlossaryDialog } from './GlossaryDialog.tsx'
 import { HelpDialog } from './HelpDialog.tsx'
 import { QrDialog } from './QrDialog.tsx'
 import { RenameDialog } from './RenameDialog.tsx'
-import { RunDialog } from './RunDialog.tsx'
+import { AboutRunDialog } from './RunDialog.tsx'
 
 /**
  * These dialogs share one lazily loaded chunk, which keeps them out of the initial bundle. Each renders only while it
  * is open.
  */
-export function SmallDialogs({ signs }: { signs: readonly LegendEntry[] }) {
+export function CommonDialogs({ signs }: { signs: readonly LegendEntry[] }) {
   return (
     <>
       <HelpDialog signs={signs} />
       <GlossaryDialog />
-      <RunDialog />
+      <AboutRunDialog />
       <QrDialog />
       <RenameDialog />
     </>

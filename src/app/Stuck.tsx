@@ -6,18 +6,18 @@ import { performAction } from '../store/perform.ts'
 import { usePlayer } from '../store/player.ts'
 import { Button } from '../ui/Button.tsx'
 import styles from './Stuck.module.css'
-import { useBreach } from './useBreach.ts'
+import { useViolationMessage } from './useBreach.ts'
 
 /**
  * At the end of a run, reports any violated invariant or unfinished work, with the reason and a suggested fix. Shows
  * nothing if all work finished. An error in the user's own part of the scenario is shown at every step.
  */
-export function Stuck({ opened, views, presenting }: { opened: OpenRun; views: LabViews; presenting: boolean }) {
+export function StuckNotice({ opened, views, presenting }: { opened: OpenRun; views: LabViews; presenting: boolean }) {
   const { frame, recording, protocol, tree, branch, cursor } = opened
   const isAtEnd = recording.complete && recording.stopAfter(cursor) <= cursor
   const { scenario } = tree.branch(branch)
   const { complete, length } = recording
-  const fault = useMemo(
+  const userError = useMemo(
     () => (complete ? protocol.userCodeFailure?.(recording.frame(length)) : undefined),
     [complete, protocol, recording, length],
   )
@@ -25,21 +25,21 @@ export function Stuck({ opened, views, presenting }: { opened: OpenRun; views: L
     () => (isAtEnd ? (protocol.stuck?.(frame, scenario) ?? []) : []),
     [isAtEnd, protocol, frame, scenario],
   )
-  const [first, ...others] = fault === undefined ? atEnd : [fault]
-  const breach = useBreach(opened, isAtEnd, views.describeViolation)
+  const [first, ...others] = userError === undefined ? atEnd : [userError]
+  const violation = useViolationMessage(opened, isAtEnd, views.describeViolation)
   const labRemedy = first && views.remedy?.(opened)
   const remedy = labRemedy ?? first?.remedy
-  const doIt = () => {
+  const applyRemedy = () => {
     if (labRemedy) return labRemedy.run()
     // Start playback, because the user wants to see the effect of the fix.
     if (first?.remedy && performAction(first.remedy.actions)) usePlayer.getState().play()
   }
   return (
     // Always mounted, because screen readers announce only additions to an existing live region.
-    <div className={styles.stuck} role="status" data-stuck={(first || breach) && 'true'}>
-      {(first || breach) && (
+    <div className={styles.stuck} role="status" data-stuck={(first || violation) && 'true'}>
+      {(first || violation) && (
         <p>
-          {breach && <span className={breach.isBroken ? styles.broken : undefined}>{breach.says} </span>}
+          {violation && <span className={violation.isBroken ? styles.broken : undefined}>{violation.says} </span>}
           {first && sentenceToText(first.says).replace(/[.]?$/, '.')}
           {others.length > 0 &&
             ` There ${others.length === 1 ? 'is 1 more problem' : `are ${others.length} more problems`}.`}
@@ -47,7 +47,7 @@ export function Stuck({ opened, views, presenting }: { opened: OpenRun; views: L
         </p>
       )}
       {!presenting && remedy && (
-        <Button className={styles.remedy} onClick={doIt}>
+        <Button className={styles.remedy} onClick={applyRemedy}>
           {remedy.label}
         </Button>
       )}

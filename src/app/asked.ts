@@ -2,9 +2,9 @@ import { type RefObject, useEffect, useRef } from 'react'
 import { create } from 'zustand'
 
 /** Whether a navigation is still loading the content that will replace the run on screen. */
-const useAwaited = create<{ readonly awaited: boolean }>(() => ({ awaited: false }))
+const usePendingNavigation = create<{ readonly awaited: boolean }>(() => ({ awaited: false }))
 
-let latest = 0
+let latestRequestId = 0
 
 /**
  * Starts a navigation and supersedes any earlier one. Until the navigation finishes, the run on screen ignores clicks
@@ -13,40 +13,40 @@ let latest = 0
  * @param open loads the new content and calls `finishNavigation` once it is on screen. Its argument is a function that
  * returns whether this navigation is still the latest.
  */
-export async function askFor(open: (isWanted: () => boolean) => Promise<void>): Promise<void> {
-  const asked = ++latest
-  const isWanted = () => asked === latest
-  useAwaited.setState({ awaited: true })
+export async function startNavigation(open: (isCurrent: () => boolean) => Promise<void>): Promise<void> {
+  const requestId = ++latestRequestId
+  const isCurrent = () => requestId === latestRequestId
+  usePendingNavigation.setState({ awaited: true })
   try {
-    await open(isWanted)
+    await open(isCurrent)
   } finally {
-    if (isWanted()) arrive()
+    if (isCurrent()) finishNavigation()
   }
 }
 
 /** Marks the pending navigation as finished. */
-export function arrive(): void {
-  useAwaited.setState({ awaited: false })
+export function finishNavigation(): void {
+  usePendingNavigation.setState({ awaited: false })
 }
 
-export function isAwaited(): boolean {
-  return useAwaited.getState().awaited
+export function isNavigationPending(): boolean {
+  return usePendingNavigation.getState().awaited
 }
 
 /**
  * Returns a ref whose element is inert while a navigation is pending. If the element contained the focus, the focus is
  * restored afterward.
  */
-export function useInertWhileAwaited<Part extends HTMLElement>(): RefObject<Part | null> {
-  const part = useRef<Part>(null)
+export function useInertWhileNavigating<Part extends HTMLElement>(): RefObject<Part | null> {
+  const elementRef = useRef<Part>(null)
   useEffect(() => {
     let focused: Element | null = null
-    return useAwaited.subscribe(({ awaited }) => {
-      if (part.current === null || part.current.inert === awaited) return
-      if (awaited) focused = part.current.contains(document.activeElement) ? document.activeElement : null
-      part.current.inert = awaited
+    return usePendingNavigation.subscribe(({ awaited }) => {
+      if (elementRef.current === null || elementRef.current.inert === awaited) return
+      if (awaited) focused = elementRef.current.contains(document.activeElement) ? document.activeElement : null
+      elementRef.current.inert = awaited
       if (!awaited && document.activeElement === document.body && focused instanceof HTMLElement) focused.focus()
     })
   }, [])
-  return part
+  return elementRef
 }

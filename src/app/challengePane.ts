@@ -2,7 +2,7 @@ import type { SidebarPane } from '../labs/lab.ts'
 import { ChallengePane } from '../ui/challenge/ChallengePane.tsx'
 
 /** The pane for scenarios that have a goal. Every lab shows it before its own panes. */
-export const challengePane: SidebarPane = {
+export const GOAL_PANE: SidebarPane = {
   id: 'Goal',
   label: 'Goal',
   Content: ChallengePane,

@@ -6,17 +6,24 @@ import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
 import { describeBranchOrigin } from '../ui/timeline/words.ts'
 import { useDialogs } from './dialogs.ts'
-import { exportScenario, pickFile } from './files.ts'
-import { startFirstMinute } from './firstMinute/firstMinute.ts'
-import { type Command, isOpen, keyCommands, length, opened, seek } from './keyCommands.ts'
+import { exportScenario, openFilePicker } from './files.ts'
+import { startTour } from './firstMinute/firstMinute.ts'
+import {
+  type AppCommand,
+  getActiveRun,
+  getActiveRunLength,
+  isRunActive,
+  keyCommands,
+  seekToStep,
+} from './keyCommands.ts'
 import { lectureCommands } from './lecture/lectureCommands.ts'
-import { newScenario } from './newScenario.ts'
+import { openNewScenario } from './newScenario.ts'
 import { openPath } from './openPath.ts'
-import { stopMotion } from './openScenario.ts'
-import { copyEmbedCode, copyLink, openBuiltIn, openPage } from './useLink.ts'
+import { stopPlayback } from './openScenario.ts'
+import { copyEmbedCode, copyStepLink, openBuiltInScenario, openLabPage } from './useLink.ts'
 import { toggleTheme } from './useTheme.ts'
 
-const otherCommands: readonly Command[] = [
+const otherCommands: readonly AppCommand[] = [
   {
     id: 'home',
     title: 'Go to the home page',
@@ -33,7 +40,7 @@ const otherCommands: readonly Command[] = [
     keywords: 'introduction tutorial first minute',
     group: 'view',
     keys: [],
-    run: startFirstMinute,
+    run: startTour,
     enabled: () => true,
   },
   {
@@ -42,14 +49,14 @@ const otherCommands: readonly Command[] = [
     group: 'scenarios',
     keys: [],
     run: () => useDialogs.getState().show('rename'),
-    enabled: isOpen,
+    enabled: isRunActive,
   },
   {
     id: 'open-file',
     title: 'Open a scenario file',
     group: 'scenarios',
     keys: [],
-    run: pickFile,
+    run: openFilePicker,
     enabled: () => true,
   },
   {
@@ -57,8 +64,8 @@ const otherCommands: readonly Command[] = [
     title: 'Copy link to this step',
     group: 'share',
     keys: [],
-    run: () => void copyLink(),
-    enabled: isOpen,
+    run: () => void copyStepLink(),
+    enabled: isRunActive,
   },
   {
     id: 'copy-embed-code',
@@ -67,7 +74,7 @@ const otherCommands: readonly Command[] = [
     keys: [],
     keywords: 'iframe slides reveal.js',
     run: () => void copyEmbedCode(),
-    enabled: isOpen,
+    enabled: isRunActive,
   },
   {
     id: 'export',
@@ -76,7 +83,7 @@ const otherCommands: readonly Command[] = [
     group: 'share',
     keys: [],
     run: exportScenario,
-    enabled: isOpen,
+    enabled: isRunActive,
   },
   {
     id: 'take-along',
@@ -85,7 +92,7 @@ const otherCommands: readonly Command[] = [
     group: 'share',
     keys: [],
     run: () => useDialogs.getState().show('take-along'),
-    enabled: isOpen,
+    enabled: isRunActive,
   },
   {
     id: 'about-run',
@@ -93,7 +100,7 @@ const otherCommands: readonly Command[] = [
     group: 'view',
     keys: [],
     run: () => useDialogs.getState().show('run'),
-    enabled: isOpen,
+    enabled: isRunActive,
   },
   {
     id: 'glossary',
@@ -122,7 +129,7 @@ const otherCommands: readonly Command[] = [
 ]
 
 const topicCommands = TOPICS.map(
-  ({ id, title, path }): Command => ({
+  ({ id, title, path }): AppCommand => ({
     id: `topic-${id}`,
     title,
     group: 'topics',
@@ -137,72 +144,75 @@ const topicCommands = TOPICS.map(
  *
  * @param labCommands the commands of the current lab.
  */
-export function listCommands(labs: readonly LabWithContents[], ofLab: readonly LabCommand[] = []): readonly Command[] {
-  const session = opened()
+export function listCommands(
+  labs: readonly LabWithContents[],
+  labCommands: readonly LabCommand[] = [],
+): readonly AppCommand[] {
+  const session = getActiveRun()
   return [
     ...keyCommands,
-    ...ofLab.map((command): Command => ({ group: 'actions', ...command, keys: [] })),
+    ...labCommands.map((command): AppCommand => ({ group: 'actions', ...command, keys: [] })),
     ...(session === undefined ? [] : branchCommands(session)),
     ...topicCommands,
     ...lectureCommands,
-    ...labs.flatMap(openCommands),
+    ...labs.flatMap(createOpenCommands),
     ...otherCommands,
   ].filter((command) => command.enabled())
 }
 
 /** Creates a command such as "Go to step 12". It is enabled only if the run has that step. */
-export function stepCommand(step: number): Command {
+export function createGoToStepCommand(step: number): AppCommand {
   return {
     id: `step-${step}`,
     title: `Go to step ${step}`,
     group: 'steps',
     keys: [],
-    run: () => seek(opened()?.recording.stopAt(step)),
-    enabled: () => step <= (opened()?.recording.timelinePositionOf(length()) ?? -1),
+    run: () => seekToStep(getActiveRun()?.recording.stopAt(step)),
+    enabled: () => step <= (getActiveRun()?.recording.timelinePositionOf(getActiveRunLength()) ?? -1),
   }
 }
 
-function openCommands(lab: LabWithContents): Command[] {
+function createOpenCommands(lab: LabWithContents): AppCommand[] {
   const openTitle = (name: string, title: string) => {
     const topic = findTopic(lab.id, name)?.title ?? lab.title
     return title.startsWith(`${topic}:`) ? `Open ${title}` : `Open ${topic}: ${title}`
   }
   const open = lab.scenarios.map(
-    ({ name, title, keywords, group = '' }): Command => ({
+    ({ name, title, keywords, group = '' }): AppCommand => ({
       id: `open-${lab.id}-${name}`,
       keywords: `${group} ${keywords ?? ''}`,
       title: openTitle(name, title),
       group: name.startsWith(`${lab.id}-challenge-`) ? 'challenges' : 'scenarios',
       keys: [],
-      run: () => openBuiltIn(lab.id, name),
+      run: () => openBuiltInScenario(lab.id, name),
       enabled: () => true,
     }),
   )
   const pages = lab.pages.map(
-    ({ id, title, hint }): Command => ({
+    ({ id, title, hint }): AppCommand => ({
       keywords: hint,
       id: `page-${lab.id}-${id}`,
       title: openTitle(id, title),
       group: 'scenarios',
       keys: [],
-      run: () => openPage(lab.id, id),
+      run: () => openLabPage(lab.id, id),
       enabled: () => true,
     }),
   )
-  const make: Command = {
+  const newScenarioCommand: AppCommand = {
     id: `new-${lab.id}`,
     title: `New scenario: ${lab.title}`,
     keywords: 'build your own blank create',
     group: 'scenarios',
     keys: [],
-    run: () => void newScenario(lab),
+    run: () => void openNewScenario(lab),
     enabled: () => true,
   }
-  return [...open, ...pages, make]
+  return [...open, ...pages, newScenarioCommand]
 }
 
 /** Returns one command per branch, labeled as in the branch picker: "Branch 2: after step 8: crash 58". */
-function branchCommands({ tree, branch: current, protocol, recording }: OpenRun): Command[] {
+function branchCommands({ tree, branch: current, protocol, recording }: OpenRun): AppCommand[] {
   if (tree.branches.length === 1) return []
   return tree.branches.map((branch) => {
     const past = branch.origin && (tree.recording(branch.origin.parent) ?? recording)
@@ -212,7 +222,7 @@ function branchCommands({ tree, branch: current, protocol, recording }: OpenRun)
       group: 'branches',
       keys: [],
       run: () => {
-        stopMotion()
+        stopPlayback()
         useSession.getState().switchTo(branch.id)
       },
       enabled: () => branch.id !== current,

@@ -4,13 +4,13 @@ import { usePlayer } from '../store/player.ts'
 /** Identifies a dialog. At most one dialog is open at a time. */
 export type DialogName = 'palette' | 'help' | 'glossary' | 'run' | 'rename' | 'qr' | 'take-along' | `slides:${string}`
 
-interface Dialogs {
+interface DialogState {
   readonly open: DialogName | undefined
   show: (name: DialogName) => void
   close: () => void
 }
 
-export const useDialogs = create<Dialogs>()((set) => ({
+export const useDialogs = create<DialogState>()((set) => ({
   open: undefined,
   show: (open) => {
     // Pause playback, because the dialog hides the run.

@@ -10,25 +10,25 @@ import { attachScenarioFiles } from '../store/scenarioFiles.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
 import { downloadFile } from '../ui/download.ts'
-import { askFor } from './asked.ts'
-import { listLabs, loadLabViews } from './labParts.ts'
-import { showWarnings, stopMotion } from './openScenario.ts'
+import { startNavigation } from './asked.ts'
+import { loadLabsWithContents, loadLabViews } from './labParts.ts'
+import { showScenarioWarnings, stopPlayback } from './openScenario.ts'
 import { openStoredScenario } from './openStoredScenario.ts'
-import { openPage } from './useLink.ts'
+import { openLabPage } from './useLink.ts'
 
 /** The size limit for any file, chosen to allow large histories. Scenarios have their own limit. */
-const MAX_bytes = 64_000_000
+const MAX_FILE_BYTES = 64_000_000
 
-let picker: HTMLInputElement | undefined
+let fileInput: HTMLInputElement | undefined
 
 /** Registers the hidden input that `openFilePicker` clicks. */
-export function setPicker(input: HTMLInputElement | null): void {
-  picker = input ?? undefined
+export function setFileInput(input: HTMLInputElement | null): void {
+  fileInput = input ?? undefined
 }
 
 /** Lets the user choose a scenario or text file, then opens it. */
-export function pickFile(): void {
-  picker?.click()
+export function openFilePicker(): void {
+  fileInput?.click()
 }
 
 /**
@@ -37,46 +37,46 @@ export function pickFile(): void {
  */
 export async function openFiles(files: readonly File[]): Promise<void> {
   const [file, ...others] = files
-  if (file !== undefined) await askFor((isWanted) => openFile(file, others, isWanted))
+  if (file !== undefined) await startNavigation((isCurrent) => openFile(file, others, isCurrent))
 }
 
-async function openFile(file: File, others: readonly File[], isWanted: () => boolean): Promise<void> {
+async function openFile(file: File, others: readonly File[], isCurrent: () => boolean): Promise<void> {
   const { show, clearPageNotices } = useNotices.getState()
   // Dismiss the errors about the previous file.
   clearPageNotices()
-  const refuse = (lines: readonly string[]) =>
+  const showError = (lines: readonly string[]) =>
     show({ kind: 'error', clearsOnNavigation: true, title: `Could not open ${file.name}`, lines })
   let text: string
-  let parsed: ScenarioParseResult | PagePlace
+  let parsed: ScenarioParseResult | PageRoute
   try {
-    const place = await pageReading(file)
-    if (place !== undefined) return isWanted() ? openPage(place.lab, place.page, place.rest) : undefined
-    text = await readTextFile(file, MAX_bytes)
+    const route = await findPageForFile(file)
+    if (route !== undefined) return isCurrent() ? openLabPage(route.lab, route.page, route.rest) : undefined
+    text = await readTextFile(file, MAX_FILE_BYTES)
   } catch (error) {
-    return refuse([
+    return showError([
       (error as Error).message,
       'Choose a scenario file (such as join.json), a text file, or a history of reads and writes.',
     ])
   }
   try {
-    parsed = (await pageFor(file.name, text)) ?? (await scenarioIn(file, text))
+    parsed = (await findPageForText(file.name, text)) ?? (await parseScenarioOrText(file, text))
   } catch (error) {
-    return refuse([
+    return showError([
       error instanceof RangeError
         ? error.message
         : 'Could not load the lab for this file. Check your connection, then try again.',
     ])
   }
-  if (!isWanted()) return
-  if ('page' in parsed) openPage(parsed.lab, parsed.page, parsed.rest)
+  if (!isCurrent()) return
+  if ('page' in parsed) openLabPage(parsed.lab, parsed.page, parsed.rest)
   else {
-    if (!parsed.ok) return refuse(formatErrorLines(parsed.faults))
+    if (!parsed.ok) return showError(formatErrorLines(parsed.faults))
     const attached = await attachScenarioFiles(parsed.scenario)
-    if (!isWanted()) return
-    if (!attached.ok) return refuse(attached.lines)
+    if (!isCurrent()) return
+    if (!attached.ok) return showError(attached.lines)
     const isEdit = !isScenarioFile(file, text) && replaceInput(attached.scenario)
-    if (!isEdit && !(await openStoredScenario(attached.scenario, isWanted))) return
-    await showWarnings(isScenarioFile(file, text) ? text : undefined)
+    if (!isEdit && !(await openStoredScenario(attached.scenario, isCurrent))) return
+    await showScenarioWarnings(isScenarioFile(file, text) ? text : undefined)
   }
   if (others.length === 0) return
   const skipped = others.map(({ name }) => name).join(', ')
@@ -94,22 +94,22 @@ async function openFile(file: File, others: readonly File[], isWanted: () => boo
 function replaceInput(scenario: Scenario): boolean {
   const { opened, edit } = useSession.getState()
   if (opened?.scenario.lab !== scenario.lab || useView.getState().page !== undefined) return false
-  stopMotion()
+  stopPlayback()
   useView.getState().followWord(undefined)
   return edit(() => scenario, 0, 'text').length === 0
 }
 
 /** A lab page and its URL state. */
-interface PagePlace {
+interface PageRoute {
   readonly lab: string
   readonly page: string
   readonly rest: string
 }
 
 /** Finds a lab page that reads the file directly. */
-async function pageReading(file: File): Promise<PagePlace | undefined> {
+async function findPageForFile(file: File): Promise<PageRoute | undefined> {
   const { page } = useView.getState()
-  for (const lab of await listLabs(LABS)) {
+  for (const lab of await loadLabsWithContents(LABS)) {
     for (const { id, urlStateForFile } of lab.pages) {
       const rest = await urlStateForFile?.(file, page?.kind === 'lab' && page.lab === lab.id && page.id === id)
       if (rest !== undefined) return { lab: lab.id, page: id, rest }
@@ -119,8 +119,8 @@ async function pageReading(file: File): Promise<PagePlace | undefined> {
 }
 
 /** Finds a lab page that can show this text. Returns undefined for a scenario and for word count input. */
-async function pageFor(name: string, text: string): Promise<PagePlace | undefined> {
-  for (const lab of await listLabs(LABS)) {
+async function findPageForText(name: string, text: string): Promise<PageRoute | undefined> {
+  for (const lab of await loadLabsWithContents(LABS)) {
     for (const { id, urlStateForText } of lab.pages) {
       const rest = await urlStateForText?.(name, text)
       if (rest !== undefined) return { lab: lab.id, page: id, rest }
@@ -129,24 +129,24 @@ async function pageFor(name: string, text: string): Promise<PagePlace | undefine
   return undefined
 }
 
-const isNamedScenario = ({ name, type }: File) => /\.json$/i.test(name) || type === 'application/json'
+const hasJsonNameOrType = ({ name, type }: File) => /\.json$/i.test(name) || type === 'application/json'
 
 /** Any other text is treated as the input of a job. */
-const isScenarioFile = (file: File, text: string) => isNamedScenario(file) || /^\s*\{/.test(text)
+const isScenarioFile = (file: File, text: string) => hasJsonNameOrType(file) || /^\s*\{/.test(text)
 
-function scenarioIn(file: File, text: string): Promise<ScenarioParseResult> {
-  return isScenarioFile(file, text) ? readScenario(text) : readText(file.name, text)
+function parseScenarioOrText(file: File, text: string): Promise<ScenarioParseResult> {
+  return isScenarioFile(file, text) ? readScenario(text) : createScenarioFromText(file.name, text)
 }
 
 /** Creates a scenario with the text as its input, in the lab that processes text. */
-async function readText(name: string, text: string): Promise<ScenarioParseResult> {
-  const lab = (await listLabs(LABS)).find(({ readsText }) => readsText)
+async function createScenarioFromText(name: string, text: string): Promise<ScenarioParseResult> {
+  const lab = (await loadLabsWithContents(LABS)).find(({ readsText }) => readsText)
   if (lab === undefined) return readScenario(text)
   const [views] = await Promise.all([loadLabViews(lab), loadProtocol(lab.id)])
   const { scenario: current, source } = useSession.getState().opened ?? {}
   const isBuiltIn = source?.builtIn !== undefined
-  const made = views.createTextScenario?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
-  return made === undefined ? readScenario(text) : validateScenario(made, scenarioFormats)
+  const created = views.createTextScenario?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
+  return created === undefined ? readScenario(text) : validateScenario(created, scenarioFormats)
 }
 
 /** Downloads the scenario of the current branch, including the user's actions. Opening the file reproduces the run. */
@@ -154,12 +154,12 @@ export function exportScenario(): void {
   const { opened } = useSession.getState()
   if (opened === undefined) return
   const { scenario } = opened.tree.branch(opened.branch)
-  downloadFile(fileName(scenario.title), 'application/json', serializeScenario(scenario))
+  downloadFile(formatFileName(scenario.title), 'application/json', serializeScenario(scenario))
 }
 
 /** Turns a title into a file name. For example, "Join: 50 through 15" becomes `join-50-through-15.json`. */
-export function fileName(title: string, ending = 'json'): string {
+export function formatFileName(title: string, extension = 'json'): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
   const slug = Array.from(words.join('-')).slice(0, 60).join('').replace(/-$/, '')
-  return `${slug === '' ? 'scenario' : slug}.${ending}`
+  return `${slug === '' ? 'scenario' : slug}.${extension}`
 }

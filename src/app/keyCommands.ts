@@ -21,14 +21,14 @@ import { openComparePage } from '../store/versus/side.ts'
 import { useView } from '../store/view.ts'
 import { closeWhyPanel, isWhyPanelOpen, toggleWhyPanel } from '../store/why.ts'
 import { redoLastAction, undoLastAction } from '../ui/timeline/undo.ts'
-import { isAwaited } from './asked.ts'
+import { isNavigationPending } from './asked.ts'
 import type { CommandGroup } from './commandGroups.ts'
 import { useDialogs } from './dialogs.ts'
-import { endFirstMinute, isFirstMinute } from './firstMinute/firstMinute.ts'
-import { openSpeaker } from './speaker/open.ts'
+import { endTour, isTourActive } from './firstMinute/firstMinute.ts'
+import { openSpeakerView } from './speaker/open.ts'
 
 /** A command that the user can run with a keyboard shortcut or from the palette. */
-export interface Command {
+export interface AppCommand {
   readonly id: string
   readonly title: string
   readonly group: CommandGroup
@@ -43,40 +43,40 @@ export interface Command {
 }
 
 /** Returns the run on screen, or undefined if a page is shown or a navigation is about to replace the run. */
-export const opened = () => (useView.getState().page || isAwaited() ? undefined : getVisibleRun())
+export const getActiveRun = () => (useView.getState().page || isNavigationPending() ? undefined : getVisibleRun())
 const player = () => usePlayer.getState()
-export const isOpen = () => opened() !== undefined
-const cursor = () => opened()?.cursor ?? 0
-export const length = () => opened()?.length ?? 0
+export const isRunActive = () => getActiveRun() !== undefined
+const cursor = () => getActiveRun()?.cursor ?? 0
+export const getActiveRunLength = () => getActiveRun()?.length ?? 0
 
 /** Returns whether the run on screen has key steps. */
-const hasBeats = () => {
-  const run = opened()
+const hasKeySteps = () => {
+  const run = getActiveRun()
   return run !== undefined && keyStepsOfRun(run).length > 0
 }
 
 const canStepForward = () => {
-  const run = opened()
+  const run = getActiveRun()
   return run !== undefined && nextPlaybackStop(run) > run.cursor
 }
-const canStepBack = () => isOpen() && !player().isAtStart()
+const canStepBack = () => isRunActive() && !player().isAtStart()
 
-const canZoom = () => isOpen() && useCamera.getState().controls !== undefined
+const canZoom = () => isRunActive() && useCamera.getState().controls !== undefined
 
-const milestones = () => opened()?.recording.milestones ?? []
+const milestones = () => getActiveRun()?.recording.milestones ?? []
 const milestoneBefore = () => milestones().findLast(({ step }) => step < cursor())
 const milestoneAfter = () => milestones().find(({ step }) => step > cursor())
 
-export function seek(step: number | undefined): void {
+export function seekToStep(step: number | undefined): void {
   if (step !== undefined) player().seek(step)
 }
 
 /** Applies a move to the timeline of the current lab page if it has one, and otherwise to the timeline of the run. */
-function stepping(
+function onPageOrRun(
   move: TimelineMove | 'play',
   run: () => void,
   enabled: () => boolean,
-): Pick<Command, 'run' | 'enabled'> {
+): Pick<AppCommand, 'run' | 'enabled'> {
   return {
     run() {
       const page = getPageStepHandlers()
@@ -94,22 +94,28 @@ function stepping(
  * Extends a step command for lectures. It steps through the key steps of a page, and moves to the adjacent lecture stop
  * when no step is left in that direction.
  */
-function inLecture(side: -1 | 1, steps: Pick<Command, 'run' | 'enabled'>): Pick<Command, 'run' | 'enabled'> {
-  const leads = () =>
-    !isAwaited() &&
-    ((adjacentPageKeyStep(side) ?? adjacentLectureStop(side)) !== undefined || (side > 0 && isLastLectureStop()))
-  const isOver = () =>
+function withLectureNavigation(
+  direction: -1 | 1,
+  steps: Pick<AppCommand, 'run' | 'enabled'>,
+): Pick<AppCommand, 'run' | 'enabled'> {
+  const hasLectureTarget = () =>
+    !isNavigationPending() &&
+    ((adjacentPageKeyStep(direction) ?? adjacentLectureStop(direction)) !== undefined ||
+      (direction > 0 && isLastLectureStop()))
+  const isAtBoundary = () =>
     currentPageKeySteps() !== undefined ||
-    (side > 0 ? !player().isWaitingForRecording() && (!steps.enabled() || player().isPastKeySteps()) : !steps.enabled())
+    (direction > 0
+      ? !player().isWaitingForRecording() && (!steps.enabled() || player().isPastKeySteps())
+      : !steps.enabled())
   return {
-    run: () => (isOver() && leads() ? stepThroughLecture(side) : steps.run()),
+    run: () => (isAtBoundary() && hasLectureTarget() ? stepThroughLecture(direction) : steps.run()),
     // If the run is still being recorded, the command waits for the next step.
-    enabled: () => steps.enabled() || leads() || (side > 0 && player().isWaitingForRecording()),
+    enabled: () => steps.enabled() || hasLectureTarget() || (direction > 0 && player().isWaitingForRecording()),
   }
 }
 
 /** The commands that have keyboard shortcuts. The help dialog lists them in this order. */
-export const keyCommands: readonly Command[] = [
+export const keyCommands: readonly AppCommand[] = [
   {
     id: 'forward',
     title: 'Step forward',
@@ -117,9 +123,9 @@ export const keyCommands: readonly Command[] = [
     // Presentation clickers send Page Down. Some also send a period for their blank-screen button.
     keys: ['ArrowRight', 'PageDown', '.'],
     repeats: true,
-    ...inLecture(
+    ...withLectureNavigation(
       1,
-      stepping('forward', () => player().forward(), canStepForward),
+      onPageOrRun('forward', () => player().forward(), canStepForward),
     ),
   },
   {
@@ -128,9 +134,9 @@ export const keyCommands: readonly Command[] = [
     group: 'steps',
     keys: ['ArrowLeft', 'PageUp'],
     repeats: true,
-    ...inLecture(
+    ...withLectureNavigation(
       -1,
-      stepping('back', () => player().back(), canStepBack),
+      onPageOrRun('back', () => player().back(), canStepBack),
     ),
   },
   {
@@ -139,16 +145,16 @@ export const keyCommands: readonly Command[] = [
     group: 'steps',
     keys: ['ArrowRight', 'PageDown', '.'],
     run: showSummary,
-    enabled: () => isOpen() && canShowSummary(),
+    enabled: () => isRunActive() && canShowSummary(),
   },
   // These commands come first, so they take priority over other commands with the same keys.
   ...CHOICE_LETTERS.map(
-    (letter, place): Command => ({
+    (letter, index): AppCommand => ({
       id: `answer-${letter}`,
       title: `Choose answer ${letter} in Predict`,
       group: 'steps',
       keys: [letter.toLowerCase()],
-      run: () => useQuizControls.getState().choose?.(place),
+      run: () => useQuizControls.getState().choose?.(index),
       enabled: () => useQuizControls.getState().choose !== undefined,
     }),
   ),
@@ -166,7 +172,7 @@ export const keyCommands: readonly Command[] = [
     group: 'steps',
     keys: ['b'],
     run: () => player().setSteppingMode(player().steppingMode === 'beats' ? 'events' : 'beats'),
-    enabled: hasBeats,
+    enabled: hasKeySteps,
   },
   {
     id: 'forward-otherwise',
@@ -175,7 +181,7 @@ export const keyCommands: readonly Command[] = [
     keys: ['Shift+ArrowRight'],
     repeats: true,
     run: () => player().forwardInOtherMode(),
-    enabled: () => hasBeats() && canStepForward(),
+    enabled: () => hasKeySteps() && canStepForward(),
   },
   {
     id: 'back-otherwise',
@@ -184,17 +190,17 @@ export const keyCommands: readonly Command[] = [
     keys: ['Shift+ArrowLeft'],
     repeats: true,
     run: () => player().backInOtherMode(),
-    enabled: () => hasBeats() && cursor() > 0,
+    enabled: () => hasKeySteps() && cursor() > 0,
   },
   {
     id: 'play',
     title: 'Play or pause',
     group: 'steps',
     keys: [' '],
-    ...stepping(
+    ...onPageOrRun(
       'play',
       () => player().toggle(),
-      () => length() > 0,
+      () => getActiveRunLength() > 0,
     ),
   },
   {
@@ -203,8 +209,8 @@ export const keyCommands: readonly Command[] = [
     group: 'steps',
     keys: ['>'],
     repeats: true,
-    run: () => seek(cursor() + 1),
-    enabled: () => cursor() < length(),
+    run: () => seekToStep(cursor() + 1),
+    enabled: () => cursor() < getActiveRunLength(),
   },
   {
     id: 'previous-event',
@@ -212,7 +218,7 @@ export const keyCommands: readonly Command[] = [
     group: 'steps',
     keys: ['<'],
     repeats: true,
-    run: () => seek(cursor() - 1),
+    run: () => seekToStep(cursor() - 1),
     enabled: () => cursor() > 0,
   },
   {
@@ -221,9 +227,9 @@ export const keyCommands: readonly Command[] = [
     group: 'steps',
     keys: ['['],
     repeats: true,
-    ...stepping(
+    ...onPageOrRun(
       'previousMilestone',
-      () => seek(milestoneBefore()?.step),
+      () => seekToStep(milestoneBefore()?.step),
       () => milestoneBefore() !== undefined,
     ),
   },
@@ -233,9 +239,9 @@ export const keyCommands: readonly Command[] = [
     group: 'steps',
     keys: [']'],
     repeats: true,
-    ...stepping(
+    ...onPageOrRun(
       'nextMilestone',
-      () => seek(milestoneAfter()?.step),
+      () => seekToStep(milestoneAfter()?.step),
       () => milestoneAfter() !== undefined,
     ),
   },
@@ -244,18 +250,18 @@ export const keyCommands: readonly Command[] = [
     title: 'Go to the start',
     group: 'steps',
     keys: ['Home'],
-    ...stepping('toStart', () => player().toStart(), canStepBack),
+    ...onPageOrRun('toStart', () => player().toStart(), canStepBack),
   },
   {
     id: 'end',
     title: 'Go to the end',
     group: 'steps',
     keys: ['End'],
-    ...stepping(
+    ...onPageOrRun(
       'toEnd',
-      () => seek(Number.POSITIVE_INFINITY),
+      () => seekToStep(Number.POSITIVE_INFINITY),
       // The cursor may be at the last recorded step while the recording continues.
-      () => cursor() < length() || opened()?.isRecording === true,
+      () => cursor() < getActiveRunLength() || getActiveRun()?.isRecording === true,
     ),
   },
   {
@@ -265,7 +271,7 @@ export const keyCommands: readonly Command[] = [
     keys: ['Mod+z'],
     repeats: true,
     run: undoLastAction,
-    enabled: () => isOpen() && entryToUndo(useSession.getState().undoHistory) !== undefined,
+    enabled: () => isRunActive() && entryToUndo(useSession.getState().undoHistory) !== undefined,
   },
   {
     id: 'redo',
@@ -274,7 +280,7 @@ export const keyCommands: readonly Command[] = [
     keys: ['Mod+Shift+z', 'Mod+y'],
     repeats: true,
     run: redoLastAction,
-    enabled: () => isOpen() && entryToRedo(useSession.getState().undoHistory) !== undefined,
+    enabled: () => isRunActive() && entryToRedo(useSession.getState().undoHistory) !== undefined,
   },
   {
     id: 'futures',
@@ -285,7 +291,7 @@ export const keyCommands: readonly Command[] = [
     run: () =>
       useWhatIfStore.getState().isOpen ? useWhatIfStore.getState().close() : useWhatIfStore.getState().open(),
     enabled: () => {
-      const run = opened()
+      const run = getActiveRun()
       return run !== undefined && isWhatIfAvailable(run)
     },
   },
@@ -295,7 +301,7 @@ export const keyCommands: readonly Command[] = [
     group: 'actions',
     keys: ['Escape'],
     run: () => useWhatIfStore.getState().close(),
-    enabled: () => isOpen() && useWhatIfStore.getState().isOpen,
+    enabled: () => isRunActive() && useWhatIfStore.getState().isOpen,
   },
   {
     id: 'versus',
@@ -303,8 +309,8 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['d'],
     keywords: 'difference versus',
-    run: () => openComparePage(opened()?.scenario.lab ?? ''),
-    enabled: () => isOpen() && !isEmbedded,
+    run: () => openComparePage(getActiveRun()?.scenario.lab ?? ''),
+    enabled: () => isRunActive() && !isEmbedded,
   },
   {
     id: 'why',
@@ -313,7 +319,7 @@ export const keyCommands: readonly Command[] = [
     keys: ['y'],
     keywords: 'terms explain',
     run: toggleWhyPanel,
-    enabled: () => isOpen() && !isEmbedded,
+    enabled: () => isRunActive() && !isEmbedded,
   },
   {
     id: 'close-why',
@@ -321,7 +327,7 @@ export const keyCommands: readonly Command[] = [
     group: 'actions',
     keys: ['Escape'],
     run: closeWhyPanel,
-    enabled: () => isOpen() && isWhyPanelOpen(),
+    enabled: () => isRunActive() && isWhyPanelOpen(),
   },
   {
     id: 'present',
@@ -336,8 +342,8 @@ export const keyCommands: readonly Command[] = [
     },
     // A page declares presenter support with `data-projected`. A key press while a run is loading also counts.
     enabled: () =>
-      isOpen() ||
-      isAwaited() ||
+      isRunActive() ||
+      isNavigationPending() ||
       useView.getState().page?.kind === 'lecture' ||
       (useView.getState().page !== undefined && document.querySelector('[data-projected]') !== null),
   },
@@ -347,7 +353,7 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['c'],
     run: () => useView.getState().showPane(useView.getState().pane === 'Code' ? undefined : 'Code'),
-    enabled: () => isOpen() && useView.getState().presenting,
+    enabled: () => isRunActive() && useView.getState().presenting,
   },
   {
     id: 'speaker',
@@ -355,7 +361,7 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['s'],
     keywords: 'presenter view second screen',
-    run: openSpeaker,
+    run: openSpeakerView,
     enabled: () => true,
   },
   {
@@ -363,8 +369,8 @@ export const keyCommands: readonly Command[] = [
     title: 'End the tour',
     group: 'view',
     keys: ['Escape'],
-    run: endFirstMinute,
-    enabled: isFirstMinute,
+    run: endTour,
+    enabled: isTourActive,
   },
   {
     id: 'follow-nothing',
@@ -372,7 +378,7 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['Escape'],
     run: () => useView.getState().followWord(undefined),
-    enabled: () => isOpen() && useView.getState().followedWord !== undefined,
+    enabled: () => isRunActive() && useView.getState().followedWord !== undefined,
   },
   {
     id: 'leave-layer',
@@ -380,7 +386,7 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['Escape'],
     run: () => setActiveLayer(undefined),
-    enabled: () => isOpen() && useView.getState().lens !== undefined,
+    enabled: () => isRunActive() && useView.getState().lens !== undefined,
   },
   {
     id: 'leave-presenter',
@@ -397,7 +403,7 @@ export const keyCommands: readonly Command[] = [
     keys: ['q'],
     keywords: 'quiz question',
     run: () => useView.getState().predict(!useView.getState().predicting),
-    enabled: isOpen,
+    enabled: isRunActive,
   },
   {
     id: 'qr',
@@ -405,7 +411,7 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['r'],
     run: () => useDialogs.getState().show('qr'),
-    enabled: () => isOpen() || useView.getState().page !== undefined,
+    enabled: () => isRunActive() || useView.getState().page !== undefined,
   },
   {
     id: 'release-node',
@@ -413,7 +419,7 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['Escape'],
     run: () => useView.getState().select(undefined),
-    enabled: () => isOpen() && useView.getState().selected !== undefined,
+    enabled: () => isRunActive() && useView.getState().selected !== undefined,
   },
   {
     id: 'zoom-in',

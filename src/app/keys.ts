@@ -1,37 +1,37 @@
 import { usePreferences } from '../store/preferences.ts'
-import { type Command, isOpen, keyCommands } from './keyCommands.ts'
+import { type AppCommand, isRunActive, keyCommands } from './keyCommands.ts'
 
 /**
  * True after a pointer press, and false after Tab. After a pointer press, Space and the arrow keys control the run even
  * though the clicked control still has the focus. After Tab, they control the focused element.
  */
-let pointing = false
+let wasPointerUsedLast = false
 
 /** Tracks whether the user navigates by pointer or by keyboard. Returns a cleanup function. */
-export function watchPointing(): () => void {
+export function trackInputModality(): () => void {
   const point = () => {
-    pointing = true
+    wasPointerUsedLast = true
   }
   const tab = ({ key }: KeyboardEvent) => {
-    if (key === 'Tab') pointing = false
+    if (key === 'Tab') wasPointerUsedLast = false
   }
   window.addEventListener('pointerdown', point, true)
   window.addEventListener('keydown', tab, true)
   return () => {
     window.removeEventListener('pointerdown', point, true)
     window.removeEventListener('keydown', tab, true)
-    pointing = false
+    wasPointerUsedLast = false
   }
 }
 
 /** Returns the display label of a shortcut, such as "Ctrl K". */
-export function keyName(key: string): string {
-  if (key.startsWith('Mod+')) return `${isMac() ? '⌘' : 'Ctrl'} ${keyName(key.slice(4))}`
-  if (key.startsWith('Shift+')) return `Shift ${keyName(key.slice(6))}`
-  return NAMES[key] ?? (key.length === 1 ? key.toUpperCase() : key)
+export function formatKeyName(key: string): string {
+  if (key.startsWith('Mod+')) return `${isMac() ? '⌘' : 'Ctrl'} ${formatKeyName(key.slice(4))}`
+  if (key.startsWith('Shift+')) return `Shift ${formatKeyName(key.slice(6))}`
+  return KEY_LABELS[key] ?? (key.length === 1 ? key.toUpperCase() : key)
 }
 
-const NAMES: Readonly<Record<string, string>> = {
+const KEY_LABELS: Readonly<Record<string, string>> = {
   ArrowRight: '→',
   ArrowLeft: '←',
   ' ': 'Space',
@@ -45,23 +45,24 @@ function isMac(): boolean {
 }
 
 /** Returns the command for a key press, or undefined if a text field, dialog or other control should handle the key. */
-export function commandFor(event: KeyboardEvent): Command | undefined {
+export function findCommandForKeyEvent(event: KeyboardEvent): AppCommand | undefined {
   if (event.defaultPrevented || event.isComposing) return undefined
   if ((event.ctrlKey || event.metaKey) && !event.altKey) {
     const key = `Mod+${event.shiftKey ? 'Shift+' : ''}${event.key.toLowerCase()}`
     // A text field has its own undo and redo.
-    const isOwn = isTyping(event.target) && /[zy]$/.test(key)
-    return dialogIsOpen() || isOwn ? undefined : withKey(key, event)
+    const isTextUndo = isTyping(event.target) && /[zy]$/.test(key)
+    return isDialogOpen() || isTextUndo ? undefined : findCommandForKey(key, event)
   }
-  if (isTyping(event.target) || dialogIsOpen()) return undefined
-  if (isShiftedArrow(event)) return belongsToControl(event) ? undefined : withKey(`Shift+${event.key}`, event)
-  if (hasModifier(event) || belongsToControl(event)) return undefined
-  const key = stepsOnRange(event) ?? (event.key.length === 1 ? event.key.toLowerCase() : event.key)
+  if (isTyping(event.target) || isDialogOpen()) return undefined
+  if (isShiftedArrow(event))
+    return isHandledByControl(event) ? undefined : findCommandForKey(`Shift+${event.key}`, event)
+  if (hasModifier(event) || isHandledByControl(event)) return undefined
+  const key = mapSliderKey(event) ?? (event.key.length === 1 ? event.key.toLowerCase() : event.key)
   if (isCharacter(key) && !usePreferences.getState().letterKeys) return undefined
-  return withKey(key, event)
+  return findCommandForKey(key, event)
 }
 
-function withKey(key: string, event: KeyboardEvent): Command | undefined {
+function findCommandForKey(key: string, event: KeyboardEvent): AppCommand | undefined {
   const bound = keyCommands.filter(({ keys }) => keys.includes(key))
   const command = bound.find(({ enabled }) => enabled()) ?? bound[0]
   return event.repeat && command?.repeats !== true ? undefined : command
@@ -87,23 +88,24 @@ function isShiftedArrow({ key, shiftKey, ctrlKey, altKey, metaKey }: KeyboardEve
   return shiftKey && !ctrlKey && !altKey && !metaKey && key.startsWith('Arrow')
 }
 
-const TYPING =
+const TEXT_INPUT_SELECTOR =
   'input:not([type=range], [type=checkbox], [type=radio], [type=button], [type=submit], [type=reset]), ' +
   'textarea, select, [contenteditable]:not([contenteditable=false]), ' +
   '[role=textbox], [role=searchbox], [role=combobox], [role=spinbutton]'
 
 function isTyping(target: EventTarget | null): boolean {
-  return target instanceof Element && target.closest(TYPING) !== null
+  return target instanceof Element && target.closest(TEXT_INPUT_SELECTOR) !== null
 }
 
-const PRESSED_BY_SPACE =
+const SPACE_ACTIVATED_SELECTOR =
   'button, summary, input, [role=button], [role=checkbox], [role=radio], [role=switch], [role=tab], [role=option], [role=menuitem]'
 
 /** Returns whether the focused control handles this key itself. */
-function belongsToControl({ key, target }: KeyboardEvent): boolean {
+function isHandledByControl({ key, target }: KeyboardEvent): boolean {
   if (!(target instanceof Element)) return false
-  if (key === ' ') return !pointing && target.closest(PRESSED_BY_SPACE) !== null && !isRange(target)
-  if (target.matches('input[type=range]')) return !isRange(target) && RANGE_KEYS.includes(key)
+  if (key === ' ')
+    return !wasPointerUsedLast && target.closest(SPACE_ACTIVATED_SELECTOR) !== null && !isSteppingSlider(target)
+  if (target.matches('input[type=range]')) return !isSteppingSlider(target) && SLIDER_KEYS.includes(key)
   return key.startsWith('Arrow') && target.matches('input[type=radio]')
 }
 
@@ -112,28 +114,28 @@ function belongsToControl({ key, target }: KeyboardEvent): boolean {
  * its own step size. A slider with `data-own-keys` keeps its keys, unless a run is open and the user last used the
  * pointer.
  */
-function isRange(target: EventTarget | null): boolean {
+function isSteppingSlider(target: EventTarget | null): boolean {
   if (!(target instanceof Element) || !target.matches('input[type=range]')) return false
-  return !target.matches('[data-own-keys]') || (pointing && isOpen())
+  return !target.matches('[data-own-keys]') || (wasPointerUsedLast && isRunActive())
 }
 
-const RANGE_KEYS = ['ArrowRight', 'ArrowLeft', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'PageUp', 'PageDown']
+const SLIDER_KEYS = ['ArrowRight', 'ArrowLeft', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'PageUp', 'PageDown']
 
 /** Returns whether the browser's default action would move the focused slider. */
-export function movesRange(event: KeyboardEvent): boolean {
-  return isRange(event.target) && RANGE_KEYS.includes(event.key) && !hasModifier(event)
+export function wouldMoveSlider(event: KeyboardEvent): boolean {
+  return isSteppingSlider(event.target) && SLIDER_KEYS.includes(event.key) && !hasModifier(event)
 }
 
 /** On a slider, Up acts as Right and Down acts as Left. */
-function stepsOnRange({ key, target }: KeyboardEvent): string | undefined {
-  if (!isRange(target)) return undefined
+function mapSliderKey({ key, target }: KeyboardEvent): string | undefined {
+  if (!isSteppingSlider(target)) return undefined
   return key === 'ArrowUp' ? 'ArrowRight' : key === 'ArrowDown' ? 'ArrowLeft' : undefined
 }
 
-const OPEN_DIALOG =
+const OPEN_DIALOG_SELECTOR =
   'dialog[open], [role=dialog]:not(dialog, [hidden], [data-state=closed]), ' +
   '[role=alertdialog]:not(dialog, [hidden], [data-state=closed]), [role=menu]:not([hidden], [data-state=closed])'
 
-function dialogIsOpen(): boolean {
-  return document.querySelector(OPEN_DIALOG) !== null
+function isDialogOpen(): boolean {
+  return document.querySelector(OPEN_DIALOG_SELECTOR) !== null
 }

@@ -1,10 +1,10 @@
 import { createContext } from 'react'
 import type { BuiltInScenario, LabViews } from '../labs/lab.ts'
 
-export interface ShownLab {
+export interface CurrentLab {
   readonly views: LabViews
   readonly scenarios: readonly BuiltInScenario[]
 }
 
 /** Provides the current lab to the panes that all labs share. */
-export const LabContext = createContext<ShownLab | undefined>(undefined)
+export const LabContext = createContext<CurrentLab | undefined>(undefined)

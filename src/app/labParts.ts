@@ -4,10 +4,10 @@ import { useNotices } from '../store/notices.ts'
 import { COMPARE_PAGE_ID } from '../store/versus/side.ts'
 
 /** Loads the run page that all labs share. */
-export const loadLabPage = () => import('./LabPage.tsx')
+export const loadLabRunPage = () => import('./LabPage.tsx')
 
 /** A per-lab resource that is loaded on first use and then cached. */
-class LatePart<Part> {
+class LazyLabResource<Part> {
   readonly #loaded = new Map<Lab, Part>()
   readonly #fetch: (lab: Lab) => Promise<Part>
 
@@ -27,40 +27,42 @@ class LatePart<Part> {
   }
 }
 
-const views = new LatePart<LabViews>(async (lab) => {
-  const [loaded, { challengePane }] = await Promise.all([lab.load(), loadLabPage()])
-  return { ...loaded, panes: [challengePane, ...loaded.panes] }
+const viewsResource = new LazyLabResource<LabViews>(async (lab) => {
+  const [loaded, { GOAL_PANE }] = await Promise.all([lab.load(), loadLabRunPage()])
+  return { ...loaded, panes: [GOAL_PANE, ...loaded.panes] }
 })
-const ANY_TWO = {
+const COMPARE_PAGE_ENTRY = {
   id: COMPARE_PAGE_ID,
   title: 'Compare two runs',
   hint: 'Any two scenarios, branches or settings, side by side',
 }
-const listed = new LatePart<LabWithContents>(async (lab) => {
+const contentsResource = new LazyLabResource<LabWithContents>(async (lab) => {
   const contents = await lab.loadContents()
-  return { ...lab, ...contents, pages: [...contents.pages, ANY_TWO] }
+  return { ...lab, ...contents, pages: [...contents.pages, COMPARE_PAGE_ENTRY] }
 })
 
-export const loadLabViews = (lab: Lab): Promise<LabViews> => views.load(lab)
+export const loadLabViews = (lab: Lab): Promise<LabViews> => viewsResource.load(lab)
 
 /** Loads a lab together with its list of scenarios and pages. */
-export const listLab = (lab: Lab): Promise<LabWithContents> => listed.load(lab)
+export const loadLabWithContents = (lab: Lab): Promise<LabWithContents> => contentsResource.load(lab)
 
-export const listLabs = (labs: readonly Lab[]): Promise<LabWithContents[]> => Promise.all(labs.map(listLab))
+export const loadLabsWithContents = (labs: readonly Lab[]): Promise<LabWithContents[]> =>
+  Promise.all(labs.map(loadLabWithContents))
 
 /** Returns a lab's views, or undefined until they are loaded. Code that opens a scenario loads them first. */
-export const useLabViews = (lab: Lab | undefined): LabViews | undefined => usePart(views, lab)
+export const useLabViews = (lab: Lab | undefined): LabViews | undefined => useLabResource(viewsResource, lab)
 
 /** Returns a lab with its scenarios and pages, or undefined until they are loaded. Opening a URL loads them first. */
-export const useListedLab = (lab: Lab | undefined): LabWithContents | undefined => usePart(listed, lab)
+export const useLabWithContents = (lab: Lab | undefined): LabWithContents | undefined =>
+  useLabResource(contentsResource, lab)
 
-function usePart<Part>(parts: LatePart<Part>, lab: Lab | undefined): Part | undefined {
+function useLabResource<Part>(resource: LazyLabResource<Part>, lab: Lab | undefined): Part | undefined {
   const [, setLoaded] = useState(false)
-  const part = lab && parts.loaded(lab)
+  const part = lab && resource.loaded(lab)
   useEffect(() => {
     // The scenario was not opened from a URL. For example, the user dropped a file.
     if (lab !== undefined && part === undefined) {
-      parts.load(lab).then(
+      resource.load(lab).then(
         () => setLoaded((old) => !old),
         () =>
           useNotices.getState().show({
@@ -70,6 +72,6 @@ function usePart<Part>(parts: LatePart<Part>, lab: Lab | undefined): Part | unde
           }),
       )
     }
-  }, [parts, lab, part])
+  }, [resource, lab, part])
   return part
 }

@@ -9,10 +9,10 @@ import { type ParsedLink, parseLink } from '../store/link.ts'
 import type { ScenarioSource } from '../store/opened.ts'
 import { attachScenarioFiles } from '../store/scenarioFiles.ts'
 import { scenariosAlwaysInKeySteps } from '../store/steppingMode.ts'
-import { listLab, loadLabViews } from './labParts.ts'
+import { loadLabViews, loadLabWithContents } from './labParts.ts'
 
 /** The loaded scenario and layer that a link points to. */
-export interface Target {
+export interface LinkTarget {
   readonly link: ParsedLink
   readonly scenario: Scenario
   readonly source: ScenarioSource
@@ -22,21 +22,21 @@ export interface Target {
 }
 
 /** The reason why a link cannot be opened, as text for a notice. */
-export interface Wrong {
+export interface OpenLinkError {
   readonly title: string
   readonly lines: readonly string[]
   /** True after a network failure, when a retry may succeed. */
   readonly canRetry?: boolean
 }
 
-const NOT_LOADED: Wrong = {
+const LAB_LOAD_ERROR: OpenLinkError = {
   title: 'Could not load the lab for this link',
   lines: ['Check your connection.'],
   canRetry: true,
 }
 
 /** Loads the scenario that a link points to, together with its protocol and views. */
-export async function loadTarget(path: string, labs: readonly Lab[]): Promise<Target | Wrong> {
+export async function loadLinkTarget(path: string, labs: readonly Lab[]): Promise<LinkTarget | OpenLinkError> {
   const target = await loadRun(path, labs)
   if ('title' in target || target.link.layer === undefined) return target
   const { lab, layer } = target.link
@@ -50,17 +50,18 @@ export async function loadTarget(path: string, labs: readonly Lab[]): Promise<Ta
     await loadLabViews(named(lens.lab))
     return { ...target, lens }
   } catch {
-    return NOT_LOADED
+    return LAB_LOAD_ERROR
   }
 }
 
-async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wrong> {
+async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget | OpenLinkError> {
   const named = labs.find(({ id }) => id === path.split('/')[1])
   let lab: LabWithContents | undefined
   try {
-    if (named !== undefined) [lab] = await Promise.all([listLab(named), loadProtocol(named.id), loadLabViews(named)])
+    if (named !== undefined)
+      [lab] = await Promise.all([loadLabWithContents(named), loadProtocol(named.id), loadLabViews(named)])
   } catch {
-    return NOT_LOADED
+    return LAB_LOAD_ERROR
   }
   const parsed = parseLink(path)
   if (!parsed.ok) return parsed.problem
@@ -72,28 +73,28 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
   for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenariosAlwaysInKeySteps.add(name)
   const hasStep = Boolean(path.split('/')[3])
   if (link.scenario.kind === 'own') {
-    const own = await attachScenarioFiles(await withBeats(link.scenario.scenario))
+    const own = await attachScenarioFiles(await withOriginalKeySteps(link.scenario.scenario))
     if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }
     return { link, hasStep, scenario: own.scenario, source: { builtIn: undefined } }
   }
   const first = (isEmbedded && lab.firstInEmbed) || lab.firstScenario
   const name = link.scenario.kind === 'first' ? first : link.scenario.name
   const file = lab.scenarios.find((one) => one.name === name)
-  if (file === undefined) return unknownScenario(lab, name)
+  if (file === undefined) return unknownScenarioError(lab, name)
   const loaded = await loadBuiltInScenario(file.name)
   if (!loaded.ok) return { title: `Could not load “${file.title}”`, lines: loaded.lines, canRetry: true }
   return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file.name } }
 }
 
 /** An edited scenario from a link inherits the key steps of the built-in scenario that it is based on. */
-async function withBeats(scenario: Scenario): Promise<Scenario> {
+async function withOriginalKeySteps(scenario: Scenario): Promise<Scenario> {
   if (scenario.basedOn === undefined) return scenario
   const original = await loadBuiltInScenario(scenario.basedOn)
-  const beats = scenario.beats ?? (original.ok ? original.scenario.beats : undefined)
-  return beats ? { ...scenario, beats } : scenario
+  const keySteps = scenario.beats ?? (original.ok ? original.scenario.beats : undefined)
+  return keySteps ? { ...scenario, beats: keySteps } : scenario
 }
 
-function unknownScenario(lab: LabWithContents, name: string): Wrong {
+function unknownScenarioError(lab: LabWithContents, name: string): OpenLinkError {
   const names = findSimilarNames(
     name,
     lab.scenarios.map((one) => one.name),

@@ -3,14 +3,14 @@ import { loadBuiltInScenario } from '../store/builtIn.ts'
 import { useNotices } from '../store/notices.ts'
 import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
-import { askFor } from './asked.ts'
+import { startNavigation } from './asked.ts'
 import { openScenario } from './openScenario.ts'
 
 /** Opens an almost empty custom scenario. Actions that the user performs at the end of the run are added to it. */
-export function newScenario({ blankScenario }: Pick<LabContents, 'blankScenario'>): Promise<void> {
-  return askFor(async (isWanted) => {
+export function openNewScenario({ blankScenario }: Pick<LabContents, 'blankScenario'>): Promise<void> {
+  return startNavigation(async (isCurrent) => {
     const loaded = await loadBuiltInScenario(blankScenario)
-    if (!isWanted()) return
+    if (!isCurrent()) return
     if (!loaded.ok) {
       useNotices.getState().show({ kind: 'error', title: 'Could not create a new scenario', lines: loaded.lines })
       return

@@ -7,10 +7,10 @@ import type { ScenarioSource } from '../store/opened.ts'
 import { usePlayer } from '../store/player.ts'
 import { type SessionPosition, useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
-import { arrive } from './asked.ts'
+import { finishNavigation } from './asked.ts'
 
 /** Finishes all animations and stops playback, so that the page can show something else. */
-export function stopMotion(): void {
+export function stopPlayback(): void {
   usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
 }
 
@@ -19,7 +19,7 @@ export function stopMotion(): void {
  *
  * @param source the JSON text of the file.
  */
-export async function showWarnings(source?: string): Promise<void> {
+export async function showScenarioWarnings(source?: string): Promise<void> {
   const tree = useSession.getState().opened?.tree
   // The scenario is open and works even if this module cannot be loaded.
   const loaded = await import('./warningNotice.ts').catch(() => undefined)
@@ -36,7 +36,7 @@ export async function openScenario(
   source: ScenarioSource,
   place?: SessionPosition,
 ): Promise<{ readonly stepExists: boolean } | undefined> {
-  stopMotion()
+  stopPlayback()
   try {
     // The branch tree of a link was built from the unchanged scenario, so its actions must not be moved.
     const placed = place?.tree
@@ -49,7 +49,7 @@ export async function openScenario(
     useView.getState().select(undefined)
     useView.getState().followWord(undefined)
     useView.getState().showPage(undefined)
-    arrive()
+    finishNavigation()
     const opened = await opening
     if (placed.strays.length > 0 && useSession.getState().opened?.scenario === placed.scenario) {
       useNotices.getState().show({

@@ -4,12 +4,12 @@ import { openLesson } from '../store/steppingMode.ts'
 import { openScenario } from './openScenario.ts'
 
 /** Opens a scenario from a file, after migrating actions saved by an earlier release. Returns whether it was opened. */
-export async function openStoredScenario(written: Scenario, isWanted: () => boolean): Promise<boolean> {
+export async function openStoredScenario(written: Scenario, isCurrent: () => boolean): Promise<boolean> {
   // If the migration cannot be loaded, the file still opens, and its skipped actions are reported.
   const { scenario = written, lines = [] } = (await migrate(written).catch(() => undefined)) ?? {}
-  if (!isWanted() || (await openScenario(scenario, { builtIn: undefined })) === undefined) return false
+  if (!isCurrent() || (await openScenario(scenario, { builtIn: undefined })) === undefined) return false
   void openLesson()
-  if (lines.length > 0 && isWanted()) {
+  if (lines.length > 0 && isCurrent()) {
     const title = 'This file was converted from an earlier version of Clusterscope'
     useNotices.getState().show({ kind: 'info', clearsOnNavigation: true, title, lines })
   }

@@ -4,16 +4,16 @@ import { useSidebar } from '../store/sidebar.ts'
 import { useView } from '../store/view.ts'
 
 /** Below this width, the panes are tabs that are all visible, so they need no commands. */
-const WIDE = 900
+const MIN_WIDTH_px = 900
 
 const view = () => useView.getState()
 
 /** Returns commands that bring a pane to the front or, in presenter mode, show it beside the figure. */
-export function paneCommands(panes: readonly SidebarPane[]): readonly LabCommand[] {
+export function createPaneCommands(panes: readonly SidebarPane[]): readonly LabCommand[] {
   const canShow = ({ appliesTo }: SidebarPane) => {
     const opened = getVisibleRun()
-    const isMeant = opened !== undefined && (appliesTo?.(opened.scenario) ?? true)
-    return isMeant && view().page === undefined && window.innerWidth >= WIDE
+    const isApplicable = opened !== undefined && (appliesTo?.(opened.scenario) ?? true)
+    return isApplicable && view().page === undefined && window.innerWidth >= MIN_WIDTH_px
   }
   const show = (pane: SidebarPane): LabCommand => ({
     id: `pane-${pane.id}`,

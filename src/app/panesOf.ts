@@ -1,7 +1,7 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { LabViews, SidebarPane } from '../labs/lab.ts'
 import type { PaneId } from '../store/paneId.ts'
-import { TRY_IT } from './tryIt/TryIt.tsx'
+import { TRY_IT_PANE } from './tryIt/TryIt.tsx'
 
 /**
  * Returns the panes beside the figure of a run. Presenter mode has none until the user opens one.
@@ -9,23 +9,23 @@ import { TRY_IT } from './tryIt/TryIt.tsx'
  * @param chosenPane the pane that the user chose.
  * @param isLayer whether the page shows only one layer of the run.
  */
-export function panesOf(
+export function selectSidebarPanes(
   views: LabViews,
   scenario: Scenario,
   presenting: boolean,
-  wanted: PaneId | undefined,
+  chosenPane: PaneId | undefined,
   isLayer: boolean,
 ): readonly SidebarPane[] {
-  const own = views.panes.filter(({ appliesTo }) => appliesTo?.(scenario) ?? true)
+  const labPanes = views.panes.filter(({ appliesTo }) => appliesTo?.(scenario) ?? true)
   if (presenting)
-    return own.filter(
-      ({ id, kind, showsInPresenterMode }) => id === wanted && (showsInPresenterMode || kind === 'code'),
+    return labPanes.filter(
+      ({ id, kind, showsInPresenterMode }) => id === chosenPane && (showsInPresenterMode || kind === 'code'),
     )
   // In a challenge the goal fills the sidebar, and the parameters are fixed.
-  if (scenario.goal !== undefined) return own.map((pane) => ({ ...pane, tabbed: true }))
+  if (scenario.goal !== undefined) return labPanes.map((pane) => ({ ...pane, tabbed: true }))
   return [
-    ...own,
-    ...(isLayer ? [] : [TRY_IT]),
+    ...labPanes,
+    ...(isLayer ? [] : [TRY_IT_PANE]),
     { id: 'Settings', label: 'Settings', Content: views.Parameters, kind: 'state', onlyNarrow: true },
   ]
 }

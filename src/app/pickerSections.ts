@@ -21,7 +21,7 @@ export interface PickerSection {
  * Returns the sections of the scenario picker: the lessons of the current topic in their groups, then its comparisons
  * and experiments, then the lab's other topic.
  */
-export function pickerSections(lab: LabWithContents, topic: Topic): PickerSection[] {
+export function buildPickerSections(lab: LabWithContents, topic: Topic): PickerSection[] {
   const pages = lab.pages.map(({ id, title, hint }) => ({ name: id, title, hint }))
   const opening = pages.filter(({ name }) => topic.path === `/${lab.id}/${name}`)
   const all = [

@@ -10,11 +10,11 @@ import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
 import { applyLinkedSteppingMode, goToLessonStart, openLesson } from '../store/steppingMode.ts'
 import { useView } from '../store/view.ts'
-import { arrive } from './asked.ts'
-import type { Target, Wrong } from './linkTarget.ts'
-import { openScenario, showWarnings, stopMotion } from './openScenario.ts'
+import { finishNavigation } from './asked.ts'
+import type { LinkTarget, OpenLinkError } from './linkTarget.ts'
+import { openScenario, showScenarioWarnings, stopPlayback } from './openScenario.ts'
 
-export interface Followed {
+export interface ShowLinkResult {
   /** Whether the linked step now has a different number. */
   readonly hasMoved: boolean
 }
@@ -25,49 +25,54 @@ export interface Followed {
  *
  * @param applyIfCurrent runs the given update unless a later navigation has started, and returns whether it did.
  */
-export async function showTarget(target: Target, change: (show: () => void) => boolean): Promise<Followed | Wrong> {
+export async function showLinkTarget(
+  target: LinkTarget,
+  applyIfCurrent: (show: () => void) => boolean,
+): Promise<ShowLinkResult | OpenLinkError> {
   const { link, scenario, source } = target
-  const isMeant = (state: SessionSnapshot) => isPartOf(target, state)
+  const matchesTarget = (state: SessionSnapshot) => isInSnapshot(target, state)
   const { opened, undoHistory } = useSession.getState()
-  const isOpen = opened !== undefined && isMeant(opened)
-  const isKept = opened && undoHistory.entries.some(({ before, after }) => isMeant(before) || isMeant(after))
+  const isOpen = opened !== undefined && matchesTarget(opened)
+  const isInUndoHistory =
+    opened && undoHistory.entries.some(({ before, after }) => matchesTarget(before) || matchesTarget(after))
   const place =
-    isOpen || isKept
+    isOpen || isInUndoHistory
       ? { ...(await upgradeV1Link(link, source.builtIn, scenario)), hasUnmatchedActions: false }
       : await resolveLink(link, scenario, source.builtIn)
   if ('kind' in place) return place
   const { cursor, event, hasUnmatchedActions } = place
   let opening: ReturnType<typeof openScenario> | undefined
-  const isWanted = change(() => {
+  const wasApplied = applyIfCurrent(() => {
     if ('tree' in place) opening = openScenario(place.scenario, source, place)
     else {
-      stopMotion()
-      if (!isOpen) useSession.getState().restoreSnapshot(isMeant)
+      stopPlayback()
+      if (!isOpen) useSession.getState().restoreSnapshot(matchesTarget)
       useSession.getState().switchTo(link.branch)
       useSession.getState().goTo(cursor)
       useView.getState().showPage(undefined)
-      arrive()
+      finishNavigation()
     }
     // If the run fails to open, the previous run stays on screen, and that run may have no layers.
     if (useSession.getState().opened?.scenario.lab === scenario.lab) setActiveLayer(target.lens)
   })
-  const isRefused = opening !== undefined && (await opening) === undefined
+  const failedToOpen = opening !== undefined && (await opening) === undefined
   const { recording, cursor: reached } = useSession.getState().opened ?? {}
-  if (!isWanted || isRefused || recording === undefined) return { hasMoved: false }
+  if (!wasApplied || failedToOpen || recording === undefined) return { hasMoved: false }
   const hasUserInput = source.builtIn === undefined || link.branches.length > 0
-  if (opening !== undefined && hasUserInput) void showWarnings()
-  const found = await find(event, cursor, recording)
+  if (opening !== undefined && hasUserInput) void showScenarioWarnings()
+  const found = await findLinkedStep(event, cursor, recording)
   const now = useSession.getState().opened
   // The user has opened another run in the meantime, so show no notice.
   if (now?.recording !== recording) return { hasMoved: false }
-  if (found !== undefined && found !== cursor && now.cursor === reached) change(() => useSession.getState().goTo(found))
+  if (found !== undefined && found !== cursor && now.cursor === reached)
+    applyIfCurrent(() => useSession.getState().goTo(found))
   await setMode(target)
-  if (found === undefined || hasUnmatchedActions) sayThatRunHasChanged(found === undefined ? cursor : undefined)
-  else if (found > recording.length) sayThatStepIsMissing(found)
+  if (found === undefined || hasUnmatchedActions) notifyRunChanged(found === undefined ? cursor : undefined)
+  else if (found > recording.length) notifyStepMissing(found)
   return { hasMoved: link.usesV1Numbering && found !== undefined && found !== link.cursor }
 }
 
-async function setMode({ link, hasStep }: Target): Promise<void> {
+async function setMode({ link, hasStep }: LinkTarget): Promise<void> {
   if (hasStep) return applyLinkedSteppingMode(link.pace)
   // A presenter in Key steps mode keeps that mode even in a short run. A lecture keeps either mode.
   const isPresentingKeySteps = useView.getState().presenting && usePlayer.getState().steppingMode === 'beats'
@@ -78,29 +83,29 @@ async function setMode({ link, hasStep }: Target): Promise<void> {
  * Returns the step of an event as soon as it is recorded, or undefined if the run has no such event. If no event is
  * given, returns the expected step, which may be beyond the end of the run.
  */
-async function find(
+async function findLinkedStep(
   event: string | undefined,
   expected: number,
   recording: Recording<unknown>,
 ): Promise<number | undefined> {
-  await recorded(recording, expected)
+  await waitUntilRecorded(recording, expected)
   if (event === undefined || event === 'x') return expected
   const found = findStepByEventHash(recording, event, expected)
   if (found !== undefined) return found
-  await recorded(recording, Number.POSITIVE_INFINITY)
+  await waitUntilRecorded(recording, Number.POSITIVE_INFINITY)
   return findStepByEventHash(recording, event, expected)
 }
 
 /** Waits until the recording reaches the step, stops, or is replaced by another run. */
-function recorded(recording: Recording<unknown>, step: number): Promise<void> {
+function waitUntilRecorded(recording: Recording<unknown>, step: number): Promise<void> {
   return new Promise((resolve) => {
-    const isOver = () => {
+    const isDone = () => {
       const { opened } = useSession.getState()
       return recording.length >= step || opened?.recording !== recording || !opened.isRecording
     }
-    if (isOver()) return resolve()
+    if (isDone()) return resolve()
     const stop = useSession.subscribe(() => {
-      if (!isOver()) return
+      if (!isDone()) return
       stop()
       resolve()
     })
@@ -108,19 +113,19 @@ function recorded(recording: Recording<unknown>, step: number): Promise<void> {
 }
 
 /** Returns whether the link points into the snapshot's branch tree. */
-function isPartOf({ link, scenario, source }: Target, state: SessionSnapshot): boolean {
+function isInSnapshot({ link, scenario, source }: LinkTarget, state: SessionSnapshot): boolean {
   if (source.builtIn !== state.source.builtIn) return false
-  if (source.builtIn === undefined && !isSame(scenario, state.scenario)) return false
-  return isSame(link.branches, state.tree.origins.slice(0, link.branches.length))
+  if (source.builtIn === undefined && !isSameJson(scenario, state.scenario)) return false
+  return isSameJson(link.branches, state.tree.origins.slice(0, link.branches.length))
 }
 
 /** Scenarios and actions are plain JSON parsed by the same schema, so comparing their JSON text is enough. */
-function isSame(a: unknown, b: unknown): boolean {
+function isSameJson(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
 }
 
 /** @param step the step that is shown instead of a linked step that no longer exists. */
-function sayThatRunHasChanged(step: number | undefined): void {
+function notifyRunChanged(step: number | undefined): void {
   const { cursor = 0, recording } = useSession.getState().opened ?? {}
   useNotices.getState().show({
     kind: 'info',
@@ -134,7 +139,7 @@ function sayThatRunHasChanged(step: number | undefined): void {
   })
 }
 
-function sayThatStepIsMissing(step: number): void {
+function notifyStepMissing(step: number): void {
   const { length } = useSession.getState().opened ?? { length: 0 }
   useNotices.getState().show({
     kind: 'error',

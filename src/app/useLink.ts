@@ -7,15 +7,15 @@ import type { OpenRun } from '../store/opened.ts'
 import { useSession } from '../store/session.ts'
 import { steppingModeForLink } from '../store/steppingMode.ts'
 import { type PageRoute, useView } from '../store/view.ts'
-import { LinkSync } from './LinkSync.ts'
+import { UrlSync } from './LinkSync.ts'
 import { openPath, setLinkFlush } from './openPath.ts'
 
-let sync: LinkSync | undefined
+let sync: UrlSync | undefined
 
 /** Opens the current URL and then keeps the URL in sync with the page. Call it once, in the top-level component. */
-export function useLink(labs: readonly Lab[]): void {
+export function useUrlSync(labs: readonly Lab[]): void {
   useEffect(() => {
-    const started = new LinkSync(labs)
+    const started = new UrlSync(labs)
     sync = started
     setLinkFlush(() => started.flush())
     started.start()
@@ -27,14 +27,14 @@ export function useLink(labs: readonly Lab[]): void {
   }, [labs])
 }
 
-export const openBuiltIn = (lab: string, name: string): void => openPath(`/${lab}/${name}`)
+export const openBuiltInScenario = (lab: string, name: string): void => openPath(`/${lab}/${name}`)
 
 /** Opens a page of a lab. `rest` is the state that the page keeps in the URL. */
-export const openPage = (lab: string, id: string, rest = ''): void =>
+export const openLabPage = (lab: string, id: string, rest = ''): void =>
   openPath(`/${lab}/${id}${rest === '' ? '' : `/${rest}`}`)
 
 /** Saves the state of a lab page in the URL without adding a history entry. */
-export function keepInAddress(lab: string, id: string, rest: string): void {
+export function savePageStateInUrl(lab: string, id: string, rest: string): void {
   sync?.savePageState(lab, id, rest)
 }
 
@@ -42,20 +42,21 @@ export function keepInAddress(lab: string, id: string, rest: string): void {
  * Returns the absolute URL of the current view, or undefined if nothing is open or the scenario is too large for a
  * link.
  */
-export function currentLink(): string | undefined {
+export function getCurrentLink(): string | undefined {
   const { page, lens } = useView.getState()
   const { opened } = useSession.getState()
-  const path = page === undefined ? opened && formatLink(opened, lens?.id, steppingModeForLink(opened)) : pathOf(page)
-  return path === undefined ? undefined : linkTo(path)
+  const path =
+    page === undefined ? opened && formatLink(opened, lens?.id, steppingModeForLink(opened)) : formatPagePath(page)
+  return path === undefined ? undefined : toAbsoluteLink(path)
 }
 
-function pathOf(page: PageRoute): string {
+function formatPagePath(page: PageRoute): string {
   if (page.kind === 'lab') return ['', page.lab, page.id, ...(page.rest === '' ? [] : [page.rest])].join('/')
   return page.kind === 'home' ? '/' : `/${page.id}`
 }
 
 /** Returns the absolute URL for a path. The URL always opens the full app, never the embedded player. */
-export function linkTo(path: string): string {
+export function toAbsoluteLink(path: string): string {
   const page = new URL(location.href)
   page.hash = ''
   page.searchParams.delete('embed')
@@ -63,29 +64,32 @@ export function linkTo(path: string): string {
 }
 
 /** Returns whether the link works only on this computer. */
-export function isOfThisMachine(link: string): boolean {
+export function isLocalOnlyLink(link: string): boolean {
   const { protocol, hostname } = new URL(link)
   return protocol === 'file:' || /^(?:localhost|127\..*|\[::1\])$/.test(hostname)
 }
 
 /** Copies the link to the current step to the clipboard and shows a confirmation. */
-export const copyLink = () => copyPlace('link', (link) => link)
+export const copyStepLink = () => copyForCurrentStep('link', (link) => link)
 
 /** Copies an iframe tag that embeds the current step to the clipboard and shows a confirmation. */
-export const copyEmbedCode = () => copyPlace('embed code', embedCode)
+export const copyEmbedCode = () => copyForCurrentStep('embed code', formatEmbedCode)
 
-function embedCode(link: string, { scenario }: OpenRun): string {
-  const address = link.replace(/(\?[^#]*)?#/, (_, query) => `${query ? `${query}&` : '?'}embed#`)
-  const [src, title] = [address, `Clusterscope: ${scenario.title}`].map((text) =>
+function formatEmbedCode(link: string, { scenario }: OpenRun): string {
+  const url = link.replace(/(\?[^#]*)?#/, (_, query) => `${query ? `${query}&` : '?'}embed#`)
+  const [src, title] = [url, `Clusterscope: ${scenario.title}`].map((text) =>
     text.replaceAll('&', '&amp;').replaceAll('"', '&quot;'),
   )
   return `<iframe src="${src}" title="${title}" width="800" height="500" style="border: 0"></iframe>`
 }
 
-async function copyPlace(what: string, textOf: (link: string, opened: OpenRun) => string): Promise<void> {
+async function copyForCurrentStep(
+  itemName: string,
+  formatText: (link: string, opened: OpenRun) => string,
+): Promise<void> {
   const { show } = useNotices.getState()
   const { opened } = useSession.getState()
-  const link = currentLink()
+  const link = getCurrentLink()
   if (opened === undefined) return
   if (link === undefined) {
     show({
@@ -95,33 +99,34 @@ async function copyPlace(what: string, textOf: (link: string, opened: OpenRun) =
     })
     return
   }
-  await copy(
-    what,
-    textOf(link, opened),
+  await copyAndNotify(
+    itemName,
+    formatText(link, opened),
     `${opened.scenario.title || 'this scenario'} at step ${formatStepNumber(opened.recording, opened.cursor)}`,
   )
 }
 
 /** Copies the link to a page that is not a run. The confirmation uses `description` to say what the link opens. */
-export const copyPageLink = (opens: string) => copy('link', currentLink() ?? location.href, opens)
+export const copyPageLink = (description: string) =>
+  copyAndNotify('link', getCurrentLink() ?? location.href, description)
 
-async function copy(what: string, text: string, opens: string): Promise<void> {
+async function copyAndNotify(itemName: string, text: string, description: string): Promise<void> {
   const { show } = useNotices.getState()
   try {
     await navigator.clipboard.writeText(text)
     show({
       kind: 'info',
-      title: `Copied the ${what}`,
+      title: `Copied the ${itemName}`,
       lines: [
-        `It opens ${opens}.`,
-        ...(isOfThisMachine(location.href) ? ['The link works only on this computer.'] : []),
+        `It opens ${description}.`,
+        ...(isLocalOnlyLink(location.href) ? ['The link works only on this computer.'] : []),
       ],
     })
   } catch {
     show({
       kind: 'error',
       title: 'The browser blocked access to the clipboard',
-      lines: [`Select the ${what} below and copy it:`, text],
+      lines: [`Select the ${itemName} below and copy it:`, text],
     })
   }
 }

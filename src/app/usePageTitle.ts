@@ -11,7 +11,7 @@ export function usePageTitle(shown: PageRoute | undefined, lab: LabWithContents 
   const scenario = useSession((session) => session.opened?.scenario.title)
   const page = shown === undefined ? lab?.id : shown.kind === 'lab' ? `${shown.lab}/${shown.id}` : shown.kind
   const layer = useView((view) => view.lens?.title)
-  const title = titleOf(shown, lab, layer === undefined ? scenario : `${layer} · ${scenario}`)
+  const title = formatDocumentTitle(shown, lab, layer === undefined ? scenario : `${layer} · ${scenario}`)
   const before = useRef(page)
   useEffect(() => {
     document.title = title
@@ -24,7 +24,11 @@ export function usePageTitle(shown: PageRoute | undefined, lab: LabWithContents 
   }, [page])
 }
 
-function titleOf(shown: PageRoute | undefined, lab: LabWithContents | undefined, scenario: string | undefined): string {
+function formatDocumentTitle(
+  shown: PageRoute | undefined,
+  lab: LabWithContents | undefined,
+  scenario: string | undefined,
+): string {
   if (shown?.kind === 'lecture') return `${shown.id.replace('lecture-', 'Lecture ')} · Clusterscope`
   const page = shown?.kind === 'lab' ? lab?.pages.find(({ id }) => id === shown.id)?.title : scenario
   const names = shown?.kind === 'home' || lab === undefined ? [] : [page, lab.title]

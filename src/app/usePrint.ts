@@ -4,7 +4,7 @@ import { type RefObject, useEffect } from 'react'
  * The space for the figure on both A4 and Letter paper, in pixels. The figure is below the narration, and beside or
  * above the state.
  */
-const ROOM = {
+const PRINT_AREA = {
   portrait: { width: 690, height: 470 },
   landscape: { width: 590, height: 500 },
 } as const
@@ -13,7 +13,7 @@ const ROOM = {
  * A figure is laid out for its size on screen, which does not apply on paper. Before printing, this hook sets CSS
  * variables with that size and with the scale that fits the figure on the sheet.
  */
-export function usePrint(figure: RefObject<HTMLElement | null>): void {
+export function usePrintScaling(figure: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const measure = () => {
       const box = figure.current
@@ -21,8 +21,8 @@ export function usePrint(figure: RefObject<HTMLElement | null>): void {
       const { clientWidth: width, clientHeight: height } = box
       box.style.setProperty('--screen-width', `${width}px`)
       box.style.setProperty('--screen-height', `${height}px`)
-      for (const [sheet, room] of Object.entries(ROOM))
-        box.style.setProperty(`--${sheet}`, String(Math.min(1, room.width / width, room.height / height)))
+      for (const [orientation, area] of Object.entries(PRINT_AREA))
+        box.style.setProperty(`--${orientation}`, String(Math.min(1, area.width / width, area.height / height)))
     }
     addEventListener('beforeprint', measure)
     return () => removeEventListener('beforeprint', measure)

@@ -3,18 +3,18 @@ import { usePreferences } from '../store/preferences.ts'
 import { useView } from '../store/view.ts'
 import { usePresenterZoom } from '../store/zoom.ts'
 
-const DARK = '(prefers-color-scheme: dark)'
+const DARK_MEDIA_QUERY = '(prefers-color-scheme: dark)'
 
-const subscribe = (changed: () => void) => {
-  const query = matchMedia(DARK)
-  query.addEventListener('change', changed)
-  return () => query.removeEventListener('change', changed)
+const subscribe = (onChange: () => void) => {
+  const query = matchMedia(DARK_MEDIA_QUERY)
+  query.addEventListener('change', onChange)
+  return () => query.removeEventListener('change', onChange)
 }
 
 /** Returns the user's preferred theme, or the system theme if the user has no preference. */
-function useShownTheme(): 'light' | 'dark' {
+function useEffectiveTheme(): 'light' | 'dark' {
   const theme = usePreferences((preferences) => preferences.theme)
-  const systemIsDark = useSyncExternalStore(subscribe, () => matchMedia(DARK).matches)
+  const systemIsDark = useSyncExternalStore(subscribe, () => matchMedia(DARK_MEDIA_QUERY).matches)
   if (theme !== 'system') return theme
   return systemIsDark ? 'dark' : 'light'
 }
@@ -23,8 +23,8 @@ function useShownTheme(): 'light' | 'dark' {
  * Writes the theme, presenter mode and zoom to the root element, where the design tokens read them. Call it once per
  * page.
  */
-export function useTheme(): void {
-  const theme = useShownTheme()
+export function useApplyTheme(): void {
+  const theme = useEffectiveTheme()
   const presenting = useView((view) => view.presenting)
   const zoom = usePresenterZoom()
   useEffect(() => {
@@ -43,6 +43,6 @@ export function useTheme(): void {
 /** Switches between light and dark, even if the current preference is the system theme. */
 export function toggleTheme(): void {
   const { theme, setTheme } = usePreferences.getState()
-  const isDark = theme === 'dark' || (theme === 'system' && matchMedia(DARK).matches)
+  const isDark = theme === 'dark' || (theme === 'system' && matchMedia(DARK_MEDIA_QUERY).matches)
   setTheme(isDark ? 'light' : 'dark')
 }

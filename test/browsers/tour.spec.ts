@@ -1,5 +1,5 @@
 // Firefox runs with CSS anchor positioning switched off. See drivers/firefox.ts.
-import { PARTS, RUN } from '../../src/app/firstMinute/parts.ts'
+import { TOUR_PARTS, TOUR_SCENARIO } from '../../src/app/firstMinute/parts.ts'
 import { selectors } from '../e2e/locators/browsers.ts'
 import { VIEWPORT } from './drivers/driver.ts'
 import { expect, inEachBrowser, test } from './support/fixtures.ts'
@@ -13,8 +13,8 @@ const distance = (a: Region, b: Region) =>
 
 inEachBrowser(() => {
   test('each note of the tour is on screen, beside the part that it describes', async ({ app }) => {
-    await app.open(`chord/${RUN}`, { isFirstVisit: true })
-    for (const { name, at, anchor } of PARTS) {
+    await app.open(`chord/${TOUR_SCENARIO}`, { isFirstVisit: true })
+    for (const { name, at, anchor } of TOUR_PARTS) {
       while ((await app.step()) < at) await app.stepWith('ArrowRight')
       await app.settle()
       const note = await app.rect(selectors.tourNote(name))

@@ -12,13 +12,13 @@ import { CompactScrubber, RunKeyStepTrack } from '../../ui/timeline/PresenterBar
 import { formatGroupedNumber } from '../../ui/timeline/words.ts'
 import { LaneSourceContext } from '../../ui/useNodeTone.ts'
 import { StepNarration } from '../../ui/Voice.tsx'
-import { useInertWhileAwaited } from '../asked.ts'
-import { Notices } from '../Notices.tsx'
-import { useTheme } from '../useTheme.ts'
-import { stepWithPageAround } from './around.ts'
+import { useInertWhileNavigating } from '../asked.ts'
+import { NoticeList } from '../Notices.tsx'
+import { useApplyTheme } from '../useTheme.ts'
+import { listenForEmbedControls } from './around.ts'
 import styles from './RunPage.module.css'
 
-const LOOK = { height: 5, dot: 5.5, thumb: 10 }
+const PROGRESS_STYLE = { height: 5, dot: 5.5, thumb: 10 }
 
 interface Props {
   /** The lab's views, or undefined until they are loaded. */
@@ -30,9 +30,9 @@ interface Props {
 }
 
 /** Shows a run with only its narration, figure and step controls. */
-export function RunPage({ views, home, children }: Props) {
-  useTheme()
-  useEffect(stepWithPageAround, [])
+export function MinimalRunPage({ views, home, children }: Props) {
+  useApplyTheme()
+  useEffect(listenForEmbedControls, [])
   const page = useView((view) => view.page)
   // Use presenter mode to hide the figure's buttons. The home page exits that mode, so enter it again for each run.
   useEffect(() => {
@@ -41,19 +41,19 @@ export function RunPage({ views, home, children }: Props) {
   const opened = useSession((session) => session.opened)
   return (
     <div className={styles.page}>
-      <Notices onlyErrors />
-      {children ?? (opened && views && <Run opened={opened} views={views} home={home} />)}
+      <NoticeList onlyErrors />
+      {children ?? (opened && views && <RunView opened={opened} views={views} home={home} />)}
     </div>
   )
 }
 
-function Run({ opened, views, home }: { opened: OpenRun; views: LabViews; home: ReactNode }) {
+function RunView({ opened, views, home }: { opened: OpenRun; views: LabViews; home: ReactNode }) {
   const { cursor, length, recording, scenario } = opened
   const { back, forward } = usePlayer.getState()
-  const byBeats = usePlayer((player) => player.steppingMode === 'beats')
-  const beats = byBeats ? keyStepsOfRun(opened) : []
-  const isOver = recording.stopAfter(cursor) <= cursor
-  const run = useInertWhileAwaited()
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const keySteps = isKeyStepMode ? keyStepsOfRun(opened) : []
+  const isAtEnd = recording.stopAfter(cursor) <= cursor
+  const run = useInertWhileNavigating()
   return (
     <LaneSourceContext value={views}>
       <main ref={run} className={styles.run} data-ready="true" data-step={cursor} data-steps={length}>
@@ -74,20 +74,20 @@ function Run({ opened, views, home }: { opened: OpenRun; views: LabViews; home: 
             className={styles.forward}
             aria-label="Step forward"
             title="Step forward (→)"
-            disabled={isOver}
+            disabled={isAtEnd}
             onClick={forward}
           >
             <ChevronRight size={22} strokeWidth={2.4} aria-hidden="true" />
           </Button>
-          {beats.length > 0 ? (
-            <RunKeyStepTrack beats={beats} cursor={cursor} />
+          {keySteps.length > 0 ? (
+            <RunKeyStepTrack beats={keySteps} cursor={cursor} />
           ) : (
             <>
               <p className={styles.count} style={{ '--digits': formatGroupedNumber(length).length } as CSSProperties}>
                 {/* If only background events remain, show the last step number, because there is nothing more to see. */}
-                <b>{formatGroupedNumber(isOver ? length : cursor)}</b> of {formatGroupedNumber(length)}
+                <b>{formatGroupedNumber(isAtEnd ? length : cursor)}</b> of {formatGroupedNumber(length)}
               </p>
-              <CompactScrubber opened={opened} look={LOOK} />
+              <CompactScrubber opened={opened} look={PROGRESS_STYLE} />
             </>
           )}
           {home}

@@ -2,21 +2,24 @@ import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../Dialog.tsx'
 import { useDialogs } from '../dialogs.ts'
 import { lectures } from '../lecture/lectures.ts'
-import { lecturePages } from './lecturePages.ts'
-import { Progress, SLIDES, useMaking } from './making.tsx'
+import { captureLecturePages } from './lecturePages.ts'
+import { ExportStatus, PPTX_FILE_TYPE, useFileExport } from './making.tsx'
 import styles from './TakeAlong.module.css'
 
 /** A dialog that exports all runs of a lecture as one slide deck. */
-export function LectureSlides({ id }: { id: string }) {
+export function LectureExportDialog({ id }: { id: string }) {
   const close = useDialogs((dialogs) => dialogs.close)
-  const { make, ...state } = useMaking()
+  const { make, ...state } = useFileExport()
   const lecture = lectures.find((one) => one.id === id)
   if (lecture === undefined) return null
   const { title } = lecture
   const start = () =>
-    make(SLIDES, title, async (work) => {
-      const [{ slidesOf }, pages] = await Promise.all([import('./slides.ts'), lecturePages(lecture, work)])
-      return [await slidesOf(title, pages)]
+    make(PPTX_FILE_TYPE, title, async (progress) => {
+      const [{ createSlideDeck }, pages] = await Promise.all([
+        import('./slides.ts'),
+        captureLecturePages(lecture, progress),
+      ])
+      return [await createSlideDeck(title, pages)]
     })
   return (
     <Dialog title={`Export ${title} as slides`} onClose={close}>
@@ -31,7 +34,7 @@ export function LectureSlides({ id }: { id: string }) {
           </Button>
         </dd>
       </dl>
-      <Progress {...state} />
+      <ExportStatus {...state} />
     </Dialog>
   )
 }

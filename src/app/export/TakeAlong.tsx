@@ -6,58 +6,63 @@ import { useSession } from '../../store/session.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../Dialog.tsx'
 import { useDialogs } from '../dialogs.ts'
-import { pageWith } from '../player/keptRun.ts'
-import { type FileKind, Progress, SLIDES, useMaking } from './making.tsx'
-import { paintWords } from './paintWords.ts'
-import { pictureOfStage, pngOf } from './picture.ts'
+import { createStandaloneHtml } from '../player/keptRun.ts'
+import { type ExportFileType, ExportStatus, PPTX_FILE_TYPE, useFileExport } from './making.tsx'
+import { rasterizeText } from './paintWords.ts'
+import { captureStageImage, encodePng } from './picture.ts'
 import { withShownKeySteps } from './shownKeySteps.ts'
 import styles from './TakeAlong.module.css'
-import { traceOf } from './trace.ts'
-import { beatPages, framesAt, MOST_FRAMES, stretchOf } from './walk.ts'
-import type { Work } from './work.ts'
+import { exportTrace } from './trace.ts'
+import { captureAnimationFrames, captureKeyStepPages, MAX_EXPORT_FRAMES, selectAnimationSteps } from './walk.ts'
+import type { ProgressReporter } from './work.ts'
 
-interface Kind extends FileKind {
+interface ExportFormat extends ExportFileType {
   readonly label: string
-  make: (opened: OpenRun, work: Work) => Promise<readonly BlobPart[]>
+  make: (opened: OpenRun, work: ProgressReporter) => Promise<readonly BlobPart[]>
 }
 
-const PAGE: Kind = {
+const HTML_FORMAT: ExportFormat = {
   label: 'HTML file',
   extension: 'html',
   type: 'text/html',
   make: async (opened) => [
-    pageWith(await loadPlayer(), withShownKeySteps(opened), opened.cursor, usePlayer.getState().steppingMode),
+    createStandaloneHtml(
+      await loadPlayer(),
+      withShownKeySteps(opened),
+      opened.cursor,
+      usePlayer.getState().steppingMode,
+    ),
   ],
 }
 
 async function loadPlayer(): Promise<string> {
-  const answer = await fetch('player.html').catch(() => undefined)
-  if (!answer?.ok) throw new Error('the player could not be loaded. Check your connection, then try again.')
-  return answer.text()
+  const response = await fetch('player.html').catch(() => undefined)
+  if (!response?.ok) throw new Error('the player could not be loaded. Check your connection, then try again.')
+  return response.text()
 }
 
-const FRAME: readonly Kind[] = [
+const IMAGE_FORMATS: readonly ExportFormat[] = [
   {
     label: 'SVG',
     extension: 'svg',
     type: 'image/svg+xml',
-    make: async ({ scenario }) => [(await pictureOfStage(scenario.title, true)).svg],
+    make: async ({ scenario }) => [(await captureStageImage(scenario.title, true)).svg],
   },
   {
     label: 'PNG',
     extension: 'png',
     type: 'image/png',
-    make: async ({ scenario }) => [await pngOf(await pictureOfStage(scenario.title, true))],
+    make: async ({ scenario }) => [await encodePng(await captureStageImage(scenario.title, true))],
   },
 ]
 
-const BEATS: readonly Kind[] = [
+const KEY_STEP_FORMATS: readonly ExportFormat[] = [
   {
     label: 'PowerPoint',
-    ...SLIDES,
+    ...PPTX_FILE_TYPE,
     make: async (opened, work) => {
-      const [{ slidesOf }, pages] = await Promise.all([import('./slides.ts'), beatPages(opened, work)])
-      return [await slidesOf(opened.scenario.title, pages)]
+      const [{ createSlideDeck }, pages] = await Promise.all([import('./slides.ts'), captureKeyStepPages(opened, work)])
+      return [await createSlideDeck(opened.scenario.title, pages)]
     },
   },
   {
@@ -65,35 +70,38 @@ const BEATS: readonly Kind[] = [
     extension: 'pdf',
     type: 'application/pdf',
     make: async (opened, work) => {
-      const [{ handoutOf }, pages] = await Promise.all([import('./handout.ts'), beatPages(opened, work)])
-      return [await handoutOf(opened.scenario.title, pages, paintWords)]
+      const [{ createHandoutPdf }, pages] = await Promise.all([
+        import('./handout.ts'),
+        captureKeyStepPages(opened, work),
+      ])
+      return [await createHandoutPdf(opened.scenario.title, pages, rasterizeText)]
     },
   },
 ]
 
-const animation = (from: number, to: number): Kind => ({
+const gifFormat = (from: number, to: number): ExportFormat => ({
   label: 'GIF',
   extension: 'gif',
   type: 'image/gif',
   make: async (opened, work) => {
-    const { gifOf } = await import('./gif.ts')
-    const steps = stretchOf(getVisibleRun() ?? opened, Math.min(from, to), Math.max(from, to))
-    return [await gifOf(framesAt(opened, steps, work), steps.length)]
+    const { encodeGif } = await import('./gif.ts')
+    const steps = selectAnimationSteps(getVisibleRun() ?? opened, Math.min(from, to), Math.max(from, to))
+    return [await encodeGif(captureAnimationFrames(opened, steps, work), steps.length)]
   },
 })
 
-const TRACE: Kind = {
+const TRACE_FORMAT: ExportFormat = {
   label: 'JSON Lines',
   extension: 'jsonl',
   type: 'application/jsonl',
-  make: ({ protocol, tree, branch, length }, work) => traceOf(protocol, tree.branch(branch).scenario, length, work),
+  make: ({ protocol, tree, branch, length }, work) => exportTrace(protocol, tree.branch(branch).scenario, length, work),
 }
 
 /** A dialog that exports the current run as an HTML file, image, slide deck, handout, animation or trace. */
-export function TakeAlong() {
+export function ExportDialog() {
   const close = useDialogs((dialogs) => dialogs.close)
   const opened = useSession((session) => session.opened)
-  const work = useMaking()
+  const work = useFileExport()
   const [from, setFrom] = useState(0)
   const [to, setTo] = useState(opened?.length ?? 0)
   if (opened === undefined) return null
@@ -109,7 +117,7 @@ export function TakeAlong() {
       />
     </label>
   )
-  const buttons = (kinds: readonly Kind[]) =>
+  const buttons = (kinds: readonly ExportFormat[]) =>
     kinds.map((kind) => (
       <Button
         key={kind.label}
@@ -126,27 +134,27 @@ export function TakeAlong() {
         <dt>
           Interactive run <small>A single file that works offline</small>
         </dt>
-        <dd>{buttons([PAGE])}</dd>
+        <dd>{buttons([HTML_FORMAT])}</dd>
         <dt>Image of the current step</dt>
-        <dd>{buttons(FRAME)}</dd>
+        <dd>{buttons(IMAGE_FORMATS)}</dd>
         <dt>
           Key steps, one per page <small>Headline, figure and question. Slides include speaker notes.</small>
         </dt>
-        <dd>{buttons(BEATS)}</dd>
+        <dd>{buttons(KEY_STEP_FORMATS)}</dd>
         <dt>
-          Animation <small>Up to {MOST_FRAMES} steps, one per second</small>
+          Animation <small>Up to {MAX_EXPORT_FRAMES} steps, one per second</small>
         </dt>
         <dd>
           {stepField('From step', from, setFrom)}
           {stepField('to', to, setTo)}
-          {buttons([animation(from, to)])}
+          {buttons([gifFormat(from, to)])}
         </dd>
         <dt>
           Trace of all steps <small>Same output as the command “clusterscope trace”</small>
         </dt>
-        <dd>{buttons([TRACE])}</dd>
+        <dd>{buttons([TRACE_FORMAT])}</dd>
       </dl>
-      <Progress {...work} />
+      <ExportStatus {...work} />
     </Dialog>
   )
 }

@@ -1,5 +1,5 @@
 /** An exported key step: one slide, or one page of the handout. */
-export interface BeatPage {
+export interface KeyStepPage {
   readonly claim: string
   readonly question: string | undefined
   readonly notes: string | undefined
@@ -11,7 +11,7 @@ export interface BeatPage {
 }
 
 /** Returns the largest size that fits in the box and keeps the aspect ratio. */
-export function fitInto(
+export function scaleToFit(
   { width, height }: { readonly width: number; readonly height: number },
   box: { readonly width: number; readonly height: number },
 ): { width: number; height: number } {

@@ -1,5 +1,5 @@
 import { getCssZoom, getViewportRect } from '../../ui/cssZoom.ts'
-import { colourOf, copyDrawing, draw } from './standAlone.ts'
+import { cloneSvgWithStyles, createSvgElement, toRgbColor } from './standAlone.ts'
 
 /** The viewport position of the image's top left corner. */
 interface Origin {
@@ -8,46 +8,50 @@ interface Origin {
 }
 
 /** Controls and screen reader text, which the image leaves out. */
-const NO_PICTURE =
+const EXCLUDED_SELECTOR =
   '[data-control], [data-view-menu], [data-asks-why], [role="note"][data-explains], .visually-hidden, fieldset, [role="status"], dialog'
 
 /**
  * Converts a DOM subtree to SVG. SVG elements are copied, canvases become images, and boxes and text are drawn at their
  * positions on the page.
  */
-export function drawPage(element: Element, origin: Origin): SVGElement {
-  const group = draw('g', {})
+export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
+  const group = createSvgElement('g', {})
   const style = getComputedStyle(element)
-  if (style.display === 'none' || element.matches(NO_PICTURE)) return group
+  if (style.display === 'none' || element.matches(EXCLUDED_SELECTOR)) return group
   if (style.opacity !== '1') group.setAttribute('opacity', style.opacity)
   const { left, top, width, height } = getViewportRect(element)
   const [x, y] = [left - origin.left, top - origin.top]
   if (element instanceof SVGSVGElement) {
-    const copy = copyDrawing(element)
+    const copy = cloneSvgWithStyles(element)
     if (copy === undefined) return group
     // Use a group, because a nested svg element would clip its content.
-    const inner = draw('g', { transform: `translate(${x} ${y})${scaleOf(element)}` }, ...copy.childNodes)
+    const inner = createSvgElement(
+      'g',
+      { transform: `translate(${x} ${y})${viewBoxScale(element)}` },
+      ...copy.childNodes,
+    )
     for (const { name, value } of copy.attributes) {
       if (!/^(?:width|height|viewBox|xmlns|x|y)$/.test(name)) inner.setAttribute(name, value)
     }
     group.append(inner)
   } else if (element instanceof HTMLCanvasElement) {
-    if (width > 0) group.append(draw('image', { x, y, width, height, href: element.toDataURL() }))
+    if (width > 0) group.append(createSvgElement('image', { x, y, width, height, href: element.toDataURL() }))
   } else {
     if (style.visibility === 'visible')
       for (const box of element.getClientRects()) group.append(...drawBox(getViewportRect(element, box), style, origin))
-    group.append(...drawMark(element, style, origin))
+    group.append(...drawBeforeMarker(element, style, origin))
     for (const child of element.childNodes) {
-      if (child instanceof Element) group.append(drawPage(child, origin))
+      if (child instanceof Element) group.append(convertDomToSvg(child, origin))
       else if (child instanceof Text && style.visibility === 'visible')
-        group.append(...drawWords(child, element, style, origin))
+        group.append(...drawText(child, element, style, origin))
     }
   }
   return group
 }
 
 /** Returns the scale transform for an svg element with its own viewBox, such as an icon. */
-function scaleOf(element: SVGSVGElement): string {
+function viewBoxScale(element: SVGSVGElement): string {
   const { width, height } = element.viewBox.baseVal ?? { width: 0, height: 0 }
   const box = element.getBoundingClientRect()
   return width === 0 || height === 0 ? '' : ` scale(${Math.min(box.width / width, box.height / height)})`
@@ -60,28 +64,30 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
   const { width, height } = box
   if (width === 0 || height === 0) return []
   // A highlight is a CSS gradient. Use its first visible color.
-  const marked = style.backgroundImage.match(/(?:rgba?|color)\([^)]+\)/g)?.find((one) => colourOf(one) !== 'none')
-  const fill = colourOf(marked ?? style.backgroundColor)
+  const highlightColor = style.backgroundImage
+    .match(/(?:rgba?|color)\([^)]+\)/g)
+    ?.find((one) => toRgbColor(one) !== 'none')
+  const fill = toRgbColor(highlightColor ?? style.backgroundColor)
   const borders = SIDES.map((side) => {
-    const wide = Number.parseFloat(style.getPropertyValue(`border-${side}-width`))
+    const borderWidth = Number.parseFloat(style.getPropertyValue(`border-${side}-width`))
     const kind = style.getPropertyValue(`border-${side}-style`)
-    const stroke = colourOf(style.getPropertyValue(`border-${side}-color`))
+    const stroke = toRgbColor(style.getPropertyValue(`border-${side}-color`))
     return {
       side,
-      wide: kind === 'none' || stroke === 'none' ? 0 : wide,
+      wide: kind === 'none' || stroke === 'none' ? 0 : borderWidth,
       stroke,
       isDashed: kind === 'dashed',
     }
   })
   const [first] = borders
-  const isEven = borders.every(({ wide, stroke }) => wide === first?.wide && stroke === first.stroke)
-  const edge = isEven ? (first?.wide ?? 0) : 0
+  const isUniform = borders.every(({ wide, stroke }) => wide === first?.wide && stroke === first.stroke)
+  const edge = isUniform ? (first?.wide ?? 0) : 0
   const corner = style.borderTopLeftRadius
   const radius = corner.endsWith('%') ? Number.POSITIVE_INFINITY : Number.parseFloat(corner) || 0
   const drawn: SVGElement[] = []
   if (fill !== 'none' || edge > 0) {
     drawn.push(
-      draw('rect', {
+      createSvgElement('rect', {
         x: x + edge / 2,
         y: y + edge / 2,
         width: Math.max(0, width - edge),
@@ -96,17 +102,25 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
   // The underline of a changed value is an inset shadow, which takes up no space.
   const [, under, thick] = style.boxShadow.match(/^(.+) 0px -([\d.]+)px 0px 0px inset$/) ?? []
   if (under !== undefined)
-    drawn.push(draw('rect', { x, y: y + height - Number(thick), width, height: Number(thick), fill: colourOf(under) }))
-  if (isEven) return drawn
+    drawn.push(
+      createSvgElement('rect', {
+        x,
+        y: y + height - Number(thick),
+        width,
+        height: Number(thick),
+        fill: toRgbColor(under),
+      }),
+    )
+  if (isUniform) return drawn
   for (const { side, wide, stroke } of borders) {
     if (wide === 0) continue
-    const isUpright = side === 'left' || side === 'right'
+    const isVertical = side === 'left' || side === 'right'
     drawn.push(
-      draw('rect', {
+      createSvgElement('rect', {
         x: side === 'right' ? x + width - wide : x,
         y: side === 'bottom' ? y + height - wide : y,
-        width: isUpright ? wide : width,
-        height: isUpright ? height : wide,
+        width: isVertical ? wide : width,
+        height: isVertical ? height : wide,
         fill: stroke,
       }),
     )
@@ -115,20 +129,20 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
 }
 
 /** Draws the `::before` marker of an element, such as the diamond in front of a key. */
-function drawMark(element: Element, outer: CSSStyleDeclaration, origin: Origin): SVGElement[] {
+function drawBeforeMarker(element: Element, outer: CSSStyleDeclaration, origin: Origin): SVGElement[] {
   const style = getComputedStyle(element, '::before')
-  const fill = colourOf(style.backgroundColor)
+  const fill = toRgbColor(style.backgroundColor)
   const [box] = element.getClientRects()
   if (style.content !== '""' || style.position !== 'static' || fill === 'none' || box === undefined) return []
   const [width, height] = [Number.parseFloat(style.width), Number.parseFloat(style.height)]
   const x = box.left - origin.left + Number.parseFloat(outer.paddingLeft) + width / 2
   const y = box.top - origin.top + box.height / 2
-  const turned = style.transform === 'none' ? '' : ` ${style.transform}`
-  const transform = `translate(${x} ${y})${turned}`
-  return [draw('rect', { x: -width / 2, y: -height / 2, width, height, fill, transform })]
+  const rotation = style.transform === 'none' ? '' : ` ${style.transform}`
+  const transform = `translate(${x} ${y})${rotation}`
+  return [createSvgElement('rect', { x: -width / 2, y: -height / 2, width, height, fill, transform })]
 }
 
-let measuring: CanvasRenderingContext2D | null | undefined
+let measureContext: CanvasRenderingContext2D | null | undefined
 
 /** One line of a text node, in viewport pixels. */
 interface TextLine {
@@ -141,7 +155,7 @@ interface TextLine {
   isComplete: boolean
 }
 
-function linesOf(text: Text, parent: Element): TextLine[] {
+function measureTextLines(text: Text, parent: Element): TextLine[] {
   const lines: TextLine[] = []
   const range = document.createRange()
   for (const { 0: word, index } of text.data.matchAll(/\S+/g)) {
@@ -166,20 +180,20 @@ function linesOf(text: Text, parent: Element): TextLine[] {
 }
 
 /** Draws a text node line by line, at the positions that the browser computed. */
-function drawWords(text: Text, parent: Element, style: CSSStyleDeclaration, origin: Origin): SVGElement[] {
-  const lines = linesOf(text, parent)
+function drawText(text: Text, parent: Element, style: CSSStyleDeclaration, origin: Origin): SVGElement[] {
+  const lines = measureTextLines(text, parent)
   if (lines.length === 0) return []
-  measuring ??= document.createElement('canvas').getContext('2d')
-  if (measuring == null) return []
-  measuring.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`
-  const { fontBoundingBoxAscent: above, fontBoundingBoxDescent: below } = measuring.measureText('x')
+  measureContext ??= document.createElement('canvas').getContext('2d')
+  if (measureContext == null) return []
+  measureContext.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`
+  const { fontBoundingBoxAscent: above, fontBoundingBoxDescent: below } = measureContext.measureText('x')
   return lines.map(({ left, right, top, height, words, isComplete }) =>
-    draw(
+    createSvgElement(
       'text',
       {
         x: left - origin.left,
         y: top - origin.top + (height * above) / (above + below),
-        fill: colourOf(style.color),
+        fill: toRgbColor(style.color),
         'font-family': style.fontFamily,
         'font-size': `${Number.parseFloat(style.fontSize) * getCssZoom(parent)}px`,
         // Another viewer may shape the letters differently, so fix the line's width to make it meet the next part. Skip

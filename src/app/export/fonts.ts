@@ -1,25 +1,26 @@
 /** The data URL of each loaded font, keyed by the font's URL. */
-const loaded = new Map<string, string>()
+const dataUrlCache = new Map<string, string>()
 
 /** Returns `@font-face` rules with inline data for the fonts that an SVG image uses. */
-export async function fontFaces(drawing: Element): Promise<string> {
+export async function embedFontFaces(svg: Element): Promise<string> {
   const used = new Set<string>()
-  for (const element of [drawing, ...drawing.querySelectorAll('[font-family]')]) {
+  for (const element of [svg, ...svg.querySelectorAll('[font-family]')]) {
     const [family] = (element.getAttribute('font-family') ?? '').split(',')
-    used.add(nameOf(family ?? ''))
+    used.add(unquoteFamily(family ?? ''))
   }
   const faces = [...document.styleSheets].flatMap((sheet) =>
     [...sheet.cssRules].flatMap((rule) => {
-      if (!(rule instanceof CSSFontFaceRule) || !used.has(nameOf(rule.style.getPropertyValue('font-family')))) return []
-      const address = /url\("?([^")]+)"?\)/.exec(rule.style.getPropertyValue('src'))?.[1]
-      return address === undefined ? [] : [{ rule, address: new URL(address, sheet.href ?? location.href).href }]
+      if (!(rule instanceof CSSFontFaceRule) || !used.has(unquoteFamily(rule.style.getPropertyValue('font-family'))))
+        return []
+      const url = /url\("?([^")]+)"?\)/.exec(rule.style.getPropertyValue('src'))?.[1]
+      return url === undefined ? [] : [{ rule, address: new URL(url, sheet.href ?? location.href).href }]
     }),
   )
   const rules = await Promise.all(
     faces.map(async ({ rule: { style }, address }) => {
-      const data = await dataOf(address)
+      const data = await fetchFontDataUrl(address)
       if (data === undefined) return ''
-      const family = nameOf(style.getPropertyValue('font-family'))
+      const family = unquoteFamily(style.getPropertyValue('font-family'))
       const weight = style.getPropertyValue('font-weight')
       return `@font-face{font-family:"${family}";font-weight:${weight};src:url(${data}) format("woff2")}`
     }),
@@ -31,25 +32,23 @@ export async function fontFaces(drawing: Element): Promise<string> {
  * Returns CSS rules that give each text the optical size that it has on the page. Firefox lays out SVG text at a much
  * larger size and scales it down, so it would choose the font's narrow display design and leave gaps in a sentence.
  */
-export function opticalSizeRules(drawing: Element): string {
-  const sizes = new Set(
-    [...drawing.querySelectorAll('[font-size]')].map((text) => text.getAttribute('font-size') ?? ''),
-  )
+export function opticalSizeRules(svg: Element): string {
+  const sizes = new Set([...svg.querySelectorAll('[font-size]')].map((text) => text.getAttribute('font-size') ?? ''))
   return [...sizes]
     .map((size) => `[font-size="${size}"]{font-variation-settings:"opsz" ${Number.parseFloat(size)}}`)
     .join('')
 }
 
-const nameOf = (family: string) => family.trim().replaceAll('"', '')
+const unquoteFamily = (family: string) => family.trim().replaceAll('"', '')
 
 /**
  * Returns undefined if the font cannot be fetched. The image still lists the font's name and similar fallback fonts.
  */
-async function dataOf(address: string): Promise<string | undefined> {
-  const known = loaded.get(address)
+async function fetchFontDataUrl(url: string): Promise<string | undefined> {
+  const known = dataUrlCache.get(url)
   if (known !== undefined) return known
-  const blob = await fetch(address).then(
-    (answer) => (answer.ok ? answer.blob() : undefined),
+  const blob = await fetch(url).then(
+    (response) => (response.ok ? response.blob() : undefined),
     () => undefined,
   )
   if (blob === undefined) return undefined
@@ -59,6 +58,6 @@ async function dataOf(address: string): Promise<string | undefined> {
     reader.onerror = () => failed(reader.error)
     reader.readAsDataURL(blob)
   })
-  loaded.set(address, data)
+  dataUrlCache.set(url, data)
   return data
 }

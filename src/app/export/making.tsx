@@ -1,54 +1,54 @@
 import { useEffect, useRef, useState } from 'react'
 import { Button } from '../../ui/Button.tsx'
 import { downloadFile } from '../../ui/download.ts'
-import { fileName } from '../files.ts'
+import { formatFileName } from '../files.ts'
 import styles from './TakeAlong.module.css'
-import { type Work, workUntil } from './work.ts'
+import { createProgressReporter, type ProgressReporter } from './work.ts'
 
-export interface FileKind {
+export interface ExportFileType {
   readonly extension: string
   readonly type: string
 }
 
-export const SLIDES: FileKind = {
+export const PPTX_FILE_TYPE: ExportFileType = {
   extension: 'pptx',
   type: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
 }
 
 /** Exports one file at a time. Closing the dialog cancels the export. */
-export function useMaking() {
-  const [share, setShare] = useState<number>()
-  const [says, setSays] = useState('')
-  const control = useRef<AbortController>(undefined)
-  const cancel = () => control.current?.abort()
-  useEffect(() => () => control.current?.abort(), [])
+export function useFileExport() {
+  const [fraction, setFraction] = useState<number>()
+  const [statusText, setStatusText] = useState('')
+  const controllerRef = useRef<AbortController>(undefined)
+  const cancel = () => controllerRef.current?.abort()
+  useEffect(() => () => controllerRef.current?.abort(), [])
   const make = async (
-    { extension, type }: FileKind,
+    { extension, type }: ExportFileType,
     title: string,
-    partsOf: (work: Work) => Promise<readonly BlobPart[]>,
+    createParts: (work: ProgressReporter) => Promise<readonly BlobPart[]>,
   ) => {
     const controller = new AbortController()
     const { signal } = controller
-    control.current = controller
-    setShare(0)
-    setSays('')
+    controllerRef.current = controller
+    setFraction(0)
+    setStatusText('')
     try {
-      const parts = await partsOf(workUntil(signal, setShare))
+      const parts = await createParts(createProgressReporter(signal, setFraction))
       signal.throwIfAborted()
-      const name = fileName(title, extension)
+      const name = formatFileName(title, extension)
       downloadFile(name, type, ...parts)
-      setSays(`Exported ${name}.`)
+      setStatusText(`Exported ${name}.`)
     } catch (error) {
-      if (!signal.aborted) setSays(`Export failed: ${(error as Error).message}`)
+      if (!signal.aborted) setStatusText(`Export failed: ${(error as Error).message}`)
     } finally {
-      setShare(undefined)
+      setFraction(undefined)
     }
   }
-  return { share, says, make, cancel }
+  return { share: fraction, says: statusText, make, cancel }
 }
 
 /** Shows the progress of an export, or its result once it has ended. */
-export function Progress({ share, says, cancel }: Omit<ReturnType<typeof useMaking>, 'make'>) {
+export function ExportStatus({ share, says, cancel }: Omit<ReturnType<typeof useFileExport>, 'make'>) {
   return (
     <p className={styles.progress} role="status">
       {share === undefined ? (

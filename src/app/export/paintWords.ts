@@ -1,7 +1,7 @@
-import type { PaintWords } from './handout.ts'
+import type { TextRasterizer } from './handout.ts'
 
 /** Renders text on a canvas, which can use any font installed on this computer. */
-export const paintWords: PaintWords = async (words, size, width) => {
+export const rasterizeText: TextRasterizer = async (text, size, width) => {
   const canvas = document.createElement('canvas')
   const context = canvas.getContext('2d')
   if (context === null) throw new Error('this browser cannot draw text on a canvas.')
@@ -9,7 +9,7 @@ export const paintWords: PaintWords = async (words, size, width) => {
   context.font = font
   const lines = ['']
   // Some scripts have no spaces, so a line can break after any of their characters.
-  for (const part of words.split(/(?<=\s|\p{Script=Han}|\p{Script=Hiragana}|\p{Script=Katakana}|\p{Script=Thai})/u)) {
+  for (const part of text.split(/(?<=\s|\p{Script=Han}|\p{Script=Hiragana}|\p{Script=Katakana}|\p{Script=Thai})/u)) {
     const longer = `${lines.at(-1)}${part}`
     if (lines.at(-1) === '' || context.measureText(longer).width <= 3 * width) lines[lines.length - 1] = longer
     else lines.push(part)

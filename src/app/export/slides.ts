@@ -1,10 +1,10 @@
 import PptxGenJS from 'pptxgenjs'
 import { stripControlCharacters } from '../../ui/xml.ts'
-import { type BeatPage, fitInto } from './beatPage.ts'
+import { type KeyStepPage, scaleToFit } from './beatPage.ts'
 
 /** The slide size in inches, the unit that the library uses. */
 const SLIDE = { width: 13.333, height: 7.5 } as const
-const EDGE = 0.5
+const MARGIN = 0.5
 const CLAIM_HEIGHT = 1.15
 const QUESTION_HEIGHT = 0.6
 
@@ -12,11 +12,11 @@ const QUESTION_HEIGHT = 0.6
  * Creates a PowerPoint file with one slide per key step: the headline as the title, the image, the question and the
  * speaker notes.
  */
-export async function slidesOf(title: string, pages: readonly BeatPage[]): Promise<Uint8Array<ArrayBuffer>> {
+export async function createSlideDeck(title: string, pages: readonly KeyStepPage[]): Promise<Uint8Array<ArrayBuffer>> {
   const file = new PptxGenJS()
   file.title = stripControlCharacters(title)
   file.layout = 'LAYOUT_WIDE'
-  const width = SLIDE.width - 2 * EDGE
+  const width = SLIDE.width - 2 * MARGIN
   file.defineSlideMaster({
     title: 'Key step',
     objects: [
@@ -25,7 +25,7 @@ export async function slidesOf(title: string, pages: readonly BeatPage[]): Promi
           options: {
             name: 'claim',
             type: 'title',
-            x: EDGE,
+            x: MARGIN,
             y: 0.3,
             w: width,
             h: CLAIM_HEIGHT,
@@ -45,7 +45,7 @@ export async function slidesOf(title: string, pages: readonly BeatPage[]): Promi
   for (const { claim, question, notes, picture } of pages) {
     const slide = file.addSlide({ masterName: 'Key step' })
     slide.addText(stripControlCharacters(claim), { placeholder: 'claim' })
-    const size = fitInto(picture, { width, height: bottom - top })
+    const size = scaleToFit(picture, { width, height: bottom - top })
     slide.addImage({
       data: `data:image/png;base64,${base64(picture.png)}`,
       altText: stripControlCharacters(claim),
@@ -56,7 +56,7 @@ export async function slidesOf(title: string, pages: readonly BeatPage[]): Promi
     })
     if (question !== undefined)
       slide.addText(stripControlCharacters(question), {
-        x: EDGE,
+        x: MARGIN,
         y: bottom,
         w: width,
         h: QUESTION_HEIGHT,
@@ -66,8 +66,8 @@ export async function slidesOf(title: string, pages: readonly BeatPage[]): Promi
         color: '12161D',
       })
     // Repeat the question in the speaker notes, because the notes may answer it.
-    const said = [question, notes].filter((words) => words !== undefined)
-    if (said.length > 0) slide.addNotes(stripControlCharacters(said.join(' ')))
+    const noteParts = [question, notes].filter((text) => text !== undefined)
+    if (noteParts.length > 0) slide.addNotes(stripControlCharacters(noteParts.join(' ')))
   }
   return (await file.write({ outputType: 'uint8array' })) as Uint8Array<ArrayBuffer>
 }

@@ -6,72 +6,75 @@ import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import type { BeatPage } from './beatPage.ts'
-import { type Picture, paint, pictureOfStage, pngOf } from './picture.ts'
-import { useWalk } from './useWalk.ts'
-import type { Work } from './work.ts'
+import type { KeyStepPage } from './beatPage.ts'
+import { captureStageImage, encodePng, rasterizeSvg, type SvgImage } from './picture.ts'
+import { useCaptureState } from './useWalk.ts'
+import type { ProgressReporter } from './work.ts'
 
-export const MOST_FRAMES = 100
+export const MAX_EXPORT_FRAMES = 100
 
 /** Shows each step on the page and yields an image of it, then returns to the original step. */
-async function* picturesAt(
+async function* captureSteps(
   { scenario, cursor }: OpenRun,
   steps: readonly number[],
-  withSentence: boolean,
-  work: Work,
-): AsyncGenerator<{ readonly opened: OpenRun; readonly picture: Picture }> {
+  withNarration: boolean,
+  progress: ProgressReporter,
+): AsyncGenerator<{ readonly opened: OpenRun; readonly picture: SvgImage }> {
   const { seek } = usePlayer.getState()
-  useWalk.setState({ isCapturing: true })
+  useCaptureState.setState({ isCapturing: true })
   try {
     for (const [i, step] of steps.entries()) {
       seek(step)
-      await isPainted()
+      await waitForPaint()
       const { opened } = useSession.getState()
       if (opened?.scenario !== scenario) throw new Error('another scenario was opened during the export.')
-      yield { opened: getVisibleRun() ?? opened, picture: await pictureOfStage(scenario.title, withSentence) }
-      await work.report((i + 1) / steps.length)
+      yield { opened: getVisibleRun() ?? opened, picture: await captureStageImage(scenario.title, withNarration) }
+      await progress.report((i + 1) / steps.length)
     }
   } finally {
     if (useSession.getState().opened?.scenario === scenario) seek(cursor)
-    useWalk.setState({ isCapturing: false })
+    useCaptureState.setState({ isCapturing: false })
   }
 }
 
 /** Resolves after the next paint. A background tab is never painted, so a timeout is the fallback. */
-export const isPainted = () =>
-  new Promise<void>((go) => {
-    requestAnimationFrame(() => requestAnimationFrame(() => go()))
-    setTimeout(go, 300)
+export const waitForPaint = () =>
+  new Promise<void>((resolve) => {
+    requestAnimationFrame(() => requestAnimationFrame(() => resolve()))
+    setTimeout(resolve, 300)
   })
 
 /**
  * Captures the key steps of a run in presenter mode and the light theme. If the run has no key steps, captures its
  * milestones.
  */
-export async function beatPages(opened: OpenRun, work: Work): Promise<readonly BeatPage[]> {
+export async function captureKeyStepPages(
+  opened: OpenRun,
+  progress: ProgressReporter,
+): Promise<readonly KeyStepPage[]> {
   const shown = getVisibleRun() ?? opened
-  const beats = keyStepsOfRun(shown)
+  const keySteps = keyStepsOfRun(shown)
   const { milestones } = shown.recording
-  const steps = beats.length > 0 ? beats.map(({ step }) => step) : [0, ...milestones.map(({ step }) => step)]
+  const steps = keySteps.length > 0 ? keySteps.map(({ step }) => step) : [0, ...milestones.map(({ step }) => step)]
   const root = document.documentElement
   const { theme } = root.dataset
   const { presenting, present } = useView.getState()
-  const pages: BeatPage[] = []
+  const pages: KeyStepPage[] = []
   root.dataset.theme = 'light'
   present(true)
   try {
-    const distinct = [...new Set(steps)].slice(0, MOST_FRAMES)
-    for await (const { opened: now, picture } of picturesAt(opened, distinct, false, work)) {
+    const distinct = [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES)
+    for await (const { opened: now, picture } of captureSteps(opened, distinct, false, progress)) {
       const claim = currentKeyStepClaim(now)
       // The question and notes belong to the headline. If the headline does not hold, export only the event's
       // narration.
-      const beat = claim && beats.find(({ step }) => step === now.cursor)?.beat
+      const beat = claim && keySteps.find(({ step }) => step === now.cursor)?.beat
       const { width, height } = picture
       pages.push({
         claim: sentenceToText(claim ?? frameCaption(now.frame, now.protocol, openingCaption(now.scenario))),
         question: beat?.question,
         notes: beat?.notes,
-        picture: { png: await pngOf(picture), width, height },
+        picture: { png: await encodePng(picture), width, height },
       })
     }
   } finally {
@@ -82,9 +85,9 @@ export async function beatPages(opened: OpenRun, work: Work): Promise<readonly B
 }
 
 /** Returns the steps between `from` and `to` that playback stops at, up to `MAX_EXPORT_FRAMES`. */
-export function stretchOf({ recording }: OpenRun, from: number, to: number): readonly number[] {
+export function selectAnimationSteps({ recording }: OpenRun, from: number, to: number): readonly number[] {
   const steps = [from]
-  for (let last = from; steps.length < MOST_FRAMES; ) {
+  for (let last = from; steps.length < MAX_EXPORT_FRAMES; ) {
     const next = recording.stopAfter(last)
     if (next <= last || next > to) break
     steps.push(next)
@@ -93,12 +96,16 @@ export function stretchOf({ recording }: OpenRun, from: number, to: number): rea
   return steps
 }
 
-const WIDEST = 960
+const MAX_FRAME_WIDTH_px = 960
 
 /** Yields the pixel data of one animation frame per step. */
-export async function* framesAt(opened: OpenRun, steps: readonly number[], work: Work): AsyncGenerator<ImageData> {
-  for await (const { picture } of picturesAt(opened, steps, true, work)) {
-    const canvas = await paint(picture, Math.min(1, WIDEST / picture.width))
+export async function* captureAnimationFrames(
+  opened: OpenRun,
+  steps: readonly number[],
+  progress: ProgressReporter,
+): AsyncGenerator<ImageData> {
+  for await (const { picture } of captureSteps(opened, steps, true, progress)) {
+    const canvas = await rasterizeSvg(picture, Math.min(1, MAX_FRAME_WIDTH_px / picture.width))
     const context = canvas.getContext('2d')
     if (context !== null) yield context.getImageData(0, 0, canvas.width, canvas.height)
   }

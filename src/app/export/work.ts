@@ -1,16 +1,16 @@
 /** Lets a long task report its progress and be canceled. */
-export interface Work {
+export interface ProgressReporter {
   /** Reports the completed fraction (0 to 1) and yields to the browser. Throws if the task was canceled. */
-  report: (share: number) => Promise<void>
+  report: (fraction: number) => Promise<void>
 }
 
 /** Creates a reporter that cancels its task when `signal` is aborted. */
-export function workUntil(signal: AbortSignal, tell: (share: number) => void): Work {
+export function createProgressReporter(signal: AbortSignal, onProgress: (fraction: number) => void): ProgressReporter {
   return {
-    async report(share) {
-      tell(share)
-      await new Promise((go) => {
-        setTimeout(go)
+    async report(fraction) {
+      onProgress(fraction)
+      await new Promise((resolve) => {
+        setTimeout(resolve)
       })
       signal.throwIfAborted()
     },

@@ -3,15 +3,15 @@ import { usePlayer } from '../../store/player.ts'
 import { Button } from '../../ui/Button.tsx'
 import { TOUCH_MEDIA_QUERY, useMediaQuery } from '../../ui/timeline/useMedia.ts'
 import './firstMinute.css'
-import { endFirstMinute, useFirstMinute, watchFirstMinute } from './firstMinute.ts'
-import { PARTS } from './parts.ts'
+import { endTour, syncTourWithSession, useTour } from './firstMinute.ts'
+import { TOUR_PARTS } from './parts.ts'
 import { TourNote } from './TourNote.tsx'
 
 /** The notes and buttons of the introductory tour. tour.css reveals the parts of the page. Render it once per page. */
-export function FirstMinute() {
-  useEffect(watchFirstMinute, [])
-  const { reached, fresh } = useFirstMinute()
-  const shown = reached === undefined ? undefined : PARTS.filter(({ at }) => at <= reached)
+export function TourOverlay() {
+  useEffect(syncTourWithSession, [])
+  const { reached, fresh } = useTour()
+  const shown = reached === undefined ? undefined : TOUR_PARTS.filter(({ at }) => at <= reached)
   const names = shown?.map(({ name }) => name).join(' ')
   const isTouch = useMediaQuery(TOUCH_MEDIA_QUERY)
   useLayoutEffect(() => {
@@ -34,7 +34,7 @@ export function FirstMinute() {
         </Button>
       )}
       {!has('header') && (
-        <Button weight="quiet" className="first-skip" onClick={endFirstMinute}>
+        <Button weight="quiet" className="first-skip" onClick={endTour}>
           Skip the tour
         </Button>
       )}

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react'
 import { useMediaQuery } from '../../ui/timeline/useMedia.ts'
-import type { Part } from './parts.ts'
+import type { TourPart } from './parts.ts'
 
 /** The layout that shows the panes as tabs. tour.css has the same query. */
 const TABBED_LAYOUT = '(max-width: 899px) and (min-height: 600px)'
@@ -10,7 +10,7 @@ const EDGES = ['top', 'right', 'bottom', 'left'] as const
  * A note beside one part of the page. It measures its anchor and passes the edges to tour.css, because many browsers in
  * use do not support CSS anchor positioning.
  */
-export function TourNote({ part }: { part: Part }) {
+export function TourNote({ part }: { part: TourPart }) {
   const note = useRef<HTMLParagraphElement>(null)
   const isTabbed = useMediaQuery(TABBED_LAYOUT)
   const selector = (isTabbed && part.tabAnchor) || part.anchor

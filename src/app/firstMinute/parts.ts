@@ -1,10 +1,10 @@
 import type { PaneId } from '../../store/paneId.ts'
 
 /** The built-in scenario that the introductory tour uses. */
-export const RUN = 'chord-join-50'
+export const TOUR_SCENARIO = 'chord-join-50'
 
 /** A part of the page that the tour reveals, and the note shown beside it. */
-export interface Part {
+export interface TourPart {
   /** The name that tour.css uses for this part. */
   readonly name: string
   /** The step at which the part first becomes useful and is revealed. */
@@ -18,7 +18,7 @@ export interface Part {
 
 const paneAnchors = (id: PaneId) => ({ anchor: `[data-pane="${id}"]`, tabAnchor: `[data-tab="${id}"]` })
 
-export const PARTS: readonly Part[] = [
+export const TOUR_PARTS: readonly TourPart[] = [
   { name: 'code', at: 1, words: 'The code that is running', ...paneAnchors('Code') },
   { name: 'timeline', at: 3, words: 'Drag to move through the run', anchor: '[data-part="timeline"]' },
   { name: 'state', at: 7, words: 'The state of this node', ...paneAnchors('State') },

@@ -6,10 +6,10 @@ import { useView } from '../../store/view.ts'
 import menu from '../../ui/Menu.module.css'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import { type DialogName, useDialogs } from '../dialogs.ts'
-import { exportScenario, pickFile } from '../files.ts'
+import { exportScenario, openFilePicker } from '../files.ts'
 import { manualUrl } from '../manualUrl.ts'
-import { openSpeaker } from '../speaker/open.ts'
-import { copyEmbedCode, copyLink } from '../useLink.ts'
+import { openSpeakerView } from '../speaker/open.ts'
+import { copyEmbedCode, copyStepLink } from '../useLink.ts'
 import { toggleTheme } from '../useTheme.ts'
 import styles from './Header.module.css'
 import { HeaderMenu } from './HeaderMenu.tsx'
@@ -20,7 +20,7 @@ const dialogItem = (label: string, dialog: DialogName): MenuItem => ({
 })
 
 const SHARE_ITEMS: readonly MenuItem[] = [
-  { label: 'Copy link to this step', run: () => void copyLink() },
+  { label: 'Copy link to this step', run: () => void copyStepLink() },
   dialogItem('Show a QR code (R)', 'qr'),
   { label: 'Copy embed code', run: () => void copyEmbedCode() },
   { label: 'Save scenario as a file', run: exportScenario },
@@ -33,8 +33,8 @@ const PAGE_ITEMS: readonly MenuItem[] = [
   dialogItem('Glossary', 'glossary'),
   { label: 'Manual', run: () => window.open(manualUrl()) },
   { label: 'Switch light/dark theme', run: toggleTheme },
-  { label: 'Open a file…', run: pickFile },
-  { label: 'Speaker view (S)', run: openSpeaker },
+  { label: 'Open a file…', run: openFilePicker },
+  { label: 'Speaker view (S)', run: openSpeakerView },
 ]
 
 const renderItems = (items: readonly MenuItem[]) =>

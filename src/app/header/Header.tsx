@@ -5,8 +5,8 @@ import { type PageRoute, useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
 import parameterMenu from '../../ui/ParameterMenu.module.css'
 import { Popup } from '../../ui/Popup.tsx'
-import { useInertWhileAwaited } from '../asked.ts'
-import { Brand } from '../Brand.tsx'
+import { useInertWhileNavigating } from '../asked.ts'
+import { Logo } from '../Brand.tsx'
 import { ScenarioPicker } from '../ScenarioPicker.tsx'
 import { MainMenu, ShareMenu } from './CommandMenus.tsx'
 import styles from './Header.module.css'
@@ -21,13 +21,13 @@ interface Props {
 }
 
 /** The bar at the top of every page: navigation on the left, commands on the right. */
-export function Header({ lab, page, views }: Props) {
+export function AppHeader({ lab, page, views }: Props) {
   const isRun = lab !== undefined && page === undefined
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   return (
     <header className={styles.bar} data-part="header">
       <a className={styles.brand} href="#/" aria-label="Clusterscope">
-        <Brand />
+        <Logo />
         <span>Clusterscope</span>
       </a>
       <NavigationMenus lab={lab?.id} page={page} />
@@ -67,7 +67,7 @@ function PredictButton() {
 
 /** The parameters of the scenario. On a narrow screen they are a pane of the sidebar instead. */
 function SettingsMenu({ views }: { views: LabViews }) {
-  const fields = useInertWhileAwaited<HTMLDivElement>()
+  const fields = useInertWhileNavigating<HTMLDivElement>()
   return (
     <Popup
       trigger={

@@ -1,16 +1,16 @@
 import { FolderOpen, Pencil, Table2, Target } from 'lucide-react'
 import { useView } from '../../store/view.ts'
-import { pickFile } from '../files.ts'
-import { newScenario } from '../newScenario.ts'
-import { openBuiltIn } from '../useLink.ts'
+import { openFilePicker } from '../files.ts'
+import { openNewScenario } from '../newScenario.ts'
+import { openBuiltInScenario } from '../useLink.ts'
 
 function startPredicting(): void {
   useView.getState().predict(true)
-  openBuiltIn('chord', 'chord-lookup-37')
+  openBuiltInScenario('chord', 'chord-lookup-37')
 }
 
 /** List items for the activities besides watching a run: predict, solve a challenge, build a ring and open a file. */
-export function Activities() {
+export function HomeActivities() {
   return (
     <>
       <li>
@@ -28,14 +28,18 @@ export function Activities() {
         </a>
       </li>
       <li>
-        <button type="button" onClick={() => void newScenario({ blankScenario: 'chord-new' })} data-activity="build">
+        <button
+          type="button"
+          onClick={() => void openNewScenario({ blankScenario: 'chord-new' })}
+          data-activity="build"
+        >
           <Table2 size={20} aria-hidden="true" />
           <b>Build your own ring</b>
           <small>Use your own Chord nodes and keys.</small>
         </button>
       </li>
       <li>
-        <button type="button" onClick={pickFile} data-activity="open">
+        <button type="button" onClick={openFilePicker} data-activity="open">
           <FolderOpen size={20} aria-hidden="true" />
           <b>Open a file</b>
           <small>Run a scenario or count a text’s words.</small>

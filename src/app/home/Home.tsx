@@ -5,24 +5,24 @@ import { SharedSvgDefs } from '../../ui/FigureDefs.tsx'
 import { useStepKeys } from '../../ui/useStepKeys.ts'
 import { lectures } from '../lecture/lectures.ts'
 import { manualUrl } from '../manualUrl.ts'
-import { Activities } from './Activities.tsx'
-import { CARDS, START_SCENARIO, SUBTITLES } from './entries.ts'
+import { HomeActivities } from './Activities.tsx'
+import { START_SCENARIO, TOPIC_CARDS, TOPIC_SUBTITLES } from './entries.ts'
 import styles from './Home.module.css'
 import { LectureCard } from './LectureCard.tsx'
 import { TopicCard } from './TopicCard.tsx'
 
-const START = `#/chord/${START_SCENARIO}/0`
+const START_URL = `#/chord/${START_SCENARIO}/0`
 
 /** The → key opens the first run. */
-const STEPS = {
+const STEP_HANDLERS = {
   forward: () => {
-    location.hash = START
+    location.hash = START_URL
   },
 }
 
 /** The home page: the first run, the two lectures, the core topics, then the rest. */
-export function Home() {
-  useStepKeys(STEPS)
+export function HomePage() {
+  useStepKeys(STEP_HANDLERS)
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-home>
       <SharedSvgDefs />
@@ -32,7 +32,7 @@ export function Home() {
             Step through distributed systems in your browser, <span>one message at a time.</span>
           </h1>
           <div className={styles.startRow}>
-            <a className={styles.start} href={START}>
+            <a className={styles.start} href={START_URL}>
               <Play size={16} fill="currentColor" aria-hidden="true" />
               <span>
                 Start with <code>join(50)</code>
@@ -52,7 +52,7 @@ export function Home() {
           .
         </p>
         <ul>
-          {Object.entries(CARDS).map(([id, text]) => {
+          {Object.entries(TOPIC_CARDS).map(([id, text]) => {
             const topic = TOPICS.find((candidate) => candidate.id === id)
             return topic && <TopicCard key={id} topic={topic} text={text} cover={pictures.covers[id] ?? ''} />
           })}
@@ -65,7 +65,7 @@ export function Home() {
             <li key={id}>
               <a href={`#${path}`} data-topic={id}>
                 <b>{title}</b>
-                <small>{SUBTITLES[id]}</small>
+                <small>{TOPIC_SUBTITLES[id]}</small>
               </a>
             </li>
           ))}
@@ -74,7 +74,7 @@ export function Home() {
       <section className={styles.strip}>
         <h2>Make it yours</h2>
         <ul>
-          <Activities />
+          <HomeActivities />
         </ul>
       </section>
     </main>

@@ -1,16 +1,16 @@
 import type { Topic } from '../../labs/topics.ts'
-import type { CardText } from './entries.ts'
-import { COVER_SIZE } from './pictures.ts'
+import type { TopicCardText } from './entries.ts'
+import { TOPIC_COVER_SIZE } from './pictures.ts'
 import styles from './TopicCard.module.css'
 
 /** A core topic on the home page. `cover` is the content of its SVG. */
-export function TopicCard({ topic, text, cover }: { topic: Topic; text: CardText; cover: string }) {
+export function TopicCard({ topic, text, cover }: { topic: Topic; text: TopicCardText; cover: string }) {
   return (
     <li className={styles.card}>
       <a className={styles.main} href={`#${topic.path}`} data-topic={topic.id}>
         <svg
-          {...COVER_SIZE}
-          viewBox={`0 0 ${COVER_SIZE.width} ${COVER_SIZE.height}`}
+          {...TOPIC_COVER_SIZE}
+          viewBox={`0 0 ${TOPIC_COVER_SIZE.width} ${TOPIC_COVER_SIZE.height}`}
           aria-hidden="true"
           // biome-ignore lint/security/noDangerouslySetInnerHtml: the build draws it, and it contains no user input
           dangerouslySetInnerHTML={{ __html: cover }}

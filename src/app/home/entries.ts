@@ -4,14 +4,14 @@ import type { LessonLink } from '../../labs/lesson.ts'
 export const START_SCENARIO = 'chord-join-50'
 
 /** The text on the card of a core topic. */
-export interface CardText {
+export interface TopicCardText {
   readonly description: string
   /** A second lesson of the topic that is worth a direct link. */
   readonly secondLesson: LessonLink
 }
 
 /** The cards by topic ID, in display order. Chord is first, because the Start button above it opens Chord. */
-export const CARDS: Readonly<Record<string, CardText>> = {
+export const TOPIC_CARDS: Readonly<Record<string, TopicCardText>> = {
   chord: {
     description: 'Find the node that stores a key while nodes join and fail.',
     secondLesson: { title: 'Finger tables', path: '/chord/chord-fingers-80' },
@@ -35,7 +35,7 @@ export const CARDS: Readonly<Record<string, CardText>> = {
 }
 
 /** The subtitles of the other topics, by topic id. */
-export const SUBTITLES: Readonly<Record<string, string>> = {
+export const TOPIC_SUBTITLES: Readonly<Record<string, string>> = {
   overlays: 'CAN, Pastry, Tapestry, Kademlia',
   raft: 'Elections and replicated logs',
   threads: 'Races, locks and deadlocks',

@@ -1,17 +1,17 @@
 import type { LabPageKeyStep } from '../../labs/lab.ts'
 
 /** The data that the build computes for the home page. */
-export interface HomePictures {
+export interface HomeThumbnails {
   /** The content of each core topic's SVG, by topic id. */
   readonly covers: Readonly<Record<string, string>>
   /** The number of steps in the run that the Start button opens. */
   readonly startSteps: number
 }
 
-export const COVER_SIZE = { width: 210, height: 128 } as const
+export const TOPIC_COVER_SIZE = { width: 210, height: 128 } as const
 
 /** The thumbnail and the number of key steps of a lecture stop, computed at build time. */
-export interface StopPicture {
+export interface StopThumbnail {
   /** The inner markup of the SVG element. */
   readonly svg: string
   readonly beats: number
@@ -20,4 +20,4 @@ export interface StopPicture {
 }
 
 /** The size at which thumbnails are rendered, large enough for a lab's shapes. The page scales them down. */
-export const STOP_PICTURE = { width: 300, height: 150 } as const
+export const STOP_THUMBNAIL_SIZE = { width: 300, height: 150 } as const

@@ -2,28 +2,28 @@ import { createServer, type Plugin, type ViteDevServer } from 'vite'
 
 /** Maps each virtual module to its key in the result of `renderModules`. */
 const MODULES = { 'virtual:home-pictures': 'drawPictures', 'virtual:lecture-pictures': 'drawStops' } as const
-const DRAWING = '/src/app/home/drawPictures.tsx'
+const RENDERER_PATH = '/src/app/home/drawPictures.tsx'
 
 /**
  * A Vite plugin that renders the thumbnails for the home and lecture pages at build time, so that these pages need not
  * load any lab. Each virtual module exports its thumbnails by name and imports the styles that they use.
  */
-export function homePictures(): Plugin {
-  let drawn: ReturnType<typeof drawAll> | undefined
+export function thumbnailsPlugin(): Plugin {
+  let drawn: ReturnType<typeof renderModules> | undefined
   return {
     name: 'home-pictures',
     resolveId: (id) => (Object.hasOwn(MODULES, id) ? `\0${id}` : undefined),
     async load(id) {
       const draw = MODULES[id.slice(1) as keyof typeof MODULES]
       if (!id.startsWith('\0') || draw === undefined) return undefined
-      drawn ??= drawAll()
+      drawn ??= renderModules()
       return (await drawn)[draw]
     },
   }
 }
 
 /** Renders both modules together, because loading the labs takes longer than rendering. */
-async function drawAll(): Promise<Record<'drawPictures' | 'drawStops', string>> {
+async function renderModules(): Promise<Record<'drawPictures' | 'drawStops', string>> {
   // This server only transforms modules. It opens no port and uses none of the site's plugins.
   const server = await createServer({
     configFile: false,
@@ -33,9 +33,12 @@ async function drawAll(): Promise<Record<'drawPictures' | 'drawStops', string>> 
     optimizeDeps: { noDiscovery: true },
   })
   try {
-    const drawing = (await server.ssrLoadModule(DRAWING)) as typeof import('./drawPictures.tsx')
-    const drawPictures = asModule(await drawing.drawPictures(), [])
-    return { drawPictures, drawStops: asModule(await drawing.drawStops(), await stylesIn(server)) }
+    const drawing = (await server.ssrLoadModule(RENDERER_PATH)) as typeof import('./drawPictures.tsx')
+    const drawPictures = generateModuleCode(await drawing.renderHomeThumbnails(), [])
+    return {
+      drawPictures,
+      drawStops: generateModuleCode(await drawing.renderStopThumbnails(), await loadCssModules(server)),
+    }
   } finally {
     await server.close()
   }
@@ -47,7 +50,7 @@ interface Style {
   readonly classes: Readonly<Record<string, string>>
 }
 
-async function stylesIn(server: ViteDevServer): Promise<Style[]> {
+async function loadCssModules(server: ViteDevServer): Promise<Style[]> {
   const files = [...server.environments.ssr.moduleGraph.idToModuleMap.keys()]
   return Promise.all(
     files
@@ -63,7 +66,7 @@ async function stylesIn(server: ViteDevServer): Promise<Style[]> {
  * Generates a module that reads each class name from its CSS module. If a class appeared only in a string, the build
  * would consider it unused and drop the style.
  */
-function asModule(pictures: object, styles: readonly Style[]): string {
+function generateModuleCode(pictures: object, styles: readonly Style[]): string {
   const imports = styles.map(({ file }, i) => `import style${i} from ${JSON.stringify(file)}`)
   const sources = new Map(
     styles.flatMap(({ classes }, i) =>

@@ -1,31 +1,31 @@
 import { useEffect, useMemo } from 'react'
 import type { Lab, LabViews } from '../../labs/lab.ts'
-import { LabPage } from '../LabPage.tsx'
+import { LabRunPage } from '../LabPage.tsx'
 import { LayerBar } from './LayerBar.tsx'
-import { layerViews } from './layerViews.tsx'
-import { Through } from './Through.tsx'
-import type { ShownLayer } from './useLayer.ts'
+import { createLayerViews } from './layerViews.tsx'
+import { LayerProvider } from './Through.tsx'
+import type { CurrentLayer } from './useLayer.ts'
 
 /** Shows one layer of a run with the views of that layer's lab. The `lab` and `views` props belong to the whole run. */
-export function LayerPage({ lab, views: whole, layer }: { lab: Lab; views: LabViews; layer: ShownLayer }) {
+export function LayerPage({ lab, views: whole, layer }: { lab: Lab; views: LabViews; layer: CurrentLayer }) {
   const { lens, views: own } = layer
-  const { views, WholeRunScope: Whole } = useMemo(() => layerViews(lens, own, whole), [lens, own, whole])
+  const { views, WholeRunScope: Whole } = useMemo(() => createLayerViews(lens, own, whole), [lens, own, whole])
   // The button that opened this layer was unmounted, so focus the page. On return, focus that button again.
   useEffect(() => {
-    takeFocus('main')
+    focusIfLost('main')
     // Wait one frame, because the figure renders only after it has been measured.
-    return () => void requestAnimationFrame(() => takeFocus(`[data-zoom="${lens.id}"]`))
+    return () => void requestAnimationFrame(() => focusIfLost(`[data-zoom="${lens.id}"]`))
   }, [lens])
   return (
-    <Through lens={lens}>
-      <LabPage key={lens.id} lab={{ id: lens.lab, title: lens.title }} views={views} WholeRunScope={Whole}>
+    <LayerProvider lens={lens}>
+      <LabRunPage key={lens.id} lab={{ id: lens.lab, title: lens.title }} views={views} WholeRunScope={Whole}>
         <LayerBar lens={lens} whole={lab.title} />
-      </LabPage>
-    </Through>
+      </LabRunPage>
+    </LayerProvider>
   )
 }
 
-function takeFocus(selector: string): void {
+function focusIfLost(selector: string): void {
   if (document.activeElement === document.body)
     document.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true })
 }

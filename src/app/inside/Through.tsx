@@ -6,25 +6,25 @@ import { SessionOverride, useSession } from '../../store/session.ts'
 import { StackLayerContext } from '../../ui/inLayer.ts'
 
 /** Makes its children see only one layer of the session's run. Without a `lens`, they see the whole run. */
-export function Through({ lens, children }: { lens: LayerLens | undefined; children: ReactNode }) {
-  const whole = useSession((session) => session.opened)
-  const given = useMemo(
+export function LayerProvider({ lens, children }: { lens: LayerLens | undefined; children: ReactNode }) {
+  const wholeRun = useSession((session) => session.opened)
+  const layerContext = useMemo(
     () =>
       lens &&
-      whole && {
-        session: { opened: lens.project(whole) },
+      wholeRun && {
+        session: { opened: lens.project(wholeRun) },
         menuOf: (node: Address) =>
-          lens.actionsAt(node, whole).map(({ label, action, steps }) => ({
+          lens.actionsAt(node, wholeRun).map(({ label, action, steps }) => ({
             label,
             hint: 'Affects all layers',
             run: () => performAction(action, steps),
           })),
       },
-    [lens, whole],
+    [lens, wholeRun],
   )
   return (
-    <SessionOverride value={given?.session}>
-      <StackLayerContext value={given}>{children}</StackLayerContext>
+    <SessionOverride value={layerContext?.session}>
+      <StackLayerContext value={layerContext}>{children}</StackLayerContext>
     </SessionOverride>
   )
 }

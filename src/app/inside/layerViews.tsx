@@ -10,8 +10,8 @@ import { LaneSourceContext } from '../../ui/useNodeTone.ts'
  * Adapts a lab's views to show one layer. Also returns a wrapper component whose children see the whole run again, as
  * the invariants and parameters must.
  */
-export function layerViews(lens: LayerLens, own: LabViews, whole: LabViews) {
-  const source = { ...whole, glossary: { ...whole.glossary, ...own.glossary } }
+export function createLayerViews(lens: LayerLens, layerLabViews: LabViews, wholeRunViews: LabViews) {
+  const source = { ...wholeRunViews, glossary: { ...wholeRunViews.glossary, ...layerLabViews.glossary } }
 
   function Whole({ children }: { children: ReactNode }) {
     const selected = useView((view) => (view.selected === undefined ? undefined : lens.part.toGlobal(view.selected)))
@@ -25,17 +25,17 @@ export function layerViews(lens: LayerLens, own: LabViews, whole: LabViews) {
   }
 
   const views: LabViews = {
-    ...own,
+    ...layerLabViews,
     ...(!lens.hasBars && { bars: undefined }),
     QuickSettings: undefined,
     hiddenProperties: () => lens.hidden,
     Parameters: () => (
       <Whole>
-        <whole.Parameters />
+        <wholeRunViews.Parameters />
       </Whole>
     ),
     panes: [
-      ...own.panes.filter(({ id }) => lens.panes.includes(id)),
+      ...layerLabViews.panes.filter(({ id }) => lens.panes.includes(id)),
       {
         id: 'Checks',
         label: 'Invariants',

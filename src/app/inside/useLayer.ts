@@ -4,14 +4,14 @@ import type { LayerLens } from '../../store/lens.ts'
 import { useView } from '../../store/view.ts'
 import { useLabViews } from '../labParts.ts'
 
-export interface ShownLayer {
+export interface CurrentLayer {
   readonly lens: LayerLens
   /** The views of the layer's own lab. */
   readonly views: LabViews
 }
 
 /** Returns the layer that the user has opened, once its lab is loaded. */
-export function useLayer(): ShownLayer | undefined {
+export function useCurrentLayer(): CurrentLayer | undefined {
   const lens = useView((view) => view.lens)
   const views = useLabViews(LABS.find(({ id }) => id === lens?.lab))
   return lens && views && { lens, views }

@@ -21,7 +21,7 @@ export function LectureBar() {
   const { stops, at } = useLecture()
   usePlayer(({ steppingMode }) => steppingMode)
   const page = currentPageKeySteps()
-  const [before, next] = [wordsBeside(-1), wordsBeside(1)]
+  const [before, next] = [formatAdjacentLabel(-1), formatAdjacentLabel(1)]
   if (before === undefined && next === undefined) return null
   return (
     <nav className={styles.bar} aria-label="Lecture navigation">
@@ -53,9 +53,9 @@ export function LectureBar() {
 }
 
 /** Returns a short label for the target of → (direction 1) or ← (direction -1). */
-function wordsBeside(side: -1 | 1): string | undefined {
-  const beat = adjacentPageKeyStep(side)
+function formatAdjacentLabel(direction: -1 | 1): string | undefined {
+  const keyStep = adjacentPageKeyStep(direction)
   // The next headline would answer the question that the lecturer has just asked.
-  if (beat && side > 0) return `Key step ${(currentPageKeySteps()?.now ?? 0) + 2}`
-  return beat ? shortenClaim(beat.claim) : adjacentLectureStop(side)?.question
+  if (keyStep && direction > 0) return `Key step ${(currentPageKeySteps()?.now ?? 0) + 2}`
+  return keyStep ? shortenClaim(keyStep.claim) : adjacentLectureStop(direction)?.question
 }

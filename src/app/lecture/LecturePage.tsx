@@ -5,21 +5,21 @@ import { useLecture } from '../../store/lecture.ts'
 import { SharedSvgDefs } from '../../ui/FigureDefs.tsx'
 import { useStepKeys } from '../../ui/useStepKeys.ts'
 import { useDialogs } from '../dialogs.ts'
-import { STOP_PICTURE } from '../home/pictures.ts'
-import { giveFrom } from './giveFrom.ts'
+import { STOP_THUMBNAIL_SIZE } from '../home/pictures.ts'
+import { startLectureAt } from './giveFrom.ts'
 import styles from './LecturePage.module.css'
-import { lectures, pathOf, type Stop } from './lectures.ts'
+import { formatStopPath, type LectureStopSpec, lectures } from './lectures.ts'
 
 /** The overview of a lecture: its stops in slide order, with the current stop highlighted. */
 export function LecturePage({ id }: { id: string }) {
   const lecture = lectures.find((one) => one.id === id) ?? lectures[0]
   const stops = lecture?.stops ?? []
-  const followed = useLecture()
-  const reached = followed.lecture === id ? (stops[followed.at] ?? stops[0]) : stops[0]
-  const go = (stop: Stop | undefined) => void (lecture && stop && giveFrom(lecture, stop))
-  useStepKeys({ forward: () => go(reached) })
+  const activeLecture = useLecture()
+  const currentStop = activeLecture.lecture === id ? (stops[activeLecture.at] ?? stops[0]) : stops[0]
+  const startAt = (stop: LectureStopSpec | undefined) => void (lecture && stop && startLectureAt(lecture, stop))
+  useStepKeys({ forward: () => startAt(currentStop) })
   if (lecture === undefined) return null
-  const now = stops.indexOf(reached as Stop)
+  const currentIndex = stops.indexOf(currentStop as LectureStopSpec)
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-lecture={id}>
       <SharedSvgDefs />
@@ -27,18 +27,18 @@ export function LecturePage({ id }: { id: string }) {
         <p>
           {lecture.title}: {lecture.about}
         </p>
-        <h1>{reached?.question}</h1>
+        <h1>{currentStop?.question}</h1>
         <p>
-          <button type="button" className={styles.start} onClick={() => go(reached)}>
+          <button type="button" className={styles.start} onClick={() => startAt(currentStop)}>
             <Play size={16} fill="currentColor" aria-hidden="true" />
-            {now === 0 ? 'Start' : 'Continue'}
+            {currentIndex === 0 ? 'Start' : 'Continue'}
           </button>
-          {reached !== stops[0] && (
-            <button type="button" className={styles.again} onClick={() => go(stops[0])}>
+          {currentStop !== stops[0] && (
+            <button type="button" className={styles.again} onClick={() => startAt(stops[0])}>
               Start from the beginning
             </button>
           )}
-          {reached?.slides && <span className={styles.slides}>{reached.slides}</span>}
+          {currentStop?.slides && <span className={styles.slides}>{currentStop.slides}</span>}
         </p>
         <button type="button" className={styles.find} onClick={() => useDialogs.getState().show('palette')}>
           <Search size={16} aria-hidden="true" />
@@ -51,8 +51,11 @@ export function LecturePage({ id }: { id: string }) {
       </section>
       <ol className={styles.road} aria-label={`Contents of ${lecture.title}`}>
         {stops.map((stop, i) => (
-          <li key={`${stop.rows.join()} ${stop.question}`} data-tense={i < now ? 'past' : i === now ? 'now' : 'future'}>
-            <StopCard stop={stop} isNow={i === now} onOpen={() => go(stop)} />
+          <li
+            key={`${stop.rows.join()} ${stop.question}`}
+            data-tense={i < currentIndex ? 'past' : i === currentIndex ? 'now' : 'future'}
+          >
+            <StopCard stop={stop} isNow={i === currentIndex} onOpen={() => startAt(stop)} />
           </li>
         ))}
       </ol>
@@ -60,10 +63,10 @@ export function LecturePage({ id }: { id: string }) {
   )
 }
 
-function StopCard({ stop, isNow, onOpen }: { stop: Stop; isNow: boolean; onOpen: () => void }) {
+function StopCard({ stop, isNow, onOpen }: { stop: LectureStopSpec; isNow: boolean; onOpen: () => void }) {
   const { chapter, slides, question } = stop
-  const picture = pictures[pathOf(stop)]
-  const { width, height } = STOP_PICTURE
+  const picture = pictures[formatStopPath(stop)]
+  const { width, height } = STOP_THUMBNAIL_SIZE
   const card = (
     <>
       <span className={styles.head}>

@@ -1,13 +1,13 @@
 import { useDialogs } from '../dialogs.ts'
-import type { Command } from '../keyCommands.ts'
-import { giveFrom } from './giveFrom.ts'
-import { lectures, type Stop } from './lectures.ts'
+import type { AppCommand } from '../keyCommands.ts'
+import { startLectureAt } from './giveFrom.ts'
+import { type LectureStopSpec, lectures } from './lectures.ts'
 
 /**
  * One export command per lecture, and one command per lecture stop. A stop can be found by its question, chapter, slide
  * numbers or scenario name.
  */
-export const lectureCommands: readonly Command[] = lectures.flatMap((lecture) => [
+export const lectureCommands: readonly AppCommand[] = lectures.flatMap((lecture) => [
   {
     id: `slides-${lecture.id}`,
     title: `${lecture.title} as PowerPoint slides`,
@@ -22,14 +22,14 @@ export const lectureCommands: readonly Command[] = lectures.flatMap((lecture) =>
     title: `${lecture.title}: ${stop.question}`,
     group: 'lectures' as const,
     keys: [],
-    keywords: [slidesOf(stop), stop.chapter, stop.place.name, ...stop.rows].join(' '),
-    run: () => void giveFrom(lecture, stop),
+    keywords: [formatSlideKeywords(stop), stop.chapter, stop.place.name, ...stop.rows].join(' '),
+    run: () => void startLectureAt(lecture, stop),
     enabled: () => true,
   })),
 ])
 
 /** Lists every slide number, so that a search for "slide 20" also finds "slides 15 to 28". */
-function slidesOf({ slideRange }: Stop): string {
+function formatSlideKeywords({ slideRange }: LectureStopSpec): string {
   if (slideRange === undefined) return ''
   const [first, last = first] = slideRange
   return Array.from({ length: last - first + 1 }, (_, i) => `slide ${first + i}`).join(' ')

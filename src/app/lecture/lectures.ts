@@ -1,7 +1,7 @@
 import { LECTURE_1, LECTURE_2 } from './lectureTitles.ts'
 
 /** A lecture stop: one run or lab page that illustrates a part of the lecture. */
-export interface Stop {
+export interface LectureStopSpec {
   /** The codes of the lecture figures that this stop shows, as listed in docs/lectures.md. */
   readonly rows: readonly string[]
   /** A label for the matching slides, such as "slide 13". Absent if the slides are not numbered. */
@@ -24,10 +24,14 @@ export interface Lecture {
   readonly id: string
   readonly title: string
   readonly about: string
-  readonly stops: readonly Stop[]
+  readonly stops: readonly LectureStopSpec[]
 }
 
-const at = (lab: string, name: string, rest?: string): Stop['place'] => ({ lab, name, ...(rest && { rest }) })
+const route = (lab: string, name: string, rest?: string): LectureStopSpec['place'] => ({
+  lab,
+  name,
+  ...(rest && { rest }),
+})
 
 /** Quorums, directories, Chord and Mesos, in the order of the slides. */
 const lecture1: Lecture = {
@@ -39,27 +43,27 @@ const lecture1: Lecture = {
       slideRange: [3],
       chapter: 'Quorums',
       question: 'How large must the write and read quorums be?',
-      place: at('quorum', 'quorum-sliders'),
+      place: route('quorum', 'quorum-sliders'),
     },
     {
       rows: ['Q1'],
       slides: 'slide 3',
       slideRange: [3],
       question: 'Does every read see the latest write?',
-      place: at('quorum', 'quorum-overlap'),
+      place: route('quorum', 'quorum-overlap'),
     },
     {
       rows: ['Q4'],
       slides: 'slide 3: W + R = N + 1',
       slideRange: [3],
       question: 'What if a replica loses its data after a write?',
-      place: at('quorum', 'quorum-lost-copy'),
+      place: route('quorum', 'quorum-lost-copy'),
     },
     {
       rows: ['Q4'],
       slides: 'W + R = N + 2',
       question: 'Can a write be lost if quorums overlap in two replicas?',
-      place: at('quorum', 'quorum-lost-copy-overlap'),
+      place: route('quorum', 'quorum-lost-copy-overlap'),
       isPair: true,
     },
     {
@@ -67,14 +71,14 @@ const lecture1: Lecture = {
       slides: 'slides 4, 5',
       slideRange: [4, 5],
       question: 'Replica N3 rejects a write. Does the write still succeed?',
-      place: at('quorum', 'quorum-put-k14'),
+      place: route('quorum', 'quorum-put-k14'),
     },
     {
       rows: ['Q3'],
       slides: 'slide 5',
       slideRange: [5],
       question: 'Is it safe to read from only one replica?',
-      place: at('quorum', 'quorum-n3-alone-nil'),
+      place: route('quorum', 'quorum-n3-alone-nil'),
     },
     {
       rows: ['D1', 'D2'],
@@ -82,56 +86,56 @@ const lecture1: Lecture = {
       slideRange: [8, 9],
       chapter: 'Directories',
       question: 'How many keys must move when a node joins?',
-      place: at('chord', 'directory'),
+      place: route('chord', 'directory'),
     },
     {
       rows: ['D3'],
       slides: 'slide 10',
       slideRange: [10],
       question: 'Which node stores key 14?',
-      place: at('chord', 'chord-key-mapping'),
+      place: route('chord', 'chord-key-mapping'),
     },
     {
       rows: ['D4'],
       slides: 'slides 11, 12',
       slideRange: [11, 12],
       question: 'Can we find a key if no node knows all the others?',
-      place: at('chord', 'chord-64-nodes'),
+      place: route('chord', 'chord-64-nodes'),
     },
     {
       rows: ['D5'],
       slides: 'slide 12',
       slideRange: [12],
       question: 'How many hops does a lookup take with 1,000 nodes?',
-      place: at('overlays', 'compare'),
+      place: route('overlays', 'compare'),
     },
     {
       rows: ['D5'],
       slides: 'slide 12: CAN',
       slideRange: [12],
       question: 'How does CAN route to a point in a 2-D space?',
-      place: at('overlays', 'overlays-can-lookup'),
+      place: route('overlays', 'overlays-can-lookup'),
     },
     {
       rows: ['D5'],
       slides: 'slide 12: Pastry',
       slideRange: [12],
       question: 'How does Pastry route by ID prefix?',
-      place: at('overlays', 'overlays-pastry-lookup'),
+      place: route('overlays', 'overlays-pastry-lookup'),
     },
     {
       rows: ['D5'],
       slides: 'slide 12: Tapestry',
       slideRange: [12],
       question: 'How does Tapestry find the server that stores an object?',
-      place: at('overlays', 'overlays-tapestry-lookup'),
+      place: route('overlays', 'overlays-tapestry-lookup'),
     },
     {
       rows: ['D5'],
       slides: 'slide 12: Kademlia',
       slideRange: [12],
       question: 'How does Kademlia route by XOR distance?',
-      place: at('overlays', 'overlays-kademlia-lookup'),
+      place: route('overlays', 'overlays-kademlia-lookup'),
     },
     {
       rows: ['C1'],
@@ -139,42 +143,42 @@ const lecture1: Lecture = {
       slideRange: [13],
       chapter: 'Chord',
       question: 'How does a lookup find the node that stores key 37?',
-      place: at('chord', 'chord-lookup-37'),
+      place: route('chord', 'chord-lookup-37'),
     },
     {
       rows: ['C2'],
       slides: 'slide 14',
       slideRange: [14],
       question: 'How does stabilization repair the ring?',
-      place: at('chord', 'chord-lost-notify'),
+      place: route('chord', 'chord-lost-notify'),
     },
     {
       rows: ['C3'],
       slides: 'slides 15 to 28',
       slideRange: [15, 28],
       question: 'How does node 50 join the ring?',
-      place: at('chord', 'chord-join-50'),
+      place: route('chord', 'chord-join-50'),
     },
     {
       rows: ['C4'],
       slides: 'slide 29',
       slideRange: [29],
       question: 'How does a finger table speed up lookups?',
-      place: at('chord', 'chord-fingers-80'),
+      place: route('chord', 'chord-fingers-80'),
     },
     {
       rows: ['C5'],
       slides: 'slide 30',
       slideRange: [30],
       question: 'Do lookups still succeed if half of the nodes crash?',
-      place: at('chord', 'chord-half-fails'),
+      place: route('chord', 'chord-half-fails'),
     },
     {
       rows: ['C6', 'C7'],
       slides: 'slides 31, 32',
       slideRange: [31, 32],
       question: 'Does key 14 survive when node 15 crashes?',
-      place: at('chord', 'chord-replicas-15'),
+      place: route('chord', 'chord-replicas-15'),
     },
     {
       rows: ['S1'],
@@ -182,14 +186,14 @@ const lecture1: Lecture = {
       slideRange: [35, 38],
       chapter: 'Big data',
       question: 'What if data grows faster than Moore’s law?',
-      place: at('tiers', 'deluge'),
+      place: route('tiers', 'deluge'),
     },
     {
       rows: ['S2'],
       slides: 'slides 41 to 46',
       slideRange: [41, 46],
       question: 'How is the big-data software stack layered?',
-      place: at('tiers', 'stacks'),
+      place: route('tiers', 'stacks'),
     },
     {
       rows: ['M1'],
@@ -197,70 +201,70 @@ const lecture1: Lecture = {
       slideRange: [48, 50],
       chapter: 'Mesos',
       question: 'How much of a cluster is idle with static partitioning?',
-      place: at('mesos', 'four', 'bursts'),
+      place: route('mesos', 'four', 'bursts'),
     },
     {
       rows: ['M3'],
       slides: 'slide 49',
       slideRange: [49],
       question: 'Which scheduler decides where a job’s tasks run?',
-      place: at('mesos', 'mesos-jobs-and-tasks'),
+      place: route('mesos', 'mesos-jobs-and-tasks'),
     },
     {
       rows: ['M2'],
       slides: 'slide 51',
       slideRange: [51],
       question: 'Can two frameworks share the same nodes?',
-      place: at('mesos', 'mesos-remainder'),
+      place: route('mesos', 'mesos-remainder'),
     },
     {
       rows: ['M4'],
       slides: 'slide 52',
       slideRange: [52],
       question: 'Why do short tasks make a cluster easier to share?',
-      place: at('mesos', 'grain'),
+      place: route('mesos', 'grain'),
     },
     {
       rows: ['M10'],
       slides: 'slide 53',
       slideRange: [53],
       question: 'Does Mesos scale to hundreds of nodes?',
-      place: at('mesos', 'mesos-200-agents'),
+      place: route('mesos', 'mesos-200-agents'),
     },
     {
       rows: ['M5', 'M6'],
       slides: 'slides 54 to 57',
       slideRange: [54, 57],
       question: 'Which is better: a global or a two-level scheduler?',
-      place: at('mesos', 'four', 'slow'),
+      place: route('mesos', 'four', 'slow'),
     },
     {
       rows: ['M7'],
       slides: 'slides 58, 60',
       slideRange: [58, 60],
       question: 'How do resource offers work?',
-      place: at('mesos', 'mesos-two-frameworks'),
+      place: route('mesos', 'mesos-two-frameworks'),
     },
     {
       rows: ['M7'],
       slides: 'after slide 60',
       slideRange: [60],
       question: 'How can frameworks share CPU and memory fairly?',
-      place: at('mesos', 'mesos-drf-contended'),
+      place: route('mesos', 'mesos-drf-contended'),
     },
     {
       rows: ['M8'],
       slides: 'slide 61',
       slideRange: [61],
       question: 'Should a framework decline offers to get data locality?',
-      place: at('mesos', 'mesos-blue-file'),
+      place: route('mesos', 'mesos-blue-file'),
     },
     {
       rows: ['M9'],
       slides: 'slide 62',
       slideRange: [62],
       question: 'How do frameworks share 100 nodes over time?',
-      place: at('mesos', 'sharing'),
+      place: route('mesos', 'sharing'),
     },
   ],
 }
@@ -273,185 +277,185 @@ const lecture2: Lecture = {
       rows: ['K1'],
       chapter: 'Cloud',
       question: 'Is it cheaper to own servers or to rent them?',
-      place: at('tiers', 'rent'),
+      place: route('tiers', 'rent'),
     },
     {
       rows: ['K2'],
       question: 'How does a request pass through the tiers of a cloud?',
-      place: at('tiers', 'tiers-request'),
+      place: route('tiers', 'tiers-request'),
     },
     {
       rows: ['K2'],
       question: 'What happens when the caches are empty?',
-      place: at('tiers', 'tiers-cold-cache'),
+      place: route('tiers', 'tiers-cold-cache'),
     },
     {
       rows: ['K3'],
       question: 'How are keys spread evenly over machines?',
-      place: at('chord', 'chord-virtual-nodes'),
+      place: route('chord', 'chord-virtual-nodes'),
     },
     {
       rows: ['K3'],
       question: 'What if most requests ask for the same key?',
-      place: at('tiers', 'tiers-hot-key'),
+      place: route('tiers', 'tiers-hot-key'),
     },
     {
       rows: ['K3'],
       question: 'Is data lost when a cache shard crashes?',
-      place: at('tiers', 'tiers-lost-shard'),
+      place: route('tiers', 'tiers-lost-shard'),
     },
     {
       rows: ['K4'],
       question: 'Why does one slow service delay the whole request?',
-      place: at('tiers', 'tiers-fan-out'),
+      place: route('tiers', 'tiers-fan-out'),
     },
     {
       rows: ['K4'],
       question: 'Does it help to send the request to a second replica too?',
-      place: at('tiers', 'tiers-hedged'),
+      place: route('tiers', 'tiers-hedged'),
       isPair: true,
     },
     {
       rows: ['K4'],
       question: 'If a web page needs 100 services, how often is it slow?',
-      place: at('tiers', 'tiers-hundred'),
+      place: route('tiers', 'tiers-hundred'),
     },
-    { rows: ['K4'], question: 'Must an update wait for every replica?', place: at('tiers', 'tiers-update') },
+    { rows: ['K4'], question: 'Must an update wait for every replica?', place: route('tiers', 'tiers-update') },
     {
       rows: ['K3'],
       question: 'What if an update does not wait for the replicas?',
-      place: at('tiers', 'tiers-stale'),
+      place: route('tiers', 'tiers-stale'),
       isPair: true,
     },
     {
       rows: ['K5'],
       chapter: 'Replication',
       question: 'Do all replicas apply updates in the same order?',
-      place: at('quorum', 'quorum-order-lost'),
+      place: route('quorum', 'quorum-order-lost'),
     },
     {
       rows: ['K5'],
       question: 'Do version numbers keep the updates in order?',
-      place: at('quorum', 'quorum-order-kept'),
+      place: route('quorum', 'quorum-order-kept'),
       isPair: true,
     },
     {
       rows: ['K5'],
       question: 'Is a write lost if the leader replies and then crashes?',
-      place: at('quorum', 'quorum-leader-lost'),
+      place: route('quorum', 'quorum-leader-lost'),
     },
     {
       rows: ['K5'],
       question: 'What if the leader waits for a follower before it replies?',
-      place: at('quorum', 'quorum-leader-kept'),
+      place: route('quorum', 'quorum-leader-kept'),
       isPair: true,
     },
     {
       rows: ['K5'],
       question: 'Does Raft lose a write when the leader crashes?',
-      place: at('raft', 'raft-leader-kept'),
+      place: route('raft', 'raft-leader-kept'),
     },
     {
       rows: ['K6'],
       question: 'CAP: can we stay consistent during a network partition?',
-      place: at('quorum', 'quorum-cap-stock'),
+      place: route('quorum', 'quorum-cap-stock'),
     },
     {
       rows: ['K6'],
       question: 'What if we choose availability during the partition?',
-      place: at('quorum', 'quorum-cap-views'),
+      place: route('quorum', 'quorum-cap-views'),
       isPair: true,
     },
     {
       rows: ['K7', 'R3'],
       chapter: 'MapReduce',
       question: 'How can many machines count the words of one text?',
-      place: at('mapreduce', 'mapreduce-word-count'),
+      place: route('mapreduce', 'mapreduce-word-count'),
     },
     {
       rows: ['K8'],
       question: 'Two threads each add 1 to a counter. Is the result 2?',
-      place: at('threads', 'threads-counter'),
+      place: route('threads', 'threads-counter'),
     },
     {
       rows: ['K8'],
       question: 'What if the two threads use a lock?',
-      place: at('threads', 'threads-counter-lock'),
+      place: route('threads', 'threads-counter-lock'),
       isPair: true,
     },
     {
       rows: ['K8'],
       question: 'Can the five dining philosophers deadlock?',
-      place: at('threads', 'threads-philosophers'),
+      place: route('threads', 'threads-philosophers'),
     },
     {
       rows: ['K8'],
       question: 'What if one philosopher takes the right-hand fork first?',
-      place: at('threads', 'threads-philosophers-right'),
+      place: route('threads', 'threads-philosophers-right'),
       isPair: true,
     },
     {
       rows: ['K8'],
       question: 'Can a race condition occur without shared memory?',
-      place: at('threads', 'threads-master'),
+      place: route('threads', 'threads-master'),
     },
     {
       rows: ['R1'],
       question: 'How does the shuffle group values by key?',
-      place: at('mapreduce', 'mapreduce-pairs'),
+      place: route('mapreduce', 'mapreduce-pairs'),
     },
     {
       rows: ['R2'],
       question: 'What changes if the job uses a combiner?',
-      place: at('mapreduce', 'mapreduce-pairs-combined'),
+      place: route('mapreduce', 'mapreduce-pairs-combined'),
       isPair: true,
     },
     {
       rows: ['R4'],
       question: 'Which tasks must run again when a worker crashes?',
-      place: at('mapreduce', 'mapreduce-worker-crash'),
+      place: route('mapreduce', 'mapreduce-worker-crash'),
     },
     {
       rows: ['R5'],
       question: 'When can a reducer start?',
-      place: at('mapreduce', 'mapreduce-text-file'),
+      place: route('mapreduce', 'mapreduce-text-file'),
     },
     {
       rows: ['R6'],
       question: 'What are the six steps of a MapReduce job?',
-      place: at('mapreduce', 'mapreduce-overview'),
+      place: route('mapreduce', 'mapreduce-overview'),
     },
     {
       rows: ['R7'],
       question: 'When is a sequential scan faster than random access?',
-      place: at('mapreduce', 'scan'),
+      place: route('mapreduce', 'scan'),
     },
     {
       rows: ['H1'],
       chapter: 'HDFS',
       question: 'Where does HDFS place the three replicas of a block?',
-      place: at('mapreduce', 'mapreduce-hdfs-write'),
+      place: route('mapreduce', 'mapreduce-hdfs-write'),
     },
     {
       rows: ['H2'],
       question: 'How does a client read a file from HDFS?',
-      place: at('mapreduce', 'mapreduce-hdfs-read'),
+      place: route('mapreduce', 'mapreduce-hdfs-read'),
     },
     {
       rows: ['H3'],
       question: 'When datanodes crash, which block does HDFS copy first?',
-      place: at('mapreduce', 'mapreduce-hdfs-silent'),
+      place: route('mapreduce', 'mapreduce-hdfs-silent'),
     },
     {
       rows: ['H4'],
       question: 'Which processes run on each machine of a Hadoop cluster?',
-      place: at('mapreduce', 'mapreduce-hdfs-cluster'),
+      place: route('mapreduce', 'mapreduce-hdfs-cluster'),
     },
     {
       rows: ['H4', 'R4'],
       chapter: 'The whole stack',
       question: 'How does each layer react when a machine crashes?',
-      place: at('stack', 'stack-machine-dies'),
+      place: route('stack', 'stack-machine-dies'),
     },
   ],
 }
@@ -459,6 +463,6 @@ const lecture2: Lecture = {
 export const lectures: readonly Lecture[] = [lecture1, lecture2]
 
 /** Returns the URL path of a lecture stop. */
-export function pathOf({ place }: Pick<Stop, 'place'>): string {
+export function formatStopPath({ place }: Pick<LectureStopSpec, 'place'>): string {
   return ['', place.lab, place.name, ...(place.rest ? [place.rest] : [])].join('/')
 }

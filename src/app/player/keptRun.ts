@@ -2,7 +2,7 @@ import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenari
 import type { SteppingMode } from '../../store/stops.ts'
 
 /** The run data stored in an exported HTML file. */
-export interface KeptRun {
+export interface StandaloneRun {
   /** The scenario, in the format of a scenario file. */
   readonly scenario: Omit<Scenario, 'files'>
   /** The contents of the input files that the scenario refers to. */
@@ -13,28 +13,38 @@ export interface KeptRun {
   readonly pace: SteppingMode
 }
 
-/** The opening tag of the element that holds the run data. It is empty in `player.html`. */
-const RUN = '<script type="application/json" id="run">'
+/** The opening tag of the element that holds the run data. It is empty in `playerHtml.html`. */
+const RUN_SCRIPT_TAG = '<script type="application/json" id="run">'
 
 /**
  * Returns a single HTML page that contains the player and a run.
  *
- * @param playerHtml the contents of `player.html`.
+ * @param playerHtml the contents of `playerHtml.html`.
  */
-export function pageWith(player: string, scenario: Scenario, step: number, pace: SteppingMode = 'events'): string {
+export function createStandaloneHtml(
+  playerHtml: string,
+  scenario: Scenario,
+  step: number,
+  pace: SteppingMode = 'events',
+): string {
   // Drop `basedOn`, because the exported page cannot load the original scenario file.
   const { basedOn: _, ...document } = toScenarioDocument(scenario)
-  const run: KeptRun = { scenario: document, files: scenario.files, step, pace }
+  const run: StandaloneRun = { scenario: document, files: scenario.files, step, pace }
   const title = scenario.title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
-  return player.replace(/(?<=<title>)[^<]*/, () => title || 'Clusterscope').replace(RUN, () => RUN + asData(run))
+  return playerHtml
+    .replace(/(?<=<title>)[^<]*/, () => title || 'Clusterscope')
+    .replace(RUN_SCRIPT_TAG, () => RUN_SCRIPT_TAG + toScriptSafeJson(run))
 }
 
 /** Serializes a value as JSON that cannot close the surrounding script element, whatever strings it contains. */
-const asData = (value: unknown) =>
-  JSON.stringify(value).replace(/[<\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`)
+const toScriptSafeJson = (value: unknown) =>
+  JSON.stringify(value).replace(
+    /[<\u2028\u2029]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
 
 /** Returns the run stored in this page, or undefined if there is none. */
-export function keptRun(): KeptRun | undefined {
+export function readStandaloneRun(): StandaloneRun | undefined {
   const text = document.getElementById('run')?.textContent
-  return text ? (JSON.parse(text) as KeptRun) : undefined
+  return text ? (JSON.parse(text) as StandaloneRun) : undefined
 }

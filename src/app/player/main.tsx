@@ -6,17 +6,17 @@ import { LABS } from '../../labs/registry.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { usePlayer } from '../../store/player.ts'
-import { Brand } from '../Brand.tsx'
+import { Logo } from '../Brand.tsx'
 import styles from '../embedded/RunPage.module.css'
-import { RunPage } from '../embedded/RunPage.tsx'
+import { MinimalRunPage } from '../embedded/RunPage.tsx'
 import { openScenario } from '../openScenario.ts'
-import { keptRun } from './keptRun.ts'
+import { readStandaloneRun } from './keptRun.ts'
 import '../styles/tokens.css'
 import '../styles/base.css'
 
-const NAME = (
+const PRODUCT_NAME = (
   <p className={styles.home}>
-    <Brand />
+    <Logo />
     <span>Clusterscope</span>
   </p>
 )
@@ -24,7 +24,7 @@ const root = createRoot(document.getElementById('root') as HTMLElement)
 
 /** Shows the run stored in this page. It fetches and stores nothing, so the file works from any location. */
 async function start(): Promise<void> {
-  const run = keptRun()
+  const run = readStandaloneRun()
   if (run === undefined) throw new Error('This file contains no run. To create one, choose “Export…” in Clusterscope.')
   const { lab } = run.scenario
   await loadProtocol(lab)
@@ -33,17 +33,17 @@ async function start(): Promise<void> {
   const scenario = withScenarioFiles(checked.scenario, run.files)
   await prepareScenario(scenario, { now: () => performance.now() })
   const views = await LABS.find(({ id }) => id === lab)?.load()
-  root.render(<RunPage views={views} home={NAME} />)
+  root.render(<MinimalRunPage views={views} home={PRODUCT_NAME} />)
   usePlayer.getState().setSteppingMode(run.pace)
   await openScenario(scenario, { builtIn: undefined }, { cursor: run.step })
 }
 
 start().catch((error: Error) =>
   root.render(
-    <RunPage views={undefined} home={NAME}>
+    <MinimalRunPage views={undefined} home={PRODUCT_NAME}>
       <main className={styles.other}>
         <p role="alert">{error.message}</p>
       </main>
-    </RunPage>,
+    </MinimalRunPage>,
   ),
 )

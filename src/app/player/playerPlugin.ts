@@ -1,17 +1,17 @@
 import { build, type Plugin, type Rolldown } from 'vite'
 
 /** The self-contained player page. `createStandaloneHtml` inserts a run into it. */
-const FILE = 'player.html'
+const PLAYER_FILE = 'player.html'
 
 /** The lazily loaded modules that a run needs: its protocol, its views, and the interpreter for user functions. */
-const OF_RUN = /\/(?:protocol|views|interpreter)\.ts$|quickjs/
+const RUN_MODULES = /\/(?:protocol|views|interpreter)\.ts$|quickjs/
 
 /** Leaves all other lazy modules out of the bundle, because the standalone player never loads them. */
-const restStaysOutside: Plugin = {
+const excludeOtherLazyModules: Plugin = {
   name: 'rest-stays-outside',
   resolveDynamicImport(name, importer) {
-    const isOfRun = [name, importer].some((one) => OF_RUN.test(String(one)))
-    return isOfRun ? undefined : { id: String(name), external: true }
+    const isNeeded = [name, importer].some((one) => RUN_MODULES.test(String(one)))
+    return isNeeded ? undefined : { id: String(name), external: true }
   },
 }
 
@@ -19,7 +19,7 @@ const restStaysOutside: Plugin = {
  * The QuickJS loader refers to its binary but never reads it (see interpreter.ts). Inlining that reference would put
  * the binary in the file twice.
  */
-const interpreterOnce: Plugin = {
+const avoidDuplicateWasm: Plugin = {
   name: 'interpreter-once',
   enforce: 'pre',
   transform: (code, id) =>
@@ -33,26 +33,26 @@ const interpreterOnce: Plugin = {
  *
  * @param notices the license notices for bundled content other than packages.
  */
-export function player(notices: readonly string[]): Plugin {
+export function standalonePlayerPlugin(notices: readonly string[]): Plugin {
   return {
     name: 'player',
     async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: FILE, source: await playerPage(notices) })
+      this.emitFile({ type: 'asset', fileName: PLAYER_FILE, source: await buildPlayerHtml(notices) })
     },
     configureServer({ middlewares }) {
-      middlewares.use(`/${FILE}`, (_, response, next) => {
-        playerPage(notices).then((page) => response.end(page), next)
+      middlewares.use(`/${PLAYER_FILE}`, (_, response, next) => {
+        buildPlayerHtml(notices).then((page) => response.end(page), next)
       })
     },
   }
 }
 
-async function playerPage(notices: readonly string[]): Promise<string> {
+async function buildPlayerHtml(notices: readonly string[]): Promise<string> {
   const { output } = (await build({
     configFile: false,
     publicDir: false,
     logLevel: 'error',
-    plugins: [restStaysOutside, interpreterOnce],
+    plugins: [excludeOtherLazyModules, avoidDuplicateWasm],
     // Inline the fonts too. The main app serves them as files from the public folder.
     resolve: { alias: { '/fonts': `${process.cwd()}/public/fonts` } },
     // An inline script has no URL of its own.
@@ -69,19 +69,19 @@ async function playerPage(notices: readonly string[]): Promise<string> {
       },
     },
   })) as Rolldown.RolldownOutput
-  const textOf = (ending: string) => {
-    const file = output.find(({ fileName }) => fileName.endsWith(ending))
+  const textOf = (suffix: string) => {
+    const file = output.find(({ fileName }) => fileName.endsWith(suffix))
     return file?.type === 'chunk' ? file.code : String(file?.source)
   }
   // Escape the sequences that the HTML parser would interpret inside a script element.
   const [{ code }] = output
   const script = code.replace(/<(?=!--|\/?script)/gi, '\\x3C')
   const style = textOf('.css')
-  const licences = [textOf('licenses.txt'), ...notices].join('\n').replaceAll('--', '- -')
+  const licenses = [textOf('licenses.txt'), ...notices].join('\n').replaceAll('--', '- -')
   const policy = [
     "default-src 'none'",
-    `script-src '${await hashOf(script)}' 'wasm-unsafe-eval'`,
-    `style-src '${await hashOf(style)}'`,
+    `script-src '${await computeCspHash(script)}' 'wasm-unsafe-eval'`,
+    `style-src '${await computeCspHash(style)}'`,
     'font-src data:',
     'img-src data: blob:',
     // Needed to load the interpreter for a job's user functions.
@@ -107,12 +107,12 @@ async function playerPage(notices: readonly string[]): Promise<string> {
 </body>
 </html>
 <!--
-${licences}
+${licenses}
 -->
 `
 }
 
-async function hashOf(text: string): Promise<string> {
+async function computeCspHash(text: string): Promise<string> {
   const hash = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text))
   return `sha256-${btoa(String.fromCharCode(...new Uint8Array(hash)))}`
 }

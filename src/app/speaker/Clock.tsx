@@ -1,33 +1,39 @@
 import { useEffect, useState } from 'react'
 import { Button } from '../../ui/Button.tsx'
-import { usePlanned } from './planned.ts'
+import { usePlannedDuration } from './planned.ts'
 import styles from './Speaker.module.css'
-import { aheadBy, aheadWords, progressOf, stopwatch, timeOfDay } from './schedule.ts'
-import type { Shown } from './shown.ts'
+import {
+  computeKeyStepProgress,
+  computeScheduleLead,
+  formatElapsedTime,
+  formatScheduleLead,
+  formatTimeOfDay,
+} from './schedule.ts'
+import type { PresentationState } from './shown.ts'
 
 const MINUTE_ms = 60_000
-const LONGEST = 600
+const MAX_PLANNED_MINUTES = 600
 
 /** Shows the elapsed time, the time of day, and whether the lecture is on schedule. */
-export function Clock({ shown }: { shown: Shown | undefined }) {
+export function SpeakerClock({ shown }: { shown: PresentationState | undefined }) {
   const now = useNow()
-  const beatsAt = useBeatCounts()
-  const progress = shown && beatsAt && progressOf(shown, beatsAt)
+  const countKeySteps = useKeyStepCounts()
+  const progress = shown && countKeySteps && computeKeyStepProgress(shown, countKeySteps)
   const [start, setStart] = useState({ at_ms: now, done: progress?.done })
   // A lecture may resume in the middle. Key steps from an earlier session do not count toward this session's time.
   if (start.done === undefined && progress !== undefined) setStart({ ...start, done: progress.done })
-  const { minutes } = usePlanned()
+  const { minutes } = usePlannedDuration()
   const planned_ms = minutes * MINUTE_ms
   const elapsed_ms = now - start.at_ms
-  const ahead_ms = progress && aheadBy(elapsed_ms, planned_ms, progress, start.done ?? 0)
+  const ahead_ms = progress && computeScheduleLead(elapsed_ms, planned_ms, progress, start.done ?? 0)
   const end_ms = start.at_ms + planned_ms
   return (
     <section className={styles.clock} aria-label="Clock">
       <p className={styles.times}>
-        <time role="timer">{stopwatch(elapsed_ms)}</time>
+        <time role="timer">{formatElapsedTime(elapsed_ms)}</time>
         <span>
-          <b>{timeOfDay(now)}</b>
-          Planned end: {timeOfDay(end_ms)}
+          <b>{formatTimeOfDay(now)}</b>
+          Planned end: {formatTimeOfDay(end_ms)}
         </span>
       </p>
       <progress max={planned_ms} value={Math.min(elapsed_ms, planned_ms)} aria-label="Elapsed time" />
@@ -39,7 +45,8 @@ export function Clock({ shown }: { shown: Shown | undefined }) {
       <p className={styles.pacing}>
         {ahead_ms !== undefined && (
           <>
-            <b>{aheadWords(ahead_ms)}.</b> At this pace, you will finish at {timeOfDay(end_ms - ahead_ms)}.
+            <b>{formatScheduleLead(ahead_ms)}.</b> At this pace, you will finish at {formatTimeOfDay(end_ms - ahead_ms)}
+            .
           </>
         )}
       </p>
@@ -49,10 +56,11 @@ export function Clock({ shown }: { shown: Shown | undefined }) {
           <input
             type="number"
             min={1}
-            max={LONGEST}
+            max={MAX_PLANNED_MINUTES}
             defaultValue={minutes}
             onChange={({ target }) => {
-              if (target.validity.valid && target.value !== '') usePlanned.setState({ minutes: target.valueAsNumber })
+              if (target.validity.valid && target.value !== '')
+                usePlannedDuration.setState({ minutes: target.valueAsNumber })
             }}
             onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
           />
@@ -67,8 +75,8 @@ export function Clock({ shown }: { shown: Shown | undefined }) {
 function useNow(): number {
   const [now, setNow] = useState(Date.now)
   useEffect(() => {
-    const ticking = setInterval(() => setNow(Date.now()), 250)
-    return () => clearInterval(ticking)
+    const timer = setInterval(() => setNow(Date.now()), 250)
+    return () => clearInterval(timer)
   }, [])
   return now
 }
@@ -77,7 +85,7 @@ function useNow(): number {
  * Returns a function that gives the number of key steps of the lecture stop at a path, or undefined until the counts
  * are loaded.
  */
-function useBeatCounts(): ((path: string) => number) | undefined {
+function useKeyStepCounts(): ((path: string) => number) | undefined {
   const [counts, setCounts] = useState<Readonly<Record<string, { readonly beats: number }>>>()
   useEffect(() => {
     void import('virtual:lecture-pictures').then(({ default: pictures }) => setCounts(pictures))

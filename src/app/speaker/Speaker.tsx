@@ -3,21 +3,21 @@ import { parseClaim } from '../../scene/beats.ts'
 import { LECTURE_END_TITLE } from '../../store/lecture.ts'
 import { Button } from '../../ui/Button.tsx'
 import { StaticNarration } from '../../ui/Narration.tsx'
-import { Keys } from '../Keys.tsx'
-import { commandFor, watchPointing } from '../keys.ts'
+import { KeyCaps } from '../Keys.tsx'
+import { findCommandForKeyEvent, trackInputModality } from '../keys.ts'
 import { QrCode } from '../QrCode.tsx'
-import { useTheme } from '../useTheme.ts'
-import { Clock } from './Clock.tsx'
-import { Mirror } from './Mirror.tsx'
+import { useApplyTheme } from '../useTheme.ts'
+import { SpeakerClock } from './Clock.tsx'
+import { PresentationMirror } from './Mirror.tsx'
 import styles from './Speaker.module.css'
-import { lineOf, nextOf, reachedBeats, type Shown } from './shown.ts'
-import { type Presenting, usePresenting } from './usePresenting.ts'
+import { buildSpeakerOutline, countReachedKeySteps, findUpcomingItem, type PresentationState } from './shown.ts'
+import { type PresentationWindow, usePresentationWindow } from './usePresenting.ts'
 
 /** The speaker view, for a second screen. It shows the audience's view, the notes, the next key step and a timer. */
-export function Speaker() {
-  useTheme()
-  const { name, shown, run } = usePresenting()
-  useKeys(run)
+export function SpeakerView() {
+  useApplyTheme()
+  const { name, shown, run } = usePresentationWindow()
+  useForwardedKeys(run)
   useEffect(() => {
     document.title = 'Speaker view · Clusterscope'
   }, [])
@@ -25,22 +25,26 @@ export function Speaker() {
     <main className={styles.speaker} data-ready={shown !== undefined}>
       <h1 className="visually-hidden">Speaker view</h1>
       <div className={styles.stage}>
-        <Head shown={shown} />
+        <SpeakerHeader shown={shown} />
         <div className={styles.screen}>
-          {name === undefined ? <Closed shown={shown} /> : shown && <Mirror key={name} name={name} link={shown.link} />}
+          {name === undefined ? (
+            <NoPresentationMessage shown={shown} />
+          ) : (
+            shown && <PresentationMirror key={name} name={name} link={shown.link} />
+          )}
         </div>
         {shown && <Notes shown={shown} />}
-        {shown && <Line shown={shown} />}
+        {shown && <KeyStepOutline shown={shown} />}
       </div>
       <div className={styles.side}>
-        <Clock shown={shown} />
-        {shown && <Next shown={shown} name={name} />}
-        {shown && <Code shown={shown} run={run} />}
+        <SpeakerClock shown={shown} />
+        {shown && <NextPreview shown={shown} name={name} />}
+        {shown && <QrSection shown={shown} run={run} />}
         <dl className={styles.keys}>
-          {KEYS.map(({ keys, words }) => (
+          {SHORTCUT_HINTS.map(({ keys, words }) => (
             <div key={words}>
               <dt>
-                <Keys keys={keys} />
+                <KeyCaps keys={keys} />
               </dt>
               <dd>{words}</dd>
             </div>
@@ -51,7 +55,7 @@ export function Speaker() {
   )
 }
 
-const KEYS = [
+const SHORTCUT_HINTS = [
   { keys: ['ArrowLeft', 'ArrowRight'], words: 'Back, forward' },
   { keys: ['r'], words: 'QR code' },
   { keys: ['Shift+ArrowRight'], words: 'Next message (Key steps mode)' },
@@ -59,11 +63,11 @@ const KEYS = [
 ] as const
 
 /** Forwards the step shortcuts and the QR code shortcut to the presentation window. */
-function useKeys(run: Presenting['run']): void {
+function useForwardedKeys(run: PresentationWindow['run']): void {
   useEffect(() => {
-    const unwatch = watchPointing()
+    const unwatch = trackInputModality()
     const press = (event: KeyboardEvent) => {
-      const command = commandFor(event)
+      const command = findCommandForKeyEvent(event)
       if (command === undefined || (command.group !== 'steps' && command.id !== 'qr')) return
       event.preventDefault()
       run(command.id)
@@ -76,7 +80,7 @@ function useKeys(run: Presenting['run']): void {
   }, [run])
 }
 
-function Head({ shown }: { shown: Shown | undefined }) {
+function SpeakerHeader({ shown }: { shown: PresentationState | undefined }) {
   const { lecture, beats = [], pace } = shown ?? {}
   const title = shown?.title ?? lecture?.stops[lecture.at]?.question
   return (
@@ -85,7 +89,7 @@ function Head({ shown }: { shown: Shown | undefined }) {
       {shown && beats.length > 0 && (
         <>
           <span>
-            Key step {reachedBeats(shown)} of {beats.length}
+            Key step {countReachedKeySteps(shown)} of {beats.length}
           </span>
           <span className={styles.pace}>Mode: {pace === 'beats' ? 'Key steps' : 'All messages'}</span>
         </>
@@ -95,7 +99,7 @@ function Head({ shown }: { shown: Shown | undefined }) {
 }
 
 /** Shown instead of the mirror when no presentation window is open. */
-function Closed({ shown }: { shown: Shown | undefined }) {
+function NoPresentationMessage({ shown }: { shown: PresentationState | undefined }) {
   const hash = shown?.link === undefined ? '' : new URL(shown.link).hash
   return (
     <div className={styles.closed} role="status">
@@ -110,13 +114,13 @@ function Closed({ shown }: { shown: Shown | undefined }) {
 const plainTone = () => 'plain' as const
 
 /** The headline of an upcoming key step. */
-function Claim({ words }: { words: string }) {
+function Headline({ words }: { words: string }) {
   const nodes = Array.from(words.matchAll(/\[([^\]]+)\]/g), ([, node = '']) => node)
   return <StaticNarration sentence={parseClaim(words, nodes)} toneOf={plainTone} />
 }
 
-function Notes({ shown }: { shown: Shown }) {
-  const beat = shown.beats[reachedBeats(shown) - 1]?.beat
+function Notes({ shown }: { shown: PresentationState }) {
+  const beat = shown.beats[countReachedKeySteps(shown) - 1]?.beat
   return (
     <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
       {beat?.question && <p className={styles.ask}>Ask the class: {beat.question}</p>}
@@ -127,10 +131,10 @@ function Notes({ shown }: { shown: Shown }) {
 }
 
 /** A row with the key steps of the run, followed by the next lecture stop. */
-function Line({ shown }: { shown: Shown }) {
+function KeyStepOutline({ shown }: { shown: PresentationState }) {
   return (
     <ol className={styles.line} aria-label="Key steps">
-      {lineOf(shown).map(({ name, tense, isStop }) => (
+      {buildSpeakerOutline(shown).map(({ name, tense, isStop }) => (
         <li key={name} data-tense={tense} data-stop={isStop} aria-current={tense === 'now' ? 'step' : undefined}>
           <span>{name}</span>
         </li>
@@ -139,20 +143,20 @@ function Line({ shown }: { shown: Shown }) {
   )
 }
 
-function Next({ shown, name }: { shown: Shown; name: string | undefined }) {
-  const next = nextOf(shown)
+function NextPreview({ shown, name }: { shown: PresentationState; name: string | undefined }) {
+  const next = findUpcomingItem(shown)
   return (
     <section className={styles.next} aria-label="Next">
       <h2>{next?.kind === 'stop' ? 'Next in the lecture' : 'Next key step'}</h2>
       <div className={styles.coming}>
         {next ? (
-          <Claim words={next.words} />
+          <Headline words={next.words} />
         ) : (
           <p>{shown.lecture ? LECTURE_END_TITLE : 'There are no more key steps.'}</p>
         )}
         {name !== undefined && shown.ahead !== undefined && (
           <div className={styles.ahead}>
-            <Mirror key={name} name={name} link={shown.ahead} isAhead />
+            <PresentationMirror key={name} name={name} link={shown.ahead} isAhead />
           </div>
         )}
       </div>
@@ -160,7 +164,7 @@ function Next({ shown, name }: { shown: Shown; name: string | undefined }) {
   )
 }
 
-function Code({ shown, run }: { shown: Shown; run: Presenting['run'] }) {
+function QrSection({ shown, run }: { shown: PresentationState; run: PresentationWindow['run'] }) {
   return (
     <section className={styles.code} aria-label="QR code">
       <QrCode link={shown.link} className={styles.modules}>

@@ -1,30 +1,30 @@
 import { leaveLecture, useLecture } from '../../store/lecture.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useView } from '../../store/view.ts'
-import { openChannel } from './channel.ts'
+import { openSpeakerChannel } from './channel.ts'
 
 /**
  * Makes this window show the same step as a presentation window. Returns a cleanup function.
  *
  * @param isAhead whether to show the next key step instead.
  */
-export function followWindow(name: string, isAhead: boolean): () => void {
+export function mirrorPresentation(windowId: string, isAhead: boolean): () => void {
   // Otherwise a page change would move the focus into the mirror, and the speaker view would stop receiving keys.
   document.body.inert = true
-  let at: string | undefined
-  const channel = openChannel((message) => {
-    if (message.kind !== 'shown' || message.from !== name) return
+  let currentUrl: string | undefined
+  const channel = openSpeakerChannel((message) => {
+    if (message.kind !== 'shown' || message.from !== windowId) return
     const { shown, look } = message
     if (shown.lecture === undefined) leaveLecture()
     else useLecture.setState(shown.lecture)
     usePlayer.getState().setSteppingMode(shown.pace)
     useView.setState(look)
     const link = isAhead ? shown.ahead : shown.link
-    if (link === undefined || link === at) return
-    at = link
+    if (link === undefined || link === currentUrl) return
+    currentUrl = link
     // Do not add a history entry, because the mirror shares its history with the speaker view.
-    location.replace(new URL(at).hash)
+    location.replace(new URL(currentUrl).hash)
   })
-  channel.send({ kind: 'show', to: name })
+  channel.send({ kind: 'show', to: windowId })
   return channel.close
 }

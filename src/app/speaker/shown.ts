@@ -5,13 +5,13 @@ import type { LectureProgress } from '../../store/lecture.ts'
 import type { SteppingMode } from '../../store/stops.ts'
 
 /** The fields of a key step that the speaker view needs. */
-interface SpokenBeat {
+interface SpeakerKeyStep {
   readonly step: number
   readonly beat: Pick<ScenarioKeyStep, 'claim' | 'question' | 'notes'>
 }
 
 /** The state of the presentation window. It is plain data, because it is sent to other windows. */
-export interface Shown {
+export interface PresentationState {
   /** The title of the run, or undefined on a page without a run. */
   readonly title: string | undefined
   /** The absolute URL of the current step, or undefined if the scenario is too large for a link. */
@@ -25,7 +25,7 @@ export interface Shown {
   readonly pace: SteppingMode
   readonly cursor: number
   /** The key steps of the run or lecture page. For a page, `cursor` is an index into this list. */
-  readonly beats: readonly SpokenBeat[]
+  readonly beats: readonly SpeakerKeyStep[]
   /** The headline of the key step at the cursor. Undefined between key steps, or if an edit made the headline false. */
   readonly claim: Sentence | undefined
   /** The active lecture, if the window shows one of its stops. */
@@ -33,34 +33,36 @@ export interface Shown {
 }
 
 /** Returns the number of key steps up to the cursor. The last of them is the current key step. */
-export function reachedBeats({ beats, cursor }: Pick<Shown, 'beats' | 'cursor'>): number {
+export function countReachedKeySteps({ beats, cursor }: Pick<PresentationState, 'beats' | 'cursor'>): number {
   return beats.filter(({ step }) => step <= cursor).length
 }
 
-const nextStop = ({ lecture }: Shown) => lecture?.stops[lecture.at + 1]
+const nextStop = ({ lecture }: PresentationState) => lecture?.stops[lecture.at + 1]
 
 /** Returns the target of →: the next key step or, after the last one, the next lecture stop. */
-export function nextOf(shown: Shown): { readonly kind: 'beat' | 'stop'; readonly words: string } | undefined {
-  const beat = shown.beats[reachedBeats(shown)]?.beat
+export function findUpcomingItem(
+  shown: PresentationState,
+): { readonly kind: 'beat' | 'stop'; readonly words: string } | undefined {
+  const beat = shown.beats[countReachedKeySteps(shown)]?.beat
   if (beat !== undefined) return { kind: 'beat', words: beat.claim }
   const stop = nextStop(shown)
   return stop && { kind: 'stop', words: stop.question }
 }
 
 /** An entry in the speaker view's row of key steps. */
-export interface Point {
+export interface OutlineItem {
   readonly name: string
   readonly tense: 'past' | 'now' | 'future'
   /** True if the entry is the next lecture stop instead of a key step of this run. */
   readonly isStop: boolean
 }
 
-export function lineOf(shown: Shown): readonly Point[] {
-  const now = reachedBeats(shown) - 1
-  const points = shown.beats.map(({ beat }, i): Point => {
+export function buildSpeakerOutline(shown: PresentationState): readonly OutlineItem[] {
+  const now = countReachedKeySteps(shown) - 1
+  const items = shown.beats.map(({ beat }, i): OutlineItem => {
     const tense = i < now ? 'past' : i === now ? 'now' : 'future'
     return { name: shortenClaim(beat.claim), tense, isStop: false }
   })
   const stop = nextStop(shown)
-  return stop ? [...points, { name: stop.question, tense: 'future', isStop: true }] : points
+  return stop ? [...items, { name: stop.question, tense: 'future', isStop: true }] : items
 }

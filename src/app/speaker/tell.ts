@@ -7,87 +7,89 @@ import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { useDialogs } from '../dialogs.ts'
-import { useWalk } from '../export/useWalk.ts'
+import { useCaptureState } from '../export/useWalk.ts'
 import { keyCommands } from '../keyCommands.ts'
-import { currentLink, linkTo } from '../useLink.ts'
-import { type Look, openChannel } from './channel.ts'
-import { NAME } from './open.ts'
-import type { Shown } from './shown.ts'
+import { getCurrentLink, toAbsoluteLink } from '../useLink.ts'
+import { type MirroredViewState, openSpeakerChannel } from './channel.ts'
+import { WINDOW_ID } from './open.ts'
+import type { PresentationState } from './shown.ts'
 
 /**
  * Sends this window's state to the speaker view once that view requests it, and runs the commands that it forwards.
  * Returns a cleanup function.
  */
-export function tellSpeaker(): () => void {
-  let isFollowed = false
-  const tell = () => {
-    if (isFollowed && !useWalk.getState().isCapturing)
-      channel.send({ kind: 'shown', from: NAME, shown: shownNow(), look: lookNow() })
+export function publishPresentation(): () => void {
+  let hasSubscriber = false
+  const publish = () => {
+    if (hasSubscriber && !useCaptureState.getState().isCapturing)
+      channel.send({ kind: 'shown', from: WINDOW_ID, shown: getPresentationState(), look: getMirroredViewState() })
   }
-  const channel = openChannel((message) => {
+  const channel = openSpeakerChannel((message) => {
     if (!('to' in message)) return
-    if (message.kind === 'who' && message.to === '') return channel.send({ kind: 'here', from: NAME })
-    if (message.to !== NAME) return
-    if (message.kind === 'run') return run(message.command)
-    isFollowed = true
+    if (message.kind === 'who' && message.to === '') return channel.send({ kind: 'here', from: WINDOW_ID })
+    if (message.to !== WINDOW_ID) return
+    if (message.kind === 'run') return runForwardedCommand(message.command)
+    hasSubscriber = true
     if (message.kind === 'present' && useView.getState().page === undefined) useView.getState().present(true)
-    tell()
+    publish()
   })
-  const leave = () => channel.send({ kind: 'left', from: NAME })
-  const arrive = () => channel.send({ kind: 'here', from: NAME })
+  const leave = () => channel.send({ kind: 'left', from: WINDOW_ID })
+  const arrive = () => channel.send({ kind: 'here', from: WINDOW_ID })
   window.addEventListener('pagehide', leave)
   window.addEventListener('pageshow', arrive)
   arrive()
-  const stops = [useSession, usePlayer, useView, useLecture, useDialogs, useWalk].map((store) => store.subscribe(tell))
+  const unsubscribers = [useSession, usePlayer, useView, useLecture, useDialogs, useCaptureState].map((store) =>
+    store.subscribe(publish),
+  )
   return () => {
-    for (const stop of stops) stop()
+    for (const stop of unsubscribers) stop()
     window.removeEventListener('pagehide', leave)
     window.removeEventListener('pageshow', arrive)
     channel.close()
   }
 }
 
-function run(id: string): void {
+function runForwardedCommand(id: string): void {
   // Ignore commands during an export, or a step would be missing from the captured images.
-  if (useWalk.getState().isCapturing) return
+  if (useCaptureState.getState().isCapturing) return
   const { open, close } = useDialogs.getState()
   close()
   // A second press closes the QR code.
   if (id === open) return
   const command = keyCommands.find((one) => one.id === id)
   // Only this window knows whether B answers a question or switches the mode.
-  const alike = keyCommands.filter(({ group, keys }) => group === 'steps' && keys[0] === command?.keys[0])
-  const meant = [command, ...alike].find((one) => one?.enabled())
-  meant?.run()
+  const sameKeyCommands = keyCommands.filter(({ group, keys }) => group === 'steps' && keys[0] === command?.keys[0])
+  const enabledCommand = [command, ...sameKeyCommands].find((one) => one?.enabled())
+  enabledCommand?.run()
 }
 
-function shownNow(): Shown {
+function getPresentationState(): PresentationState {
   const { page } = useView.getState()
   const opened = page === undefined ? getVisibleRun() : undefined
-  const ofPage = page && currentPageKeySteps()
-  const ahead = pathAhead(opened)
+  const pageKeySteps = page && currentPageKeySteps()
+  const ahead = findNextPath(opened)
   return {
     title: opened?.scenario.title,
-    link: currentLink(),
-    ahead: ahead && linkTo(ahead),
+    link: getCurrentLink(),
+    ahead: ahead && toAbsoluteLink(ahead),
     isQrFullScreen: useDialogs.getState().open === 'qr',
     pace: usePlayer.getState().steppingMode,
-    cursor: opened?.cursor ?? ofPage?.now ?? 0,
-    beats: opened ? keyStepsOfRun(opened) : (ofPage?.beats.map((beat, step) => ({ step, beat })) ?? []),
+    cursor: opened?.cursor ?? pageKeySteps?.now ?? 0,
+    beats: opened ? keyStepsOfRun(opened) : (pageKeySteps?.beats.map((beat, step) => ({ step, beat })) ?? []),
     claim: opened && currentKeyStepClaim(opened),
     lecture: adjacentLectureStop(-1) || adjacentLectureStop(1) ? useLecture.getState() : undefined,
   }
 }
 
 /** Returns the path of the next key step of the run or page, or else of the next lecture stop. */
-function pathAhead(run: OpenRun | undefined): string | undefined {
+function findNextPath(run: OpenRun | undefined): string | undefined {
   const beat = run && keyStepsOfRun(run).find(({ step }) => step > run.cursor)
   if (beat) return formatLink({ ...run, cursor: beat.step }, undefined, usePlayer.getState().steppingMode)
   const stop = adjacentLectureStop(1)
   return adjacentPageKeyStep(1)?.path ?? stop?.beats?.[0]?.path ?? stop?.path
 }
 
-function lookNow(): Look {
+function getMirroredViewState(): MirroredViewState {
   const { selected, presenting, predicting, posedQuestion, pane, narrationOverride, followedWord, layers } =
     useView.getState()
   return { selected, presenting, predicting, posedQuestion, pane, narrationOverride, followedWord, layers }

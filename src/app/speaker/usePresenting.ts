@@ -1,22 +1,22 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { type Channel, openChannel } from './channel.ts'
-import type { Shown } from './shown.ts'
+import { openSpeakerChannel, type SpeakerChannel } from './channel.ts'
+import type { PresentationState } from './shown.ts'
 
 /** The speaker view's connection to the presentation window. */
-export interface Presenting {
+export interface PresentationWindow {
   /** The window's ID, or undefined if no presentation window is open. */
   readonly name: string | undefined
   /** The last state that the window sent. */
-  readonly shown: Shown | undefined
+  readonly shown: PresentationState | undefined
   /** Runs the command with this ID in the presentation window. */
   readonly run: (command: string) => void
 }
 
 /** Connects to the window that opened the speaker view. If that window closes, connects to the next one that opens. */
-export function usePresenting(): Presenting {
+export function usePresentationWindow(): PresentationWindow {
   const [name, setName] = useState<string>()
-  const [shown, setShown] = useState<Shown>()
-  const channel = useRef<Channel>(undefined)
+  const [shown, setShown] = useState<PresentationState>()
+  const channel = useRef<SpeakerChannel>(undefined)
   useEffect(() => {
     let followed: string | undefined
     const follow = (next: string | undefined) => {
@@ -25,7 +25,7 @@ export function usePresenting(): Presenting {
       if (next !== undefined) history.replaceState(null, '', `?speaker=${next}`)
       setName(next)
     }
-    const opened = openChannel((message) => {
+    const opened = openSpeakerChannel((message) => {
       if (message.kind === 'here' && followed === undefined) {
         follow(message.from)
         opened.send({ kind: 'present', to: message.from })

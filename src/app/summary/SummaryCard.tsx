@@ -10,14 +10,14 @@ import { Button } from '../../ui/Button.tsx'
 import { LabContext } from '../labContext.ts'
 import { openPath } from '../openPath.ts'
 import styles from './SummaryCard.module.css'
-import { summaryContent } from './summaryContent.ts'
+import { getSummaryContent } from './summaryContent.ts'
 
 /** The card at the end of a run: its main idea or outcome, one thing to try, and the next topic. */
 export function SummaryCard() {
   const opened = useSession((session) => session.opened)
   const views = use(LabContext)?.views
   if (opened === undefined || views === undefined) return null
-  const { summary, suggestion, next }: Partial<Lesson> = views.lessons ? summaryContent(opened, views.lessons) : {}
+  const { summary, suggestion, next }: Partial<Lesson> = views.lessons ? getSummaryContent(opened, views.lessons) : {}
   return (
     <section className={styles.card} aria-label="Summary" data-summary>
       <h2>Summary</h2>
@@ -30,7 +30,7 @@ export function SummaryCard() {
       )}
       <div className={styles.buttons}>
         {suggestion && (
-          <Button onClick={() => follow(suggestion)} data-suggestion>
+          <Button onClick={() => applySuggestion(suggestion)} data-suggestion>
             {suggestion.label}
           </Button>
         )}
@@ -40,7 +40,8 @@ export function SummaryCard() {
   )
 }
 
-const follow = (suggestion: LessonSuggestion) => ('path' in suggestion ? openPath(suggestion.path) : suggestion.run())
+const applySuggestion = (suggestion: LessonSuggestion) =>
+  'path' in suggestion ? openPath(suggestion.path) : suggestion.run()
 
 function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: OpenRun; views: LabViews }) {
   return useMemo(() => summarizeRun(recording, protocol, scenario, views), [recording, protocol, scenario, views])

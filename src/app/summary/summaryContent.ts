@@ -2,7 +2,7 @@ import type { LabLessons, Lesson } from '../../labs/lesson.ts'
 import { builtInNameOf, type OpenRun } from '../../store/opened.ts'
 
 /** Returns the texts of the summary card. `summary` is absent if none was written for this run. */
-export function summaryContent(opened: OpenRun, lessons: LabLessons): LabLessons['fallback'] & Partial<Lesson> {
+export function getSummaryContent(opened: OpenRun, lessons: LabLessons): LabLessons['fallback'] & Partial<Lesson> {
   const name = builtInNameOf(opened)
   const original = name === undefined ? undefined : lessons.byScenario[name]
   const isUnchanged = opened.source.builtIn !== undefined && opened.branch === 0

@@ -4,18 +4,18 @@ import type { OpenRun } from '../../store/opened.ts'
 import { useRunSummary } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
 import { isAtEndOfRun, useSummarySlot } from '../../ui/SummarySlot.tsx'
-import { useWalk } from '../export/useWalk.ts'
+import { useCaptureState } from '../export/useWalk.ts'
 import { SummaryCard } from './SummaryCard.tsx'
 
-export const SUMMARY: SidebarPane = { id: 'Summary', label: 'Summary', Content: SummaryCard, kind: 'state' }
+export const SUMMARY_PANE: SidebarPane = { id: 'Summary', label: 'Summary', Content: SummaryCard, kind: 'state' }
 
 /**
  * Returns where to render the summary: the stage's slot or the sidebar. Returns undefined before the end of the run.
  */
-export function useSummaryPlace(opened: OpenRun | undefined): HTMLElement | 'sidebar' | undefined {
+export function useSummaryTarget(opened: OpenRun | undefined): HTMLElement | 'sidebar' | undefined {
   const slot = useSummarySlot(({ element }) => element)
   const predicting = useView((view) => view.predicting)
-  const isExporting = useWalk((walk) => walk.isCapturing)
+  const isExporting = useCaptureState((walk) => walk.isCapturing)
   const isDue =
     opened !== undefined && isAtEndOfRun(opened) && opened.scenario.goal === undefined && !predicting && !isExporting
   const isForSidebar = isDue && slot === null

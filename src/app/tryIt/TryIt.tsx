@@ -3,14 +3,14 @@ import type { SidebarPane } from '../../labs/lab.ts'
 import { useSession } from '../../store/session.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { LabContext } from '../labContext.ts'
-import { FEATURES } from './features.ts'
-import { planFeature } from './planFeature.ts'
+import { TRY_IT_FEATURES } from './features.ts'
+import { planTryItEntry } from './planFeature.ts'
 import styles from './TryIt.module.css'
 
-export const TRY_IT: SidebarPane = { id: 'TryIt', label: 'Try it', Content: TryIt, kind: 'state' }
+export const TRY_IT_PANE: SidebarPane = { id: 'TryIt', label: 'Try it', Content: TryItPane, kind: 'state' }
 
 /** Lists the experiments that the user can try on a run. Each entry goes to a suitable step and starts its feature. */
-function TryIt() {
+function TryItPane() {
   // Planning searches the run, so it happens only while the tab is open.
   const isOpen = useSidebar(({ tab }) => tab === 'try')
   const opened = useSession((session) => (isOpen ? session.opened : undefined))
@@ -18,9 +18,9 @@ function TryIt() {
   if (opened === undefined || lab === undefined) return null
   return (
     <ul className={styles.features} aria-label="Try it">
-      {FEATURES.map((feature) => {
+      {TRY_IT_FEATURES.map((feature) => {
         const { id, title, Icon } = feature
-        const entry = planFeature(feature, { ...lab, opened })
+        const entry = planTryItEntry(feature, { ...lab, opened })
         return (
           entry && (
             <li key={id}>

@@ -15,18 +15,18 @@ import { usePlayer } from '../../store/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { openComparePage } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
-import type { ShownLab } from '../labContext.ts'
+import type { CurrentLab } from '../labContext.ts'
 import { openPath } from '../openPath.ts'
 
-export interface FeatureContext extends ShownLab {
+export interface TryItContext extends CurrentLab {
   readonly opened: OpenRun
 }
 
 /** How a feature starts in this run, or why it cannot start. Undefined if the lab does not have the feature. */
-export type Plan = { start(): void } | { readonly obstacle: string } | undefined
+export type TryItPlan = { start(): void } | { readonly obstacle: string } | undefined
 
 /** A built-in scenario that an entry opens if it cannot start in the current run. */
-export interface Example {
+export interface TryItExample {
   readonly lab: string
   readonly name: string
   readonly step?: number
@@ -35,19 +35,19 @@ export interface Example {
 }
 
 /** An entry of the Try it tab. */
-export interface Feature {
+export interface TryItFeature {
   readonly id: string
   readonly title: string
   readonly description: string
   readonly Icon: LucideIcon
   /** The fallback for labs that have no example of their own. */
-  readonly example?: Example
-  plan(context: FeatureContext): Plan
+  readonly example?: TryItExample
+  plan(context: TryItContext): TryItPlan
 }
 
 const seek = (step: number) => usePlayer.getState().seek(step)
 
-function planDrop({ opened: { recording, cursor }, views }: FeatureContext): Plan {
+function planDrop({ opened: { recording, cursor }, views }: TryItContext): TryItPlan {
   if (views.tryIt?.hasNoNetwork) return undefined
   const point = findFromCursor(recording, cursor, suggestMessageToDrop)
   if (point === undefined) return { obstacle: 'No node sends a message in this run.' }
@@ -63,7 +63,7 @@ function planDrop({ opened: { recording, cursor }, views }: FeatureContext): Pla
   }
 }
 
-function planCrash({ opened: { recording, cursor }, views }: FeatureContext): Plan {
+function planCrash({ opened: { recording, cursor }, views }: TryItContext): TryItPlan {
   const step = suggestStepForFault(recording, cursor)
   const nodes = suggestNodesToCrash(recording, step)
   if (nodes.length === 0) return { obstacle: 'No node is running at this step.' }
@@ -79,7 +79,7 @@ function planCrash({ opened: { recording, cursor }, views }: FeatureContext): Pl
   }
 }
 
-function planDisableLine({ opened: { recording, cursor, protocol, listing } }: FeatureContext): Plan {
+function planDisableLine({ opened: { recording, cursor, protocol, listing } }: TryItContext): TryItPlan {
   const lines = (protocol.format.mutations ?? []).filter(({ canDisable: canGo }) => canGo).map(({ line }) => line)
   if (lines.length === 0) return undefined
   const point = findFromCursor(recording, cursor, (frame) => suggestLineToDisable(frame, listing, lines))
@@ -98,7 +98,7 @@ function planDisableLine({ opened: { recording, cursor, protocol, listing } }: F
   }
 }
 
-function planModelCheck({ opened: { recording, cursor, protocol, scenario }, views }: FeatureContext): Plan {
+function planModelCheck({ opened: { recording, cursor, protocol, scenario }, views }: TryItContext): TryItPlan {
   const step = suggestStepForFault(recording, cursor)
   const { verdicts } = recording.frame(step)
   const hidden = views.hiddenProperties?.(scenario.config) ?? []
@@ -116,7 +116,7 @@ function planModelCheck({ opened: { recording, cursor, protocol, scenario }, vie
   }
 }
 
-function planDeliveryOrders({ opened: { recording, cursor }, views }: FeatureContext): Plan {
+function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItContext): TryItPlan {
   if (views.tryIt?.hasNoNetwork) return undefined
   const point = findFromCursor(recording, cursor, (frame) => isWhatIfAvailable({ frame }) || undefined)
   if (point === undefined) return { obstacle: 'This run sends only one message at a time.' }
@@ -128,7 +128,7 @@ function planDeliveryOrders({ opened: { recording, cursor }, views }: FeatureCon
   }
 }
 
-function planChallenge({ opened, scenarios }: FeatureContext): Plan {
+function planChallenge({ opened, scenarios }: TryItContext): TryItPlan {
   const { lab } = opened.scenario
   const challenges = scenarios.filter(({ name }) => name.startsWith(`${lab}-challenge-`))
   const topic = findTopic(lab, builtInNameOf(opened))
@@ -136,7 +136,7 @@ function planChallenge({ opened, scenarios }: FeatureContext): Plan {
   return challenge && { start: () => openPath(`/${lab}/${challenge.name}`) }
 }
 
-export const FEATURES: readonly Feature[] = [
+export const TRY_IT_FEATURES: readonly TryItFeature[] = [
   {
     id: 'drop',
     title: 'Drop or delay a message',

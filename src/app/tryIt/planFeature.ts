@@ -1,17 +1,17 @@
 import { useSession } from '../../store/session.ts'
 import { openPath } from '../openPath.ts'
-import type { Example, Feature, FeatureContext } from './features.ts'
+import type { TryItContext, TryItExample, TryItFeature } from './features.ts'
 
 /**
  * An entry of the "Try it" tab for the current run. If `start` is absent, the description explains why it cannot start.
  */
-export interface Entry {
+export interface TryItEntry {
   readonly description: string
   readonly start?: () => void
 }
 
 /** Returns undefined if the lab does not have the feature. */
-export function planFeature(feature: Feature, context: FeatureContext): Entry | undefined {
+export function planTryItEntry(feature: TryItFeature, context: TryItContext): TryItEntry | undefined {
   const plan = feature.plan(context)
   if (plan === undefined) return undefined
   if ('start' in plan) return { description: feature.description, start: plan.start }
@@ -26,7 +26,7 @@ export function planFeature(feature: Feature, context: FeatureContext): Entry | 
   }
 }
 
-function startInExample(feature: Feature, context: FeatureContext, { lab, name, step }: Example): void {
+function startInExample(feature: TryItFeature, context: TryItContext, { lab, name, step }: TryItExample): void {
   const unsubscribe = useSession.subscribe(({ opened }) => {
     if (opened === undefined || opened.tree === context.opened.tree || opened.isRecording) return
     unsubscribe()

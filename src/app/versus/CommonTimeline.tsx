@@ -10,7 +10,7 @@ import { useAutoplay } from '../../ui/usePlaying.ts'
 import { useStepKeys } from '../../ui/useStepKeys.ts'
 import { copyPageLink } from '../useLink.ts'
 import styles from './CommonTimeline.module.css'
-import { Track } from './Track.tsx'
+import { DivergenceTrack } from './Track.tsx'
 
 /** The playback time per step, long enough to read the narration of both runs. */
 const STEP_ms = 2000
@@ -24,14 +24,14 @@ interface Props {
 }
 
 /** A timeline that steps through both runs together. */
-export function CommonTimeline({ pairing, position, revealedUntil, onSeek }: Props) {
+export function RunComparisonTimeline({ pairing, position, revealedUntil, onSeek }: Props) {
   const { length } = pairing.alignment
   const presenting = useView((view) => view.presenting)
   const [playing, setPlaying] = useAutoplay(STEP_ms, () => {
     onSeek(Math.min(length, position + 1))
     return position + 1 < length
   })
-  const go = (to: number) => {
+  const seek = (to: number) => {
     setPlaying(false)
     onSeek(to)
   }
@@ -44,7 +44,7 @@ export function CommonTimeline({ pairing, position, revealedUntil, onSeek }: Pro
     length,
     stops.sort((a, b) => a - b),
     position,
-    go,
+    seek,
   )
   useStepKeys({ ...moves, play })
   return (
@@ -57,7 +57,7 @@ export function CommonTimeline({ pairing, position, revealedUntil, onSeek }: Pro
       <p className={styles.count} style={{ width: `${2 * formatGroupedNumber(length).length + 7}ch` }}>
         <b>Step {formatGroupedNumber(position)}</b> of {formatGroupedNumber(length)}
       </p>
-      <Track pairing={pairing} position={position} revealedUntil={revealedUntil} onSeek={go} />
+      <DivergenceTrack pairing={pairing} position={position} revealedUntil={revealedUntil} onSeek={seek} />
       <div className={styles.tools}>
         <Button
           weight="quiet"

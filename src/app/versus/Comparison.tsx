@@ -4,16 +4,16 @@ import { type BothSides, mapBothSides, pairRuns } from '../../scene/versus/pairi
 import { SessionOverride } from '../../store/session.ts'
 import { COMPARE_SIDES, CompareSideContext } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
-import { CommonTimeline } from './CommonTimeline.tsx'
+import { RunComparisonTimeline } from './CommonTimeline.tsx'
 import { DifferenceTable } from './DifferenceTable.tsx'
-import { SideHead } from './SideHead.tsx'
-import { SideStage } from './SideStage.tsx'
-import type { Side } from './useSide.ts'
+import { CompareSideHeader } from './SideHead.tsx'
+import { CompareSideStage } from './SideStage.tsx'
+import type { CompareSide } from './useSide.ts'
 import styles from './VersusPage.module.css'
-import { summaryOf } from './words.ts'
+import { summarizeComparison } from './words.ts'
 
 interface Props {
-  readonly sides: BothSides<Side>
+  readonly sides: BothSides<CompareSide>
   /** The position in the URL. */
   readonly requestedPosition: number | undefined
   onSeek(position: number): void
@@ -21,8 +21,8 @@ interface Props {
 }
 
 /** Shows two recorded runs side by side at one position of their shared timeline. */
-export function Comparison({ sides, requestedPosition, onSeek, onChoose }: Props) {
-  const foretells = useView((view) => !view.predicting)
+export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Props) {
+  const revealsFuture = useView((view) => !view.predicting)
   const pairing = useMemo(() => pairRuns(sides), [sides])
   const { alignment } = pairing
   const position = Math.min(alignment.length, requestedPosition ?? alignment.positionOf(1, sides[1].opened.cursor))
@@ -30,9 +30,9 @@ export function Comparison({ sides, requestedPosition, onSeek, onChoose }: Props
     () =>
       mapBothSides(sides, ({ opened }, i) => {
         const cursor = alignment.cursorAt(i, position)
-        return { opened: { ...opened, cursor, frame: opened.recording.frame(cursor, foretells) } }
+        return { opened: { ...opened, cursor, frame: opened.recording.frame(cursor, revealsFuture) } }
       }),
-    [sides, alignment, position, foretells],
+    [sides, alignment, position, revealsFuture],
   )
   const differences = useMemo(
     () =>
@@ -48,7 +48,7 @@ export function Comparison({ sides, requestedPosition, onSeek, onChoose }: Props
         <SessionOverride key={i} value={sessions[i]}>
           <section className={styles.side} aria-label={`Run ${COMPARE_SIDES[i]}`} data-step={sessions[i].opened.cursor}>
             <CompareSideContext value={COMPARE_SIDES[i]}>
-              <SideHead
+              <CompareSideHeader
                 name={COMPARE_SIDES[i]}
                 side={side}
                 other={sides[i === 0 ? 1 : 0]}
@@ -59,7 +59,7 @@ export function Comparison({ sides, requestedPosition, onSeek, onChoose }: Props
                   onChoose(i, path)
                 }}
               />
-              <SideStage
+              <CompareSideStage
                 name={COMPARE_SIDES[i]}
                 views={side.views}
                 opened={sessions[i].opened}
@@ -72,12 +72,12 @@ export function Comparison({ sides, requestedPosition, onSeek, onChoose }: Props
       ))}
       <DifferenceTable
         differences={differences}
-        summary={summaryOf(sides, pairing, position, differences, foretells)}
+        summary={summarizeComparison(sides, pairing, position, differences, revealsFuture)}
       />
-      <CommonTimeline
+      <RunComparisonTimeline
         pairing={pairing}
         position={position}
-        revealedUntil={foretells ? alignment.length : position}
+        revealedUntil={revealsFuture ? alignment.length : position}
         onSeek={onSeek}
       />
     </div>

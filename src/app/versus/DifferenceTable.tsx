@@ -34,9 +34,9 @@ export function DifferenceTable({
           <tbody>
             {checks.map(({ label, statuses: [a, b] }) => (
               <tr key={label}>
-                <Check standing={a} />
+                <InvariantCell standing={a} />
                 <th scope="row">{label}</th>
-                <Check standing={b} />
+                <InvariantCell standing={b} />
               </tr>
             ))}
             {values.map(({ node, what, values: [a, b] }) => (
@@ -60,7 +60,7 @@ export function DifferenceTable({
   )
 }
 
-function Check({ standing }: { standing: ComparedInvariantStatus }) {
+function InvariantCell({ standing }: { standing: ComparedInvariantStatus }) {
   return (
     <td data-state={standing.state}>
       <InvariantStatusIcon state={standing.state} /> {standing.words}

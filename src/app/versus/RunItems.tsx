@@ -4,21 +4,21 @@ import { useSession } from '../../store/session.ts'
 import { formatRunStartPath } from '../../store/versus/address.ts'
 import menu from '../../ui/Menu.module.css'
 import { BranchMenuItems } from '../../ui/timeline/BranchItems.tsx'
-import type { Side } from './useSide.ts'
+import type { CompareSide } from './useSide.ts'
 
 /** Menu items for choosing the run of one side: a branch, an earlier edit or a built-in scenario. */
-export function RunItems({
+export function CompareRunMenuItems({
   side,
   other,
   onChoose,
 }: {
-  side: Side
-  other: Side
+  side: CompareSide
+  other: CompareSide
   onChoose(path: string | undefined): void
 }) {
-  const deeds = useSession((session) => session.undoHistory)
+  const undoHistory = useSession((session) => session.undoHistory)
   const branched = [side.opened, other.opened].find(({ tree }) => tree.branches.length > 1)
-  const edited = undoSnapshots(deeds).filter(
+  const edited = undoSnapshots(undoHistory).filter(
     ({ source, tree }) => source.builtIn === undefined && tree.branches.length === 1,
   )
   const groups = [

@@ -10,24 +10,24 @@ import { Button } from '../../ui/Button.tsx'
 import menu from '../../ui/Menu.module.css'
 import parameters from '../../ui/ParameterMenu.module.css'
 import { Popup } from '../../ui/Popup.tsx'
-import { RunItems } from './RunItems.tsx'
+import { CompareRunMenuItems } from './RunItems.tsx'
 import styles from './Side.module.css'
-import type { Side } from './useSide.ts'
-import { titleOf } from './words.ts'
+import type { CompareSide } from './useSide.ts'
+import { formatSideTitle } from './words.ts'
 
 interface Props {
   readonly name: CompareSideName
-  readonly side: Side
-  readonly other: Side
+  readonly side: CompareSide
+  readonly other: CompareSide
   readonly opened: OpenRun
   readonly waits: boolean
   onChoose(path: string | undefined): void
 }
 
 /** The header of one side: the run's title, a menu for choosing another run, and its settings. */
-export function SideHead({ name, side, other, opened, waits, onChoose }: Props) {
-  const title = titleOf(side, other)
-  const isOver = opened.frame.revealsFuture && opened.frame.next === undefined
+export function CompareSideHeader({ name, side, other, opened, waits, onChoose }: Props) {
+  const title = formatSideTitle(side, other)
+  const isFinished = opened.frame.revealsFuture && opened.frame.next === undefined
   return (
     <div className={styles.head}>
       <DropdownMenu.Root modal={false}>
@@ -41,11 +41,11 @@ export function SideHead({ name, side, other, opened, waits, onChoose }: Props) 
         </DropdownMenu.Trigger>
         <DropdownMenu.Portal>
           <DropdownMenu.Content className={menu.menu} align="start" sideOffset={6} collisionPadding={8}>
-            <RunItems side={side} other={other} onChoose={onChoose} />
+            <CompareRunMenuItems side={side} other={other} onChoose={onChoose} />
           </DropdownMenu.Content>
         </DropdownMenu.Portal>
       </DropdownMenu.Root>
-      <span className={styles.waits}>{waits && (isOver ? 'finished' : 'waiting')}</span>
+      <span className={styles.waits}>{waits && (isFinished ? 'finished' : 'waiting')}</span>
       {opened.scenario.goal === undefined && (
         <Popup
           trigger={
@@ -59,7 +59,7 @@ export function SideHead({ name, side, other, opened, waits, onChoose }: Props) 
           side="bottom"
           align="end"
         >
-          <Settings side={side} onChoose={onChoose} />
+          <SideSettings side={side} onChoose={onChoose} />
         </Popup>
       )}
       <a
@@ -76,7 +76,7 @@ export function SideHead({ name, side, other, opened, waits, onChoose }: Props) 
 }
 
 /** The lab's parameter controls. While they are open, edits apply to this side instead of the session. */
-function Settings({ side: { opened, views }, onChoose }: Pick<Props, 'side' | 'onChoose'>) {
+function SideSettings({ side: { opened, views }, onChoose }: Pick<Props, 'side' | 'onChoose'>) {
   useEffect(() => redirectEdits({ opened, onEdited: (next) => onChoose(formatRunStartPath(next)) }), [opened, onChoose])
   const Sliders = views.compareView?.Sliders
   return (

@@ -21,7 +21,7 @@ interface Props {
 }
 
 /** The narration and figure of one side. The figure has no buttons, as in presenter mode. */
-export function SideStage({ name, views, opened, waits, marked }: Props) {
+export function CompareSideStage({ name, views, opened, waits, marked }: Props) {
   const view = useMemo(
     () => ({ ...useView.getInitialState(), presenting: true, layers: views.compareView?.layers ?? {} }),
     [views],
@@ -31,7 +31,7 @@ export function SideStage({ name, views, opened, waits, marked }: Props) {
   return (
     <ViewOverride value={view}>
       <LaneSourceContext value={views}>
-        <Sentence name={name} opened={opened} waits={waits} />
+        <SideNarration name={name} opened={opened} waits={waits} />
         <div className={styles.figure}>
           {/* The figure is inert, because its actions would apply to the session's run instead of this side. */}
           <div ref={stage} className={styles.stage} inert>
@@ -48,7 +48,7 @@ export function SideStage({ name, views, opened, waits, marked }: Props) {
   )
 }
 
-function Sentence({ name, opened, waits }: Pick<Props, 'name' | 'opened' | 'waits'>) {
+function SideNarration({ name, opened, waits }: Pick<Props, 'name' | 'opened' | 'waits'>) {
   const sentence = frameCaption(opened.frame, opened.protocol, openingCaption(opened.scenario))
   return (
     <>

@@ -3,16 +3,16 @@ import type { RunPairing } from '../../scene/versus/pairing.ts'
 import { useElementSize } from '../../ui/useSize.ts'
 import styles from './CommonTimeline.module.css'
 
-const MIDDLE = 13
+const CENTER_Y = 13
 const SPREAD = 7
-const EDGE = 2
-const LETTER = 7.2
+const HALF_THUMB_WIDTH = 2
+const CHAR_WIDTH = 7.2
 
 /**
  * Draws one line where both runs have the same events and two lines where they diverge. Labels below mark the actions
  * that both runs share.
  */
-export function Track({
+export function DivergenceTrack({
   pairing,
   position,
   revealedUntil,
@@ -26,39 +26,44 @@ export function Track({
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width ?? 0
   const { length } = pairing.alignment
-  const unit = Math.max(0, width - 2 * EDGE) / Math.max(1, length)
-  const xOf = (at: number) => EDGE + at * unit
-  const bend = Math.min(SPREAD, unit / 2)
+  const unit = Math.max(0, width - 2 * HALF_THUMB_WIDTH) / Math.max(1, length)
+  const xOf = (at: number) => HALF_THUMB_WIDTH + at * unit
+  const slant = Math.min(SPREAD, unit / 2)
   const loops = pairing.divergences
     .filter(({ from }) => from <= revealedUntil)
     .map(({ from, to }) => {
       const [left, right] = [xOf(from - 0.5), xOf(Math.min(to + 0.5, revealedUntil))]
-      const close = to < revealedUntil ? bend : 0
-      return `M${left} ${MIDDLE}l${bend} ${-SPREAD}H${right - close}l${close} ${SPREAD}l${-close} ${SPREAD}H${left + bend}z`
+      const close = to < revealedUntil ? slant : 0
+      return `M${left} ${CENTER_Y}l${slant} ${-SPREAD}H${right - close}l${close} ${SPREAD}l${-close} ${SPREAD}H${left + slant}z`
     })
-  let free = 0
-  const named: { at: number; label: string; x: number }[] = []
+  let nextFreeX = 0
+  const labels: { at: number; label: string; x: number }[] = []
   for (const { position: at, label } of pairing.actions) {
-    const room = label.length * LETTER
-    const x = Math.min(xOf(at) - EDGE, width - room)
-    if (at > revealedUntil || x < free) continue
-    free = x + room + LETTER
-    named.push({ at, label, x })
+    const labelWidth = label.length * CHAR_WIDTH
+    const x = Math.min(xOf(at) - HALF_THUMB_WIDTH, width - labelWidth)
+    if (at > revealedUntil || x < nextFreeX) continue
+    nextFreeX = x + labelWidth + CHAR_WIDTH
+    labels.push({ at, label, x })
   }
   return (
     <div ref={box} className={styles.track}>
       <svg aria-hidden="true">
-        <path className={styles.together} d={`M0 ${MIDDLE}H${width}`} />
+        <path className={styles.together} d={`M0 ${CENTER_Y}H${width}`} />
         <path className={styles.apart} d={loops.join('')} />
-        {named.map(({ at, label, x }) => (
+        {labels.map(({ at, label, x }) => (
           <g key={at}>
-            <circle cx={xOf(at)} cy={MIDDLE} r={3.5} />
+            <circle cx={xOf(at)} cy={CENTER_Y} r={3.5} />
             <text x={x} y={39}>
               {label}
             </text>
           </g>
         ))}
-        <rect x={xOf(position) - EDGE} width={2 * EDGE} height={2 * MIDDLE} rx={EDGE} />
+        <rect
+          x={xOf(position) - HALF_THUMB_WIDTH}
+          width={2 * HALF_THUMB_WIDTH}
+          height={2 * CENTER_Y}
+          rx={HALF_THUMB_WIDTH}
+        />
       </svg>
       <input
         type="range"

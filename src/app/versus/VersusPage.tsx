@@ -15,43 +15,46 @@ import { COMPARE_SIDES } from '../../store/versus/side.ts'
 import { Button } from '../../ui/Button.tsx'
 import { formatGroupedNumber } from '../../ui/timeline/words.ts'
 import { useUrlState } from '../../ui/useAddressState.ts'
-import { Comparison } from './Comparison.tsx'
-import { useSide } from './useSide.ts'
+import { RunComparison } from './Comparison.tsx'
+import { useCompareSide } from './useSide.ts'
 import styles from './VersusPage.module.css'
 
 /**
  * Shows two runs side by side. It uses the runs in the URL, or else the page's default runs, or else the open run and
  * the run that it was derived from.
  */
-export function VersusPage({ lab, urlState, saveUrlState, runs }: LabPageProps) {
-  const [usual] = useState(() => runs ?? ofSession(lab))
-  const read = useCallback((text: string) => parseCompareUrlState(text, usual ?? [`/${lab}`, `/${lab}`]), [usual, lab])
+export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPageProps) {
+  const [defaultPaths] = useState(() => runs ?? pathsFromSession(lab))
+  const read = useCallback(
+    (text: string) => parseCompareUrlState(text, defaultPaths ?? [`/${lab}`, `/${lab}`]),
+    [defaultPaths, lab],
+  )
   const format = useCallback((state: CompareUrlState) => formatCompareUrlState(state, runs), [runs])
-  const [versus, change] = useUrlState(urlState, saveUrlState, read, format)
+  const [comparison, updateComparison] = useUrlState(urlState, saveUrlState, read, format)
   // Write the runs to the URL, because someone who opens the link has a different session.
-  const nameRuns = useEffectEvent(() => (usual ? saveUrlState(format(read(''))) : sayTooLarge()))
+  const writeRunsToUrl = useEffectEvent(() => (defaultPaths ? saveUrlState(format(read(''))) : notifyTooLarge()))
   useEffect(() => {
-    if (urlState === '') nameRuns()
+    if (urlState === '') writeRunsToUrl()
   }, [urlState])
-  const [a, b] = [useSide(versus.paths[0]), useSide(versus.paths[1])]
+  const [a, b] = [useCompareSide(comparison.paths[0]), useCompareSide(comparison.paths[1])]
   const sides = useMemo(() => a.side && b.side && ([a.side, b.side] as const), [a.side, b.side])
   const lastChoice_ms = useRef(Number.NEGATIVE_INFINITY)
   const choose = (side: 0 | 1, path: string | undefined) => {
-    if (!fits(path)) return sayTooLarge()
+    if (!fitsInLink(path)) return notifyTooLarge()
     // Only the URL stores an edited side, so Back needs a history entry to restore it. A slider drag makes one entry.
     if (performance.now() - lastChoice_ms.current > UNDO_MERGE_WINDOW_ms) history.pushState(null, '', location.href)
     lastChoice_ms.current = performance.now()
-    change((old) => ({ ...old, paths: mapBothSides(old.paths, (kept, i) => (i === side ? path : kept)) }))
+    updateComparison((old) => ({ ...old, paths: mapBothSides(old.paths, (kept, i) => (i === side ? path : kept)) }))
   }
-  const wrong = a.error ?? b.error
+  const linkError = a.error ?? b.error
   const progress = a.progress ?? b.progress
-  if (wrong) {
+  if (linkError) {
     return (
       <div className={styles.wrong} role="alert">
         <h1>
-          {COMPARE_SIDES[a.error ? 0 : 1]}: {wrong.title}
+          {COMPARE_SIDES[a.error ? 0 : 1]}: {linkError.title}
         </h1>
-        <p>{wrong.lines.join(' ')}</p>
+        <p>{linkError.lines.join(' ')}</p>
         <a href={`#/${lab}`}>Open the lab</a>
       </div>
     )
@@ -60,10 +63,10 @@ export function VersusPage({ lab, urlState, saveUrlState, runs }: LabPageProps) 
     <div className={styles.page} data-projected>
       <h1 className="visually-hidden">Compare two runs</h1>
       {sides && (
-        <Comparison
+        <RunComparison
           sides={sides}
-          requestedPosition={versus.position}
-          onSeek={(position) => change((old) => ({ ...old, position }))}
+          requestedPosition={comparison.position}
+          onSeek={(position) => updateComparison((old) => ({ ...old, position }))}
           onChoose={choose}
         />
       )}
@@ -79,19 +82,20 @@ export function VersusPage({ lab, urlState, saveUrlState, runs }: LabPageProps) 
 }
 
 /** Each path may use half of the maximum link length, minus the separators. */
-const fits = (path: string | undefined): path is string => path !== undefined && path.length < MAX_LINK_LENGTH / 2 - 100
+const fitsInLink = (path: string | undefined): path is string =>
+  path !== undefined && path.length < MAX_LINK_LENGTH / 2 - 100
 
 /**
  * Returns the paths of the open run's counterpart and of the open run, or undefined if they are too large for a link.
  */
-function ofSession(lab: string): BothSides<string> | undefined {
+function pathsFromSession(lab: string): BothSides<string> | undefined {
   const { opened, undoHistory } = useSession.getState()
   if (opened?.scenario.lab !== lab) return [`/${lab}`, `/${lab}`]
   const [a, b] = [findCounterpartPath(opened, undoHistory), formatLink(opened)]
-  return fits(a) && fits(b) ? [a, b] : undefined
+  return fitsInLink(a) && fitsInLink(b) ? [a, b] : undefined
 }
 
-function sayTooLarge(): void {
+function notifyTooLarge(): void {
   useNotices.getState().show({
     kind: 'error',
     clearsOnNavigation: true,

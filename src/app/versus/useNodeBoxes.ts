@@ -13,7 +13,7 @@ export function useNodeBoxes(stage: RefObject<HTMLElement | null>, nodes: readon
   useLayoutEffect(() => {
     const element = stage.current
     if (element === null) return
-    const measure = () => setBoxes(boxesIn(element, new Set(nodes.map(String))))
+    const measure = () => setBoxes(measureNodeBoxes(element, new Set(nodes.map(String))))
     measure()
     // Measure again when the figure rerenders after measuring its available space.
     const observer = new MutationObserver(measure)
@@ -23,42 +23,42 @@ export function useNodeBoxes(stage: RefObject<HTMLElement | null>, nodes: readon
   return boxes
 }
 
-const MANY = 10
+const MAX_NODES_IF_ALL_DIFFER = 10
 
-function boxesIn(stage: HTMLElement, nodes: ReadonlySet<string>): NodeBox[] {
+function measureNodeBoxes(stage: HTMLElement, nodes: ReadonlySet<string>): NodeBox[] {
   const largest = new Map<string, DOMRect>()
   const area = (box?: DOMRect) => (box ? box.width * box.height : 0)
-  const marks = [...stage.querySelectorAll<SVGElement>('svg [data-node]')]
+  const shapes = [...stage.querySelectorAll<SVGElement>('svg [data-node]')]
   // If there are many nodes and all of them differ, markers would add no information and would hide the nodes.
-  if (nodes.size > MANY && marks.every(({ dataset }) => nodes.has(dataset.node ?? ''))) return []
-  for (const mark of marks) {
-    const { node = '' } = mark.dataset
+  if (nodes.size > MAX_NODES_IF_ALL_DIFFER && shapes.every(({ dataset }) => nodes.has(dataset.node ?? ''))) return []
+  for (const shape of shapes) {
+    const { node = '' } = shape.dataset
     if (!nodes.has(node)) continue
-    const box = seenBox(mark)
+    const box = paintedBox(shape)
     if (area(box) > area(largest.get(node))) largest.set(node, box)
   }
-  const whole = stage.getBoundingClientRect()
-  const share = (part: number, of: number) => `${(100 * part) / of}%`
+  const stageRect = stage.getBoundingClientRect()
+  const toPercent = (part: number, of: number) => `${(100 * part) / of}%`
   return [...largest].map(([node, { left, top, width, height }]) => ({
     node,
-    left: share(left - whole.left, whole.width),
-    top: share(top - whole.top, whole.height),
-    width: share(width, whole.width),
-    height: share(height, whole.height),
+    left: toPercent(left - stageRect.left, stageRect.width),
+    top: toPercent(top - stageRect.top, stageRect.height),
+    width: toPercent(width, stageRect.width),
+    height: toPercent(height, stageRect.height),
   }))
 }
 
 /** Returns the bounds of a node's visible parts, without its transparent click area. */
-function seenBox(mark: SVGElement): DOMRect {
+function paintedBox(shape: SVGElement): DOMRect {
   const isPainted = (part: Element) => {
     const { fill, stroke } = getComputedStyle(part)
     return [fill, stroke].some((paint) => paint !== 'none' && paint !== 'rgba(0, 0, 0, 0)')
   }
-  const parts = [...mark.children]
+  const parts = [...shape.children]
     .filter(isPainted)
     .map((part) => part.getBoundingClientRect())
     .filter(({ width }) => width > 0)
-  if (parts.length === 0) return mark.getBoundingClientRect()
+  if (parts.length === 0) return shape.getBoundingClientRect()
   const edges = (edge: 'left' | 'top' | 'right' | 'bottom') => parts.map((part) => part[edge])
   const [left, top] = [Math.min(...edges('left')), Math.min(...edges('top'))]
   return new DOMRect(left, top, Math.max(...edges('right')) - left, Math.max(...edges('bottom')) - top)

@@ -7,55 +7,59 @@ import { resolveLink } from '../../store/linkedPlace.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { recordInSlices } from '../../store/recordInSlices.ts'
 import { assertScenarioFitsPage, recordingStepLimit } from '../../store/session.ts'
-import { listLab, loadLabViews } from '../labParts.ts'
-import { loadTarget, type Wrong } from '../linkTarget.ts'
+import { loadLabViews, loadLabWithContents } from '../labParts.ts'
+import { loadLinkTarget, type OpenLinkError } from '../linkTarget.ts'
 
 /** One of the two compared runs, recorded and with its lab's views. */
-export interface Side extends ComparedRun {
+export interface CompareSide extends ComparedRun {
   readonly lab: LabWithContents
   readonly views: LabViews
   /** The run at the step that its link specifies. */
   readonly opened: OpenRun
 }
 
-export interface SideLoad {
+export interface CompareSideState {
   /** The most recently recorded run. It stays on screen until the next one is ready. */
-  readonly side?: Side | undefined
-  readonly error?: Wrong
+  readonly side?: CompareSide | undefined
+  readonly error?: OpenLinkError
   /** Present while the run is being recorded. `stop` ends the recording and uses the steps recorded so far. */
   readonly progress?: { readonly steps: number; stop(): void }
 }
 
 /** Loads and records the run of a link, independently of the session. */
-export function useSide(path: string): SideLoad {
-  const [load, setLoad] = useState<SideLoad>({})
+export function useCompareSide(path: string): CompareSideState {
+  const [load, setLoad] = useState<CompareSideState>({})
   useEffect(() => {
-    const wanted = new AbortController()
-    const tell = (news: SideLoad) => {
-      if (!wanted.signal.aborted) setLoad(({ side }) => ({ side, ...news }))
+    const controller = new AbortController()
+    const update = (changes: CompareSideState) => {
+      if (!controller.signal.aborted) setLoad(({ side }) => ({ side, ...changes }))
     }
-    record(path, wanted.signal, tell).then(tell, (error: unknown) =>
-      tell({
+    loadSide(path, controller.signal, update).then(update, (error: unknown) =>
+      update({
         error: {
           title: 'Could not show this run',
           lines: [error instanceof Error ? error.message : String(error)],
         },
       }),
     )
-    return () => wanted.abort()
+    return () => controller.abort()
   }, [path])
   return load
 }
 
-async function record(path: string, signal: AbortSignal, tell: (news: SideLoad) => void): Promise<SideLoad> {
-  const target = await loadTarget(path, LABS)
+async function loadSide(
+  path: string,
+  signal: AbortSignal,
+  update: (changes: CompareSideState) => void,
+): Promise<CompareSideState> {
+  const target = await loadLinkTarget(path, LABS)
   if ('title' in target) return { error: target }
   const { link, source } = target
   const protocol = getLoadedProtocol(target.scenario.lab)
   assertScenarioFitsPage(protocol, target.scenario)
   const named = LABS.find(({ id }) => id === protocol.lab) as Lab
   const [lab, views, place] = await Promise.all([
-    listLab(named),
+    loadLabWithContents(named),
     loadLabViews(named),
     resolveLink(link, target.scenario, source.builtIn),
   ])
@@ -69,7 +73,7 @@ async function record(path: string, signal: AbortSignal, tell: (news: SideLoad) 
       done()
     }
     const cancel = recordInSlices(recorder, recordingStepLimit(protocol), {
-      onProgress: (on) => (on ? tell({ progress: { steps: recording.length, stop } }) : done()),
+      onProgress: (isRecording) => (isRecording ? update({ progress: { steps: recording.length, stop } }) : done()),
       onError: failed,
     })
     signal.addEventListener('abort', stop)

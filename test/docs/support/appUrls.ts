@@ -1,4 +1,4 @@
-import { listLab } from '../../../src/app/labParts.ts'
+import { loadLabWithContents } from '../../../src/app/labParts.ts'
 import { lectures } from '../../../src/app/lecture/lectures.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import type { LabWithContents } from '../../../src/labs/lab.ts'
@@ -38,7 +38,7 @@ async function checkAppPath(path: string): Promise<readonly string[]> {
   const [, labId, pageId = '', ...rest] = path.split('/')
   const named = LABS.find(({ id }) => id === labId)
   if (named === undefined) return ['no such lab']
-  const lab = await listLab(named)
+  const lab = await loadLabWithContents(named)
   if (lab.pages.some(({ id }) => id === pageId)) return checkLabPage(lab.id, pageId, rest.join('/'))
   const parsed = parseLink(path)
   return parsed.ok ? checkRun(lab, parsed.link) : parsed.problem.lines

@@ -1,7 +1,7 @@
 import { fireEvent, render } from '@testing-library/react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { useDialogs } from '../../../src/app/dialogs.ts'
-import { Keyboard } from '../../../src/app/Keyboard.tsx'
+import { KeyboardShortcuts } from '../../../src/app/Keyboard.tsx'
 import { registerPageStepHandlers, type TimelineMove } from '../../../src/store/pageSteps.ts'
 import { usePlayer } from '../../../src/store/player.ts'
 import { usePreferences } from '../../../src/store/preferences.ts'
@@ -27,7 +27,7 @@ function press(key: string, options: KeyboardEventInit = {}, target: Element = d
 function page(rest: React.ReactNode = null) {
   return render(
     <>
-      <Keyboard />
+      <KeyboardShortcuts />
       {rest}
     </>,
   ).container

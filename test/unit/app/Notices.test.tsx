@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { Notices } from '../../../src/app/Notices.tsx'
+import { NoticeList } from '../../../src/app/Notices.tsx'
 import { useNotices } from '../../../src/store/notices.ts'
 import { shell } from '../locators/shell.ts'
 import { dismissAll, titles } from './testLab.ts'
@@ -14,7 +14,7 @@ beforeEach(() => {
 const show: ReturnType<typeof useNotices.getState>['show'] = (notice) => act(() => useNotices.getState().show(notice))
 
 test('errors are announced assertively and info notices politely, in permanent live regions', () => {
-  const { container } = render(<Notices />)
+  const { container } = render(<NoticeList />)
   const region = (live: string) => container.querySelector(`[aria-live=${live}]`)
   expect(region('assertive')).toBeEmptyDOMElement()
   expect(region('polite')).toBeEmptyDOMElement()
@@ -26,7 +26,7 @@ test('errors are announced assertively and info notices politely, in permanent l
 })
 
 test('a notice is dismissed by its button, and its action runs once', async () => {
-  render(<Notices />)
+  render(<NoticeList />)
   const run = vi.fn()
   show({ kind: 'error', title: 'First', lines: [] })
   show({ kind: 'error', title: 'Second', lines: [], action: { label: 'Go to start', run } })
@@ -38,7 +38,7 @@ test('a notice is dismissed by its button, and its action runs once', async () =
 })
 
 test('a long notice shows twelve lines, counts the rest, and can be focused', () => {
-  render(<Notices />)
+  render(<NoticeList />)
   const lines = Array.from({ length: 15 }, (_, i) => `actions[${i}].node: expected an identifier`)
   show({ kind: 'error', title: 'x.json cannot be opened', lines })
   expect(screen.getAllByText(/^actions/)).toHaveLength(12)
@@ -50,7 +50,7 @@ test('a long notice shows twelve lines, counts the rest, and can be focused', ()
 
 test('an info notice disappears after a while, but errors and notices with an action stay', () => {
   vi.useFakeTimers()
-  render(<Notices />)
+  render(<NoticeList />)
   show({ kind: 'info', title: 'The link is copied', lines: [] })
   show({
     kind: 'info',
@@ -65,7 +65,7 @@ test('an info notice disappears after a while, but errors and notices with an ac
 
 test('an info notice stays while it has the focus', () => {
   vi.useFakeTimers()
-  render(<Notices />)
+  render(<NoticeList />)
   show({ kind: 'info', title: 'The link is copied', lines: [] })
   shell.dismissNotice('The link is copied').focus()
   act(() => void vi.advanceTimersByTime(20_000))

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { whyNobodyElse } from '../../../src/app/QrCode.tsx'
+import { explainQrUnavailable } from '../../../src/app/QrCode.tsx'
 
 test('a link on a public server gets a QR code', () => {
-  expect(whyNobodyElse('https://example.org/clusterscope/#/chord/chord-join-50/7')).toBeUndefined()
+  expect(explainQrUnavailable('https://example.org/clusterscope/#/chord/chord-join-50/7')).toBeUndefined()
 })
 
 test('a local link and a link that is too long each get a reason instead of a QR code', () => {
-  const local = whyNobodyElse('http://localhost:5173/#/chord/chord-join-50')
-  const tooLong = whyNobodyElse(`https://example.org/#/chord/~${'a'.repeat(600)}`)
+  const local = explainQrUnavailable('http://localhost:5173/#/chord/chord-join-50')
+  const tooLong = explainQrUnavailable(`https://example.org/#/chord/~${'a'.repeat(600)}`)
   expect(new Set([undefined, local, tooLong]).size).toBe(3)
-  expect(whyNobodyElse('http://127.0.0.1/#/chord')).toBe(local)
-  expect(whyNobodyElse('file:///home/ada/player.html#/chord')).toBe(local)
-  expect(whyNobodyElse(undefined)).toBe(tooLong)
+  expect(explainQrUnavailable('http://127.0.0.1/#/chord')).toBe(local)
+  expect(explainQrUnavailable('file:///home/ada/player.html#/chord')).toBe(local)
+  expect(explainQrUnavailable(undefined)).toBe(tooLong)
   expect(local).toMatchInlineSnapshot(
     `"This link works only on this computer. To show a QR code, open Clusterscope from a server that your audience can reach."`,
   )

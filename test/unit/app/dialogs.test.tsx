@@ -5,7 +5,7 @@ import { Dialog } from '../../../src/app/Dialog.tsx'
 import { useDialogs } from '../../../src/app/dialogs.ts'
 import { HelpDialog } from '../../../src/app/HelpDialog.tsx'
 import { keyCommands } from '../../../src/app/keyCommands.ts'
-import { Palette } from '../../../src/app/Palette.tsx'
+import { CommandPalette } from '../../../src/app/Palette.tsx'
 import type { LabCommand } from '../../../src/labs/lab.ts'
 import { usePreferences } from '../../../src/store/preferences.ts'
 import { useSession } from '../../../src/store/session.ts'
@@ -71,7 +71,7 @@ describe('a dialog', () => {
 
 describe('the command palette', () => {
   const open = async (commands?: readonly LabCommand[]) => {
-    render(<Palette labs={[testLab]} commands={commands} />)
+    render(<CommandPalette labs={[testLab]} commands={commands} />)
     act(() => useDialogs.getState().show('palette'))
     const input = await screen.findByRole('combobox')
     await waitFor(() => expect(input).toHaveFocus())

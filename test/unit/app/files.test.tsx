@@ -1,8 +1,8 @@
 import { fireEvent, render, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { DropZone } from '../../../src/app/DropZone.tsx'
-import { exportScenario, fileName, openFiles } from '../../../src/app/files.ts'
+import { FileDropZone } from '../../../src/app/DropZone.tsx'
+import { exportScenario, formatFileName, openFiles } from '../../../src/app/files.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session.ts'
 import { dismissAll, opened, scenarioOf, scenarioText, titles } from './testLab.ts'
@@ -26,7 +26,7 @@ function drag(type: 'dragenter' | 'dragover' | 'dragleave' | 'drop', files: read
 
 describe('drag and drop', () => {
   test('a dragged file shows a drop target, and opens when it is dropped', async () => {
-    render(<DropZone />)
+    render(<FileDropZone />)
     expect(drag('dragenter', [])).toBe(true)
     expect(drag('dragover', [])).toBe(true)
     expect(dropTarget()).toBeVisible()
@@ -44,7 +44,7 @@ describe('drag and drop', () => {
   })
 
   test('dragged text is ignored', () => {
-    render(<DropZone />)
+    render(<FileDropZone />)
     expect(drag('dragenter', [], ['text/plain'])).toBe(false)
     expect(drag('drop', [], ['text/plain'])).toBe(false)
     expect(dropTarget()).toBeNull()
@@ -52,7 +52,7 @@ describe('drag and drop', () => {
 })
 
 test('a file can be chosen through the hidden input, which is then reset so that the same file can be chosen again', async () => {
-  const { container } = render(<DropZone />)
+  const { container } = render(<FileDropZone />)
   const input = container.querySelector('input') as HTMLInputElement
   await userEvent.upload(input, lookup)
   await waitFor(() => expect(opened().scenario.title).toBe(scenarioOf('chord-lookup-37').title))
@@ -233,7 +233,7 @@ test('an export contains the branch’s user actions, and importing it gives the
     return 'blob:x'
   })
   const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(function (this: HTMLAnchorElement) {
-    expect(this.download).toBe(fileName(exported.title))
+    expect(this.download).toBe(formatFileName(exported.title))
   })
   exportScenario()
   expect(click).toHaveBeenCalledOnce()
@@ -252,5 +252,5 @@ test.each([
   ['', 'scenario.json'],
   ['x'.repeat(120), `${'x'.repeat(60)}.json`],
 ])('the title %j gives the file name %s', (title, name) => {
-  expect(fileName(title)).toBe(name)
+  expect(formatFileName(title)).toBe(name)
 })

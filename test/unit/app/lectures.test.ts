@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { listLabs } from '../../../src/app/labParts.ts'
+import { loadLabsWithContents } from '../../../src/app/labParts.ts'
 import { lectures } from '../../../src/app/lecture/lectures.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 
@@ -14,7 +14,7 @@ test.each(lectures)(
   async ({ id, stops }) => {
     const shown = new Set(stops.flatMap((stop) => stop.rows))
     expect([...shown].sort()).toEqual([...rows[id as keyof typeof rows]].sort())
-    const listed = await listLabs(LABS)
+    const listed = await loadLabsWithContents(LABS)
     const missing = stops.flatMap(({ place }) => {
       const lab = listed.find((one) => one.id === place?.lab)
       const names = [...(lab?.scenarios ?? []).map(({ name }) => name), ...(lab?.pages ?? []).map((page) => page.id)]

@@ -1,14 +1,14 @@
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { ErrorPage } from '../../../src/app/ErrorPage.tsx'
-import { toggleTheme, useTheme } from '../../../src/app/useTheme.ts'
+import { ErrorBoundary } from '../../../src/app/ErrorPage.tsx'
+import { toggleTheme, useApplyTheme } from '../../../src/app/useTheme.ts'
 import { usePreferences } from '../../../src/store/preferences.ts'
 import { useView } from '../../../src/store/view.ts'
 import { shell } from '../locators/shell.ts'
 
 function Theme() {
-  useTheme()
+  useApplyTheme()
   return null
 }
 
@@ -66,9 +66,9 @@ describe('the error page', () => {
     }
     history.replaceState(null, '', '#/chord/chord-join-50/8')
     return render(
-      <ErrorPage>
+      <ErrorBoundary>
         <Broken />
-      </ErrorPage>,
+      </ErrorBoundary>,
     )
   }
 

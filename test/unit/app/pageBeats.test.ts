@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { listLabs } from '../../../src/app/labParts.ts'
+import { loadLabsWithContents } from '../../../src/app/labParts.ts'
 import { lectures } from '../../../src/app/lecture/lectures.ts'
 import { claimChecksPass } from '../../../src/engine/run/claim.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 
-const listed = await listLabs(LABS)
+const listed = await loadLabsWithContents(LABS)
 const pages = listed.flatMap((lab) => lab.pages.map((page) => ({ lab: lab.id, ...page })))
 const withBeats = pages.filter(({ loadKeySteps }) => loadKeySteps !== undefined)
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { listCommands } from '../../../src/app/commands.ts'
-import { listLabs } from '../../../src/app/labParts.ts'
+import { loadLabsWithContents } from '../../../src/app/labParts.ts'
 import { searchCommands } from '../../../src/app/searchCommands.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 
-const labs = await listLabs(LABS)
+const labs = await loadLabsWithContents(LABS)
 
 describe('the built-in scenarios', () => {
   test.each(labs)('$title: scenarios with the same heading are adjacent', ({ scenarios }) => {

@@ -1,11 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import { aheadBy, aheadWords, progressOf, stopwatch } from '../../../src/app/speaker/schedule.ts'
-import { lineOf, nextOf, type Shown } from '../../../src/app/speaker/shown.ts'
+import {
+  computeKeyStepProgress,
+  computeScheduleLead,
+  formatElapsedTime,
+  formatScheduleLead,
+} from '../../../src/app/speaker/schedule.ts'
+import { buildSpeakerOutline, findUpcomingItem, type PresentationState } from '../../../src/app/speaker/shown.ts'
 
 const beat = (step: number, claim: string) => ({ step, beat: { at: claim, claim, check: [] } })
 const stops = ['one', 'two', 'three'].map((name) => ({ path: `/chord/${name}`, question: `${name}?` }))
 
-const shown = (cursor: number, lecture?: Shown['lecture']): Shown => ({
+const shown = (cursor: number, lecture?: PresentationState['lecture']): PresentationState => ({
   title: 'join(50)',
   link: undefined,
   ahead: undefined,
@@ -26,11 +31,11 @@ describe('the preview in the speaker window', () => {
     [9, inLecture(2), undefined],
     [9, undefined, undefined],
   ])('shows the next item at step %i', (cursor, lecture, next) => {
-    expect(nextOf(shown(cursor, lecture))).toEqual(next)
+    expect(findUpcomingItem(shown(cursor, lecture))).toEqual(next)
   })
 
   test('the outline lists short names of the key steps, followed by the next stop', () => {
-    expect(lineOf(shown(8, inLecture(0))).map(({ name, tense }) => [name, tense])).toEqual([
+    expect(buildSpeakerOutline(shown(8, inLecture(0))).map(({ name, tense }) => [name, tense])).toEqual([
       ['50 wants to join', 'past'],
       ['50 has its successor', 'now'],
       ['The ring is whole', 'future'],
@@ -43,9 +48,9 @@ describe('the schedule', () => {
   const beatsAt = (path: string) => ({ '/chord/one': 5, '/chord/two': 3 })[path] ?? 0
 
   test('a stop without key steps counts as one step, and the current key step is not yet done', () => {
-    expect(progressOf(shown(0, inLecture(1)), beatsAt)).toEqual({ done: 5, all: 9 })
-    expect(progressOf(shown(9, inLecture(1)), beatsAt)).toEqual({ done: 7, all: 9 })
-    expect(progressOf(shown(9), beatsAt)).toBeUndefined()
+    expect(computeKeyStepProgress(shown(0, inLecture(1)), beatsAt)).toEqual({ done: 5, all: 9 })
+    expect(computeKeyStepProgress(shown(9, inLecture(1)), beatsAt)).toEqual({ done: 7, all: 9 })
+    expect(computeKeyStepProgress(shown(9), beatsAt)).toBeUndefined()
   })
 
   const minutes = (count: number) => count * 60_000
@@ -59,12 +64,12 @@ describe('the schedule', () => {
   ])(
     '$done of 100 key steps after $after of 90 minutes, starting at $first, is $ahead minutes ahead',
     ({ after, done, first, ahead }) => {
-      expect(aheadBy(minutes(after), minutes(90), { done, all: 100 }, first)).toBe(minutes(ahead))
+      expect(computeScheduleLead(minutes(after), minutes(90), { done, all: 100 }, first)).toBe(minutes(ahead))
     },
   )
 
   test('the text gives whole minutes, and distinguishes ahead from behind', () => {
-    const texts = [0, 5, -1, 1].map(minutes).map(aheadWords)
+    const texts = [0, 5, -1, 1].map(minutes).map(formatScheduleLead)
     expect(texts.map((text) => text.match(/\d+/)?.[0])).toEqual([undefined, '5', '1', '1'])
     expect(new Set(texts).size).toBe(4)
     expect(texts).toMatchInlineSnapshot(`
@@ -79,5 +84,5 @@ describe('the schedule', () => {
 })
 
 test('the stopwatch keeps counting in minutes after one hour', () => {
-  expect([0, 59_999, 4_854_000].map(stopwatch)).toEqual(['0:00', '0:59', '80:54'])
+  expect([0, 59_999, 4_854_000].map(formatElapsedTime)).toEqual(['0:00', '0:59', '80:54'])
 })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { summaryContent } from '../../../src/app/summary/summaryContent.ts'
+import { getSummaryContent } from '../../../src/app/summary/summaryContent.ts'
 import { mapReduceLessons } from '../../../src/labs/mapreduce/lessons.ts'
 import type { OpenRun } from '../../../src/store/opened.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const contentOf = (name: string, { builtIn, basedOn, branch = 0 } = {}) =>
-  summaryContent(
+  getSummaryContent(
     { source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as OpenRun,
     mapReduceLessons,
   )

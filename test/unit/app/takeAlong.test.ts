@@ -1,9 +1,9 @@
 import { strFromU8, unzipSync } from 'fflate'
 import { PDFDocument } from 'pdf-lib'
 import { expect, test } from 'vitest'
-import { gifOf } from '../../../src/app/export/gif.ts'
-import { handoutOf } from '../../../src/app/export/handout.ts'
-import { slidesOf } from '../../../src/app/export/slides.ts'
+import { encodeGif } from '../../../src/app/export/gif.ts'
+import { createHandoutPdf } from '../../../src/app/export/handout.ts'
+import { createSlideDeck } from '../../../src/app/export/slides.ts'
 
 /** A PNG of one gray pixel. */
 const png = Uint8Array.from(
@@ -23,7 +23,7 @@ const pages = [
 ]
 
 test('the slide deck has one slide per key step, with its claim and notes as text', async () => {
-  const parts = unzipSync(await slidesOf(title, pages))
+  const parts = unzipSync(await createSlideDeck(title, pages))
   const read = (name: string) => strFromU8(parts[name] as Uint8Array)
   expect(Object.keys(parts).filter((name) => /^ppt\/slides\/[^/]+\.xml$/.test(name))).toHaveLength(2)
   expect(read('ppt/slides/slide1.xml')).toContain('<a:t>58 takes 50, in place of 44.</a:t>')
@@ -41,7 +41,7 @@ test('the slide deck has one slide per key step, with its claim and notes as tex
 
 test('the handout has one page per key step, and text that PDF fonts cannot show is drawn as an image', async () => {
   const painted: string[] = []
-  const file = await handoutOf(title, pages, async (words) => {
+  const file = await createHandoutPdf(title, pages, async (words) => {
     painted.push(words)
     return { png, height: 20 }
   })
@@ -57,7 +57,7 @@ test('the GIF has one frame per image and loops forever', async () => {
       yield { data: new Uint8ClampedArray(4 * 6).fill(grey), width: 3, height: 2 } as ImageData
     }
   }
-  const text = String.fromCharCode(...(await gifOf(frames(), 3)))
+  const text = String.fromCharCode(...(await encodeGif(frames(), 3)))
   expect(text.slice(0, 10)).toBe('GIF89a\x03\0\x02\0')
   expect(text).toContain('NETSCAPE2.0')
   expect(text.split('\x21\xf9\x04')).toHaveLength(4)

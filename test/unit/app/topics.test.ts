@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { CARDS, SUBTITLES } from '../../../src/app/home/entries.ts'
-import { listLabs } from '../../../src/app/labParts.ts'
-import { pickerSections } from '../../../src/app/pickerSections.ts'
+import { TOPIC_CARDS, TOPIC_SUBTITLES } from '../../../src/app/home/entries.ts'
+import { loadLabsWithContents } from '../../../src/app/labParts.ts'
+import { buildPickerSections } from '../../../src/app/pickerSections.ts'
 import { DHT_DESCRIPTIONS } from '../../../src/labs/overlays/compare/readings.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { findTopic, TOPICS } from '../../../src/labs/topics.ts'
 
-const labs = await listLabs(LABS)
+const labs = await loadLabsWithContents(LABS)
 const labOf = (id: string) => labs.find((lab) => lab.id === id)
 const namesIn = (id: string) => [
   ...labOf(id).scenarios.map(({ name }) => name),
@@ -31,12 +31,12 @@ describe.each(TOPICS)('the topic $id', (topic) => {
   })
 
   test('has a card or a subtitle on the home page', () => {
-    if (topic.isCore) expect(findTopic(...resolve(CARDS[topic.id].secondLesson.path))).toBe(topic)
-    else expect(SUBTITLES).toHaveProperty(topic.id)
+    if (topic.isCore) expect(findTopic(...resolve(TOPIC_CARDS[topic.id].secondLesson.path))).toBe(topic)
+    else expect(TOPIC_SUBTITLES).toHaveProperty(topic.id)
   })
 
   test('comes first in the picker, which lists each scenario and page of the lab once', () => {
-    const sections = pickerSections(labOf(topic.lab), topic)
+    const sections = buildPickerSections(labOf(topic.lab), topic)
     const names = sections.flatMap(({ entries }) => entries.map(({ name }) => name))
     expect(names.toSorted()).toEqual(namesIn(topic.lab).toSorted())
     expect(names[0]).toBe(resolve(topic.path)[1])

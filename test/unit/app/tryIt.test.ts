@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest'
-import { listLab } from '../../../src/app/labParts.ts'
-import { FEATURES } from '../../../src/app/tryIt/features.ts'
-import { planFeature } from '../../../src/app/tryIt/planFeature.ts'
+import { loadLabWithContents } from '../../../src/app/labParts.ts'
+import { TRY_IT_FEATURES } from '../../../src/app/tryIt/features.ts'
+import { planTryItEntry } from '../../../src/app/tryIt/planFeature.ts'
 import { DeliveryOrderSearch } from '../../../src/engine/explore/futures.ts'
 import type { Lab } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
@@ -19,10 +19,10 @@ const labNamed = (name: string) => LABS.find(({ id }) => name.startsWith(`${id}-
 
 /** Returns the entries of the Try it tab at the end of a built-in run. */
 async function entriesAtEnd(name: string) {
-  const lab = await listLab(labNamed(name))
+  const lab = await loadLabWithContents(labNamed(name))
   await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: Number.MAX_SAFE_INTEGER })
   const context = { opened: opened(), views: await lab.load(), scenarios: lab.scenarios }
-  return { context, entries: Object.fromEntries(FEATURES.map((one) => [one.id, planFeature(one, context)])) }
+  return { context, entries: Object.fromEntries(TRY_IT_FEATURES.map((one) => [one.id, planTryItEntry(one, context)])) }
 }
 
 const request = () => useMenuRequest.getState().request
@@ -57,7 +57,7 @@ test('Try all delivery orders opens What if? at a step with several messages in 
 })
 
 test('in the example of Try all delivery orders, the orders give different outcomes', async () => {
-  const { example, plan } = FEATURES.find(({ id }) => id === 'orders')
+  const { example, plan } = TRY_IT_FEATURES.find(({ id }) => id === 'orders')
   const { context } = await entriesAtEnd(example.name)
   const planned = plan({ ...context, opened: { ...context.opened, cursor: example.step } })
   if ('start' in planned) planned.start()
@@ -78,6 +78,6 @@ test.each(LABS)('$id: each entry starts in the first run, or in its example', { 
   expect(Object.keys(entries).filter((id) => entries[id] && !entries[id].start)).toEqual([])
   for (const [id, name] of Object.entries(context.views.tryIt?.examples ?? {})) {
     const example = await entriesAtEnd(name)
-    expect(FEATURES.find((one) => one.id === id).plan(example.context), name).toHaveProperty('start')
+    expect(TRY_IT_FEATURES.find((one) => one.id === id).plan(example.context), name).toHaveProperty('start')
   }
 })

@@ -1,8 +1,14 @@
 import { act, render, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { useInertWhileAwaited } from '../../../src/app/asked.ts'
-import { isOpen } from '../../../src/app/keyCommands.ts'
-import { copyLink, currentLink, keepInAddress, openBuiltIn, useLink } from '../../../src/app/useLink.ts'
+import { useInertWhileNavigating } from '../../../src/app/asked.ts'
+import { isRunActive } from '../../../src/app/keyCommands.ts'
+import {
+  copyStepLink,
+  getCurrentLink,
+  openBuiltInScenario,
+  savePageStateInUrl,
+  useUrlSync,
+} from '../../../src/app/useLink.ts'
 import type { LabContents } from '../../../src/labs/lab.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session.ts'
@@ -17,7 +23,7 @@ const withScenarios = (...scenarios: LabContents['scenarios']) => ({
 })
 
 function Page() {
-  useLink(labs)
+  useUrlSync(labs)
   return null
 }
 
@@ -188,7 +194,7 @@ describe('the first load', () => {
     history.replaceState(null, '', '#/chord/chord-lost-notify')
     const lab = withScenarios({ name: 'chord-lost-notify', title: 'A lost notify' })
     const Other = () => {
-      useLink([lab])
+      useUrlSync([lab])
       return null
     }
     const { unmount } = render(<Other />)
@@ -246,12 +252,12 @@ describe('the URL', () => {
     const page = { id: 'sizes', title: 'Sizes' }
     const lab = { ...testLab, loadContents: async () => ({ ...contents, pages: [page] }) }
     history.replaceState(null, '', '#/chord/sizes/1')
-    renderHook(() => useLink([lab]))
+    renderHook(() => useUrlSync([lab]))
     await waitFor(() => expect(useView.getState().page).toMatchObject({ id: 'sizes', rest: '1' }))
-    act(() => keepInAddress('chord', 'sizes', '2'))
+    act(() => savePageStateInUrl('chord', 'sizes', '2'))
     expect(place()).toBe('/chord/sizes/2')
     history.replaceState(null, '', '#/chord/sizes')
-    act(() => keepInAddress('chord', 'sizes', '3'))
+    act(() => savePageStateInUrl('chord', 'sizes', '3'))
     expect(place()).toBe('/chord/sizes')
   })
 
@@ -345,16 +351,16 @@ test('while a link is loading, the current run ignores input, and its focus is r
   ]
   const theseLabs = [withScenarios(...both)]
   const Run = () => {
-    useLink(theseLabs)
+    useUrlSync(theseLabs)
     return (
-      <main ref={useInertWhileAwaited()}>
+      <main ref={useInertWhileNavigating()}>
         <button type="button">Crash</button>
       </main>
     )
   }
   history.replaceState(null, '', '#/chord/chord-join-50/7')
   const { getByRole } = render(<Run />)
-  await waitFor(() => expect(isOpen()).toBe(true))
+  await waitFor(() => expect(isRunActive()).toBe(true))
   getByRole('button').focus()
   let answer: (response: Response) => void = () => {}
   served.mockImplementationOnce(
@@ -364,13 +370,13 @@ test('while a link is loading, the current run ignores input, and its focus is r
       }),
   )
   const run = getByRole('main')
-  expect([run.inert, isOpen()]).toEqual([false, true])
+  expect([run.inert, isRunActive()]).toEqual([false, true])
   await follow('/chord/chord-lookup-42')
-  expect([run.inert, isOpen()]).toEqual([true, false])
+  expect([run.inert, isRunActive()]).toEqual([true, false])
   getByRole('button', { hidden: true }).blur()
   await act(async () => answer(new Response(scenarioText('chord-lookup-42'))))
   await waitFor(() => expect(opened().source.builtIn).toBe('chord-lookup-42'))
-  expect([run.inert, isOpen()]).toEqual([false, true])
+  expect([run.inert, isRunActive()]).toEqual([false, true])
   expect(getByRole('button')).toHaveFocus()
 })
 
@@ -385,7 +391,7 @@ test('a slow link does not replace a run that was opened in the meantime', async
   )
   const lab = withScenarios({ name: 'chord-key-mapping', title: 'Keys' })
   const Other = () => {
-    useLink([lab])
+    useUrlSync([lab])
     return null
   }
   history.replaceState(null, '', '#/chord/chord-key-mapping')
@@ -401,11 +407,11 @@ describe('the link to copy', () => {
   test('is the full URL of the current step', async () => {
     await load('/chord/chord-join-50/7')
     act(() => useSession.getState().goTo(8))
-    expect(currentLink()).toMatch(/#\/chord\/chord-join-50\/8\/x\w+$/)
+    expect(getCurrentLink()).toMatch(/#\/chord\/chord-join-50\/8\/x\w+$/)
     const writeText = vi.fn(async () => {})
     vi.stubGlobal('navigator', { clipboard: { writeText } })
-    await act(copyLink)
-    expect(writeText).toHaveBeenCalledWith(currentLink())
+    await act(copyStepLink)
+    expect(writeText).toHaveBeenCalledWith(getCurrentLink())
     expect(notice()).toMatchObject({
       kind: 'info',
       lines: [expect.stringMatching(/\b8\b/), expect.any(String)],
@@ -418,14 +424,14 @@ describe('the link to copy', () => {
       ]
     `)
     vi.stubGlobal('navigator', {})
-    await act(copyLink)
-    expect(notice()).toMatchObject({ kind: 'error', lines: [expect.any(String), currentLink()] })
+    await act(copyStepLink)
+    expect(notice()).toMatchObject({ kind: 'error', lines: [expect.any(String), getCurrentLink()] })
     expect(notice()?.lines[0]).toMatchInlineSnapshot(`"Select the link below and copy it:"`)
     vi.unstubAllGlobals()
   })
 
   test('is absent when nothing is open', () => {
-    expect(currentLink()).toBeUndefined()
+    expect(getCurrentLink()).toBeUndefined()
   })
 })
 
@@ -433,7 +439,7 @@ test('opening a built-in scenario first saves the current step in the history', 
   await load('/chord/chord-join-50/7')
   const replace = vi.spyOn(history, 'replaceState')
   act(() => useSession.getState().goTo(9))
-  act(() => openBuiltIn('chord', 'chord-lookup-37'))
+  act(() => openBuiltInScenario('chord', 'chord-lookup-37'))
   expect(replace).toHaveBeenCalledWith(null, '', expect.stringMatching(/^#\/chord\/chord-join-50\/9\/x/))
   replace.mockRestore()
   await waitFor(() => expect(opened().source.builtIn).toBe('chord-lookup-37'))

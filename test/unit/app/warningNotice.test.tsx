@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { act, render, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { openFiles } from '../../../src/app/files.ts'
-import { Notices } from '../../../src/app/Notices.tsx'
-import { useLink } from '../../../src/app/useLink.ts'
+import { NoticeList } from '../../../src/app/Notices.tsx'
+import { useUrlSync } from '../../../src/app/useLink.ts'
 import { formatLink } from '../../../src/store/link.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session.ts'
@@ -21,7 +21,7 @@ test('a file opens with its warnings, which stay until another file is opened', 
   await openSource()
   expect(opened().scenario.seed).toBe(2)
   vi.useFakeTimers()
-  render(<Notices />)
+  render(<NoticeList />)
   act(() => void vi.advanceTimersByTime(60_000))
   vi.useRealTimers()
   expect(warnedPaths()).toEqual(['seed', 'actions[0].key'])
@@ -36,7 +36,7 @@ test('a link opens with the warnings of its scenario', async () => {
   dismissAll()
   vi.stubGlobal('matchMedia', () => ({ matches: true }))
   const labs = [testLab]
-  renderHook(() => useLink(labs))
+  renderHook(() => useUrlSync(labs))
   await waitFor(() => expect(warnedPaths()).toEqual(['actions[0].key']))
 })
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { listLabs } from '../../../src/app/labParts.ts'
+import { loadLabsWithContents } from '../../../src/app/labParts.ts'
 import type { Lesson } from '../../../src/labs/lesson.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { publicScenario } from '../../support/scenarios.ts'
@@ -7,7 +7,7 @@ import { publicScenario } from '../../support/scenarios.ts'
 const MAX_SUMMARY_LENGTH = 200
 const MAX_QUESTION_LENGTH = 110
 
-const listed = await listLabs(LABS)
+const listed = await loadLabsWithContents(LABS)
 const loaded = await Promise.all(listed.map(async (lab) => ({ ...lab, views: await lab.load() })))
 
 /** Returns whether a path names the home page, a lab, or a built-in scenario or page of a lab. */

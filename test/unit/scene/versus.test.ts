@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Side } from '../../../src/app/versus/useSide.ts'
-import { summaryOf } from '../../../src/app/versus/words.ts'
+import type { CompareSide } from '../../../src/app/versus/useSide.ts'
+import { summarizeComparison } from '../../../src/app/versus/words.ts'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { layOutBranchTree } from '../../../src/scene/branchDrawing.ts'
@@ -56,13 +56,13 @@ test('an unnoticed crash makes the runs differ in one step and one value', () =>
 test('states that differ before the events do are reported as such, with one row for a key store', () => {
   const sides = mapBothSides(
     ['chord-join-50', 'chord-lost-notify'],
-    (name) => ({ ...run(name), lab: { id: 'chord' } }) as Side,
+    (name) => ({ ...run(name), lab: { id: 'chord' } }) as CompareSide,
   )
   const differences = diffFrames(
     sides,
     mapBothSides(sides, ({ recording }) => recording.frame(3)),
   )
-  expect(summaryOf(sides, pairRuns(sides), 3, differences, true)).toMatchInlineSnapshot(
+  expect(summarizeComparison(sides, pairRuns(sides), 3, differences, true)).toMatchInlineSnapshot(
     `"Both runs have the same events before step 11, but their states are not the same: 1 invariant and 7 nodes already differ."`,
   )
   expect(differences.values[0]).toMatchInlineSnapshot(`

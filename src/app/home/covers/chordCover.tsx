@@ -2,8 +2,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import type { Cover } from './cover.ts'
-import { Label, MessagePath } from './shapes.tsx'
+import type { TopicCover } from './cover.ts'
+import { CoverLabel, CoverMessagePath } from './shapes.tsx'
 
 const CENTER = { x: 112, y: 66 }
 const RADIUS = 54
@@ -40,7 +40,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
       />
       {frame.inFlight.map(({ id, from, to }) => (
         <g key={id}>
-          <MessagePath
+          <CoverMessagePath
             behind={`M${xy(pointOf(Number(from), RADIUS - 15))}L${xy(message)}`}
             ahead={`M${xy(message)}L${xy(pointOf(Number(to), RADIUS - 16))}`}
           />
@@ -62,9 +62,9 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
               strokeDasharray={isJoining ? '3.5 2.5' : undefined}
             />
             {labeled.includes(id) && (
-              <Label at={at} fontWeight={650} fill={isJoining ? 'var(--join-ink)' : 'var(--ink)'}>
+              <CoverLabel at={at} fontWeight={650} fill={isJoining ? 'var(--join-ink)' : 'var(--ink)'}>
                 {id}
-              </Label>
+              </CoverLabel>
             )}
           </g>
         )
@@ -74,4 +74,4 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
 }
 
 /** Node 50 has found its successor and sends it a notify message. */
-export const chordCover: Cover = { scenario: 'chord-join-50', step: 10, Drawing }
+export const chordCover: TopicCover = { scenario: 'chord-join-50', step: 10, Drawing }

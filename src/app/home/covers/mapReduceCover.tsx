@@ -2,8 +2,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { buildJobViewModel } from '../../../labs/mapreduce/picture/picture.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { frameFocus } from '../../../scene/focus.ts'
-import type { Cover } from './cover.ts'
-import { LabeledBox, Sheet } from './shapes.tsx'
+import type { TopicCover } from './cover.ts'
+import { CoverFileIcon, CoverLabeledBox } from './shapes.tsx'
 
 const mapTop = (index: number) => 5 + 31 * index
 const reduceTop = (index: number) => 7 + 41 * index
@@ -31,15 +31,15 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
                 )
               )
             })}
-            <Sheet at={{ x: 2, y: top }} side={25} fill="var(--paper)" stroke="var(--ink-2)" />
+            <CoverFileIcon at={{ x: 2, y: top }} side={25} fill="var(--paper)" stroke="var(--ink-2)" />
             <path d={`M7 ${top + 11}h11M7 ${top + 17}h15`} stroke="var(--key)" strokeWidth={2} />
             <path d={`M28 ${top + 12.5}h12`} stroke="var(--ink-3)" markerEnd="url(#head-route)" />
-            <LabeledBox box={{ x: 42, y: top, width: 46, height: 25 }} label="map" />
+            <CoverLabeledBox box={{ x: 42, y: top, width: 46, height: 25 }} label="map" />
           </g>
         )
       })}
       {reduces.map(({ index }) => (
-        <LabeledBox
+        <CoverLabeledBox
           key={index}
           box={{ x: 150, y: reduceTop(index), width: 58, height: 32 }}
           label="reduce"
@@ -51,7 +51,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
 }
 
 /** The finished word count. */
-export const mapReduceCover: Cover = {
+export const mapReduceCover: TopicCover = {
   scenario: 'mapreduce-word-count',
   step: Number.POSITIVE_INFINITY,
   Drawing,

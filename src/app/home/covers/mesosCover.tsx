@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { getActiveFrameworkStyles, getFrameworkFill } from '../../../labs/mesos/identity.ts'
 import type { AgentState, MesosState } from '../../../protocols/mesos/state.ts'
-import type { Cover } from './cover.ts'
-import { Label } from './shapes.tsx'
+import type { TopicCover } from './cover.ts'
+import { CoverLabel } from './shapes.tsx'
 
 const RESOURCES = ['cpus', 'mem_gb'] as const
 const BOTTOM = 107
@@ -43,9 +43,9 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
               </g>
             )
           })}
-          <Label at={{ x: 26, y: 119 }} fontWeight={600}>
+          <CoverLabel at={{ x: 26, y: 119 }} fontWeight={600}>
             {name}
-          </Label>
+          </CoverLabel>
         </g>
       ))}
       <path
@@ -55,12 +55,12 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
         strokeWidth={1.75}
         strokeLinejoin="round"
       />
-      <Label at={{ x: 43, y: 22 }} fontFamily="var(--font-code)" fontWeight={700} fill="var(--msg-ink)">
+      <CoverLabel at={{ x: 43, y: 22 }} fontFamily="var(--font-code)" fontWeight={700} fill="var(--msg-ink)">
         offer
-      </Label>
+      </CoverLabel>
     </>
   )
 }
 
 /** Both frameworks have accepted an offer and run tasks. */
-export const mesosCover: Cover = { scenario: 'mesos-two-frameworks', step: 32, Drawing }
+export const mesosCover: TopicCover = { scenario: 'mesos-two-frameworks', step: 32, Drawing }

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { displayedOperationsAt, readQuorumOf, writeQuorumOf } from '../../../labs/quorum/picture/shown.ts'
 import type { QuorumState } from '../../../protocols/quorum/messages.ts'
-import type { Cover } from './cover.ts'
-import { Label } from './shapes.tsx'
+import type { TopicCover } from './cover.ts'
+import { CoverLabel } from './shapes.tsx'
 
 const MARGIN = 6
 const WIDTH = 198
@@ -44,17 +44,17 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
               stroke={isLatest ? 'var(--ink)' : 'var(--ink-3)'}
               strokeWidth={1.6}
             />
-            <Label at={at} fontWeight={650} fill={isLatest ? 'var(--key-ink)' : 'var(--ink-3)'}>
+            <CoverLabel at={at} fontWeight={650} fill={isLatest ? 'var(--key-ink)' : 'var(--ink-3)'}>
               {value}
-            </Label>
+            </CoverLabel>
           </g>
         )
       })}
-      <Label at={{ x: writeSpan.x + writeSpan.width / 2, y: 21 }}>write quorum</Label>
-      <Label at={{ x: readSpan.x + readSpan.width / 2, y: 107 }}>read quorum</Label>
+      <CoverLabel at={{ x: writeSpan.x + writeSpan.width / 2, y: 21 }}>write quorum</CoverLabel>
+      <CoverLabel at={{ x: readSpan.x + readSpan.width / 2, y: 107 }}>read quorum</CoverLabel>
     </>
   )
 }
 
 /** A read has reached one stale replica and one replica that has the latest write. */
-export const quorumCover: Cover = { scenario: 'quorum-overlap', step: 59, Drawing }
+export const quorumCover: TopicCover = { scenario: 'quorum-overlap', step: 59, Drawing }

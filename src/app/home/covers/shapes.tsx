@@ -5,7 +5,7 @@ import type { PixelRect, Point } from '../../../scene/geometry.ts'
 const BASELINE_OFFSET = 4.6
 
 /** Text that is centered on a point. */
-export function Label({ at, ...text }: { at: Point } & SVGProps<SVGTextElement>) {
+export function CoverLabel({ at, ...text }: { at: Point } & SVGProps<SVGTextElement>) {
   return (
     <text
       x={at.x}
@@ -19,17 +19,25 @@ export function Label({ at, ...text }: { at: Point } & SVGProps<SVGTextElement>)
   )
 }
 
-export function LabeledBox({ box, label, fill = 'var(--paper)' }: { box: PixelRect; label: string; fill?: string }) {
+export function CoverLabeledBox({
+  box,
+  label,
+  fill = 'var(--paper)',
+}: {
+  box: PixelRect
+  label: string
+  fill?: string
+}) {
   return (
     <>
       <rect {...box} rx={7} fill={fill} stroke="var(--ink-2)" strokeWidth={1.5} />
-      <Label at={{ x: box.x + box.width / 2, y: box.y + box.height / 2 }}>{label}</Label>
+      <CoverLabel at={{ x: box.x + box.width / 2, y: box.y + box.height / 2 }}>{label}</CoverLabel>
     </>
   )
 }
 
 /** A file or block: a square with one corner cut off. `at` is its top left corner. */
-export function Sheet({ at, side, ...path }: { at: Point; side: number } & SVGProps<SVGPathElement>) {
+export function CoverFileIcon({ at, side, ...path }: { at: Point; side: number } & SVGProps<SVGPathElement>) {
   const corner = Math.round(side * 0.3)
   const edge = side - corner
   return (
@@ -43,7 +51,7 @@ export function Sheet({ at, side, ...path }: { at: Point; side: number } & SVGPr
 }
 
 /** The path of a message in flight: solid behind the message, dotted ahead of it. */
-export function MessagePath({ behind, ahead }: { behind: string; ahead: string }) {
+export function CoverMessagePath({ behind, ahead }: { behind: string; ahead: string }) {
   return (
     <g fill="none" stroke="var(--msg)" strokeWidth={2.2} strokeLinecap="round">
       <path d={behind} />
