@@ -7,7 +7,7 @@ import { manual } from './scripts/manual/plugin.ts'
 import { thumbnailsPlugin } from './src/app/home/picturesPlugin.ts'
 import { standalonePlayerPlugin } from './src/app/player/playerPlugin.ts'
 
-const LICENCES = 'licenses.txt'
+const LICENSES_FILE = 'licenses.txt'
 
 const contentSecurityPolicy = [
   "default-src 'none'",
@@ -45,7 +45,7 @@ function strictContentSecurityPolicy(): Plugin {
  * Appends the Workbox licenses to the license file. The service worker is built after the page, so the page's list
  * omits them.
  */
-function licencesOfServiceWorker(): Plugin {
+function serviceWorkerLicenses(): Plugin {
   const parts = ['workbox-core', 'workbox-precaching', 'workbox-routing', 'workbox-strategies']
   return {
     name: 'licences-of-service-worker',
@@ -54,7 +54,7 @@ function licencesOfServiceWorker(): Plugin {
       for (const part of parts) {
         const read = (file: string) => readFileSync(join('node_modules', part, file), 'utf8').trim()
         const { version, license } = JSON.parse(read('package.json'))
-        appendFileSync(join(dir, LICENCES), `\n## ${part} - ${version} (${license})\n\n${read('LICENSE')}\n`)
+        appendFileSync(join(dir, LICENSES_FILE), `\n## ${part} - ${version} (${license})\n\n${read('LICENSE')}\n`)
       }
     },
   }
@@ -68,7 +68,7 @@ export default defineConfig({
     strictContentSecurityPolicy(),
     thumbnailsPlugin(),
     manual(),
-    licencesOfServiceWorker(),
+    serviceWorkerLicenses(),
     standalonePlayerPlugin(['LICENSES', 'OFL'].map((name) => readFileSync(`public/fonts/${name}.txt`, 'utf8'))),
     VitePWA({
       // A new version waits until the user accepts it, so the page never reloads in the middle of a lecture.
@@ -112,7 +112,7 @@ export default defineConfig({
     // Do not inline fonts and images. Data URLs would violate the content security policy or be cached twice.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    license: { fileName: LICENCES },
+    license: { fileName: LICENSES_FILE },
     rolldownOptions: {
       output: {
         codeSplitting: {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { defineConfig, type Plugin, transformWithOxc } from 'vite'
 
 /** Emits the library's type declarations. The given files must import types only from each other. */
-function declarations(files: readonly string[]): Plugin {
+function emitDeclarations(files: readonly string[]): Plugin {
   return {
     name: 'declarations',
     async generateBundle() {
@@ -22,7 +22,7 @@ function declarations(files: readonly string[]): Plugin {
 }
 
 /** Copies the WebAssembly interpreter for user functions next to the code that loads it. */
-function interpreter(): Plugin {
+function copyInterpreter(): Plugin {
   const fileName = 'emscripten-module.wasm'
   return {
     name: 'interpreter',
@@ -38,7 +38,7 @@ function interpreter(): Plugin {
 // Builds the package's command line and library as plain JavaScript, with all dependencies bundled.
 export default defineConfig({
   publicDir: false,
-  plugins: [declarations(['library', 'libraryTypes']), interpreter()],
+  plugins: [emitDeclarations(['library', 'libraryTypes']), copyInterpreter()],
   ssr: { noExternal: true },
   build: {
     ssr: true,

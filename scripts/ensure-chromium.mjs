@@ -5,16 +5,22 @@ import { delimiter, join } from 'node:path'
 import { root } from './install.mjs'
 
 // The headless shell is listed first, because it starts and loads pages in half the time.
-const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
+const EXECUTABLE_NAMES = [
+  'chromium-headless-shell',
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+  'google-chrome-stable',
+]
 
-const outsideThePath = [
+const KNOWN_INSTALL_PATHS = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
   'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
 ]
 
 /** @param {string} path */
-function starts(path) {
+function isWorkingBrowser(path) {
   if (!existsSync(path)) return false
   // Some distributions ship a `chromium-browser` stub that only prints installation instructions. Windows skips this
   // check, because `--version` would open a window there.
@@ -23,13 +29,16 @@ function starts(path) {
 
 /** Returns the path of the system's Chromium, or undefined if Playwright's own build must be used. */
 export function findChromium() {
-  const given = process.env.CHROMIUM_PATH
-  if (given) {
-    if (!existsSync(given)) throw new Error(`CHROMIUM_PATH names no file: ${given}`)
-    return given
+  const override = process.env.CHROMIUM_PATH
+  if (override) {
+    if (!existsSync(override)) throw new Error(`CHROMIUM_PATH names no file: ${override}`)
+    return override
   }
   const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean)
-  return [...names.flatMap((name) => folders.map((folder) => join(folder, name))), ...outsideThePath].find(starts)
+  return [
+    ...EXECUTABLE_NAMES.flatMap((name) => folders.map((folder) => join(folder, name))),
+    ...KNOWN_INSTALL_PATHS,
+  ].find(isWorkingBrowser)
 }
 
 function isDebianRoot() {

@@ -14,8 +14,8 @@ if (install()) {
   const server = await createServer({ server: { open: hasBrowser && firstPage } })
   await server.listen()
   server.bindCLIShortcuts({ print: false })
-  for (const address of server.resolvedUrls?.local ?? []) {
-    process.stdout.write(`\n  Clusterscope: ${address}${firstPage}\n  Ctrl+C stops it.\n\n`)
+  for (const url of server.resolvedUrls?.local ?? []) {
+    process.stdout.write(`\n  Clusterscope: ${url}${firstPage}\n  Ctrl+C stops it.\n\n`)
   }
 } else {
   process.exitCode = 1

@@ -72,7 +72,7 @@ function useVerifiedClaim(entry: LabPageEntry | undefined, rest: string): Senten
     let isCurrent = isKeyStepMode
     const verify = async () => {
       const page = await entry?.loadKeySteps?.()
-      const keyStep = page?.beats.find((one) => one.rest === rest)
+      const keyStep = page?.beats.find((beat) => beat.rest === rest)
       if (!isCurrent || page === undefined || keyStep === undefined) return
       const holds = claimChecksPass(keyStep, await page.facts(rest))
       if (isCurrent && holds) setVerified({ rest, claim: parseClaim(keyStep.claim, []) })

@@ -188,7 +188,7 @@ export class UrlSync {
   async #findLabPage(path: string): Promise<PageRoute | undefined> {
     if (path.length > MAX_LINK_LENGTH) return undefined
     const [, lab = '', id = '', ...rest] = path.split('/')
-    const named = this.#labs.find((one) => one.id === lab)
+    const named = this.#labs.find((candidate) => candidate.id === lab)
     // Ignore a load error here. The code that loads the rest of the lab reports it.
     const contents = named && (await loadLabWithContents(named).catch(() => undefined))
     return contents?.pages.some((page) => page.id === id) ? { kind: 'lab', lab, id, rest: rest.join('/') } : undefined

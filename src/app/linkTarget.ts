@@ -79,7 +79,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
   }
   const first = (isEmbedded && lab.firstInEmbed) || lab.firstScenario
   const name = link.scenario.kind === 'first' ? first : link.scenario.name
-  const file = lab.scenarios.find((one) => one.name === name)
+  const file = lab.scenarios.find((scenario) => scenario.name === name)
   if (file === undefined) return unknownScenarioError(lab, name)
   const loaded = await loadBuiltInScenario(file.name)
   if (!loaded.ok) return { title: `Could not load “${file.title}”`, lines: loaded.lines, canRetry: true }
@@ -97,9 +97,9 @@ async function withOriginalKeySteps(scenario: Scenario): Promise<Scenario> {
 function unknownScenarioError(lab: LabWithContents, name: string): OpenLinkError {
   const names = findSimilarNames(
     name,
-    lab.scenarios.map((one) => one.name),
+    lab.scenarios.map((scenario) => scenario.name),
   )
-  const titles = lab.scenarios.flatMap((one) => (names.includes(one.name) ? [`“${one.title}”`] : []))
+  const titles = lab.scenarios.flatMap((scenario) => (names.includes(scenario.name) ? [`“${scenario.title}”`] : []))
   return {
     title: `There is no scenario named “${name}”`,
     lines: [

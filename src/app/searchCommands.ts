@@ -11,7 +11,7 @@ export function searchCommands(commands: readonly AppCommand[], query: string): 
   const trimmedQuery = query.trim()
   if (trimmedQuery === '') return commands
   const step = /^\d{1,9}$/.test(trimmedQuery)
-    ? [createGoToStepCommand(Number(trimmedQuery))].filter((one) => one.enabled())
+    ? [createGoToStepCommand(Number(trimmedQuery))].filter((item) => item.enabled())
     : []
   const scored = commands
     // On its own, cmdk also matches letters scattered across a title, which gives irrelevant results.

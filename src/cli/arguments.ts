@@ -3,26 +3,26 @@ import type { ValidationError } from '../engine/scenario/fault.ts'
 import { findSimilarNames, formatSuggestions } from '../engine/text/alike.ts'
 
 /** The command-line arguments after the verb. */
-export interface Arguments {
+export interface CliArguments {
   /** The positional arguments in order, such as file names. */
   readonly operands: readonly string[]
-  readonly options: Options
+  readonly options: CliOptionValues
 }
 
 /** The description and default value of an option, as shown by `--help`. */
-export interface Option {
+export interface CliOptionSpec {
   readonly default?: string
   readonly description: string
 }
 
 /** Option values by option name, without the leading dashes. A missing value is undefined. */
-export type Options = Readonly<Record<string, string | undefined>>
+export type CliOptionValues = Readonly<Record<string, string | undefined>>
 
 /**
  * Parses options at any position, written as `--name value` or `--name=value`. A switch has no value.
  * `validateCliOptions` checks whether the verb supports the options.
  */
-export function argumentsOf(args: readonly string[], switches: readonly string[]): Arguments {
+export function parseCliArguments(args: readonly string[], switches: readonly string[]): CliArguments {
   const named = args.flatMap((arg) => /^--([^=]+)/.exec(arg)?.[1] ?? [])
   const { tokens } = parseArgs({
     args: [...args],
@@ -43,8 +43,8 @@ export function argumentsOf(args: readonly string[], switches: readonly string[]
 }
 
 /** Returns an error for each unknown option (with a suggested spelling), missing value or unexpected value. */
-export function optionFaults(
-  options: Options,
+export function validateCliOptions(
+  options: CliOptionValues,
   known: readonly string[],
   switches: readonly string[] = [],
 ): ValidationError[] {
@@ -53,15 +53,15 @@ export function optionFaults(
     if (switches.includes(name)) return value === undefined ? [] : [{ path, text: 'this option does not take a value' }]
     if (known.includes(name)) return value === undefined ? [{ path, text: 'this option needs a value' }] : []
     const all = [...known, ...switches]
-    const others = all.length === 0 ? 'This command has no options.' : `The options are ${dashed(all)}.`
-    return [{ path, text: `unknown option. ${meant(name, all, '--') ?? others}` }]
+    const others = all.length === 0 ? 'This command has no options.' : `The options are ${formatOptionNames(all)}.`
+    return [{ path, text: `unknown option. ${formatDidYouMean(name, all, '--') ?? others}` }]
   })
 }
 
-const dashed = (names: readonly string[]) => names.map((name) => `--${name}`).join(', ')
+const formatOptionNames = (names: readonly string[]) => names.map((name) => `--${name}`).join(', ')
 
 /** Returns a "Did you mean …?" question with the names most similar to `given`, or undefined if no name is similar. */
-export function meant(given: string, names: readonly string[], before: string = ''): string | undefined {
-  const found = findSimilarNames(given, names).map((name) => `${before}${name}`)
+export function formatDidYouMean(given: string, names: readonly string[], prefix: string = ''): string | undefined {
+  const found = findSimilarNames(given, names).map((name) => `${prefix}${name}`)
   return found.length === 0 ? undefined : formatSuggestions(found)
 }

@@ -3,13 +3,13 @@ import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../engine/exp
 import { createModelCheckQuery } from '../engine/explore/questionAt.ts'
 import type { ValidationError } from '../engine/scenario/fault.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
-import { meant, type Option, type Options } from './arguments.ts'
-import { availableHeapMegabytes, heapGuard } from './heap.ts'
-import { InputError, scenarioFrom } from './input.ts'
-import { writeLine } from './output.ts'
-import { Progress } from './progress.ts'
+import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
+import { availableHeapMegabytes, createHeapGuard } from './heap.ts'
+import { InputError, loadScenarioFromText } from './input.ts'
+import { writeJsonLine } from './output.ts'
+import { CliProgressReporter } from './progress.ts'
 
-const MOST: Readonly<ModelCheckBounds> = {
+const MAX_BOUNDS: Readonly<ModelCheckBounds> = {
   depth: 10_000,
   states: 20_000_000,
   memory: 1_000_000,
@@ -19,7 +19,7 @@ const MOST: Readonly<ModelCheckBounds> = {
   rounds: 255,
 }
 
-const MEANINGS: Readonly<Record<keyof ModelCheckBounds, string>> = {
+const BOUND_DESCRIPTIONS: Readonly<Record<keyof ModelCheckBounds, string>> = {
   depth: 'maximum number of steps (transitions) in each run that is checked',
   states: 'maximum number of states to check',
   memory: 'memory limit of the search in MB, capped by the Node.js heap size',
@@ -29,10 +29,10 @@ const MEANINGS: Readonly<Record<keyof ModelCheckBounds, string>> = {
   rounds: 'maximum number of times that periodic timers fire, counted over all nodes',
 }
 
-export const checkOptions: Readonly<Record<string, Option>> = {
+export const checkCommandOptions: Readonly<Record<string, CliOptionSpec>> = {
   property: { description: 'the invariant to check; by default, all safety invariants' },
   ...Object.fromEntries(
-    Object.entries(MEANINGS).map(([name, means]) => [
+    Object.entries(BOUND_DESCRIPTIONS).map(([name, means]) => [
       name,
       name === 'memory'
         ? { means }
@@ -44,46 +44,46 @@ export const checkOptions: Readonly<Record<string, Option>> = {
 /**
  * `check FILE`: runs the model checker on every order of events. Exits with status 1 if an order violates a property.
  */
-export async function check(source: string, options: Options): Promise<number> {
-  const progress = new Progress()
-  const scenario = await scenarioFrom(source)
+export async function runCheckCommand(source: string, options: CliOptionValues): Promise<number> {
+  const progress = new CliProgressReporter()
+  const scenario = await loadScenarioFromText(source)
   const protocol = getLoadedProtocol(scenario.lab)
   const { property, settle: _settle, ...limits } = options
-  const faults = [
-    ...propertyFaults(
+  const errors = [
+    ...validatePropertyName(
       property,
       protocol.suite.properties.map(({ name }) => name),
     ),
-    ...limitFaults(limits),
+    ...validateLimits(limits),
   ]
-  if (faults.length > 0) throw new InputError(faults)
+  if (errors.length > 0) throw new InputError(errors)
   const bounds = Object.fromEntries(Object.entries(limits).map(([name, value]) => [name, Number(value)]))
   const question = createModelCheckQuery(protocol, scenario, 0, {
     bounds,
     ...('settle' in options && { settles: true }),
     ...(property !== undefined && { property }),
   })
-  const memory = Math.min(bounds.memory ?? MOST.memory, availableHeapMegabytes())
-  const checkHeap = heapGuard()
+  const memory = Math.min(bounds.memory ?? MAX_BOUNDS.memory, availableHeapMegabytes())
+  const checkHeap = createHeapGuard()
   const found = runModelCheck({ ...question, bounds: { ...bounds, memory } }, ({ states, depth }) => {
     checkHeap()
     progress.report(() => `${states.toLocaleString('en')} states checked, search depth ${depth}`)
   })
   progress.end()
-  await writeLine(found)
+  await writeJsonLine(found)
   return found.outcome === 'violated' ? 1 : 0
 }
 
-function propertyFaults(property: string | undefined, names: readonly string[]): ValidationError[] {
+function validatePropertyName(property: string | undefined, names: readonly string[]): ValidationError[] {
   if (property === undefined || names.includes(property)) return []
-  const text = `this lab has no such invariant. ${meant(property, names) ?? `The invariants are ${names.join(', ')}.`}`
+  const text = `this lab has no such invariant. ${formatDidYouMean(property, names) ?? `The invariants are ${names.join(', ')}.`}`
   return [{ path: property, text }]
 }
 
-function limitFaults(limits: Options): ValidationError[] {
+function validateLimits(limits: CliOptionValues): ValidationError[] {
   return Object.entries(limits).flatMap(([name, value = '']) => {
-    const most = MOST[name as keyof ModelCheckBounds]
-    const isRight = /^\d{1,9}$/.test(value) && Number(value) <= most
-    return isRight ? [] : [{ path: `--${name}`, text: `expected an integer from 0 to ${most}, got ${value}` }]
+    const max = MAX_BOUNDS[name as keyof ModelCheckBounds]
+    const isValid = /^\d{1,9}$/.test(value) && Number(value) <= max
+    return isValid ? [] : [{ path: `--${name}`, text: `expected an integer from 0 to ${max}, got ${value}` }]
   })
 }

@@ -13,24 +13,24 @@ import {
   WorkerRequestQueue,
 } from '../protocols/mapreduce/countPieces.ts'
 import type { WordCountTable } from '../protocols/mapreduce/wordTable.ts'
-import type { ThreadTask } from './countThread.ts'
+import type { WordCountWorkerTask } from './countThread.ts'
 
 /** Additional threads would only wait for the thread that reads the file. */
 const MAX_THREADS = 8
 
 /** Counts words on all cores. Returns undefined if the text is not valid UTF-8. */
-export async function countParallel(
+export async function countWordsInParallel(
   source: TextSource,
-  how: WordCountOptions,
+  settings: WordCountOptions,
   progress: (share: number) => void,
 ): Promise<WordCountTable | undefined> {
   if (source.size <= TEXT_CHUNK_BYTES)
-    return countWordsInChunks({ ...source, isText: true }, [createInlineWordCounter(how)])
+    return countWordsInChunks({ ...source, isText: true }, [createInlineWordCounter(settings)])
   const workers = Array.from({ length: Math.min(MAX_THREADS, availableParallelism()) }, newWorker)
   try {
     return await countWordsInChunks(
       source,
-      workers.map((worker) => threadOf(worker, how)),
+      workers.map((worker) => connectWorker(worker, settings)),
       progress,
     )
   } finally {
@@ -38,9 +38,9 @@ export async function countParallel(
   }
 }
 
-function threadOf(worker: Worker, how: WordCountOptions) {
+function connectWorker(worker: Worker, settings: WordCountOptions) {
   const thread = new WorkerRequestQueue<WordCountTask, ChunkResult<ChunkWordCounts>>((task) => {
-    const message: ThreadTask = { ...task, how }
+    const message: WordCountWorkerTask = { ...task, how: settings }
     worker.postMessage(message, transferablesOfCountTask(task))
   })
   worker.on('message', thread.onReply)

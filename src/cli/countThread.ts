@@ -9,13 +9,13 @@ import {
 } from '../protocols/mapreduce/countPieces.ts'
 
 /** The message that asks a worker to count the words in one piece of the text. */
-export interface ThreadTask extends WordCountTask {
+export interface WordCountWorkerTask extends WordCountTask {
   readonly how: WordCountOptions
 }
 
 const counter = new ChunkWordCounter()
 
-parentPort?.on('message', ({ index, piece, spent, how }: ThreadTask) => {
+parentPort?.on('message', ({ index, piece, spent, how }: WordCountWorkerTask) => {
   const table = counter.count(piece, how, spent)
   const isPlain = isUtf8(piece.bytes) && !piece.bytes.includes(0)
   const done: ChunkResult<ChunkWordCounts> = { index, piece, table, isPlain }

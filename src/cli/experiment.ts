@@ -2,13 +2,13 @@ import type { Experiment, ParameterValues } from '../experiments/experiment.ts'
 import { experimentNames, loadExperiment } from '../experiments/registry.ts'
 import { sweepPoints, validateSweepPoints } from '../experiments/sweeps.ts'
 import { describeAllowedValues, validateCliParameters } from '../experiments/values.ts'
-import { meant, type Option, type Options } from './arguments.ts'
-import { InputError, readInput } from './input.ts'
-import { writeLine } from './output.ts'
-import { Progress } from './progress.ts'
+import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
+import { InputError, readInputText } from './input.ts'
+import { writeJsonLine } from './output.ts'
+import { CliProgressReporter } from './progress.ts'
 
 /** The option that every experiment accepts in addition to its own parameters. */
-const SWEEP: Readonly<Record<string, Option>> = {
+const SWEEP_OPTION: Readonly<Record<string, CliOptionSpec>> = {
   sweep: {
     description:
       'which parameter sweep to run, by number; a sweep repeats the experiment with different values and prints one result per line',
@@ -19,54 +19,61 @@ const SWEEP: Readonly<Record<string, Option>> = {
  * `experiment NAME --key value …`: runs an experiment and prints its result. `--sweep 1` runs the experiment once for
  * each value of its first sweep and prints one result per line. An empty name lists all experiments.
  */
-export async function experiment(name: string, options: Options): Promise<number> {
+export async function runExperimentCommand(name: string, options: CliOptionValues): Promise<number> {
   if (name === '') {
-    for (const one of experimentNames) await writeLine(described((await loadExperiment(one)) as Experiment))
+    for (const one of experimentNames)
+      await writeJsonLine(describeExperiment((await loadExperiment(one)) as Experiment))
     return 0
   }
-  const found = await experimentCalled(name)
+  const found = await requireExperiment(name)
   const { sweep, ...rest } = options as Readonly<Record<string, string>>
   const checked = validateCliParameters(found, rest)
   if ('faults' in checked) throw new InputError(checked.faults)
-  const points = sweep === undefined ? [checked.values] : sweptPoints(found, sweep, checked.values)
-  const whole = new Progress()
+  const points = sweep === undefined ? [checked.values] : resolveSweepPoints(found, sweep, checked.values)
+  const totalProgress = new CliProgressReporter()
   for (const [i, values] of points.entries()) {
-    const progress = (share: number) => whole.reportFraction((i + share) / points.length)
-    const result = await found.run(values, { progress, cancelled: () => false, read: readInput })
-    whole.end()
-    await writeLine(result)
+    const progress = (share: number) => totalProgress.reportFraction((i + share) / points.length)
+    const result = await found.run(values, { progress, cancelled: () => false, read: readInputText })
+    totalProgress.end()
+    await writeJsonLine(result)
   }
   return 0
 }
 
 /** Returns the command-line options of an experiment. Without a name, there are no options. */
-export async function experimentOptions(name: string | undefined): Promise<Readonly<Record<string, Option>>> {
+export async function loadExperimentOptions(
+  name: string | undefined,
+): Promise<Readonly<Record<string, CliOptionSpec>>> {
   if (name === undefined) return {}
-  const { parameters } = await experimentCalled(name)
-  const own = parameters.map((parameter): [string, Option] => [
+  const { parameters } = await requireExperiment(name)
+  const own = parameters.map((parameter): [string, CliOptionSpec] => [
     parameter.name,
     {
       default: String(parameter.default),
       description: `${parameter.meaning.replace(/\.$/, '')} (${describeAllowedValues(parameter)})`,
     },
   ])
-  return { ...Object.fromEntries(own), ...SWEEP }
+  return { ...Object.fromEntries(own), ...SWEEP_OPTION }
 }
 
-async function experimentCalled(name: string): Promise<Experiment> {
+async function requireExperiment(name: string): Promise<Experiment> {
   const found = await loadExperiment(name)
   if (found !== undefined) return found
-  const others = meant(name, experimentNames) ?? `The experiments are ${experimentNames.join(', ')}.`
+  const others = formatDidYouMean(name, experimentNames) ?? `The experiments are ${experimentNames.join(', ')}.`
   throw new InputError([{ path: name, text: `unknown experiment. ${others}` }])
 }
 
 /** Returns the parameter values for each run of a sweep. `given` is the sweep's number, starting at 1. */
-function sweptPoints(experiment: Experiment, given: string, values: ParameterValues): readonly ParameterValues[] {
+function resolveSweepPoints(
+  experiment: Experiment,
+  given: string,
+  values: ParameterValues,
+): readonly ParameterValues[] {
   const { name, sweeps = [] } = experiment
   const sweep = /^\d{1,3}$/.test(given) ? sweeps[Number(given) - 1] : undefined
   if (sweep !== undefined) {
-    const faults = validateSweepPoints(experiment, sweep, values)
-    if (faults.length > 0) throw new InputError(faults)
+    const errors = validateSweepPoints(experiment, sweep, values)
+    if (errors.length > 0) throw new InputError(errors)
     return sweepPoints(sweep, values)
   }
   const known = sweeps.map(({ title }, i) => `${i + 1} (${title})`)
@@ -78,7 +85,7 @@ function sweptPoints(experiment: Experiment, given: string, values: ParameterVal
 }
 
 /** Returns an experiment's entry in the list of experiments, including its parameters and their allowed values. */
-function described({ name, title, summary, parameters, sweeps = [] }: Experiment) {
+function describeExperiment({ name, title, summary, parameters, sweeps = [] }: Experiment) {
   return {
     name,
     title,

@@ -18,7 +18,7 @@ export function availableHeapMegabytes(): number {
 }
 
 /** Returns a function that throws when the heap is nearly full, in case the search's own estimate is too low. */
-export function heapGuard(): () => void {
+export function createHeapGuard(): () => void {
   let calls = 0
   return () => {
     if (++calls % CALLS_PER_MEASUREMENT !== 0) return

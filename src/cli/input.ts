@@ -10,9 +10,9 @@ import { prepareScenario } from '../protocols/prepareScenario.ts'
 import { readScenario } from '../protocols/readScenario.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
 import { findScenarioWarnings } from '../protocols/scenarioWarnings.ts'
-import { meant } from './arguments.ts'
-import { locate, publicFile, scenarioNames } from './place.ts'
-import { printWarnings } from './printWarnings.ts'
+import { formatDidYouMean } from './arguments.ts'
+import { listBuiltInScenarioNames, resolveInputPath, resolvePublicFile } from './place.ts'
+import { printScenarioWarnings } from './printWarnings.ts'
 
 /** Thrown for invalid input, before anything has been written to standard output. */
 export class InputError extends Error {
@@ -28,44 +28,46 @@ export class InputError extends Error {
  * Reads the text of a file, or of standard input for `-`, and detects its encoding. Notes about the encoding go to
  * standard error. Throws an InputError if the input cannot be read or has more than `max` bytes.
  */
-export async function readInput(file: string, max: number = MAX_SCENARIO_CHARACTERS): Promise<string> {
-  return understood(file, decodeTextFile(await readBytes(file, max))).text
+export async function readInputText(file: string, max: number = MAX_SCENARIO_CHARACTERS): Promise<string> {
+  return requireDecoded(file, decodeTextFile(await readBytes(file, max))).text
 }
 
 /** Like `readInputText`, but returns the text as UTF-8 bytes. */
-export async function readUtf8(file: string, max: number): Promise<Uint8Array> {
-  return understood(file, decodeToUtf8(await readBytes(file, max))).bytes
+export async function readInputAsUtf8(file: string, max: number): Promise<Uint8Array> {
+  return requireDecoded(file, decodeToUtf8(await readBytes(file, max))).bytes
 }
 
-type Understood = { readonly ok: true; readonly note: string | undefined }
-type Refused = { readonly ok: false; readonly why: string }
+type DecodeSuccess = { readonly ok: true; readonly note: string | undefined }
+type DecodeFailure = { readonly ok: false; readonly why: string }
 
-function understood<D extends Understood | Refused>(file: string, decoded: D): Extract<D, Understood> {
+function requireDecoded<D extends DecodeSuccess | DecodeFailure>(file: string, decoded: D): Extract<D, DecodeSuccess> {
   const path = file === '-' ? 'standard input' : file
   if (!decoded.ok) throw new InputError([{ path, text: decoded.why }])
   if (decoded.note !== undefined) console.error(`${path}: ${decoded.note}`)
-  return decoded as Extract<D, Understood>
+  return decoded as Extract<D, DecodeSuccess>
 }
 
 async function readBytes(file: string, max: number): Promise<Buffer<ArrayBuffer>> {
   if (file === '-') return readStandardInput(max)
   try {
-    const path = locate(file)
+    const path = resolveInputPath(file)
     const { size } = await stat(path)
-    if (size > max) throw tooLarge(file, size, max)
+    if (size > max) throw inputTooLargeError(file, size, max)
     return await readFile(path)
   } catch (error) {
     if (error instanceof InputError) throw error
-    throw new InputError([{ path: file, text: whyUnread(file, (error as NodeJS.ErrnoException).code) }])
+    throw new InputError([{ path: file, text: describeReadError(file, (error as NodeJS.ErrnoException).code) }])
   }
 }
 
-function whyUnread(file: string, code: string | undefined): string {
+function describeReadError(file: string, code: string | undefined): string {
   if (code === 'EISDIR') return 'this is a folder, not a file'
   if (code === 'EACCES') return 'you do not have permission to read this file'
   if (code !== 'ENOENT') return `the file cannot be read (${code})`
   // A path with a folder refers to the user's own file, so no built-in scenario is suggested.
-  const question = file.includes('/') ? undefined : meant(basename(file, '.json'), scenarioNames())
+  const question = file.includes('/')
+    ? undefined
+    : formatDidYouMean(basename(file, '.json'), listBuiltInScenarioNames())
   return `file not found${question === undefined ? '' : `. ${question}`}`
 }
 
@@ -75,13 +77,13 @@ async function readStandardInput(max: number): Promise<Buffer<ArrayBuffer>> {
   let size = 0
   for await (const chunk of process.stdin as AsyncIterable<Buffer>) {
     size += chunk.length
-    if (size > max) throw tooLarge('standard input', size, max)
+    if (size > max) throw inputTooLargeError('standard input', size, max)
     chunks.push(chunk)
   }
   return Buffer.concat(chunks)
 }
 
-export function tooLarge(name: string, size: number, max: number): InputError {
+export function inputTooLargeError(name: string, size: number, max: number): InputError {
   const limit = max / 1e6
   return new InputError([
     {
@@ -101,15 +103,15 @@ const cpuTime_ms = (): number => process.cpuUsage().user / 1000
  * With `hasTimeLimit`, each user function has one time limit for all its tasks together. This suits a process that runs
  * one job once.
  */
-export async function scenarioFrom(
+export async function loadScenarioFromText(
   source: string,
   { printsWarnings = true, hasTimeLimit = false } = {},
 ): Promise<Scenario> {
   const parsed = await readScenario(source)
   if (!parsed.ok) throw new InputError(parsed.faults)
-  if (printsWarnings) printWarnings(findScenarioWarnings(parsed.scenario, source))
+  if (printsWarnings) printScenarioWarnings(findScenarioWarnings(parsed.scenario, source))
   const prepared = await prepareScenario(parsed.scenario, {
-    readFile: (name) => readInput(publicFile(name)),
+    readFile: (name) => readInputText(resolvePublicFile(name)),
     now: hasTimeLimit ? cpuTime_ms : undefined,
   })
   const { scenario, migrated } = await migrateFirstReleaseBranch(prepared)

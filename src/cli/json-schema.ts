@@ -3,7 +3,7 @@ import { SCENARIO_SCHEMA_VERSION } from '../engine/scenario/scenario.ts'
 import { loadAllProtocols, scenarioFormats } from '../protocols/registry.ts'
 
 /** Checks that JSON Schema cannot express. The scenario parser still performs them. */
-const BEYOND_JSON_SCHEMA = ['check', 'finite']
+const UNSUPPORTED_CHECKS = ['check', 'finite']
 
 type JsonSchema = Readonly<Record<string, unknown>>
 
@@ -14,7 +14,7 @@ export async function scenarioJsonSchema() {
     const { $schema: _dialect, ...schema } = toJsonSchema(format.schema, {
       target: 'draft-2020-12',
       typeMode: 'input',
-      ignoreActions: BEYOND_JSON_SCHEMA,
+      ignoreActions: UNSUPPORTED_CHECKS,
     })
     const { properties } = schema as { properties: Record<string, JsonSchema> }
     // The entries of `may` are also actions, so they refer to the action schema instead of repeating it.

@@ -3,7 +3,7 @@ import { simulate } from '../engine/run/simulation.ts'
 import { readScenario } from '../protocols/readScenario.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
 import { findScenarioWarnings } from '../protocols/scenarioWarnings.ts'
-import { InputError, scenarioFrom } from './input.ts'
+import { InputError, loadScenarioFromText } from './input.ts'
 import type {
   HistoryJudgement,
   Operation,
@@ -14,9 +14,9 @@ import type {
   Scalar,
   ScenarioWarning,
 } from './libraryTypes.ts'
-import { judge } from './linearizable.ts'
+import { checkHistoryText } from './linearizable.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
-import { stepTeller } from './traceStep.ts'
+import { createTraceStepFormatter } from './traceStep.ts'
 
 // The public API of the `clusterscope` package. See docs/library.md.
 
@@ -40,22 +40,22 @@ export type {
  * @returns the object that `run FILE` prints.
  */
 export async function run(scenario: string | object, { violations }: RunOptions = {}): Promise<RunResult> {
-  const checked = await scenarioFrom(textOf(scenario), { printsWarnings: false })
+  const checked = await loadScenarioFromText(textOf(scenario), { printsWarnings: false })
   return simulate(getLoadedProtocol(checked.lab), checked, { violations, onSkippedActions: warnOfSkippedActions })
 }
 
 /** Runs a scenario and records every step. Takes the same arguments as `run`. */
 export async function record(scenario: string | object, { violations }: RunOptions = {}): Promise<RecordedRun> {
-  const checked = await scenarioFrom(textOf(scenario), { printsWarnings: false })
+  const checked = await loadScenarioFromText(textOf(scenario), { printsWarnings: false })
   const protocol = getLoadedProtocol(checked.lab)
-  const tell = stepTeller(protocol, checked, true)
+  const toTraceStep = createTraceStepFormatter(protocol, checked, true)
   const recorder = new Recorder(protocol, checked)
   recorder.advance(Number.POSITIVE_INFINITY)
   warnOfSkippedActions(recorder.skippedActions())
   const { recording } = recorder
   return {
     steps: recording.steps.map((step) =>
-      tell(
+      toTraceStep(
         step,
         step.sent.flatMap((id) => recording.message(id) ?? []),
       ),
@@ -92,8 +92,8 @@ export function linearizability(
   history: string | readonly Operation[],
   { initial = null }: { readonly initial?: Scalar | null } = {},
 ): HistoryJudgement {
-  const text = typeof history === 'string' ? history : history.map((one) => JSON.stringify(one)).join('\n')
-  return JSON.parse(judge(text, initial).json) as HistoryJudgement
+  const text = typeof history === 'string' ? history : history.map((item) => JSON.stringify(item)).join('\n')
+  return JSON.parse(checkHistoryText(text, initial).json) as HistoryJudgement
 }
 
 const textOf = (scenario: string | object) =>

@@ -7,26 +7,26 @@ import {
 import { checkRegisterHistory, serializeHistoryScalar } from '../engine/check/judgeHistory.ts'
 import type { LinearizabilityProgress } from '../engine/check/linearizability.ts'
 import { HISTORY_LIMITS, readHistory } from '../engine/check/readHistory.ts'
-import type { Option, Options } from './arguments.ts'
-import { InputError, readInput } from './input.ts'
-import { writeJson } from './output.ts'
-import { Progress } from './progress.ts'
+import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
+import { InputError, readInputText } from './input.ts'
+import { writeRawJsonLine } from './output.ts'
+import { CliProgressReporter } from './progress.ts'
 
 /** Trying this many configurations takes a few seconds. */
-const BOUND = 2_000_000
+const MAX_CONFIGURATIONS_PER_KEY = 2_000_000
 
 export const linearizableOptions = {
   initial: {
     default: 'null',
     description: 'the value of a key before its first write, such as 0 (a number), a (a string) or null (no value)',
   },
-} satisfies Record<string, Option>
+} satisfies Record<string, CliOptionSpec>
 
 /** `linearizable FILE`: checks whether a history of register operations is linearizable. */
-export async function linearizable(file: string, options: Options): Promise<number> {
-  const progress = new Progress()
-  const { json, why } = judge(
-    await readInput(file, HISTORY_LIMITS.bytes),
+export async function runLinearizableCommand(file: string, options: CliOptionValues): Promise<number> {
+  const progress = new CliProgressReporter()
+  const { json, why } = checkHistoryText(
+    await readInputText(file, HISTORY_LIMITS.bytes),
     parseHistoryScalar(options.initial ?? linearizableOptions.initial.default),
     ({ done, keys, configurations }) =>
       progress.report(
@@ -36,7 +36,7 @@ export async function linearizable(file: string, options: Options): Promise<numb
   )
   progress.end()
   if (why !== undefined) console.error(`Linearizability could not be decided: ${why}`)
-  await writeJson(json)
+  await writeRawJsonLine(json)
   return 0
 }
 
@@ -44,20 +44,25 @@ export async function linearizable(file: string, options: Options): Promise<numb
  * Checks a history for linearizability. Returns the result as JSON, with numbers at full precision, and the reason if
  * there is no verdict. Throws an InputError with all validation errors.
  */
-export function judge(
+export function checkHistoryText(
   history: string,
   initial: HistoryScalar | null,
-  watch?: (progress: LinearizabilityProgress) => void,
+  onProgress?: (progress: LinearizabilityProgress) => void,
 ): { json: string; why: string | undefined } {
   const read = readHistory(history)
   if (!read.ok) throw new InputError(read.faults)
-  const { verdict, witness, why } = checkRegisterHistory(read.operations, initial, BOUND, watch)
+  const { verdict, witness, why } = checkRegisterHistory(
+    read.operations,
+    initial,
+    MAX_CONFIGURATIONS_PER_KEY,
+    onProgress,
+  )
   const found = { verdict, operations: read.operations.length, ...(why !== undefined && { why }) }
-  return { json: `${JSON.stringify(found).slice(0, -1)},"witness":[${witness.map(jsonOf).join()}]}`, why }
+  return { json: `${JSON.stringify(found).slice(0, -1)},"witness":[${witness.map(formatOperationJson).join()}]}`, why }
 }
 
 /** Formats an operation as JSON exactly as it was given, without rounding its numbers. */
-function jsonOf({ line, given }: ParsedHistoryOperation): string {
+function formatOperationJson({ line, given }: ParsedHistoryOperation): string {
   const fields = Object.entries({ line, ...given } satisfies RawHistoryOperation & { line: number })
   const known = fields.filter(([, value]) => value !== undefined)
   return `{${known.map(([name, value]) => `"${name}":${serializeHistoryScalar(value as HistoryScalar | null)}`).join()}}`

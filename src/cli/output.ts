@@ -12,54 +12,54 @@ export class OutputError extends Error {
 }
 
 /** Writes to standard output and waits for a slow reader. Rejects with an OutputError if the write fails. */
-export function write(text: string | Buffer): Promise<void> {
-  return new Promise((written, refused) => {
+export function writeStdout(text: string | Buffer): Promise<void> {
+  return new Promise((resolve, reject) => {
     process.stdout.write(text, (error) => {
-      if (error) refused(new OutputError(error))
-      else written()
+      if (error) reject(new OutputError(error))
+      else resolve()
     })
   })
 }
 
 /** Writes one JSON line to standard output. */
-export const writeLine = (value: unknown): Promise<void> => writeJson(JSON.stringify(value))
+export const writeJsonLine = (value: unknown): Promise<void> => writeRawJsonLine(JSON.stringify(value))
 
 /** Like `writeJsonLine`, for a value that is already serialized as JSON. */
-export const writeJson = (json: string): Promise<void> => write(`${json}\n`)
+export const writeRawJsonLine = (json: string): Promise<void> => writeStdout(`${json}\n`)
 
 /**
  * Lines are buffered up to this size and for this long, because one write per line would cost more than producing the
  * line.
  */
-const GATHERED = { bytes: 65_536, ms: 50 } as const
+const BUFFER_LIMITS = { bytes: 65_536, ms: 50 } as const
 /** One UTF-16 code unit takes at most 3 bytes in UTF-8. */
-const WIDEST = 3
+const MAX_BYTES_PER_CHAR = 3
 const NEWLINE = 10
 
 /** Writes many JSON lines. The first line is written immediately, and lines that follow quickly are batched. */
-export class LineWriter {
+export class JsonLineWriter {
   /** Each line is encoded separately. Concatenating the lines before encoding them takes three times as long. */
-  #bytes = Buffer.allocUnsafe(2 * GATHERED.bytes)
+  #bytes = Buffer.allocUnsafe(2 * BUFFER_LIMITS.bytes)
   #length = 0
   #written_ms = Number.NEGATIVE_INFINITY
 
   /** Adds a line to the buffer. Returns true if the caller should now call `flush`. */
   add(value: unknown): boolean {
     const line = JSON.stringify(value)
-    const most = this.#length + WIDEST * line.length + 1
-    if (most > this.#bytes.length) {
-      const larger = Buffer.allocUnsafe(2 * most)
+    const requiredBytes = this.#length + MAX_BYTES_PER_CHAR * line.length + 1
+    if (requiredBytes > this.#bytes.length) {
+      const larger = Buffer.allocUnsafe(2 * requiredBytes)
       this.#bytes.copy(larger, 0, 0, this.#length)
       this.#bytes = larger
     }
     this.#length += this.#bytes.write(line, this.#length)
     this.#bytes[this.#length++] = NEWLINE
-    return this.#length >= GATHERED.bytes || performance.now() - this.#written_ms >= GATHERED.ms
+    return this.#length >= BUFFER_LIMITS.bytes || performance.now() - this.#written_ms >= BUFFER_LIMITS.ms
   }
 
   /** Writes the buffered lines and waits for a slow reader. */
   async flush(): Promise<void> {
-    if (this.#length > 0) await write(this.#bytes.subarray(0, this.#length))
+    if (this.#length > 0) await writeStdout(this.#bytes.subarray(0, this.#length))
     this.#length = 0
     // Writes to a pipe are synchronous, so yield to the event loop to let it handle events such as Ctrl+C.
     await new Promise(setImmediate)
@@ -68,8 +68,8 @@ export class LineWriter {
 }
 
 /** Prints the result, reports failed expectations on standard error, and returns the exit status. */
-export async function finish(result: SimulationResult): Promise<number> {
-  await writeLine(result)
+export async function printRunResult(result: SimulationResult): Promise<number> {
+  await writeJsonLine(result)
   const failed = result.expect.filter((expectation) => !expectation.met)
   for (const { property, outcome, actual } of failed) {
     console.error(`${property}: the scenario expects "${outcome}", but the result is "${actual}"`)

@@ -6,21 +6,21 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net'
 import { basename, extname, join, relative, sep } from 'node:path'
 import { validationError } from '../engine/scenario/fault.ts'
-import type { Option, Options } from './arguments.ts'
+import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { InputError } from './input.ts'
-import { write } from './output.ts'
-import { builtPage } from './place.ts'
+import { writeStdout } from './output.ts'
+import { builtPageFolder } from './place.ts'
 
 /** The server is reachable only from this machine. */
 const HOST = '127.0.0.1'
 const FIRST_PAGE = '#/chord/chord-join-50'
 
-export const pageOptions = {
+export const pageCommandOptions = {
   // The default port is fixed, because the browser stores preferences and scenarios per origin.
   port: { default: '4750', description: 'the port to listen on; if it is in use, a free port is chosen' },
-} satisfies Record<string, Option>
+} satisfies Record<string, CliOptionSpec>
 
-const TYPES: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
@@ -34,19 +34,19 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 }
 
-/** `page`: serves the built app on localhost and opens it in a browser. Runs until the user presses Ctrl+C. */
-export async function page(options: Options): Promise<number> {
-  const wanted = options.port ?? pageOptions.port.default
+/** `runPageCommand`: serves the built app on localhost and opens it in a browser. Runs until the user presses Ctrl+C. */
+export async function runPageCommand(options: CliOptionValues): Promise<number> {
+  const wanted = options.port ?? pageCommandOptions.port.default
   const port = Number(wanted)
   if (!/^\d+$/.test(wanted) || port > 65_535) {
     throw new InputError([validationError('--port', 'an integer from 0 to 65535', wanted)])
   }
-  const answer = answersFrom(builtPage)
-  const server = createServer((request, response) => void answer(request, response))
+  const handleRequest = createStaticFileHandler(builtPageFolder)
+  const server = createServer((request, response) => void handleRequest(request, response))
   await listen(server, port)
-  const address = `http://${HOST}:${(server.address() as AddressInfo).port}/${FIRST_PAGE}`
-  await write(`\n  Clusterscope: ${address}\n  Press Ctrl+C to stop the server.\n\n`)
-  if (!('no-open' in options)) openInBrowser(address)
+  const url = `http://${HOST}:${(server.address() as AddressInfo).port}/${FIRST_PAGE}`
+  await writeStdout(`\n  Clusterscope: ${url}\n  Press Ctrl+C to stop the server.\n\n`)
+  if (!('no-open' in options)) openInBrowser(url)
   await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')])
   server.close()
   server.closeAllConnections()
@@ -64,8 +64,10 @@ async function listen(server: Server, port: number): Promise<void> {
 }
 
 /** Returns a request handler that serves only the files that are in `folder` at the time of this call. */
-export function answersFrom(folder: string): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
-  const files = new Map(filesIn(folder).map((file) => [addressOf(folder, file), file]))
+export function createStaticFileHandler(
+  folder: string,
+): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
+  const files = new Map(filesIn(folder).map((file) => [urlPathOf(folder, file), file]))
   return async (request, response) => {
     response.setHeader('X-Content-Type-Options', 'nosniff')
     // A sandboxed iframe has an opaque origin, so its script requests are cross-origin. All served files are public.
@@ -87,15 +89,15 @@ export function answersFrom(folder: string): (request: IncomingMessage, response
       const version = `"${size}-${Math.round(mtimeMs)}"`
       response.setHeader('ETag', version)
       // Asset names contain a content hash. Any other file may change in an update.
-      const forever = path.startsWith('/assets/')
-      response.setHeader('Cache-Control', forever ? 'max-age=31536000, immutable' : 'no-cache')
+      const isImmutable = path.startsWith('/assets/')
+      response.setHeader('Cache-Control', isImmutable ? 'max-age=31536000, immutable' : 'no-cache')
       if (request.headers['if-none-match'] === version) {
         response.writeHead(304).end()
         return
       }
       const content = await readFile(file)
       response.writeHead(200, {
-        'Content-Type': TYPES[extname(file)] ?? 'application/octet-stream',
+        'Content-Type': CONTENT_TYPES[extname(file)] ?? 'application/octet-stream',
         'Content-Length': content.length,
       })
       response.end(request.method === 'HEAD' ? undefined : content)
@@ -115,11 +117,11 @@ function filesIn(folder: string): string[] {
   }
 }
 
-const addressOf = (folder: string, file: string) =>
+const urlPathOf = (folder: string, file: string) =>
   `/${relative(folder, file).split(sep).map(encodeURIComponent).join('/')}`
 
 /** Opens the URL in the user's browser. If there is no browser, the user can still copy the printed URL. */
-function openInBrowser(address: string): void {
+function openInBrowser(url: string): void {
   const { platform, env } = process
   const [program, ...args] =
     platform === 'darwin'
@@ -129,7 +131,7 @@ function openInBrowser(address: string): void {
         : ['xdg-open']
   const hasDisplay = platform !== 'linux' || env.DISPLAY || env.WAYLAND_DISPLAY || env.WSL_DISTRO_NAME
   if (!hasDisplay || env.CI) return
-  spawn(program as string, [...args, address], { stdio: 'ignore', detached: true })
+  spawn(program as string, [...args, url], { stdio: 'ignore', detached: true })
     .on('error', () => {})
     .unref()
 }

@@ -5,40 +5,41 @@ import { fileURLToPath } from 'node:url'
 /**
  * True in the installed package, which runs built JavaScript. False in a checkout, which runs the TypeScript sources.
  */
-export const isPackage: boolean = !import.meta.url.endsWith('.ts')
+export const isInstalledPackage: boolean = !import.meta.url.endsWith('.ts')
 
-const root = new URL(isPackage ? '../' : '../../', import.meta.url)
+const root = new URL(isInstalledPackage ? '../' : '../../', import.meta.url)
 
-export const builtPage: string = fileURLToPath(new URL('dist/', root))
+export const builtPageFolder: string = fileURLToPath(new URL('dist/', root))
 
 /** The folder of static files, such as scenarios and texts. The build copies these files into the built page. */
-const publicFolder: string = isPackage ? builtPage : fileURLToPath(new URL('public/', root))
+const publicFolder: string = isInstalledPackage ? builtPageFolder : fileURLToPath(new URL('public/', root))
 
 /** The command that starts the CLI in this installation, for usage messages. */
-export const command: string = isPackage ? 'npx clusterscope' : 'npm run -s cli --'
+export const cliInvocation: string = isInstalledPackage ? 'npx clusterscope' : 'npm run -s cli --'
 
-export function version(): string {
+export function readPackageVersion(): string {
   return (JSON.parse(readFileSync(new URL('package.json', root), 'utf8')) as { version: string }).version
 }
 
 /** Returns the absolute path of a static file, such as `texts/declaration.txt`. */
-export const publicFile = (name: string): string => resolve(publicFolder, name)
+export const resolvePublicFile = (name: string): string => resolve(publicFolder, name)
 
 /** Returns the names of the built-in scenarios, in the form that `run` accepts. */
-export const scenarioNames = (): string[] => readdirSync(publicFile('scenarios')).map((file) => basename(file, '.json'))
+export const listBuiltInScenarioNames = (): string[] =>
+  readdirSync(resolvePublicFile('scenarios')).map((file) => basename(file, '.json'))
 
 /**
  * Resolves a name from the command line to a file. The user's files take precedence over built-in files such as
  * `chord-join-50`. Returns the name unchanged if no file exists.
  */
-export function locate(name: string): string {
+export function resolveInputPath(name: string): string {
   // `npm run` changes to the project root and stores the original working directory in INIT_CWD.
   const from = process.env.npm_lifecycle_event === 'cli' ? process.env.INIT_CWD : undefined
-  const places = [
+  const candidates = [
     ...(from === undefined ? [] : [resolve(from, name)]),
     resolve(name),
-    publicFile(name),
-    publicFile(`scenarios/${name}.json`),
+    resolvePublicFile(name),
+    resolvePublicFile(`scenarios/${name}.json`),
   ]
-  return places.find((place) => existsSync(place)) ?? name
+  return candidates.find((candidate) => existsSync(candidate)) ?? name
 }

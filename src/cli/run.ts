@@ -1,19 +1,19 @@
 import { simulate } from '../engine/run/simulation.ts'
 import type { ViolationOptions } from '../engine/run/violations.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
-import { scenarioFrom } from './input.ts'
+import { loadScenarioFromText } from './input.ts'
 import { warnOfUnresolvedKeySteps } from './keyStepWarnings.ts'
-import { finish } from './output.ts'
-import { Progress, stepsDone, withSetupProgress } from './progress.ts'
+import { printRunResult } from './output.ts'
+import { CliProgressReporter, formatRunProgress, withSetupProgress } from './progress.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
 
 /** `run FILE`: runs a scenario to its end at full speed and prints its result. */
-export async function run(source: string, options: ViolationOptions): Promise<number> {
-  const scenario = await scenarioFrom(source, { hasTimeLimit: true })
-  const progress = new Progress()
+export async function runScenarioCommand(source: string, options: ViolationOptions): Promise<number> {
+  const scenario = await loadScenarioFromText(source, { hasTimeLimit: true })
+  const progress = new CliProgressReporter()
   const result = simulate(withSetupProgress(getLoadedProtocol(scenario.lab), progress), scenario, {
     ...options,
-    onProgress: ({ steps, now_us }) => progress.report(() => stepsDone(steps, now_us)),
+    onProgress: ({ steps, now_us }) => progress.report(() => formatRunProgress(steps, now_us)),
     onSkippedActions(skipped) {
       progress.end()
       warnOfSkippedActions(skipped)
@@ -21,5 +21,5 @@ export async function run(source: string, options: ViolationOptions): Promise<nu
   })
   progress.end()
   warnOfUnresolvedKeySteps(scenario, result.steps)
-  return finish(result)
+  return printRunResult(result)
 }

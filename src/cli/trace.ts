@@ -1,25 +1,25 @@
 import { StepStream } from '../engine/record/stepStream.ts'
 import type { ViolationOptions } from '../engine/run/violations.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
-import { scenarioFrom } from './input.ts'
+import { loadScenarioFromText } from './input.ts'
 import { warnOfUnresolvedKeySteps } from './keyStepWarnings.ts'
-import { finish, LineWriter } from './output.ts'
-import { Progress, stepsDone, withSetupProgress } from './progress.ts'
+import { JsonLineWriter, printRunResult } from './output.ts'
+import { CliProgressReporter, formatRunProgress, withSetupProgress } from './progress.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
-import { stepTeller } from './traceStep.ts'
+import { createTraceStepFormatter } from './traceStep.ts'
 
 /**
  * `trace FILE`: prints one line per step while the scenario runs, and then the result that `run` prints. Ctrl+C stops
  * the output after a complete line.
  */
-export async function trace(source: string, isFull: boolean, options: ViolationOptions): Promise<number> {
-  const scenario = await scenarioFrom(source, { hasTimeLimit: true })
+export async function runTraceCommand(source: string, isFull: boolean, options: ViolationOptions): Promise<number> {
+  const scenario = await loadScenarioFromText(source, { hasTimeLimit: true })
   const protocol = getLoadedProtocol(scenario.lab)
-  const tell = stepTeller(protocol, scenario, isFull)
-  const progress = new Progress()
+  const toTraceStep = createTraceStepFormatter(protocol, scenario, isFull)
+  const progress = new CliProgressReporter()
   const stream = new StepStream(withSetupProgress(protocol, progress), scenario, options)
   progress.end()
-  const lines = new LineWriter()
+  const lines = new JsonLineWriter()
   let isInterrupted = false
   const interrupt = () => {
     isInterrupted = true
@@ -27,11 +27,11 @@ export async function trace(source: string, isFull: boolean, options: ViolationO
   process.once('SIGINT', interrupt)
   for (let next = stream.next(); next !== undefined; next = stream.next()) {
     const { step, sent } = next
-    if (!lines.add(tell(step, sent))) continue
+    if (!lines.add(toTraceStep(step, sent))) continue
     await lines.flush()
     if (isInterrupted) break
     // On a terminal, the trace lines already show the progress.
-    if (!process.stdout.isTTY) progress.report(() => stepsDone(step.index, step.time_us))
+    if (!process.stdout.isTTY) progress.report(() => formatRunProgress(step.index, step.time_us))
   }
   await lines.flush()
   progress.end()
@@ -41,12 +41,12 @@ export async function trace(source: string, isFull: boolean, options: ViolationO
     progress.end()
     warnOfSkippedActions(stream.skippedActions())
     warnOfUnresolvedKeySteps(scenario, result.steps)
-    return finish(result)
+    return printRunResult(result)
   }
   // Raise the signal again, so that the parent process can see why this process ended.
   process.kill(process.pid, 'SIGINT')
-  return INTERRUPTED
+  return EXIT_INTERRUPTED
 }
 
 /** The exit status that shells report for a process ended by Ctrl+C (128 + SIGINT). */
-const INTERRUPTED = 130
+const EXIT_INTERRUPTED = 130

@@ -13,27 +13,27 @@ import type { AnyProtocol } from '../protocols/registry.ts'
 import type { TraceStep } from './libraryTypes.ts'
 
 /** The fields of a message that the sending step reports. */
-type Sent = Pick<MessageRecord, 'id' | 'to' | 'message' | 'dueAt_us'>
+type SentMessage = Pick<MessageRecord, 'id' | 'to' | 'message' | 'dueAt_us'>
 
 /**
  * Returns a function that converts a step and its sent messages to the object that `trace` prints.
  *
  * @param isFull whether to include large fields in full, instead of only their changed entries.
  */
-export function stepTeller(
+export function createTraceStepFormatter(
   protocol: AnyProtocol,
   scenario: Scenario,
   isFull: boolean,
-): (step: Step<unknown>, sent: readonly Sent[]) => TraceStep {
+): (step: Step<unknown>, sent: readonly SentMessage[]) => TraceStep {
   const listing = protocol.listing(scenario)
   const lines = new Map<string, ReturnType<typeof findListingLine>>()
-  const lineCalled = (id: string) => {
+  const findLineById = (id: string) => {
     if (!lines.has(id)) lines.set(id, findListingLine(listing, id))
     return lines.get(id)
   }
   return (step, sent) => {
     const lineId = runningLine(step)
-    const found = lineId === undefined ? undefined : lineCalled(lineId)
+    const found = lineId === undefined ? undefined : findLineById(lineId)
     const { messageId } = step
     const changes = stateChangesOf(step)
     return {
@@ -47,9 +47,9 @@ export function stepTeller(
       command: step.kind === 'command' ? step.input : null,
       listing: found?.procedure.name ?? null,
       line: found?.line.text ?? null,
-      condition: condition(step.notes),
+      condition: formatLastCondition(step.notes),
       says: narrateStepAsText(step, protocol),
-      changes: isFull ? changes : changes.map(withoutTheSame),
+      changes: isFull ? changes : changes.map(omitUnchangedEntries),
       sent: sent.map(({ id, to, message, dueAt_us }) => ({
         id,
         to,
@@ -64,13 +64,13 @@ export function stepTeller(
 }
 
 /** Reduces the change of a large field to the entries that differ. */
-function withoutTheSame(change: StateFieldChange): TraceStep['changes'][number] {
+function omitUnchangedEntries(change: StateFieldChange): TraceStep['changes'][number] {
   const difference = differingEntries(change.before, change.after)
   return difference === undefined ? change : { ...change, ...difference, partial: true }
 }
 
 /** Formats the last condition that the step evaluated, with its outcome. */
-function condition(notes: readonly StepNote[]): string | null {
+function formatLastCondition(notes: readonly StepNote[]): string | null {
   const evaluated = notes.findLast((note) => note.outcome !== undefined)
   return evaluated === undefined ? null : `${evaluated.value} → ${evaluated.outcome}`
 }

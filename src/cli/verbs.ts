@@ -1,88 +1,94 @@
 import { MAX_NODES_CHECKED_BY_DEFAULT, type ViolationOptions } from '../engine/run/violations.ts'
-import type { Option, Options } from './arguments.ts'
-import { readInput } from './input.ts'
+import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
+import { readInputText } from './input.ts'
 
-type Described = Readonly<Record<string, Option>>
+type OptionSpecs = Readonly<Record<string, CliOptionSpec>>
 
 /** A subcommand of the command line. Its code is loaded on demand. */
-export interface Verb {
+export interface CliVerb {
   /** The name of the positional argument, such as `FILE`. Empty if the verb takes none. */
   readonly operand: string
   readonly needsOperand: boolean
   /** The help text, one string per line. */
   readonly description: readonly string[]
   /** Options with a value. */
-  readonly options?: (operand: string | undefined) => Promise<Described>
+  readonly options?: (operand: string | undefined) => Promise<OptionSpecs>
   /** Options without a value. */
-  readonly switches?: Described
+  readonly switches?: OptionSpecs
   /** Returns the exit status. */
-  readonly run: (operand: string, options: Options) => Promise<number>
+  readonly run: (operand: string, options: CliOptionValues) => Promise<number>
 }
 
-const ofFile = { operand: 'FILE', needsOperand: true } as const
+const FILE_OPERAND = { operand: 'FILE', needsOperand: true } as const
 
-const violations: Option = {
+const violations: CliOptionSpec = {
   description: `report the first violation of each invariant, even in runs with more than ${MAX_NODES_CHECKED_BY_DEFAULT.toLocaleString('en')} nodes`,
 }
 
-const violationOptions = (options: Options): ViolationOptions => ('violations' in options ? { violations: true } : {})
+const violationOptions = (options: CliOptionValues): ViolationOptions =>
+  'violations' in options ? { violations: true } : {}
 
-export const verbs: Readonly<Record<string, Verb>> = {
+export const CLI_VERBS: Readonly<Record<string, CliVerb>> = {
   run: {
-    ...ofFile,
+    ...FILE_OPERAND,
     description: ['runs a scenario and prints the result as one JSON object'],
     switches: { violations },
-    run: async (file, options) => (await import('./run.ts')).run(await readInput(file), violationOptions(options)),
+    run: async (file, options) =>
+      (await import('./run.ts')).runScenarioCommand(await readInputText(file), violationOptions(options)),
   },
   trace: {
-    ...ofFile,
+    ...FILE_OPERAND,
     description: ['prints one JSON line per step, followed by the result of the run'],
     switches: {
       full: { description: 'print large state fields in full, not only the entries that changed' },
       violations,
     },
     run: async (file, options) =>
-      (await import('./trace.ts')).trace(await readInput(file), 'full' in options, violationOptions(options)),
+      (await import('./trace.ts')).runTraceCommand(
+        await readInputText(file),
+        'full' in options,
+        violationOptions(options),
+      ),
   },
   check: {
-    ...ofFile,
+    ...FILE_OPERAND,
     description: [
       'runs the model checker: tries every order of events and prints the shortest trace that violates an invariant;',
       'exits with status 1 if it finds a violation',
     ],
-    options: async () => (await import('./check.ts')).checkOptions,
+    options: async () => (await import('./check.ts')).checkCommandOptions,
     switches: { settle: { description: 'let each action finish before the next one starts' } },
-    run: async (file, options) => (await import('./check.ts')).check(await readInput(file), options),
+    run: async (file, options) => (await import('./check.ts')).runCheckCommand(await readInputText(file), options),
   },
   linearizable: {
-    ...ofFile,
+    ...FILE_OPERAND,
     description: [
       'checks whether a history is linearizable. Give one JSON line per operation, with the fields "client", "do" (put, get, or cas for compare-and-set),',
       '"key", "value", "expect", "ok", "call" and "return"; or two events per operation, as JSON, EDN or Maelstrom’s history.txt.',
       '"return": null means that the outcome is unknown; "ok": false with a return time means that the operation had no effect',
     ],
     options: async () => (await import('./linearizable.ts')).linearizableOptions,
-    run: async (file, options) => (await import('./linearizable.ts')).linearizable(file, options),
+    run: async (file, options) => (await import('./linearizable.ts')).runLinearizableCommand(file, options),
   },
   wordcount: {
-    ...ofFile,
+    ...FILE_OPERAND,
     description: ['counts the words of a file with the map, combine and reduce functions of the MapReduce lab'],
     options: async () => (await import('./wordcount.ts')).wordcountOptions,
-    run: async (file, options) => (await import('./wordcount.ts')).wordcount(file, options),
+    run: async (file, options) => (await import('./wordcount.ts')).runWordcountCommand(file, options),
   },
   experiment: {
     operand: 'NAME',
     needsOperand: false,
     description: ['runs an experiment and prints its result; without NAME, lists all experiments and their parameters'],
-    options: async (name) => (await import('./experiment.ts')).experimentOptions(name),
-    run: async (name, options) => (await import('./experiment.ts')).experiment(name, options),
+    options: async (name) => (await import('./experiment.ts')).loadExperimentOptions(name),
+    run: async (name, options) => (await import('./experiment.ts')).runExperimentCommand(name, options),
   },
   page: {
     operand: '',
     needsOperand: false,
     description: ['serves the app on localhost and opens it in a browser'],
-    options: async () => (await import('./page.ts')).pageOptions,
+    options: async () => (await import('./page.ts')).pageCommandOptions,
     switches: { 'no-open': { description: 'print the URL without opening a browser' } },
-    run: async (_, options) => (await import('./page.ts')).page(options),
+    run: async (_, options) => (await import('./page.ts')).runPageCommand(options),
   },
 }

@@ -50,7 +50,7 @@ export function validateCliParameters(
 }
 
 export function defaultParameterValues({ parameters }: Experiment): ParameterValues {
-  return Object.fromEntries(parameters.map((one) => [one.name, one.default]))
+  return Object.fromEntries(parameters.map((parameter) => [parameter.name, parameter.default]))
 }
 
 /**

@@ -27,7 +27,7 @@ export function countWorstStatus(
 ): InvariantCount | undefined {
   const checked = invariants.filter(({ verdict }) => verdict.holds || verdict.outside === undefined)
   return (['violated', 'pending', 'holds'] as const)
-    .map((status) => ({ status, count: checked.filter((one) => one.status === status).length }))
+    .map((status) => ({ status, count: checked.filter((item) => item.status === status).length }))
     .find(({ count }) => count > 0)
 }
 

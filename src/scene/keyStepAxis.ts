@@ -18,7 +18,7 @@ export function keyStepAxis(stops: readonly number[], width: number, recording: 
     spacing: width / (positionAt(intervals) - positionAt(0)),
     x(step) {
       const position = recording.timelinePositionOf(step)
-      const reached = positions.findLastIndex((one) => one <= position)
+      const reached = positions.findLastIndex((item) => item <= position)
       if (reached === intervals) return width
       const i = Math.max(0, reached)
       return (i + (position - positionAt(i)) / (positionAt(i + 1) - positionAt(i))) * interval

@@ -81,5 +81,5 @@ export function segmentToMention(segment: Exclude<SentenceSegment, string>): Men
 /** Returns the distinct mentions in a sentence. */
 export function listMentions(sentence: Sentence): Mention[] {
   const all = sentence.filter((segment) => typeof segment === 'object').map(segmentToMention)
-  return [...new Map(all.map((one) => [`${one.kind} ${one.text}`, one])).values()]
+  return [...new Map(all.map((item) => [`${item.kind} ${item.text}`, item])).values()]
 }

@@ -85,7 +85,7 @@ function adaptKeySteps(opened: OpenRun, written: readonly LocatedKeyStep[]): rea
     minimum,
   })
   const reused = kept.map(reuse)
-  return steps.map((step) => reused.find((one) => one.step === step) ?? derive(step))
+  return steps.map((step) => reused.find((item) => item.step === step) ?? derive(step))
 }
 
 /** The steps of the user's first and latest action in a branch, or of the last action of the user's own scenario. */

@@ -99,7 +99,7 @@ function validateAction(
   before: readonly ScenarioAction[],
   action: ScenarioAction,
 ): { ok: true; action: ScenarioAction } | { ok: false; faults: readonly ValidationError[] } {
-  const actions = [...before.filter((one) => one !== action), action]
+  const actions = [...before.filter((item) => item !== action), action]
   const checked = validateScenario({ ...toScenarioDocument(scenario), actions }, scenarioFormats)
   return checked.ok ? { ok: true, action: checked.scenario.actions.at(-1) as ScenarioAction } : checked
 }
@@ -144,7 +144,7 @@ export function applyScenarioEdit(
   // already missing.
   const shouldNotify =
     serializeRunParameters(scenario) !== serializeRunParameters(shown) ||
-    removed.some((one) => actions.some((old) => isEquivalentAction(old, one)))
+    removed.some((item) => actions.some((old) => isEquivalentAction(old, item)))
   const leftOut =
     removed.length > 0 && shouldNotify ? classifyRemovedActions(removed, scenario, script, tree) : undefined
   const { basedOn } = scenario
@@ -174,11 +174,13 @@ function classifyRemovedActions(
 ): RemovedActionsKind {
   const userActions = origins.flatMap(({ action, later = [] }) => [action, ...later])
   const isIn = (list: readonly ScenarioAction[], action: ScenarioAction) =>
-    list.some((one) => isEquivalentAction(one, action))
+    list.some((item) => isEquivalentAction(item, action))
   const isUserAction = (action: ScenarioAction) =>
     script.length > 0 ? !isIn(script, action) : isIn(userActions, action)
   if (removed.some(isUserAction)) return 'byHand'
-  return actions.some((one) => one.message !== undefined && !isUserAction(one)) ? 'someOfScript' : 'allOfScript'
+  return actions.some((action) => action.message !== undefined && !isUserAction(action))
+    ? 'someOfScript'
+    : 'allOfScript'
 }
 
 export function toSessionSnapshot({

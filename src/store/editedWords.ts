@@ -82,7 +82,7 @@ function mutatedLines(
 ): Record<string, string> {
   const mutations = protocol.format.mutations ?? []
   if (without.length + Object.keys(instead).length === 0) return {}
-  const lines = new Map(protocol.listing(whole).flatMap((one) => one.lines.map(({ id, text }) => [id, text])))
+  const lines = new Map(protocol.listing(whole).flatMap((item) => item.lines.map(({ id, text }) => [id, text])))
   const disabled = without.map((line) => [line, `without “${lines.get(line) ?? line}”`])
   const mutated = Object.entries(instead).map(([line, form]) => [
     line,

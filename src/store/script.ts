@@ -24,11 +24,11 @@ export const isEquivalentAction = (a: ScenarioAction, b: ScenarioAction): boolea
  * depends only on the chosen parameters and not on the order of the edits.
  */
 export function restoreScriptedActions(scenario: Scenario, script: readonly ScenarioAction[]): Scenario {
-  const isScripted = (action: ScenarioAction) => script.some((one) => isEquivalentAction(one, action))
-  const userActions = scenario.actions.filter((one) => one.at_step !== undefined && !isScripted(one))
+  const isScripted = (action: ScenarioAction) => script.some((item) => isEquivalentAction(item, action))
+  const userActions = scenario.actions.filter((action) => action.at_step !== undefined && !isScripted(action))
   // Do not restore actions that come after a user action, because a branch does not inherit its parent's later actions.
   const precedesUserActions = ({ at_step = 0 }: ScenarioAction) =>
-    userActions.every((one) => (one.at_step ?? 0) > at_step)
+    userActions.every((action) => (action.at_step ?? 0) > at_step)
   const actions = [...scenario.actions]
   let next = 0
   for (const one of script) {

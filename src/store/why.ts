@@ -44,7 +44,7 @@ export const showPreviousWhyQuestion = (): void =>
 
 export const selectWhyTab = (tab: WhyQuestion['tab']): void =>
   useWhyStore.setState(({ questions }) => ({
-    questions: questions.map((one) => (one === questions.at(-1) ? { ...one, tab } : one)),
+    questions: questions.map((question) => (question === questions.at(-1) ? { ...question, tab } : question)),
   }))
 
 export const toggleWhyPanel = (): void =>

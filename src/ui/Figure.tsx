@@ -148,7 +148,7 @@ export function StageFigure({
       })
       return true
     }
-    const node = request.nodes.find((one) => ids.includes(one)) ?? ids[0]
+    const node = request.nodes.find((node) => ids.includes(node)) ?? ids[0]
     if (node === undefined) return false
     select(node)
     setMenu({ node, at: getMenuPosition(box.current, 'node', node), instruction })

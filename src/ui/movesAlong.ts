@@ -14,7 +14,7 @@ export function createTimelineMoves(
     back: to(Math.max(0, position - 1)),
     toStart: to(0),
     toEnd: to(length),
-    nextMilestone: to(milestones.find((one) => one > position)),
-    previousMilestone: to(milestones.findLast((one) => one < position)),
+    nextMilestone: to(milestones.find((milestone) => milestone > position)),
+    previousMilestone: to(milestones.findLast((milestone) => milestone < position)),
   }
 }

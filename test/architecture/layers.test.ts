@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import {
-  breaches,
-  cycles,
-  drawsNothingItself,
+  findImportCycles,
+  findRuleViolations,
+  importsNoImperativeD3,
+  importsNoTestCode,
+  importsNoUiLibrary,
   importsOnlyLayersBelow,
+  importsOnlyProtocolContract,
+  importsOnlyProtocolTypes,
   keepsLabsApart,
   keepsProtocolsApart,
-  knowsNoInterface,
-  knowsOnlyTheProtocolContract,
   layerOf,
   layers,
-  leavesTheDocumentToReact,
   mayImport,
   type Rule,
-  standsWithoutTheTests,
-  takesOnlyTypesOfProtocols,
+  sceneImportsNoDomLibrary,
   usesNodeOnlyInTheCommandLine,
 } from './rules.ts'
 import { isFile, readAllSources, readSource } from './sources.ts'
@@ -29,22 +29,22 @@ const rules: [title: string, rule: Rule][] = [
   ]),
   ['no protocol imports another, nor the registry', keepsProtocolsApart],
   ['no lab imports another, nor the registry', keepsLabsApart],
-  ['scene takes only types from protocols', takesOnlyTypesOfProtocols],
-  ['ui knows of protocols only their contract', knowsOnlyTheProtocolContract],
-  ['engine and protocols know no interface library and no D3', knowsNoInterface],
-  ['scene knows no React, no store and no D3 that touches the document', drawsNothingItself],
-  ['nothing uses D3 selections, transitions or timers', leavesTheDocumentToReact],
+  ['scene takes only types from protocols', importsOnlyProtocolTypes],
+  ['ui knows of protocols only their contract', importsOnlyProtocolContract],
+  ['engine and protocols know no interface library and no D3', importsNoUiLibrary],
+  ['scene knows no React, no store and no D3 that touches the document', sceneImportsNoDomLibrary],
+  ['nothing uses D3 selections, transitions or timers', importsNoImperativeD3],
   ['only the command line uses modules of Node', usesNodeOnlyInTheCommandLine],
-  ['nothing uses the tests', standsWithoutTheTests],
+  ['nothing uses the tests', importsNoTestCode],
 ]
 
 describe('the imports in src', () => {
   test.each(rules)('%s', (_, rule) => {
-    expect(breaches(rule, imports)).toEqual([])
+    expect(findRuleViolations(rule, imports)).toEqual([])
   })
 
   test('there are no import cycles', () => {
-    expect(cycles(imports)).toEqual([])
+    expect(findImportCycles(imports)).toEqual([])
   })
 
   test('every relative import names a file with its extension', () => {
@@ -62,12 +62,12 @@ describe('the files in src', () => {
   test('engine and protocols use no real clock, random numbers or timers', () => {
     const found = sources
       .filter(({ path }) => layerOf(path) === 'engine' || layerOf(path) === 'protocols')
-      .flatMap(({ path, impurities }) => impurities.map((one) => `${path}: ${one}`))
+      .flatMap(({ path, impurities }) => impurities.map((impurity) => `${path}: ${impurity}`))
     expect(found).toEqual([])
   })
 
   test('no file bypasses the type checker', () => {
-    expect(sources.flatMap(({ path, escapes }) => escapes.map((one) => `${path}: ${one}`))).toEqual([])
+    expect(sources.flatMap(({ path, escapes }) => escapes.map((escape) => `${path}: ${escape}`))).toEqual([])
   })
 
   test('no index file consists only of re-exports', () => {
@@ -77,7 +77,7 @@ describe('the files in src', () => {
 })
 
 describe('the rules themselves', () => {
-  const broken: [from: string, to: string, rule: Rule][] = [
+  const forbidden: [from: string, to: string, rule: Rule][] = [
     ['src/engine/kernel/a.ts', 'src/protocols/protocol.ts', importsOnlyLayersBelow('engine')],
     ['src/protocols/chord/a.ts', 'src/scene/a.ts', importsOnlyLayersBelow('protocols')],
     ['src/experiments/a.ts', 'src/store/a.ts', importsOnlyLayersBelow('experiments')],
@@ -92,44 +92,44 @@ describe('the rules themselves', () => {
     ['src/protocols/chord/a.ts', 'src/protocols/registry.ts', keepsProtocolsApart],
     ['src/protocols/protocol.ts', 'src/protocols/chord/a.ts', keepsProtocolsApart],
     ['src/labs/chord/a.tsx', 'src/labs/quorum/a.tsx', keepsLabsApart],
-    ['src/scene/a.ts', 'src/protocols/chord/a.ts', takesOnlyTypesOfProtocols],
-    ['src/ui/a.tsx', 'src/protocols/chord/a.ts', knowsOnlyTheProtocolContract],
-    ['src/engine/a.ts', 'react-dom/client', knowsNoInterface],
-    ['src/protocols/chord/a.ts', 'd3-scale', knowsNoInterface],
-    ['src/scene/a.ts', 'react', drawsNothingItself],
-    ['src/labs/chord/a.tsx', 'd3-selection', leavesTheDocumentToReact],
-    ['src/ui/useStageCamera.ts', 'd3-transition', leavesTheDocumentToReact],
+    ['src/scene/a.ts', 'src/protocols/chord/a.ts', importsOnlyProtocolTypes],
+    ['src/ui/a.tsx', 'src/protocols/chord/a.ts', importsOnlyProtocolContract],
+    ['src/engine/a.ts', 'react-dom/client', importsNoUiLibrary],
+    ['src/protocols/chord/a.ts', 'd3-scale', importsNoUiLibrary],
+    ['src/scene/a.ts', 'react', sceneImportsNoDomLibrary],
+    ['src/labs/chord/a.tsx', 'd3-selection', importsNoImperativeD3],
+    ['src/ui/useStageCamera.ts', 'd3-transition', importsNoImperativeD3],
     ['src/engine/a.ts', 'node:fs', usesNodeOnlyInTheCommandLine],
-    ['src/engine/a.ts', 'test/support/a.ts', standsWithoutTheTests],
+    ['src/engine/a.ts', 'test/support/a.ts', importsNoTestCode],
   ]
 
-  test.each(broken)('%s may not import %s', (from, to, rule) => {
-    expect(breaches(rule, [{ from, to }])).toHaveLength(1)
+  test.each(forbidden)('%s may not import %s', (from, to, rule) => {
+    expect(findRuleViolations(rule, [{ from, to }])).toHaveLength(1)
   })
 
-  const kept: [from: string, to: string, rule: Rule, typeOnly?: boolean][] = [
+  const allowed: [from: string, to: string, rule: Rule, typeOnly?: boolean][] = [
     ['src/engine/kernel/a.ts', 'pure-rand', importsOnlyLayersBelow('engine')],
     ['src/app/main.tsx', 'src/labs/registry.ts', importsOnlyLayersBelow('app')],
     ['src/protocols/chord/a.ts', 'src/protocols/protocol.ts', keepsProtocolsApart],
     ['src/protocols/registry.ts', 'src/protocols/chord/a.ts', keepsProtocolsApart],
-    ['src/scene/a.ts', 'src/protocols/chord/a.ts', takesOnlyTypesOfProtocols, true],
-    ['src/scene/a.ts', 'd3-shape', drawsNothingItself],
-    ['src/ui/useStageCamera.ts', 'd3-zoom', leavesTheDocumentToReact],
+    ['src/scene/a.ts', 'src/protocols/chord/a.ts', importsOnlyProtocolTypes, true],
+    ['src/scene/a.ts', 'd3-shape', sceneImportsNoDomLibrary],
+    ['src/ui/useStageCamera.ts', 'd3-zoom', importsNoImperativeD3],
     ['src/cli/main.ts', 'node:fs', usesNodeOnlyInTheCommandLine],
   ]
 
-  test.each(kept)('%s may import %s', (from, to, rule, typeOnly) => {
-    expect(breaches(rule, [{ from, to, typeOnly }])).toEqual([])
+  test.each(allowed)('%s may import %s', (from, to, rule, typeOnly) => {
+    expect(findRuleViolations(rule, [{ from, to, typeOnly }])).toEqual([])
   })
 
   test('a cycle of three files is detected', () => {
-    const circle = [
+    const cycle = [
       { from: 'a.ts', to: 'b.ts' },
       { from: 'b.ts', to: 'c.ts' },
       { from: 'c.ts', to: 'a.ts' },
     ]
-    expect(cycles(circle)).toEqual(['a.ts → b.ts → c.ts → a.ts'])
-    expect(cycles(circle.slice(1))).toEqual([])
+    expect(findImportCycles(cycle)).toEqual(['a.ts → b.ts → c.ts → a.ts'])
+    expect(findImportCycles(cycle.slice(1))).toEqual([])
   })
 
   test('every form of import is detected, except in comments and strings', () => {

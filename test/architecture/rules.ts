@@ -1,7 +1,7 @@
 import type { Import } from './sources.ts'
 
 /** Returns a message if an import violates the rule, and undefined otherwise. */
-export type Rule = (one: Import) => string | undefined
+export type Rule = (edge: Import) => string | undefined
 
 export const layers = ['engine', 'protocols', 'experiments', 'scene', 'store', 'ui', 'labs', 'app', 'cli'] as const
 export type Layer = (typeof layers)[number]
@@ -29,10 +29,10 @@ export const mayImport: Record<Layer, readonly Layer[]> = {
 
 export const importsOnlyLayersBelow =
   (layer: Layer): Rule =>
-  (one) => {
-    if (layerOf(one.from) !== layer || !one.to.startsWith('src/')) return undefined
-    const target = layerOf(one.to)
-    return target && mayImport[layer].includes(target) ? undefined : `${layer} may not import ${target ?? one.to}`
+  (edge) => {
+    if (layerOf(edge.from) !== layer || !edge.to.startsWith('src/')) return undefined
+    const target = layerOf(edge.to)
+    return target && mayImport[layer].includes(target) ? undefined : `${layer} may not import ${target ?? edge.to}`
   }
 
 /** Maps each shared folder to the sibling folders that may import it. */
@@ -49,75 +49,77 @@ const SHARED: Readonly<Record<string, readonly string[]>> = {
  */
 const keepsFoldersApart =
   (layer: Layer): Rule =>
-  (one) => {
-    if (layerOf(one.from) !== layer || layerOf(one.to) !== layer) return undefined
-    const [from, to] = [folderOf(one.from), folderOf(one.to)]
+  (edge) => {
+    if (layerOf(edge.from) !== layer || layerOf(edge.to) !== layer) return undefined
+    const [from, to] = [folderOf(edge.from), folderOf(edge.to)]
     const isRegistry = (path: string) => path === `src/${layer}/registry.ts`
     if (from && to && SHARED[to]?.includes(from)) return undefined
     if (from && to && from !== to) return `${layer}/${from} may not import ${layer}/${to}`
-    if (from && isRegistry(one.to)) return `${layer}/${from} may not import the registry that lists it`
-    if (!from && to && !isRegistry(one.from)) return `only the registry may import ${layer}/${to}`
+    if (from && isRegistry(edge.to)) return `${layer}/${from} may not import the registry that lists it`
+    if (!from && to && !isRegistry(edge.from)) return `only the registry may import ${layer}/${to}`
     return undefined
   }
 
 export const keepsProtocolsApart = keepsFoldersApart('protocols')
 export const keepsLabsApart = keepsFoldersApart('labs')
 
-export const takesOnlyTypesOfProtocols: Rule = (one) =>
-  layerOf(one.from) === 'scene' && layerOf(one.to) === 'protocols' && !one.typeOnly
+export const importsOnlyProtocolTypes: Rule = (edge) =>
+  layerOf(edge.from) === 'scene' && layerOf(edge.to) === 'protocols' && !edge.typeOnly
     ? 'scene may only `import type` from protocols'
     : undefined
 
-export const knowsOnlyTheProtocolContract: Rule = (one) =>
-  layerOf(one.from) === 'ui' && layerOf(one.to) === 'protocols' && one.to !== 'src/protocols/protocol.ts'
+export const importsOnlyProtocolContract: Rule = (edge) =>
+  layerOf(edge.from) === 'ui' && layerOf(edge.to) === 'protocols' && edge.to !== 'src/protocols/protocol.ts'
     ? 'ui may import only protocols/protocol.ts'
     : undefined
 
-const is = (one: Import, ...packages: string[]) =>
-  packages.some((name) => one.to === name || one.to.startsWith(`${name}/`))
-const startsWith = (one: Import, prefix: string) => one.to.startsWith(prefix)
+const importsPackage = (edge: Import, ...packages: string[]) =>
+  packages.some((name) => edge.to === name || edge.to.startsWith(`${name}/`))
+const startsWith = (edge: Import, prefix: string) => edge.to.startsWith(prefix)
 
 const interfaceLibraries = ['react', 'react-dom', 'zustand', 'radix-ui', 'cmdk', 'lucide-react']
 
-export const knowsNoInterface: Rule = (one) => {
-  const layer = layerOf(one.from)
+export const importsNoUiLibrary: Rule = (edge) => {
+  const layer = layerOf(edge.from)
   if (layer !== 'engine' && layer !== 'protocols') return undefined
-  return is(one, ...interfaceLibraries) || startsWith(one, '@radix-ui/') || /^d3(?:-|$)/.test(one.to)
-    ? `${layer} may not know ${one.to}`
+  return importsPackage(edge, ...interfaceLibraries) || startsWith(edge, '@radix-ui/') || /^d3(?:-|$)/.test(edge.to)
+    ? `${layer} may not know ${edge.to}`
     : undefined
 }
 
-export const drawsNothingItself: Rule = (one) =>
-  layerOf(one.from) === 'scene' &&
-  (is(one, ...interfaceLibraries, 'd3-zoom', 'd3-brush', 'd3-drag', 'd3-axis') || startsWith(one, '@radix-ui/'))
-    ? `scene may not know ${one.to}`
+export const sceneImportsNoDomLibrary: Rule = (edge) =>
+  layerOf(edge.from) === 'scene' &&
+  (importsPackage(edge, ...interfaceLibraries, 'd3-zoom', 'd3-brush', 'd3-drag', 'd3-axis') ||
+    startsWith(edge, '@radix-ui/'))
+    ? `scene may not know ${edge.to}`
     : undefined
 
 /**
  * d3-zoom needs a d3 selection to receive gestures. Only this file, which attaches it to a figure, may import either
  * package.
  */
-const hearsGestures = 'src/ui/useStageCamera.ts'
+const ZOOM_GESTURE_FILE = 'src/ui/useStageCamera.ts'
 
-export const leavesTheDocumentToReact: Rule = (one) =>
-  is(one, 'd3', 'd3-transition', 'd3-timer') || (is(one, 'd3-selection', 'd3-zoom') && one.from !== hearsGestures)
-    ? `${one.to} has an order or a clock of its own`
+export const importsNoImperativeD3: Rule = (edge) =>
+  importsPackage(edge, 'd3', 'd3-transition', 'd3-timer') ||
+  (importsPackage(edge, 'd3-selection', 'd3-zoom') && edge.from !== ZOOM_GESTURE_FILE)
+    ? `${edge.to} has an order or a clock of its own`
     : undefined
 
-export const usesNodeOnlyInTheCommandLine: Rule = (one) =>
-  startsWith(one, 'node:') && layerOf(one.from) !== 'cli' ? `${one.to} does not exist in a browser` : undefined
+export const usesNodeOnlyInTheCommandLine: Rule = (edge) =>
+  startsWith(edge, 'node:') && layerOf(edge.from) !== 'cli' ? `${edge.to} does not exist in a browser` : undefined
 
-export const standsWithoutTheTests: Rule = (one) =>
-  startsWith(one, 'test/') ? 'tests are not part of the program' : undefined
+export const importsNoTestCode: Rule = (edge) =>
+  startsWith(edge, 'test/') ? 'tests are not part of the program' : undefined
 
-export const breaches = (rule: Rule, imports: readonly Import[]) =>
-  imports.flatMap((one) => {
-    const breach = rule(one)
-    return breach ? [`${one.from} imports ${one.to}: ${breach}`] : []
+export const findRuleViolations = (rule: Rule, imports: readonly Import[]) =>
+  imports.flatMap((edge) => {
+    const violation = rule(edge)
+    return violation ? [`${edge.from} imports ${edge.to}: ${violation}`] : []
   })
 
 /** Returns the import cycles that a depth-first search finds, each formatted as `a.ts → b.ts → a.ts`. */
-export function cycles(imports: readonly Import[]): string[] {
+export function findImportCycles(imports: readonly Import[]): string[] {
   const targets = new Map<string, Set<string>>()
   for (const { from, to } of imports) targets.set(from, (targets.get(from) ?? new Set()).add(to))
   const found: string[] = []

@@ -8,7 +8,7 @@ import {
   type Resources,
   sumResources,
 } from '../../src/protocols/mesos/resources.ts'
-import { compare, type Ratio } from './measure.ts'
+import { compareWithBaseline, type Ratio } from './measure.ts'
 
 const AGENT: Resources = { cpus: 8, mem_gb: 16 }
 
@@ -31,39 +31,39 @@ function cluster(
 }
 
 /** Runs one allocation round as the master does. Returns how many agents each framework received. */
-function sorted({ parts, claims, total }: ReturnType<typeof cluster>): Map<string, number> {
+function allocateWithSorter({ parts, claims, total }: ReturnType<typeof cluster>): Map<string, number> {
   const sorter = new AllocationSorter(ALLOCATION_MODULES.drf, claims, () => 1, total)
   const round = { sorter, agents: parts, free: total, quotas: {}, refuses: () => undefined }
   return new Map(runAllocationRound(round).map(({ framework, parts }) => [framework, parts.length]))
 }
 
 /** The baseline: runs the same round by scanning every framework for each agent. */
-function scanned({ parts, claims, total }: ReturnType<typeof cluster>): Map<string, number> {
+function allocateByScanning({ parts, claims, total }: ReturnType<typeof cluster>): Map<string, number> {
   const { drf } = ALLOCATION_MODULES
-  const standing = claims.map(({ framework }) => ({ framework, allocated: NO_RESOURCES, allocations: 0 }))
-  const figure = ({ allocated }: { allocated: Resources }) => drf.sortKey(allocated, 1, 0, total)
+  const shares = claims.map(({ framework }) => ({ framework, allocated: NO_RESOURCES, allocations: 0 }))
+  const shareOf = ({ allocated }: { allocated: Resources }) => drf.sortKey(allocated, 1, 0, total)
   for (const part of parts) {
-    let least = standing[0] as (typeof standing)[number]
-    for (const one of standing) {
-      const by = figure(one) - figure(least) || one.allocations - least.allocations
+    let least = shares[0] as (typeof shares)[number]
+    for (const one of shares) {
+      const by = shareOf(one) - shareOf(least) || one.allocations - least.allocations
       if (by < 0 || (by === 0 && one.framework < least.framework)) least = one
     }
     least.allocated = addResources(least.allocated, part)
     least.allocations++
   }
-  return new Map(standing.map(({ framework, allocations }) => [framework, allocations]))
+  return new Map(shares.map(({ framework, allocations }) => [framework, allocations]))
 }
 
 /** Compares the time to allocate the whole cluster with the baseline, in nanoseconds per agent. */
 export function compareAllocation(agents: number, frameworks: number): Ratio {
   const world = cluster(agents, frameworks)
-  const [ours, theirs] = [sorted(world), scanned(world)]
+  const [ours, theirs] = [allocateWithSorter(world), allocateByScanning(world)]
   for (const [framework, count] of theirs) {
     if (ours.get(framework) !== count) throw new Error(`${framework} gets ${ours.get(framework)} agents, not ${count}`)
   }
-  return compare(
-    () => void scanned(world),
-    () => void sorted(world),
+  return compareWithBaseline(
+    () => void allocateByScanning(world),
+    () => void allocateWithSorter(world),
     agents,
     3,
   )

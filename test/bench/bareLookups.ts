@@ -1,8 +1,8 @@
 import { RandomStream } from '../../src/engine/kernel/random.ts'
 import type { ChordTestRing } from '../../src/experiments/chord/ring.ts'
 import { findKeyOwnerIndex } from '../../src/protocols/dht/identifiers.ts'
-import { BATCH, BITS, DELAY_us, type Outcome, type Pairs, PERIOD_ms } from './fingers.ts'
-import { BareHeap } from './yardstick.ts'
+import { BATCH, BITS, DELAY_us, type LookupRequests, type LookupTotals, PERIOD_ms } from './fingers.ts'
+import { MinimalHeap } from './yardstick.ts'
 
 const SIZE = 2 ** BITS
 
@@ -11,7 +11,7 @@ const SIZE = 2 ** BITS
  * uses the rest.
  */
 const QUERY = 0
-const TOLD = 1
+const TO_OWNER = 1
 const ANSWER = 2
 const ASK = 3
 const PREDECESSOR = 4
@@ -22,7 +22,10 @@ const NOTIFY = 5
  * typed arrays and a circular queue, because every delay is the same. With `periodic`, it also runs the same rounds of
  * stabilize. Their timers have different periods, so they are kept in a minimal heap.
  */
-export function bareLookups({ live, kernel }: ChordTestRing, periodic = false): (pairs: Pairs) => Outcome {
+export function createBaselineLookups(
+  { live, kernel }: ChordTestRing,
+  periodic = false,
+): (pairs: LookupRequests) => LookupTotals {
   const count = live.length
   const ids = Float64Array.from(live)
   const fingers = new Int32Array(count * BITS)
@@ -35,7 +38,7 @@ export function bareLookups({ live, kernel }: ChordTestRing, periodic = false): 
   const capacity = 2 * BATCH + (periodic ? count : 0)
   const dues = new Float64Array(capacity)
   const keys = new Float64Array(capacity)
-  const places = new Int32Array(capacity)
+  const receivers = new Int32Array(capacity)
   const origins = new Int32Array(capacity)
   const kinds = new Uint8Array(capacity)
   let head = 0
@@ -45,18 +48,18 @@ export function bareLookups({ live, kernel }: ChordTestRing, periodic = false): 
   let now = 0
 
   /** The time of each node's next stabilize. */
-  const timers = new BareHeap(count)
-  const dice = new RandomStream(1, 'choices')
-  const drawn = () => 1000 * (PERIOD_ms.min + dice.below(PERIOD_ms.max - PERIOD_ms.min + 1))
-  if (periodic) for (let n = 0; n < count; n++) timers.push(1000 * (1 + dice.below(PERIOD_ms.max)), n)
+  const timers = new MinimalHeap(count)
+  const random = new RandomStream(1, 'choices')
+  const randomPeriod = () => 1000 * (PERIOD_ms.min + random.below(PERIOD_ms.max - PERIOD_ms.min + 1))
+  if (periodic) for (let n = 0; n < count; n++) timers.push(1000 * (1 + random.below(PERIOD_ms.max)), n)
 
-  const away = (from: number, to: number) => (to - from + SIZE) % SIZE
+  const clockwiseDistance = (from: number, to: number) => (to - from + SIZE) % SIZE
 
-  function push(place: number, key: number, origin: number, kind: number): void {
+  function push(receiver: number, key: number, origin: number, kind: number): void {
     const at = (head + length++) % capacity
     dues[at] = now + DELAY_us
     keys[at] = key
-    places[at] = place
+    receivers[at] = receiver
     origins[at] = origin
     kinds[at] = kind
     if (kind <= ANSWER) waiting++
@@ -66,21 +69,21 @@ export function bareLookups({ live, kernel }: ChordTestRing, periodic = false): 
   let kind = QUERY
   function next(n: number, key: number): number {
     const self = ids[n] as number
-    const distance = away(self, key) || SIZE
+    const distance = clockwiseDistance(self, key) || SIZE
     const before = predecessors[n] as number
-    if (distance === SIZE || away(ids[before] as number, self) > away(key, self)) {
+    if (distance === SIZE || clockwiseDistance(ids[before] as number, self) > clockwiseDistance(key, self)) {
       kind = ANSWER
       return n
     }
     const after = fingers[n * BITS] as number
-    if (away(self, ids[after] as number) >= distance) {
-      kind = TOLD
+    if (clockwiseDistance(self, ids[after] as number) >= distance) {
+      kind = TO_OWNER
       return after
     }
     kind = QUERY
     for (let i = BITS - 1; i >= 0; i--) {
       const finger = fingers[n * BITS + i] as number
-      const reach = away(self, ids[finger] as number)
+      const reach = clockwiseDistance(self, ids[finger] as number)
       if (reach > 0 && reach < distance) return finger
     }
     return after
@@ -97,11 +100,11 @@ export function bareLookups({ live, kernel }: ChordTestRing, periodic = false): 
     }
   }
 
-  function goOff(): void {
+  function fireTimer(): void {
     const n = timers.event
     now = timers.time
     timers.pop()
-    timers.push(now + drawn(), n)
+    timers.push(now + randomPeriod(), n)
     push(fingers[n * BITS] as number, 0, n, ASK)
   }
 
@@ -110,26 +113,29 @@ export function bareLookups({ live, kernel }: ChordTestRing, periodic = false): 
     head = (head + 1) % capacity
     length--
     now = dues[at] as number
-    const [n, key, origin] = [places[at] as number, keys[at] as number, origins[at] as number]
+    const [n, key, origin] = [receivers[at] as number, keys[at] as number, origins[at] as number]
     if ((kinds[at] as number) <= ANSWER) waiting--
     switch (kinds[at]) {
       case QUERY:
         return route(n, key, origin)
-      case TOLD:
+      case TO_OWNER:
         if (n !== origin) push(origin, key, origin, ANSWER)
         return
       case ASK:
         return push(origin, predecessors[n] as number, n, PREDECESSOR)
       case PREDECESSOR: {
         const self = ids[n] as number
-        const x = away(self, ids[key] as number)
+        const x = clockwiseDistance(self, ids[key] as number)
         const successor = fingers[n * BITS] as number
-        if (x > 0 && x < away(self, ids[successor] as number)) fingers[n * BITS] = key
+        if (x > 0 && x < clockwiseDistance(self, ids[successor] as number)) fingers[n * BITS] = key
         return push(fingers[n * BITS] as number, 0, n, NOTIFY)
       }
       case NOTIFY: {
-        const candidate = away(ids[origin] as number, ids[n] as number)
-        if (candidate > 0 && candidate < away(ids[predecessors[n] as number] as number, ids[n] as number)) {
+        const candidate = clockwiseDistance(ids[origin] as number, ids[n] as number)
+        if (
+          candidate > 0 &&
+          candidate < clockwiseDistance(ids[predecessors[n] as number] as number, ids[n] as number)
+        ) {
           predecessors[n] = origin
         }
       }
@@ -146,7 +152,7 @@ export function bareLookups({ live, kernel }: ChordTestRing, periodic = false): 
         route(origin, key, origin)
       }
       for (; waiting > 0; events++) {
-        if (periodic && timers.time <= (dues[head] as number)) goOff()
+        if (periodic && timers.time <= (dues[head] as number)) fireTimer()
         else arrive()
       }
     }

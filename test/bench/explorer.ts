@@ -46,7 +46,7 @@ const scenario = {
 } as unknown as Scenario
 
 /** A system state, as a naive search would store it. */
-interface Plain {
+interface BaselineState {
   readonly nodes: Record<string, QuorumState>
   readonly messages: readonly {
     readonly from: string
@@ -61,7 +61,7 @@ interface Plain {
  * The baseline: a breadth-first search over the same handlers that copies each state in full and identifies it by its
  * JSON.
  */
-function plain(states: number): void {
+function runBaselineSearch(states: number): void {
   const behaviour = quorumProtocol.behavior(scenario) as Behavior<
     QuorumState,
     QuorumMessage,
@@ -71,15 +71,15 @@ function plain(states: number): void {
   const run = new ScenarioRun(quorumProtocol, scenario)
   const { kernel } = run
   const nodes = Object.fromEntries(kernel.addresses.map((name) => [name, kernel.state(name) as QuorumState]))
-  const queue: Plain[] = [{ nodes, messages: [], begun: [], operations: 0 }]
+  const queue: BaselineState[] = [{ nodes, messages: [], begun: [], operations: 0 }]
   const seen = new Set<string>([JSON.stringify(queue[0])])
   const after = (
-    state: Plain,
+    state: BaselineState,
     self: string,
     handle: (node: QuorumState, context: HandlerContext<QuorumMessage, QuorumTimer>) => void,
-  ): Plain => {
-    const next = structuredClone(state) as { -readonly [K in keyof Plain]: Plain[K] }
-    const sent: Plain['messages'][number][] = []
+  ): BaselineState => {
+    const next = structuredClone(state) as { -readonly [K in keyof BaselineState]: BaselineState[K] }
+    const sent: BaselineState['messages'][number][] = []
     let timers = 0
     handle(next.nodes[self] as QuorumState, {
       self,
@@ -120,26 +120,26 @@ function plain(states: number): void {
   }
 }
 
-function explored(states: number): void {
-  const explorer = new ModelChecker({
+function runModelChecker(states: number): void {
+  const checker = new ModelChecker({
     protocol: quorumProtocol,
     scenario,
     run: new ScenarioRun(quorumProtocol, scenario),
     property: 'Linearizable',
     bounds: { states },
   })
-  explorer.search()
+  checker.search()
 }
 
 /** Measures how many times faster the model checker is than the baseline search, over the same number of states. */
-export function compareExploring(states: number, rounds = 3): Ratio {
+export function compareModelChecking(states: number, rounds = 3): Ratio {
   const pairs: { yardstick: number; subject: number }[] = []
   // The first round is a warm-up and does not count.
   for (let round = 0; round <= rounds; round++) {
     const start = cpu_ns()
-    plain(states)
+    runBaselineSearch(states)
     const between = cpu_ns()
-    explored(states)
+    runModelChecker(states)
     const end = cpu_ns()
     if (round > 0) pairs.push({ yardstick: between - start, subject: end - between })
   }

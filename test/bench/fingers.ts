@@ -11,9 +11,9 @@ export const DELAY_us = 10_000
 export const PERIOD_ms = { min: 500, max: 1500 }
 
 /** The lookups to run, each as a starting node and a key. */
-export type Pairs = readonly (readonly [from: number, key: number])[]
+export type LookupRequests = readonly (readonly [from: number, key: number])[]
 
-export interface Outcome {
+export interface LookupTotals {
   /** The total number of hops. */
   readonly hops: number
   /** The number of commands, messages and timers, including maintenance. */
@@ -21,7 +21,7 @@ export interface Outcome {
 }
 
 /** Builds a ring in the engine. With `periodic`, every node runs stabilize repeatedly. */
-export async function fingerRing(nodes: number, periodic = false): Promise<ChordTestRing> {
+export async function buildFingerRing(nodes: number, periodic = false): Promise<ChordTestRing> {
   const ring = await buildChordTestRing(
     {
       bits: BITS,
@@ -38,7 +38,7 @@ export async function fingerRing(nodes: number, periodic = false): Promise<Chord
 }
 
 /** Runs lookups through the engine, with one event per message. */
-export function engineLookups({ kernel }: ChordTestRing, pairs: Pairs): Outcome {
+export function runEngineLookups({ kernel }: ChordTestRing, pairs: LookupRequests): LookupTotals {
   let hops = 0
   const before = kernel.steps
   for (let start = 0; start < pairs.length; start += BATCH) {
@@ -52,6 +52,6 @@ export function engineLookups({ kernel }: ChordTestRing, pairs: Pairs): Outcome 
   return { hops, events: kernel.steps - before }
 }
 
-export function randomPairs(ring: ChordTestRing, count: number): [from: number, key: number][] {
+export function randomLookupRequests(ring: ChordTestRing, count: number): [from: number, key: number][] {
   return Array.from({ length: count }, () => [ring.randomNode(), ring.randomIdentifier(BITS)])
 }

@@ -3,11 +3,11 @@ import { simulate } from '../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
-import { cpu_ns, timed } from './measure.ts'
-import { bareHold } from './yardstick.ts'
+import { cpu_ns, measureCpuPerEvent } from './measure.ts'
+import { createBaselineHoldLoop } from './yardstick.ts'
 
 /** A workload on a ring, from reading the scenario to the last event. `run` returns the number of events. */
-export interface Use {
+export interface RingWorkload {
   readonly name: string
   readonly sizes: readonly number[]
   readonly run: (nodes: number) => number
@@ -30,15 +30,15 @@ function ringOf(nodes: number, actions: readonly object[], config: object = {}):
 const MAINTAIN = { do: 'maintain', rounds: 1 }
 const HALF_FAILS = { do: 'failPart', percent: 50, seed: 2 }
 /** Recording more steps than this adds no information. */
-const MOST_STEPS = 100_000
+const MAX_RECORDED_STEPS = 100_000
 
 function recorded(scenario: Scenario): number {
   const recorder = new Recorder(chordProtocol, scenario)
-  recorder.advance(MOST_STEPS)
+  recorder.advance(MAX_RECORDED_STEPS)
   return recorder.recording.length
 }
 
-export const uses: readonly Use[] = [
+export const RING_WORKLOADS: readonly RingWorkload[] = [
   {
     name: 'run: a round of maintenance',
     sizes: [1e3, 1e4, 1e5],
@@ -60,9 +60,12 @@ export const uses: readonly Use[] = [
  * Measures the cost per event of a workload at one size, in nanoseconds and relative to a baseline loop that is timed
  * right afterward.
  */
-export function costOf({ run }: Use, nodes: number): { events: number; event_ns: number; bare: number } {
+export function measureEventCost(
+  { run }: RingWorkload,
+  nodes: number,
+): { events: number; event_ns: number; bare: number } {
   const start = cpu_ns()
   const events = run(nodes)
   const event_ns = (cpu_ns() - start) / events
-  return { events, event_ns, bare: event_ns / timed(bareHold(1e4), 100_000) }
+  return { events, event_ns, bare: event_ns / measureCpuPerEvent(createBaselineHoldLoop(1e4), 100_000) }
 }

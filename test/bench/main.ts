@@ -14,16 +14,22 @@ import { parseArgs } from 'node:util'
 import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { compareAllocation } from './allocator.ts'
-import { bareLookups } from './bareLookups.ts'
-import { compareExploring } from './explorer.ts'
-import { engineLookups, fingerRing, type Outcome, type Pairs, randomPairs } from './fingers.ts'
-import { costOf, uses } from './growth.ts'
-import { compare, heapUsed, median, type Ratio } from './measure.ts'
-import { benchProtocol, benchScenario, type Model, simulated } from './models.ts'
+import { createBaselineLookups } from './bareLookups.ts'
+import { compareModelChecking } from './explorer.ts'
+import {
+  buildFingerRing,
+  type LookupRequests,
+  type LookupTotals,
+  randomLookupRequests,
+  runEngineLookups,
+} from './fingers.ts'
+import { measureEventCost, RING_WORKLOADS } from './growth.ts'
+import { compareWithBaseline, heapUsed, median, type Ratio } from './measure.ts'
+import { benchProtocol, benchScenario, createSimulationLoop, type Model } from './models.ts'
 import { measurePage } from './page.ts'
 import { comparePbs } from './pbs.ts'
 import { measureCounting } from './wordcount.ts'
-import { bareHold } from './yardstick.ts'
+import { createBaselineHoldLoop } from './yardstick.ts'
 
 const SIZES = [1e3, 1e4, 1e5, 1e6] as const
 const UNIFORM: LatencyDistribution = { kind: 'uniform', min: 1, max: 1000 }
@@ -33,11 +39,11 @@ const MODELS: readonly (readonly [string, Model])[] = [
   ['messages, uniform delay', { name: 'messages', latency_ms: UNIFORM }],
 ]
 
-const figures: Record<string, unknown>[] = []
+const results: Record<string, unknown>[] = []
 
-function note(figure: Record<string, unknown>, words: string): void {
-  figures.push(figure)
-  console.log(words)
+function note(figure: Record<string, unknown>, text: string): void {
+  results.push(figure)
+  console.log(text)
 }
 
 function printRatio(part: string, name: string, pending: number, { yardstick_ns, subject_ns, ratio }: Ratio): void {
@@ -57,7 +63,12 @@ function simulation(): void {
   for (const [name, model] of MODELS) {
     for (const pending of SIZES) {
       const events = pending >= 1e6 ? 600_000 : 300_000
-      printRatio('simulation', name, pending, compare(bareHold(pending), simulated(model, pending), events))
+      printRatio(
+        'simulation',
+        name,
+        pending,
+        compareWithBaseline(createBaselineHoldLoop(pending), createSimulationLoop(model, pending), events),
+      )
     }
   }
 }
@@ -80,7 +91,7 @@ function recording(): void {
     for (const pending of SIZES) {
       const recorder = recorderOf(model, pending)
       const work = (events: number) => void recorder.advance(events)
-      printRatio('recorder', name, pending, compare(bareHold(pending), work, 20_000, 5))
+      printRatio('recorder', name, pending, compareWithBaseline(createBaselineHoldLoop(pending), work, 20_000, 5))
     }
   }
 }
@@ -88,22 +99,22 @@ function recording(): void {
 /** Target: with ten times as many nodes, an event costs at most 1.5 times as much. */
 function growth(): void {
   console.log('\nGrowth: an event of a whole use of a ring, from its scenario on')
-  for (const use of uses) {
+  for (const workload of RING_WORKLOADS) {
     // The first run is a warm-up and does not count.
-    use.run(use.sizes[0] as number)
+    workload.run(workload.sizes[0] as number)
     let before: number | undefined
-    for (const nodes of use.sizes) {
-      const { events, event_ns, bare } = costOf(use, nodes)
+    for (const nodes of workload.sizes) {
+      const { events, event_ns, bare } = measureEventCost(workload, nodes)
       const grown = before === undefined ? undefined : event_ns / before
       before = event_ns
       const row = [
-        use.name.padEnd(38),
+        workload.name.padEnd(38),
         `${nodes.toExponential(0)} nodes`.padEnd(11),
         `${(event_ns / 1000).toFixed(2)} µs`.padStart(9),
         `${bare.toFixed(1)} × bare`.padStart(13),
         grown === undefined ? '' : `${grown.toFixed(2)} × a tenth of the nodes`,
       ]
-      note({ part: 'growth', name: use.name, nodes, events, event_ns, bare, grown }, row.join('  '))
+      note({ part: 'growth', name: workload.name, nodes, events, event_ns, bare, grown }, row.join('  '))
     }
   }
 }
@@ -122,10 +133,10 @@ function memory(): void {
 }
 
 /** Target: at least 3 times as many states per second as a naive search that stores each state as JSON. */
-function exploring(): void {
+function modelChecking(): void {
   console.log('\nExplorer: states a second, a put and two gets by three clients')
   for (const states of [10_000, 40_000]) {
-    const { ratio, subject_ns, yardstick_ns } = compareExploring(states)
+    const { ratio, subject_ns, yardstick_ns } = compareModelChecking(states)
     note(
       { part: 'explorer', states, ratio, subject_ns, yardstick_ns },
       `${states.toLocaleString('en').padStart(8)} states  ${ratio.toFixed(2)} × as many a second  ${(1e9 / subject_ns).toFixed(0)}, plain ${(1e9 / yardstick_ns).toFixed(0)}`,
@@ -178,21 +189,21 @@ async function fingers(): Promise<void> {
 async function fingersOf(nodes: number, periodic: boolean): Promise<void> {
   const before = heapUsed()
   const start = performance.now()
-  const ring = await fingerRing(nodes, periodic)
+  const ring = await buildFingerRing(nodes, periodic)
   const build_ms = performance.now() - start
   const heap_MB = (heapUsed() - before) / 1e6
   // Periodic maintenance adds events, so fewer lookups are needed to reach the same number of events.
-  const pairs = randomPairs(ring, periodic ? 2000 : 20_000)
-  const bare = bareLookups(ring, periodic)
+  const pairs = randomLookupRequests(ring, periodic ? 2000 : 20_000)
+  const bare = createBaselineLookups(ring, periodic)
   const { hops, events } = bare(pairs)
-  const found = engineLookups(ring, pairs)
+  const found = runEngineLookups(ring, pairs)
   if (found.hops !== hops) throw new Error(`${nodes} nodes: ${found.hops} hops through the engine, ${hops} without`)
-  const perEvent = (work: (pairs: Pairs) => Outcome) => (count: number) => {
+  const perEvent = (work: (pairs: LookupRequests) => LookupTotals) => (count: number) => {
     for (let done = 0; done < count; ) done += work(pairs).events
   }
-  const ratio = compare(
+  const ratio = compareWithBaseline(
     perEvent(bare),
-    perEvent((some) => engineLookups(ring, some)),
+    perEvent((some) => runEngineLookups(ring, some)),
     Math.floor(0.9 * events),
     5,
   )
@@ -278,7 +289,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   fingers,
   pbs,
   allocator,
-  explorer: exploring,
+  explorer: modelChecking,
   wordcount,
   page,
 }
@@ -288,4 +299,4 @@ for (const name of positionals.length > 0 ? positionals : Object.keys(parts)) {
   if (part === undefined) throw new Error(`There is no part "${name}": ${Object.keys(parts).join(', ')}`)
   await part()
 }
-if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(figures, null, 2)}\n`)
+if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(results, null, 2)}\n`)

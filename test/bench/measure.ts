@@ -5,16 +5,16 @@ export function cpu_ns(): number {
 }
 
 /** CPU time has a resolution of up to a few milliseconds, so shorter work is repeated until it has taken this long. */
-const SHORTEST_ns = 30e6
+const MIN_MEASUREMENT_ns = 30e6
 
 /** Returns the CPU time per event of `work(events)`, in nanoseconds. */
-export function timed(work: (events: number) => void, events: number): number {
+export function measureCpuPerEvent(work: (events: number) => void, events: number): number {
   const start = cpu_ns()
   let done = 0
   do {
     work(events)
     done += events
-  } while (cpu_ns() - start < SHORTEST_ns)
+  } while (cpu_ns() - start < MIN_MEASUREMENT_ns)
   return (cpu_ns() - start) / done
 }
 
@@ -36,7 +36,7 @@ export interface Ratio {
  * Times the measured code and the baseline alternately, so that a slowdown of the machine affects both. Returns the
  * median times and the median of the rounds' ratios.
  */
-export function compare(
+export function compareWithBaseline(
   yardstick: (events: number) => void,
   subject: (events: number) => void,
   events: number,
@@ -45,7 +45,7 @@ export function compare(
   const pairs: { yardstick: number; subject: number }[] = []
   // The first round is a warm-up and does not count.
   for (let round = 0; round <= rounds; round++) {
-    const pair = { yardstick: timed(yardstick, events), subject: timed(subject, events) }
+    const pair = { yardstick: measureCpuPerEvent(yardstick, events), subject: measureCpuPerEvent(subject, events) }
     if (round > 0) pairs.push(pair)
   }
   return {

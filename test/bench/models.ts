@@ -4,7 +4,7 @@ import type { Address, Behavior, Role } from '../../src/engine/kernel/role.ts'
 import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../src/engine/scenario/scenario.ts'
-import { LONGEST_us } from './yardstick.ts'
+import { MAX_DELAY_us } from './yardstick.ts'
 
 /**
  * The state of a node in both models. `dice` is the state of its own random generator, which it uses to draw delays and
@@ -19,32 +19,32 @@ type Timer = 'again'
 type Command = 'start'
 type BenchKernel = Kernel<BenchState, Message, Timer, Command>
 
-const nextDice = (dice: number) => (Math.imul(dice, 1_664_525) + 1_013_904_223) | 0
-const delayOf = (dice: number) => (dice >>> 8) & (LONGEST_us - 1)
+const nextRandom = (dice: number) => (Math.imul(dice, 1_664_525) + 1_013_904_223) | 0
+const delayOf = (dice: number) => (dice >>> 8) & (MAX_DELAY_us - 1)
 
 /** The hold model: every node has one timer, and sets it again each time it fires. */
-const holding: Role<BenchState, Message, Timer, Command> = {
+const holdRole: Role<BenchState, Message, Timer, Command> = {
   onMessage() {},
   onTimer(state, _timer, ctx) {
-    state.random = nextDice(state.random)
+    state.random = nextRandom(state.random)
     ctx.setTimer('again', delayOf(state.random), 'background')
   },
   onCommand(state, _command, ctx) {
-    state.random = nextDice(state.random)
+    state.random = nextRandom(state.random)
     ctx.setTimer('again', delayOf(state.random), 'background')
   },
 }
 
 /** The message model: every node forwards each message to a pseudo-random node. */
-function passing(nodes: number): Role<BenchState, Message, Timer, Command> {
+function forwardingRole(nodes: number): Role<BenchState, Message, Timer, Command> {
   return {
     onMessage(state, message, _from, ctx) {
-      state.random = nextDice(state.random)
+      state.random = nextRandom(state.random)
       ctx.send((state.random >>> 8) % nodes, { hops: message.hops + 1 })
     },
     onTimer() {},
     onCommand(state, _command, ctx) {
-      state.random = nextDice(state.random)
+      state.random = nextRandom(state.random)
       ctx.send((state.random >>> 8) % nodes, { hops: 0 })
     },
   }
@@ -53,12 +53,12 @@ function passing(nodes: number): Role<BenchState, Message, Timer, Command> {
 export type Model = { readonly name: 'hold' } | { readonly name: 'messages'; readonly latency_ms: LatencyDistribution }
 
 function behaviourOf(model: Model, nodes: number): Behavior<BenchState, Message, Timer, Command> {
-  const role = model.name === 'hold' ? holding : passing(nodes)
+  const role = model.name === 'hold' ? holdRole : forwardingRole(nodes)
   return { role: () => role, spawn: () => undefined }
 }
 
 /** Returns a function that simulates a model with `pending` pending events, through the kernel's public interface. */
-export function simulated(model: Model, pending: number): (events: number) => void {
+export function createSimulationLoop(model: Model, pending: number): (events: number) => void {
   const latency_ms = model.name === 'messages' ? model.latency_ms : 10
   const kernel: BenchKernel = new Kernel(behaviourOf(model, pending), { latency_ms, loss: 0, duplication: 0 }, 1)
   for (let node = 0; node < pending; node++) kernel.addNode(node, { random: node })

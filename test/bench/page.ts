@@ -4,17 +4,17 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { chromium, type Page } from '@playwright/test'
 import { findChromium } from '../../scripts/ensure-chromium.mjs'
-import { answersFrom } from '../../src/cli/page.ts'
-import { builtPage } from '../../src/cli/place.ts'
+import { createStaticFileHandler } from '../../src/cli/page.ts'
+import { builtPageFolder } from '../../src/cli/place.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { getLoadedProtocol, loadAllProtocols } from '../../src/protocols/registry.ts'
 import { read } from '../support/scenarios.ts'
 import { median } from './measure.ts'
 
 /** A lab's scenario in three sizes: a lecture example, a student's experiment, and close to the page's limit. */
-type Sized = readonly [lab: string, unit: string, sizes: readonly number[], document: (size: number) => object]
+type SizedScenario = readonly [lab: string, unit: string, sizes: readonly number[], document: (size: number) => object]
 
-const LABS: readonly Sized[] = [
+const LABS: readonly SizedScenario[] = [
   [
     'chord',
     'nodes',
@@ -85,12 +85,12 @@ export interface PageFigures {
 
 /** Measures the built page in Chromium, with each lab in three sizes. */
 export async function measurePage(report: (figures: PageFigures) => void): Promise<void> {
-  if (!existsSync(builtPage)) throw new Error('There is no built page: npm run build makes it')
+  if (!existsSync(builtPageFolder)) throw new Error('There is no built page: npm run build makes it')
   await loadAllProtocols()
-  const answer = answersFrom(builtPage)
-  const server = createServer((request, response) => void answer(request, response)).listen(0, '127.0.0.1')
+  const handleRequest = createStaticFileHandler(builtPageFolder)
+  const server = createServer((request, response) => void handleRequest(request, response)).listen(0, '127.0.0.1')
   await once(server, 'listening')
-  const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
   const browser = await chromium.launch({
     executablePath: findChromium(),
     args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'],
@@ -103,7 +103,7 @@ export async function measurePage(report: (figures: PageFigures) => void): Promi
           viewport: { width: 1440, height: 900 },
           serviceWorkers: 'block',
         })
-        report({ lab, size, unit, ...(await measured(page, address, text)) })
+        report({ lab, size, unit, ...(await measureScenario(page, url, text)) })
         await page.close()
       }
     }
@@ -113,16 +113,16 @@ export async function measurePage(report: (figures: PageFigures) => void): Promi
   }
 }
 
-async function measured(
+async function measureScenario(
   page: Page,
-  address: string,
+  url: string,
   text: string,
 ): Promise<Omit<PageFigures, 'lab' | 'size' | 'unit'>> {
   // tsx wraps functions in a `__name` helper, which does not exist in the page that the functions are sent to.
   await page.addInitScript('globalThis.__name = (named) => named')
-  await page.goto(`${address}#/chord/chord-new`)
+  await page.goto(`${url}#/chord/chord-new`)
   await page.locator('main[data-ready="true"][data-recording="false"]').waitFor()
-  const idle = await framesIn(page)
+  const idle = await measureFrameRate(page)
   const scenario = read(JSON.parse(text))
   const begun = performance.now()
   const { steps } = simulate(getLoadedProtocol(scenario.lab), scenario, { violations: false })
@@ -135,7 +135,7 @@ async function measured(
   for (let i = 0; i < 15; i++) waits.push(await page.evaluate(pressAndPaint))
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await page.keyboard.press(' ')
-  const playing = await framesIn(page)
+  const playing = await measureFrameRate(page)
   return {
     steps,
     run_ms,
@@ -146,7 +146,7 @@ async function measured(
 }
 
 /** Returns the frames per second, averaged over two seconds. */
-function framesIn(page: Page): Promise<number> {
+function measureFrameRate(page: Page): Promise<number> {
   return page.evaluate(
     () =>
       new Promise<number>((resolve) => {

@@ -31,7 +31,7 @@ async function experiment(trials: number): Promise<number> {
  * The baseline: draws as many numbers from the same generator, and stores the same three results per trial in typed
  * arrays. It sorts nothing and cannot be canceled.
  */
-function bare(trials: number): number {
+function runBaseline(trials: number): number {
   const random = xoroshiro128plus(1)
   const exponential = () => {
     const high = random.next() & 0x3ffffff
@@ -77,7 +77,7 @@ export async function comparePbs(trials: number, rounds = 5): Promise<Ratio> {
   // The first round is a warm-up and does not count.
   for (let round = 0; round <= rounds; round++) {
     const start = cpu_ns() / 1e6
-    const expected = bare(trials)
+    const expected = runBaseline(trials)
     const between = cpu_ns() / 1e6
     const found = await experiment(trials)
     const end = cpu_ns() / 1e6

@@ -10,14 +10,14 @@ const LETTERS = 'etaoinshrdlucmfwypvbgkjqxz'
 
 /** Writes a text of the given size. As in natural language, a few words are frequent and most are rare. */
 function writeText(file: string, megabytes: number): void {
-  const dice = new RandomStream(1, 'workload')
-  const letter = () => LETTERS[Math.floor(LETTERS.length * dice.float() * dice.float())] as string
-  const words = Array.from({ length: WORDS }, () => Array.from({ length: 2 + dice.below(9) }, letter).join(''))
+  const random = new RandomStream(1, 'workload')
+  const letter = () => LETTERS[Math.floor(LETTERS.length * random.float() * random.float())] as string
+  const words = Array.from({ length: WORDS }, () => Array.from({ length: 2 + random.below(9) }, letter).join(''))
   const output = openSync(file, 'w')
   for (let done = 0; done < megabytes; done++) {
     let text = ''
     while (text.length < 1e6) {
-      text += `${words[Math.floor(WORDS ** dice.float()) - 1]}${dice.float() < 0.08 ? '\n' : ' '}`
+      text += `${words[Math.floor(WORDS ** random.float()) - 1]}${random.float() < 0.08 ? '\n' : ' '}`
     }
     writeSync(output, text.slice(0, 1e6))
   }
@@ -25,7 +25,7 @@ function writeText(file: string, megabytes: number): void {
 }
 
 /** The baseline: reads the whole file, splits it and counts in a Map. */
-function plainly(file: string): { seconds: number; top: [string, number] } {
+function countNaively(file: string): { seconds: number; top: [string, number] } {
   const start = performance.now()
   const counts = new Map<string, number>()
   for (const word of readFileSync(file, 'utf8').split(/\s+/)) counts.set(word, (counts.get(word) ?? 0) + 1)
@@ -34,16 +34,16 @@ function plainly(file: string): { seconds: number; top: [string, number] } {
   return { seconds, top }
 }
 
-const SAY_MEMORY = 'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))'
+const PRINT_PEAK_MEMORY = 'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))'
 
-function byCommand(file: string): { seconds: number; top: [string, number]; peak_MB: number } {
-  const args = ['--import', 'tsx', '--import', SAY_MEMORY, 'src/cli/main.ts', 'wordcount', file, '--top', '1']
+function countWithCli(file: string): { seconds: number; top: [string, number]; peak_MB: number } {
+  const args = ['--import', 'tsx', '--import', PRINT_PEAK_MEMORY, 'src/cli/main.ts', 'wordcount', file, '--top', '1']
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   const { seconds, top } = JSON.parse(stdout) as { seconds: number; top: [[string, number]] }
   return { seconds, top: top[0], peak_MB: Math.max(...stderr.trim().split('\n').map(Number)) / 1000 }
 }
 
-export interface Counting {
+export interface WordCountMeasurement {
   readonly megabytes: number
   readonly MB_per_s: number
   readonly peak_MB: number
@@ -52,15 +52,15 @@ export interface Counting {
 }
 
 /** Counts a text with the command line. With `isCompared`, alternates with the baseline. */
-export function measureCounting(megabytes: number, rounds: number, isCompared: boolean): Counting {
+export function measureCounting(megabytes: number, rounds: number, isCompared: boolean): WordCountMeasurement {
   const folder = mkdtempSync(join(tmpdir(), 'wordcount-'))
   const file = join(folder, 'text.txt')
   try {
     writeText(file, megabytes)
     const all = Array.from({ length: rounds }, () => {
-      const counted = byCommand(file)
+      const counted = countWithCli(file)
       if (!isCompared) return { ...counted, ratio: 0 }
-      const plain = plainly(file)
+      const plain = countNaively(file)
       if (plain.top.join(' ') !== counted.top.join(' ')) throw new Error(`${file} is counted in two ways`)
       return { ...counted, ratio: plain.seconds / counted.seconds }
     })

@@ -1,7 +1,7 @@
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus'
 
 /** Delays in the hold model are uniformly distributed below this limit, in microseconds. */
-export const LONGEST_us = 1 << 20
+export const MAX_DELAY_us = 1 << 20
 
 const SLOTS = 2 ** 20
 
@@ -9,7 +9,7 @@ const SLOTS = 2 ** 20
  * A 4-ary heap in a typed array, for at most 2^20 events. Each key packs the time and the event into one number, so
  * this is about the cheapest event queue possible in JavaScript.
  */
-export class BareHeap {
+export class MinimalHeap {
   readonly #keys: Float64Array
   #length = 0
 
@@ -73,10 +73,10 @@ export class BareHeap {
  * The baseline: the hold model as a minimal loop. It removes the earliest of `pending` events from a heap and reinserts
  * it at a later time.
  */
-export function bareHold(pending: number): (events: number) => void {
-  const heap = new BareHeap(pending)
+export function createBaselineHoldLoop(pending: number): (events: number) => void {
+  const heap = new MinimalHeap(pending)
   const random = xoroshiro128plus(1)
-  const delay = () => random.next() & (LONGEST_us - 1)
+  const delay = () => random.next() & (MAX_DELAY_us - 1)
   for (let event = 0; event < pending; event++) heap.push(delay(), event)
   return (events) => {
     for (let i = 0; i < events; i++) {

@@ -29,7 +29,7 @@ inEachBrowser(() => {
       const apps = [app, reference]
 
       await test.step('arrow keys step through the run', async () => {
-        const [steps, expected] = await Promise.all(apps.map((one) => openAndStep(one, `${id}/${firstScenario}`)))
+        const [steps, expected] = await Promise.all(apps.map((app) => openAndStep(app, `${id}/${firstScenario}`)))
         expect(steps).toEqual(expected)
         expect(await app.text(selectors.narration)).toBe(await reference.text(selectors.narration))
       })
@@ -51,7 +51,7 @@ inEachBrowser(() => {
       })
 
       await test.step('presenter mode looks the same', async () => {
-        await Promise.all(apps.map((one) => one.present()))
+        await Promise.all(apps.map((app) => app.present()))
         const region = {
           ...(await reference.rect(selectors.figure)),
           x: 0,

@@ -18,7 +18,7 @@ inEachBrowser(() => {
     app,
     reference,
   }) => {
-    await Promise.all([app, reference].map((one) => present(one, 'chord/directory', selectors.node(15))))
+    await Promise.all([app, reference].map((item) => present(item, 'chord/directory', selectors.node(15))))
     await expectSameScreen('directory', app, reference, { blockSize: 24, tolerance: 35, region })
 
     // Nodes 15 and 20 are close, so the point between them is on the ring, at identifier 17 or 18.
@@ -31,7 +31,7 @@ inEachBrowser(() => {
   })
 
   test('hatched areas are as dense as in Chromium', async ({ app, reference }) => {
-    await Promise.all([app, reference].map((one) => present(one, 'mesos/sharing/90/nothing', selectors.computedPage)))
+    await Promise.all([app, reference].map((item) => present(item, 'mesos/sharing/90/nothing', selectors.computedPage)))
     await expectSameScreen('hatching', app, reference, { blockSize: 48, tolerance: 15, region })
   })
 })

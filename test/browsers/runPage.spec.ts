@@ -5,7 +5,7 @@ import { expectSameScreen } from './support/lookAlike.ts'
 
 inEachBrowser(() => {
   test('the timeline, arrowheads and glossary terms look as in Chromium', async ({ app, reference }) => {
-    await Promise.all([app, reference].map((one) => one.open('chord/chord-join-50/9/x')))
+    await Promise.all([app, reference].map((item) => item.open('chord/chord-join-50/9/x')))
 
     await test.step('the hidden table of events draws nothing on the timeline', async () => {
       const region = await reference.rect(selectors.timeline)

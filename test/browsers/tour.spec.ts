@@ -23,10 +23,10 @@ inEachBrowser(() => {
       expect(note.y + note.height, name).toBeLessThanOrEqual(VIEWPORT.height)
       const anchors = await app.evaluate(
         (selector) =>
-          [...document.querySelectorAll(selector)].map((one) => one.getBoundingClientRect().toJSON() as Region),
+          [...document.querySelectorAll(selector)].map((item) => item.getBoundingClientRect().toJSON() as Region),
         anchor,
       )
-      const nearest = Math.min(...anchors.map((one) => Math.abs(distance(note, one))))
+      const nearest = Math.min(...anchors.map((anchor) => Math.abs(distance(note, anchor))))
       expect(nearest, name).toBeLessThanOrEqual(MAX_DISTANCE)
     }
   })

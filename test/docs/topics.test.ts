@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { findTopic, TOPICS } from '../../src/labs/topics.ts'
 import { getLoadedProtocol } from '../../src/protocols/registry.ts'
-import { publicNames, publicScenario, publicText } from '../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, publicText } from '../support/scenarios.ts'
 import { appPathsOf } from './support/appUrls.ts'
 import { codeOf, type Page, readPage, sectionOf, tokensOf } from './support/pages.ts'
 
@@ -56,7 +56,7 @@ describe.each(TOPICS)('the page of the topic $id', ({ id, lab }) => {
     // MapReduce and HDFS share a lab and its result, and each page describes its own part.
     const pages = TOPICS.filter((topic) => topic.lab === lab).map((topic) => readTopicPage(topic.id))
     const sections = (title: string) => pages.map((page) => sectionOf(page, title))
-    const results = publicNames
+    const results = publicScenarioNames
       .filter((name) => findTopic(JSON.parse(publicText(name)).lab, name)?.id === id)
       .map(publicScenario)
       .map((scenario) => simulate(getLoadedProtocol(scenario.lab), scenario))
@@ -71,7 +71,7 @@ describe.each(TOPICS)('the page of the topic $id', ({ id, lab }) => {
 })
 
 test('every built-in scenario is named on a topic page', () => {
-  expect(missingNames(publicNames, ...TOPICS.map(({ id }) => readTopicPage(id)))).toEqual([])
+  expect(missingNames(publicScenarioNames, ...TOPICS.map(({ id }) => readTopicPage(id)))).toEqual([])
 })
 
 test('the reference names the result fields that all labs share', () => {

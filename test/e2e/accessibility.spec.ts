@@ -7,7 +7,7 @@ import { labPages } from './locators/labPages.ts'
 import { lecture } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { samplesByLab, unlistedPages } from './support/everyRun.ts'
-import { expect, open, present, setHash, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, setHash, test } from './support/fixtures.ts'
 import { questionAt } from './support/lectures.ts'
 import { plainNarration } from './support/model.ts'
 
@@ -36,7 +36,7 @@ const runs = samplesByLab(
 )
 
 /** The quick tier already checks this route in normal mode, so the sweep checks it only in presenter mode. */
-const QUICK_PLACE = 'chord-join-50/8'
+const QUICK_ROUTE = 'chord-join-50/8'
 
 test('the home page has no accessibility violation', { tag: '@quick' }, async ({ page }) => {
   await open(page, '')
@@ -44,19 +44,19 @@ test('the home page has no accessibility violation', { tag: '@quick' }, async ({
 })
 
 test('join(50) has no accessibility violation', { tag: '@quick' }, async ({ page }) => {
-  await open(page, `#/chord/${QUICK_PLACE}`)
-  await expectNoViolations(page, QUICK_PLACE)
+  await open(page, `#/chord/${QUICK_ROUTE}`)
+  await expectNoViolations(page, QUICK_ROUTE)
 })
 
-for (const [lab, places] of runs) {
+for (const [lab, routes] of runs) {
   test(`runs of ${lab} have no accessibility violation in normal mode and in presenter mode`, async ({ page }) => {
     test.slow()
-    for (const place of places) {
-      await open(page, `#/${lab}/${place}`)
-      await expect(page.locator('main')).toHaveAttribute('data-step', place.split('/')[1])
-      if (place !== QUICK_PLACE) await expectNoViolations(page, place)
-      await present(page)
-      await expectNoViolations(page, `${place}, presented`)
+    for (const route of routes) {
+      await open(page, `#/${lab}/${route}`)
+      await expect(page.locator('main')).toHaveAttribute('data-step', route.split('/')[1])
+      if (route !== QUICK_ROUTE) await expectNoViolations(page, route)
+      await enterPresenterMode(page)
+      await expectNoViolations(page, `${route}, presented`)
       await page.keyboard.press('Escape')
       await expect(page.locator('[data-mode="presenter"]')).toHaveCount(0)
     }
@@ -65,13 +65,13 @@ for (const [lab, places] of runs) {
 
 test('the history of a run has no accessibility violation', async ({ page }) => {
   await open(page, '#/quorum/quorum-new-then-old/20')
-  for (const place of ['quorum-new-then-old/20', 'quorum-write-back/24']) {
-    await setHash(page, `#/quorum/${place}`)
-    await expect(page.locator('main')).toHaveAttribute('data-step', place.split('/')[1])
+  for (const route of ['quorum-new-then-old/20', 'quorum-write-back/24']) {
+    await setHash(page, `#/quorum/${route}`)
+    await expect(page.locator('main')).toHaveAttribute('data-step', route.split('/')[1])
     await labPages.historyTab(page).click()
     await page.locator('[data-operation]').first().click()
     await expect(page.locator('[data-listed]').first()).toBeVisible()
-    await expectNoViolations(page, place)
+    await expectNoViolations(page, route)
   }
 })
 
@@ -101,15 +101,15 @@ const pages: readonly (readonly [place: string, done: string | ((page: Page) => 
 
 test('lab pages other than runs have no accessibility violation', async ({ page }) => {
   await open(page, pages[0][0])
-  const others = unlistedPages(pages.map(([place]) => place)).map(
-    (place) => [place, `main[data-page="${place.slice(2)}"] :is(svg, textarea)`] as const,
+  const others = unlistedPages(pages.map(([route]) => route)).map(
+    (route) => [route, `main[data-page="${route.slice(2)}"] :is(svg, textarea)`] as const,
   )
-  for (const [place, done] of [...pages, ...others]) {
-    await setHash(page, place)
+  for (const [route, done] of [...pages, ...others]) {
+    await setHash(page, route)
     await expect(
       (typeof done === 'string' ? page.locator(done) : done(page)).filter({ visible: true }).first(),
     ).toBeVisible()
-    await expectNoViolations(page, place)
+    await expectNoViolations(page, route)
   }
 })
 
@@ -119,21 +119,21 @@ test('a lecture, and one of its pages in presenter mode, have no accessibility v
   await expectNoViolations(page, 'lecture 1')
   await lecture.stop(page, questionAt('directory')).click()
   await expect(plainNarration(page)).toHaveText(stripClaimMarkup(directoryKeySteps.beats[0].claim))
-  await present(page)
+  await enterPresenterMode(page)
   await expectNoViolations(page, 'chord/directory, presented')
 })
 
 test('experiments with a result have no accessibility violation', async ({ page }) => {
-  for (const [place, button] of [
+  for (const [route, button] of [
     ['chord/experiments/path-length/nodes=64&lookups=200', labPages.runExperiment],
     // This sweep finishes quickly.
     ['quorum/experiments/pbs/seed=2', labPages.runSweep],
   ] as const) {
-    await open(page, `#/${place}`)
-    await expect(page.locator(`[data-experiment="${place.split('/')[2]}"]`)).toBeVisible()
+    await open(page, `#/${route}`)
+    await expect(page.locator(`[data-experiment="${route.split('/')[2]}"]`)).toBeVisible()
     await button(page).first().click()
     await expect(page.locator('[data-work="done"]')).toBeVisible()
-    await expectNoViolations(page, place)
+    await expectNoViolations(page, route)
   }
   await common.tableViewToggle(page).first().check()
   await expectNoViolations(page, 'table view')

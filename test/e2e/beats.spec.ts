@@ -2,26 +2,26 @@ import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps } from './locators/presenting.ts'
 import { parameters } from './locators/scenarios.ts'
-import { expect, open, openAsUser, present, ready, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, lastStep } from './support/ring.ts'
 
 test('a lecturer moves through join(50) by key steps, by a single event, and backward', async ({ page }) => {
   const model = await modelOf('chord-join-50')
-  const said = plainNarration(page)
+  const narration = plainNarration(page)
   const claims = model.keySteps.map(({ claim }) => claim)
   await open(page, '#/chord/chord-join-50')
   await keySteps.switchOn(page).click()
-  await expect(said).toHaveText(claims[0])
+  await expect(narration).toHaveText(claims[0])
   await page.keyboard.press('ArrowRight')
   await expectStep(page, 7)
-  await expect(said).toHaveText(claims[1])
+  await expect(narration).toHaveText(claims[1])
 
   await test.step('a second key press during the transition completes it and moves to the next key step', async () => {
     await page.keyboard.press('ArrowRight')
     await page.keyboard.press('ArrowRight')
     await expectStep(page, 11)
-    await expect(said).toHaveText(claims[3])
+    await expect(narration).toHaveText(claims[3])
   })
 
   await test.step('Shift moves by one event, and the narration describes events between key steps', async () => {
@@ -32,7 +32,7 @@ test('a lecturer moves through join(50) by key steps, by a single event, and bac
   })
 
   await test.step('presenter mode shows the key steps but hides the next headline', async () => {
-    await present(page)
+    await enterPresenterMode(page)
     const timeline = common.timeline(page)
     await expect(keySteps.position(timeline, 4, 6)).toBeVisible()
     await expect(timeline).not.toContainText(claims[4].slice(0, 20))
@@ -79,7 +79,7 @@ test('a long run opens at its first key step, and a reload keeps the mode and th
     await mode(page).click()
     await expect(page).not.toHaveURL(before)
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
     await expect(mode(page)).toHaveAttribute('aria-pressed', 'true')
     await expectStep(page, steps[1])
   }

@@ -1,6 +1,6 @@
 import { common } from './locators/common.ts'
 import { actions, forms, messageMenu } from './locators/manualActions.ts'
-import { expect, open, ready, test } from './support/fixtures.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { asTable, expectStep, frameOf, pointersOf } from './support/ring.ts'
@@ -48,7 +48,7 @@ test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize 
   const here = await frameOf(page)
   await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   await page.locator('svg [data-node="50"]').click()
   expect(await frameOf(page)).toBe(here)
   await common.branchMenu(page, 2, 2).click()

@@ -5,8 +5,8 @@ import { CounterexampleSearch } from '../../src/store/explore/search.ts'
 import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, holdBack, open, ready, showInvariants, test } from './support/fixtures.ts'
-import { findLayoutFaults } from './support/layoutFaults.ts'
+import { delayRequests, expect, open, showInvariants, test, waitUntilReady } from './support/fixtures.ts'
+import { findLayoutProblems } from './support/layoutFaults.ts'
 import { expectNarration, labelOf, modelOf, RunModel } from './support/model.ts'
 import { expectStep, pressTo } from './support/ring.ts'
 
@@ -45,8 +45,8 @@ test('join(50) without succ.notify(n): the violated invariant, its counterexampl
     await expectNoViolations(page, 'a line left out')
     await page.setViewportSize({ width: 390, height: 844 })
     await page.locator('[data-tab="Checks"]').click()
-    const faults = await page.evaluate(findLayoutFaults)
-    expect(faults.filter((fault) => / on (?:text|control)/.test(fault))).toEqual([])
+    const problems = await page.evaluate(findLayoutProblems)
+    expect(problems.filter((problem) => / on (?:text|control)/.test(problem))).toEqual([])
     await page.setViewportSize({ width: 1440, height: 900 })
   })
 
@@ -70,7 +70,7 @@ test('join(50) without succ.notify(n): the violated invariant, its counterexampl
   await test.step('the link reopens the counterexample', async () => {
     await page.waitForFunction(() => location.hash.split('/')[3] === '13')
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
     await expectStep(page, 13)
     await expect(common.branchMenu(page, 2, 2)).toBeVisible()
     await showInvariants(page)
@@ -107,7 +107,7 @@ test('with three clients and W = R = 2, the model checker finds a stale second g
 
   await open(page, '#/quorum/quorum-write-back/0')
   await showInvariants(page)
-  const release = await holdBack(page, /\/protocol-[\w-]+\.js$/)
+  const release = await delayRequests(page, /\/protocol-[\w-]+\.js$/)
   await modelChecker.check(page, labelOf(model, 'Linearizable')).click()
   await modelChecker.stop(page).click()
   release()

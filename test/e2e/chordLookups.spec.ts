@@ -7,10 +7,10 @@ import { LABS } from '../../src/labs/registry.ts'
 import { machinesOfVirtualNodes } from '../../src/protocols/chord/machines.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { expect, open, present, showInvariants, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
-import { asTable } from './support/ringTable.ts'
+import { setTableView } from './support/ringTable.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 
 // Without motion, a step shows its final state at once.
@@ -18,7 +18,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const lookup = (page: Page, routing: string) => page.locator(`[data-lookup="${routing}"]`)
 const paths = (page: Page, side: string) => page.locator(`[data-path][data-side="${side}"]`)
-const tried = (page: Page) => page.locator('[data-finger-row] [data-field="result"]').filter({ visible: true })
+const fingerResults = (page: Page) => page.locator('[data-finger-row] [data-field="result"]').filter({ visible: true })
 
 async function expectLookup(page: Page, routing: string, state: string, hops: number) {
   await expect(lookup(page, routing)).toHaveAttribute('data-state', state)
@@ -32,7 +32,7 @@ test('C4 (CS162 slide 29): a lookup with fingers is compared hop by hop with a l
   await open(page, '#/chord/chord-lookup-42')
   await page.keyboard.press('ArrowRight')
   await expect(page.locator('[data-inspected="80"]')).toBeVisible()
-  expect(await tried(page).allInnerTexts()).toEqual([
+  expect(await fingerResults(page).allInnerTexts()).toEqual([
     ...Array.from({ length: 6 }, () => FINGER_CHECK_LABELS.untried),
     FINGER_CHECK_LABELS.yes,
   ])
@@ -135,7 +135,7 @@ test('C5 to C7 (CS162 slides 30 to 32): successor lists, replicas, and the failu
     const pane = page.locator('[data-inspected="8"]')
     await expect(pane.locator('[data-field="concatenation"]')).toHaveText(/^20 \+ 32, 35\D+20\D*$/)
     await expectNarration(page, await modelOf('chord-replicas-15'), 17)
-    await asTable(page)
+    await setTableView(page)
     await expect(page.locator('[data-row="8"] [data-field="list"]')).toContainText('32, 35')
   })
 })
@@ -161,7 +161,7 @@ test('an answer from a node that does not own the key is marked as wrong, also i
   const wrong = page.locator('[data-wrong-answer="30"]')
   await expect(wrong).toHaveText(describeWrongLookup({ key: 30, answered: 42, owner: 38 }))
   await expect(wrong).toBeVisible()
-  await present(page)
+  await enterPresenterMode(page)
   await expect(wrong).toBeVisible()
 })
 
@@ -198,7 +198,7 @@ test('the pseudocode beside a finger table, virtual nodes, invariants per varian
   await test.step('the table view lists the fingers of the selected node', async () => {
     await open(page, '#/chord/chord-lookup-54')
     await dht.node(page, 8).click()
-    await asTable(page)
+    await setTableView(page)
     const rows = page.locator('[data-twin-finger] td:last-child')
     await expect(rows).toHaveText(['14', '14', '14', '21', '32', '42'])
   })

@@ -47,6 +47,6 @@ test('the license file lists every Workbox module in the service worker', async 
   const library = /workbox-\w{8}/.exec(await read('sw.js'))?.[0]
   const parts = (await read(`${library}.js`)).match(/(?<=workbox:)[\w-]+(?=:\d)/g) ?? []
   expect(parts).toContain('precaching')
-  const licences = await read('licenses.txt')
-  for (const part of parts) expect(licences).toContain(`## workbox-${part} - `)
+  const licenses = await read('licenses.txt')
+  for (const part of parts) expect(licenses).toContain(`## workbox-${part} - `)
 })

@@ -5,17 +5,17 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { answersFrom } from '../../src/cli/page.ts'
-import { builtPage } from '../../src/cli/place.ts'
+import { createStaticFileHandler } from '../../src/cli/page.ts'
+import { builtPageFolder } from '../../src/cli/place.ts'
 import { updates } from './locators/updates.ts'
-import { test as base, expect, open, ready } from './support/fixtures.ts'
+import { test as base, expect, open, waitUntilReady } from './support/fixtures.ts'
 import { lastStep, pressTo } from './support/ring.ts'
 
 /**
  * Writes a newer version of the site, in which every script and style has a new name and one scenario has a new title.
  */
 function writeNextVersion(folder: string) {
-  cpSync(builtPage, folder, { recursive: true })
+  cpSync(builtPageFolder, folder, { recursive: true })
   const assets = readdirSync(join(folder, 'assets'))
   const renamed = (name: string) => `next-${name}`
   const anyAsset = new RegExp(assets.map((name) => name.replaceAll('.', '\\.')).join('|'), 'g')
@@ -32,11 +32,11 @@ const test = base.extend<{ site: { url: string; deploy(): void } }>({
   site: async ({ playwright: _playwright }, provide) => {
     const folder = mkdtempSync(join(tmpdir(), 'clusterscope-next-'))
     writeNextVersion(folder)
-    let answer = answersFrom(builtPage)
+    let answer = createStaticFileHandler(builtPageFolder)
     const server = createServer((request, response) => void answer(request, response))
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const deploy = () => {
-      answer = answersFrom(folder)
+      answer = createStaticFileHandler(folder)
     }
     await provide({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, deploy })
     server.close()
@@ -73,6 +73,6 @@ test('a tab keeps working after another tab accepts an update, and can then relo
 
   await updates.reload(page).click()
   await expect(nextVersionScript(page)).toBeAttached()
-  await ready(page)
+  await waitUntilReady(page)
   await expect(page).toHaveTitle(/NEXT/)
 })

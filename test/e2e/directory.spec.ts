@@ -6,15 +6,15 @@ import { parseDirectoryState } from '../../src/labs/chord/directory/place.ts'
 import { LOOKUP_DESIGN_STEPS, narrateLookupDesign } from '../../src/labs/chord/directory/scenes.ts'
 import { directory } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { expect, open, ready, test } from './support/fixtures.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const counted = (page: Page, rule: 'modulo' | 'hashing') => page.locator(`[data-moved-by="${rule}"]`)
+const movedCount = (page: Page, rule: 'modulo' | 'hashing') => page.locator(`[data-moved-by="${rule}"]`)
 const figure = (page: Page, name: string) => page.locator(`[data-figure="${name}"]`)
-const measured = (page: Page) => expect(page.locator('[data-measured="true"] td b').first()).toBeVisible()
+const expectMeasured = (page: Page) => expect(page.locator('[data-measured="true"] td b').first()).toBeVisible()
 
 /** Expects the narration that the model gives for `route`, the part of the URL after `directory/`. */
 async function expectKeysNarration(page: Page, route: string) {
@@ -24,12 +24,12 @@ async function expectKeysNarration(page: Page, route: string) {
   )
 }
 
-async function expectQueriesNarration(page: Page, place) {
+async function expectQueriesNarration(page: Page, route) {
   const control = { progress: () => {}, cancelled: () => false }
-  const system = { design: place.design, nodes: 2 ** place.power }
-  const now = await measureLookupSystem({ ...system, trouble: place.trouble }, control)
+  const system = { design: route.design, nodes: 2 ** route.power }
+  const now = await measureLookupSystem({ ...system, trouble: route.trouble }, control)
   const base = await measureLookupSystem({ ...system, trouble: 'none' }, control)
-  await expect(plainNarration(page)).toHaveText(sentenceToText(narrateLookupDesign(place, now, base)))
+  await expect(plainNarration(page)).toHaveText(sentenceToText(narrateLookupDesign(route, now, base)))
 }
 
 /**
@@ -37,7 +37,7 @@ async function expectQueriesNarration(page: Page, place) {
  * percentage.
  */
 async function numbersOf(page: Page, rule: 'modulo' | 'hashing') {
-  return (await counted(page, rule).innerText()).match(/\d+/g).map(Number)
+  return (await movedCount(page, rule).innerText()).match(/\d+/g).map(Number)
 }
 
 test('D1 to D3 (CS162 slides 8 to 10): the keys page counts moved keys, steps back, and has a table view', async ({
@@ -136,11 +136,11 @@ test('nodes are added and removed at random, by a click, and by identifier', asy
     await expect(directory.changeList(page)).toHaveCount(2)
     await directory.keyField(page).selectOption('24')
     await expect(page).toHaveURL(/#\/chord\/directory\/keys\/32\/1\/24\/1\/\+26$/)
-    const moved = await counted(page, 'modulo').innerText()
+    const moved = await movedCount(page, 'modulo').innerText()
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
     await expectKeysNarration(page, 'keys/32/1/14/1/+26')
-    expect(await counted(page, 'modulo').innerText()).toBe(moved)
+    expect(await movedCount(page, 'modulo').innerText()).toBe(moved)
     await expect(directory.side(page, 'hashing')).toContainText('24 → 26')
   })
 })
@@ -166,13 +166,13 @@ test('D4 (CS162 slides 11 and 12): the page steps from a central directory to a 
 
 test('a slider sets the number of nodes, and the page stays responsive while it measures', async ({ page }) => {
   await open(page, '#/chord/directory/queries/3/directory/none')
-  await measured(page)
+  await expectMeasured(page)
   await directory.nodeSlider(page).focus()
   await page.keyboard.press('End')
   await directory.design(page, 'fingers').click()
   await expect(directory.design(page, 'fingers')).toHaveAttribute('aria-pressed', 'true')
   await expect(figure(page, 'directory entries')).toContainText('4,096')
-  await measured(page)
+  await expectMeasured(page)
   await expect(figure(page, 'fingers steps')).toContainText(/^[67]\.\d/)
   await expect(page).toHaveURL(/queries\/12\/fingers\/none$/)
 })
@@ -181,11 +181,11 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
   test('both pages fit the width, and their controls are large enough to touch', async ({ page }) => {
-    for (const [place, control] of [
+    for (const [route, control] of [
       ['keys/32/1/14/1/+50', directory.addRandomNode(page)],
       ['queries/6/fingers/crashed', directory.design(page, 'fingers')],
     ] as const) {
-      await open(page, `#/chord/directory/${place}`)
+      await open(page, `#/chord/directory/${route}`)
       const main = page.locator('main')
       await expect(control).toBeVisible()
       expect(await main.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0)

@@ -7,10 +7,10 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 
-const LAST = 16
+const LAST_STEP = 16
 
 /** Opens a third-party page, served from the same server, that contains `body` and records the messages it receives. */
-async function somebodysPage(page: Page, body: string) {
+async function openHostPage(page: Page, body: string) {
   await page.route('**/somebodys-page', (route) =>
     route.fulfill({
       contentType: 'text/html',
@@ -23,10 +23,10 @@ async function somebodysPage(page: Page, body: string) {
   await page.goto('./somebodys-page')
 }
 
-const heard = (page: Page) => page.evaluate('heard')
+const receivedMessages = (page: Page) => page.evaluate('heard')
 
 /** Returns the embed code that the More menu copies for a step of join(50). */
-async function copiedCode(page: Page, step: number): Promise<string> {
+async function copyEmbedCode(page: Page, step: number): Promise<string> {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'clipboard', {
       value: { writeText: async (text: string) => Object.assign(window, { copied: text }) },
@@ -51,10 +51,10 @@ test.describe('a run embedded in another page', () => {
     test(`steps by button, key and postMessage, and reports its start and end ${sandbox}`, {
       tag: sandbox === '' ? '@quick' : [],
     }, async ({ page }) => {
-      const code = await copiedCode(page, LAST - 3)
-      await somebodysPage(page, code.replace('<iframe', `<iframe ${sandbox}`))
+      const code = await copyEmbedCode(page, LAST_STEP - 3)
+      await openHostPage(page, code.replace('<iframe', `<iframe ${sandbox}`))
       const frame = page.frameLocator('iframe')
-      await expectStep(frame, LAST - 3)
+      await expectStep(frame, LAST_STEP - 3)
       expect(await page.locator('iframe').boundingBox()).toMatchObject({ width: 800, height: 500 })
       await expect(frame.getByRole('banner')).toHaveCount(0)
       await expect(exporting.fullAppLink(frame)).toHaveAttribute('href', /^[^?]*#\/chord\/chord-join-50\/13/)
@@ -63,23 +63,23 @@ test.describe('a run embedded in another page', () => {
       await frame.locator('svg [data-node="58"]').click({ button: 'right' })
       await expect(frame.getByRole('menu')).toHaveCount(0)
       await page.keyboard.press('ArrowRight')
-      await expectStep(frame, LAST - 2)
+      await expectStep(frame, LAST_STEP - 2)
       const send = (data: unknown) => page.evaluate((data) => window.frames[0]?.postMessage(data, '*'), data)
       await send({ type: 'clusterscope', go: 'toStart' })
       await send({ type: 'clusterscope', go: 'forward' })
-      await expectStep(frame, LAST - 1)
+      await expectStep(frame, LAST_STEP - 1)
       await common.stepForward(frame).click()
-      await expectStep(frame, LAST)
-      expect(await heard(page)).toEqual([])
+      await expectStep(frame, LAST_STEP)
+      expect(await receivedMessages(page)).toEqual([])
       await page.keyboard.press('ArrowRight')
-      await expect.poll(() => heard(page)).toEqual([{ type: 'clusterscope', at: 'end' }])
+      await expect.poll(() => receivedMessages(page)).toEqual([{ type: 'clusterscope', at: 'end' }])
 
       await send({ type: 'clusterscope', go: 'back' })
-      await expectStep(frame, LAST - 1)
+      await expectStep(frame, LAST_STEP - 1)
       await page.keyboard.press('Home')
       await expectStep(frame, 0)
       await page.keyboard.press('ArrowLeft')
-      await expect.poll(() => heard(page)).toContainEqual({ type: 'clusterscope', at: 'start' })
+      await expect.poll(() => receivedMessages(page)).toContainEqual({ type: 'clusterscope', at: 'start' })
     })
   }
 
@@ -127,22 +127,22 @@ test.describe('a run embedded in another page', () => {
       { width: 390, height: 844 },
     ]) {
       await page.setViewportSize(size)
-      const room = () =>
+      const availableSpace = () =>
         sentence.evaluate((text) => {
-          const place = text.parentElement as Element
-          return place.getBoundingClientRect().bottom - text.getBoundingClientRect().bottom
+          const container = text.parentElement as Element
+          return container.getBoundingClientRect().bottom - text.getBoundingClientRect().bottom
         })
-      await expect.poll(room).toBeGreaterThan(0)
+      await expect.poll(availableSpace).toBeGreaterThan(0)
     }
   })
 
   test('receives the key presses of a reveal.js talk while its slide is shown', async ({ page }) => {
-    const code = await copiedCode(page, LAST - 1)
+    const code = await copyEmbedCode(page, LAST_STEP - 1)
     const [, lines] = /```js\n(.*?)```/s.exec(readFileSync('docs/embed.md', 'utf8')) ?? []
     await page.route('**/dist/reveal.*', (route) =>
       route.fulfill({ path: `node_modules/reveal.js${new URL(route.request().url()).pathname}` }),
     )
-    await somebodysPage(
+    await openHostPage(
       page,
       `<link rel="stylesheet" href="/dist/reveal.css">
       <div class="reveal"><div class="slides">
@@ -156,15 +156,15 @@ test.describe('a run embedded in another page', () => {
     const slide = page.locator('section.present')
     await expect(slide).toHaveText('before')
     await page.keyboard.press('ArrowRight')
-    await expectStep(frame, LAST - 1)
+    await expectStep(frame, LAST_STEP - 1)
     await expect(page.locator('iframe')).toBeFocused()
     // A reloaded talk starts at the slide in its URL, which reveal.js updates with a delay of one second.
     await expect(page).toHaveURL(/#\/1$/)
     await page.reload()
-    await expectStep(frame, LAST - 1)
+    await expectStep(frame, LAST_STEP - 1)
     await expect(page.locator('iframe')).toBeFocused()
     await page.keyboard.press('ArrowRight')
-    await expectStep(frame, LAST)
+    await expectStep(frame, LAST_STEP)
     await page.keyboard.press('ArrowRight')
     await expect(slide).toHaveText('after')
     await page.keyboard.press('ArrowRight')
@@ -174,7 +174,7 @@ test.describe('a run embedded in another page', () => {
     await page.keyboard.press('ArrowLeft')
     await expect(page.locator('iframe')).toBeFocused()
     await page.keyboard.press('ArrowLeft')
-    await expectStep(frame, LAST - 1)
+    await expectStep(frame, LAST_STEP - 1)
     await page.keyboard.press('Home')
     await expectStep(frame, 0)
     await page.keyboard.press('ArrowLeft')

@@ -3,8 +3,8 @@ import type { Page } from '@playwright/test'
 import { common } from './locators/common.ts'
 import { messageMenu } from './locators/manualActions.ts'
 import { scenarios } from './locators/scenarios.ts'
-import { everyRun, samplesByLab } from './support/everyRun.ts'
-import { expect, open, present, ready, showState, test } from './support/fixtures.ts'
+import { labContents, samplesByLab } from './support/everyRun.ts'
+import { enterPresenterMode, expect, open, showState, test, waitUntilReady } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
 import { expectStep, frameOf, lastStep } from './support/ring.ts'
 import { branchActionKinds } from './support/url.ts'
@@ -51,10 +51,10 @@ async function toMessages(page: Page) {
   while ((await page.locator('[data-flying]').count()) === 0)
 }
 
-for (const { lab, first } of everyRun) {
+for (const { lab, first } of labContents) {
   test(`${lab} opens and steps`, { tag: '@quick' }, async ({ page }) => {
     await page.goto(`./#/${lab}`)
-    await ready(page)
+    await waitUntilReady(page)
     await expect(page).toHaveURL(new RegExp(`#/${lab}/${first}/\\d+`))
     await expect(page.locator('[data-figure] svg').first()).toBeVisible()
     const opening = await narration(page).innerText()
@@ -97,7 +97,7 @@ for (const [lab, { scenario, node }] of runs) {
       await open(page, start)
       await press(page, 'ArrowRight')
       await press(page, 'ArrowRight')
-      await present(page)
+      await enterPresenterMode(page)
       await expect(narration(page)).toBeVisible()
       const code = common.pseudocode(page)
       await expect(code).toHaveCount(0)
@@ -188,7 +188,7 @@ for (const [lab, { scenario, node }] of runs) {
     const title = await narration(page).innerText()
     await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
     await expectStep(page, here)
     expect(await frameOf(page)).toBe(frame)
 

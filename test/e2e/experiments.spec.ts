@@ -6,20 +6,20 @@ import { parseExperimentUrl } from '../../src/labs/experiments/address.ts'
 import { runExperiment } from '../support/experiments.ts'
 import { common } from './locators/common.ts'
 import { experiments as ui } from './locators/experiments.ts'
-import { expect, open, present, ready, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, test, waitUntilReady } from './support/fixtures.ts'
 
-const place = '#/chord/experiments/path-length'
+const route = '#/chord/experiments/path-length'
 const SMALL_VALUES = { nodes: 64, lookups: 500, bits: 32, seed: 3 }
-const small = `${place}/nodes=64&lookups=500&bits=32&seed=3`
+const small = `${route}/nodes=64&lookups=500&bits=32&seed=3`
 /** This run takes much longer than the test needs to cancel it. */
-const endless = `${place}/nodes=100000&lookups=1000000&bits=32&seed=1`
+const endless = `${route}/nodes=100000&lookups=1000000&bits=32&seed=1`
 
 const expectWork = (page: Page, state: string, timeout?: number) =>
   expect(ui.work(page)).toHaveAttribute('data-work', state, { timeout })
 const figureOf = async (page: Page, name: string) => Number((await ui.figure(page, name).innerText()).replace(',', ''))
 
-async function openExperiment(page: Page, address: string) {
-  await open(page, address)
+async function openExperiment(page: Page, url: string) {
+  await open(page, url)
   await expect(ui.form(page)).toBeVisible()
 }
 
@@ -96,7 +96,7 @@ test('presenter mode pages through the charts with the arrow keys, and can run a
   await openExperiment(page, '#/quorum/experiments/subsets')
   await expectWork(page, 'done')
   await expect(ui.charts(page)).toHaveCount(2)
-  await present(page)
+  await enterPresenterMode(page)
   await expect(ui.charts(page)).toHaveCount(1)
   const expectChart = async (index: number) => {
     await expect(ui.chartPager(page)).toContainText(charts[index].title)
@@ -125,7 +125,7 @@ test('a link with invalid values shows an error and is corrected, and a reload k
   const query = 'nodes=-5&seed=4&shape=round'
   const { error } = parseExperimentUrl(`path-length/${query}`, [await loadExperiment('chord/path-length')])
   expect(error.lines).toHaveLength(2)
-  await openExperiment(page, `${place}/${query}`)
+  await openExperiment(page, `${route}/${query}`)
   const notice = page.getByRole('alert').or(page.locator('[data-kind="error"]')).first()
   for (const line of error.lines) await expect(notice).toContainText(line)
   await expect(page).toHaveURL(/nodes=1024&lookups=20000&bits=32&seed=4$/)
@@ -134,7 +134,7 @@ test('a link with invalid values shows an error and is corrected, and a reload k
   await ui.increaseSeed(page).click()
   await expect(page).toHaveURL(/path-length\/nodes=128&lookups=20000&bits=32&seed=5$/)
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   await expect(ui.field(page, 'nodes')).toHaveValue('128')
   await expectWork(page, 'none')
 })
@@ -172,7 +172,7 @@ test('a long run keeps the page responsive, and stops when it is canceled or the
 
 test('a run with 100,000 nodes finishes and keeps the page responsive', async ({ page }) => {
   test.slow()
-  await openExperiment(page, `${place}/nodes=100000&lookups=1000&bits=32&seed=1`)
+  await openExperiment(page, `${route}/nodes=100000&lookups=1000&bits=32&seed=1`)
   const frames = await countFrames(page)
   await ui.run(page).click()
   await expectWork(page, 'done', 90_000)

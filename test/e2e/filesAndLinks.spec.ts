@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { loadProtocol } from '../../src/protocols/registry.ts'
 import { parseLink } from '../../src/store/link.ts'
 import { compressForUrl } from '../../src/store/pack.ts'
-import { refusal } from '../support/scenarios.ts'
+import { validationErrors } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { parameters, scenarios } from './locators/scenarios.ts'
 import { expect, open, setHash, test } from './support/fixtures.ts'
@@ -58,7 +58,7 @@ test('invalid files are rejected with an explanation, and the open run is kept',
     const before = await frameOf(page)
     await drop(page, 'mistakes.json', JSON.stringify(fiveMistakes))
     await loadProtocol('chord')
-    const lines = refusal(fiveMistakes)
+    const lines = validationErrors(fiveMistakes)
     expect(lines.map((line) => line.replace(/:.*/s, '')).sort()).toEqual(fivePaths.toSorted())
     await expect(common.errorNotices(page).locator('p')).toContainText(lines)
     await expectStep(page, 10)
@@ -82,7 +82,7 @@ test('invalid files are rejected with an explanation, and the open run is kept',
     await open(page, '#/chord/chord-join-50/3')
     const broken = '{\n  "schema": clusterscope\n}'
     await choose(page, 'broken.json', broken)
-    const [line] = refusal(broken)
+    const [line] = validationErrors(broken)
     expect(line).toMatch(/\b2\b.*\b13\b/)
     await expect(common.errorNotices(page).filter({ hasText: line })).toBeVisible()
     await expectStep(page, 3)
@@ -196,12 +196,12 @@ test('a link with a percent-encoded # opens the right step if the server respond
 })
 
 test('a link that was damaged by email or chat still opens, and its URL is repaired', async ({ page }) => {
-  for (const [harm, hash] of [
+  for (const [damage, hash] of [
     ['a full stop and a bracket at the end', '#/chord/chord-join-50/8).'],
     ['percent-encoding, twice', '#%252Fchord%252Fchord-join-50%252F8'],
     ['a slash more', '#/chord//chord-join-50/8/'],
   ] as const) {
-    await test.step(harm, async () => {
+    await test.step(damage, async () => {
       await page.goto(`./${hash}`)
       await expectStep(page, 8)
       await expect(page).toHaveURL(/#\/chord\/chord-join-50\/8\/x\w+$/)

@@ -5,8 +5,8 @@ import { TOUR_COMMAND, tour } from './locators/firstMinute.ts'
 import { home } from './locators/home.ts'
 import { actions } from './locators/manualActions.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, ready, test } from './support/fixtures.ts'
-import { findLayoutFaults } from './support/layoutFaults.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { findLayoutProblems } from './support/layoutFaults.ts'
 import { expectStep, pressTo } from './support/ring.ts'
 
 const START = '#/chord/chord-join-50/0'
@@ -23,22 +23,22 @@ const parts = (page: Page) =>
   ].map((entry) => ({ ...entry, says: TOUR_PARTS.find(({ name }) => name === entry.name).words }))
 
 /** Opens the home page as a first-time visitor, and returns its Start link. */
-async function newcomer(browser: Browser, options: Parameters<Browser['newContext']>[0] = {}) {
+async function openAsNewVisitor(browser: Browser, options: Parameters<Browser['newContext']>[0] = {}) {
   const context = await browser.newContext({ reducedMotion: 'reduce', ...options })
   const page = await context.newPage()
   await open(page, '')
   return { context, page, start: home.start(page) }
 }
 
-const boxOf = (part: Locator) => part.evaluate((one) => JSON.stringify(one.getBoundingClientRect()))
+const boxOf = (part: Locator) => part.evaluate((item) => JSON.stringify(item.getBoundingClientRect()))
 
 test('the tour starts with only the ring, reveals each part when it becomes useful, and runs only once', async ({
   browser,
 }) => {
-  const { context, page } = await newcomer(browser)
+  const { context, page } = await openAsNewVisitor(browser)
   await page.keyboard.press('ArrowRight')
   await expectStep(page, 0)
-  await ready(page)
+  await waitUntilReady(page)
   await expect(tour.keyPrompt(page)).toBeVisible()
   for (const { part } of parts(page)) await expect(part).toHaveCount(0)
   const timeline = await boxOf(page.locator('[data-part="timeline"]'))
@@ -51,7 +51,7 @@ test('the tour starts with only the ring, reveals each part when it becomes usef
     }
     if (parts(page).some(({ at }) => at === step)) {
       await expectNoViolations(page, `step ${step}`)
-      expect(await page.evaluate(findLayoutFaults), `step ${step}`).toEqual([])
+      expect(await page.evaluate(findLayoutProblems), `step ${step}`).toEqual([])
     }
   }
   expect(await boxOf(page.locator('[data-part="timeline"]'))).toBe(timeline)
@@ -60,7 +60,7 @@ test('the tour starts with only the ring, reveals each part when it becomes usef
 
   await open(page, START)
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   await expect(page.getByRole('banner')).toBeVisible()
 
   await page.keyboard.press('/')
@@ -74,7 +74,7 @@ test('the tour starts with only the ring, reveals each part when it becomes usef
 
 test('on a phone, the tour reveals the tabs one by one, and Skip shows everything', async ({ browser }) => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
-  const { context, page, start } = await newcomer(browser, phone)
+  const { context, page, start } = await openAsNewVisitor(browser, phone)
   await start.tap()
   const tap = tour.tapPrompt(page)
   for (let step = 1; step <= 3; step++) {
@@ -88,8 +88,8 @@ test('on a phone, the tour reveals the tabs one by one, and Skip shows everythin
   const paneIds = () => panes.evaluateAll((tabs) => tabs.map((tab) => tab.dataset.tab))
   await expect.poll(paneIds).toEqual(['Code', 'State'])
   // Ignore the small text: key numbers are always small on a phone.
-  const faults = await page.evaluate(findLayoutFaults)
-  expect(faults.filter((fault) => !fault.startsWith('words of'))).toEqual([])
+  const problems = await page.evaluate(findLayoutProblems)
+  expect(problems.filter((problem) => !problem.startsWith('words of'))).toEqual([])
   await tour.skip(page).tap()
   await expect.poll(paneIds).toEqual(['Code', 'State', 'Checks', 'TryIt', 'Settings'])
   await context.close()
@@ -101,9 +101,9 @@ test('returning visitors, and visitors who follow a link to another step or lab,
 }) => {
   await open(page, START)
   await expect(page.getByRole('banner')).toBeVisible()
-  for (const place of ['#/chord/chord-join-50/8', '#/mesos']) {
-    const other = await newcomer(browser)
-    await other.page.goto(`./${place}`)
+  for (const route of ['#/chord/chord-join-50/8', '#/mesos']) {
+    const other = await openAsNewVisitor(browser)
+    await other.page.goto(`./${route}`)
     await other.page.reload()
     await expect(other.page.locator('main')).toHaveAttribute('data-step')
     await expect(other.page.getByRole('banner')).toBeVisible()

@@ -3,7 +3,7 @@ import { TOPICS, type Topic } from '../../src/labs/topics.ts'
 import { home } from './locators/home.ts'
 import { sliderScreen } from './locators/quorum.ts'
 import { findClippedPanes, keyObjectVisibility, listControls } from './support/firstScreen.ts'
-import { expect, openAsUser, ready, test } from './support/fixtures.ts'
+import { expect, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
 
@@ -20,7 +20,7 @@ const LAYOUT = { timeout: 3000 }
 /** Waits until a run has been simulated, or a page has computed what it shows. */
 async function lessonReady(page: Page) {
   await page.locator('main[data-recording=false], main [data-computed]').waitFor()
-  await ready(page)
+  await waitUntilReady(page)
 }
 
 async function openTopic(page: Page, { id }: Topic) {
@@ -31,8 +31,8 @@ async function openTopic(page: Page, { id }: Topic) {
 
 async function resize(page: Page, size: typeof PHONE) {
   await page.setViewportSize(size)
-  await ready(page)
-  await ready(page)
+  await waitUntilReady(page)
+  await waitUntilReady(page)
 }
 
 /** On a phone, the key object may be taller than its pane, so only half of it must be visible without scrolling. */
@@ -41,7 +41,7 @@ async function isKeyObjectOneTapAway(page: Page): Promise<boolean> {
   if (await isShown()) return true
   for (const tab of await page.locator('[data-tab]:visible').all()) {
     await tab.click()
-    await ready(page)
+    await waitUntilReady(page)
     if (await isShown()) return true
   }
   return false
@@ -97,7 +97,7 @@ test.describe('from the home page', () => {
       const step = await page.locator('main').getAttribute('data-step')
       await page.keyboard.press('ArrowRight')
       await expect(page.locator('main')).not.toHaveAttribute('data-step', step)
-      await ready(page)
+      await waitUntilReady(page)
     }
     return actions
   }

@@ -1,6 +1,6 @@
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, openAsUser, present, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, openAsUser, test } from './support/fixtures.ts'
 import { openTopic } from './support/header.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -46,7 +46,7 @@ test('a run ends with a summary that leads to the next topic, also in presenter 
   await page.keyboard.press('q')
   await expect(summary).toHaveCount(0)
   await page.keyboard.press('q')
-  await present(page)
+  await enterPresenterMode(page)
   await page.keyboard.press('ArrowRight')
   await expect(summary).toBeInViewport({ ratio: 0.99 })
   await expectNoViolations(page, 'the summary in presenter mode')

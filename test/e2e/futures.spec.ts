@@ -1,7 +1,7 @@
 import { whatIf } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, present, ready, showState, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showState, test, waitUntilReady } from './support/fixtures.ts'
 import { expectNarration, labelOf, modelOf, plainNarration } from './support/model.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -49,7 +49,7 @@ test('12 of the 24 delivery orders return the old value, and an outcome can be p
   const steps = await page.locator('main').getAttribute('data-steps')
   await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   await expect(page.locator('main')).toHaveAttribute('data-steps', String(steps))
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
 })
@@ -82,7 +82,7 @@ test('W opens what-if, the arrow keys, Home and End choose an order, Enter plays
 test('in presenter mode, all what-if text is at least 27 pixels', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await open(page, RUN)
-  await present(page)
+  await enterPresenterMode(page)
   await page.keyboard.press('w')
   await page.locator('[data-futures="done"] summary').first().click()
   const sizes = await page

@@ -22,15 +22,15 @@ const figure = (page: Page) => common.figure(page)
 const node = (page: Page, id: number | string) => figure(page).locator(`svg [data-node="${id}"]`)
 const messages = (page: Page) => figure(page).locator('svg [data-message]')
 
-async function middleOf(mark: Locator): Promise<Point> {
-  const box = await mark.boundingBox()
+async function centerOf(target: Locator): Promise<Point> {
+  const box = await target.boundingBox()
   if (box === null) throw new Error('There is nothing to take hold of')
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
 }
 
 /** Drags an element without releasing it, and returns a function that releases it. */
-async function drag(page: Page, mark: Locator, to: Point, by: 'mouse' | 'finger' = 'mouse') {
-  const from = await middleOf(mark)
+async function drag(page: Page, target: Locator, to: Point, by: 'mouse' | 'finger' = 'mouse') {
+  const from = await centerOf(target)
   if (by === 'mouse') {
     await page.mouse.move(from.x, from.y)
     await page.mouse.down()
@@ -45,7 +45,7 @@ async function drag(page: Page, mark: Locator, to: Point, by: 'mouse' | 'finger'
 }
 
 async function between(page: Page, a: number, b: number): Promise<Point> {
-  const [one, other] = [await middleOf(node(page, a)), await middleOf(node(page, b))]
+  const [one, other] = [await centerOf(node(page, a)), await centerOf(node(page, b))]
   return { x: (one.x + other.x) / 2, y: (one.y + other.y) / 2 }
 }
 
@@ -53,7 +53,7 @@ async function press(page: Page, ...keys: string[]) {
   for (const key of keys) await page.keyboard.press(key)
 }
 
-async function takeFromMenu(page: Page, item: (page: Page) => Locator) {
+async function startDragFromMenu(page: Page, item: (page: Page) => Locator) {
   await item(page).press('Enter')
   await expect(dragging.toolbar(page)).toBeFocused()
 }
@@ -62,18 +62,19 @@ test('dragging a node previews the keys that would move, Escape cancels, and the
   page,
 }) => {
   await open(page, '#/chord/chord-join-50/16')
-  const letGo = await drag(page, node(page, 32), await between(page, 20, 32))
+  const release = await drag(page, node(page, 32), await between(page, 20, 32))
   const model = await modelOf('chord-join-50')
   const frame = model.recording.frame(16)
-  const ground = buildRingSnapshot(frame, frameFocus(frame))
-  const preview = (place: number) => sentenceToText(narrateNodeMove(32, place, findKeyOwnerChanges(ground, 32, place)))
+  const layout = buildRingSnapshot(frame, frameFocus(frame))
+  const preview = (position: number) =>
+    sentenceToText(narrateNodeMove(32, position, findKeyOwnerChanges(layout, 32, position)))
   await expect(plainNarration(page)).toContainText(preview(26))
   await press(page, 'Escape')
-  await letGo()
+  await release()
   await expectNarration(page, model, 16)
   await node(page, 32).click()
   await press(page, 'Enter')
-  await takeFromMenu(page, dragging.moveNodeItem)
+  await startDragFromMenu(page, dragging.moveNodeItem)
   await press(page, 'Shift+ArrowRight', 'ArrowLeft')
   await expect(plainNarration(page)).toContainText(preview(41))
   await expectNoViolations(page, 'a node in the hand')
@@ -86,15 +87,15 @@ test('dragging a node previews the keys that would move, Escape cancels, and the
 
 test('a message moved past another message arrives after it, by mouse and by keyboard', async ({ page }) => {
   await open(page, '#/quorum/quorum-stale-read/1')
-  const letGo = await drag(page, messages(page).first(), await middleOf(messages(page).last()))
+  const release = await drag(page, messages(page).first(), await centerOf(messages(page).last()))
   await expect(narration(page)).toContainText(dragPreview.reordered)
-  await letGo()
+  await release()
   await expect(branch(page)).toBeVisible()
   await press(page, 'Control+z')
   await expectStep(page, 1)
   await showState(page)
   await page.locator('[data-flying]').first().press('Enter')
-  await takeFromMenu(page, messageMenu.reorder)
+  await startDragFromMenu(page, messageMenu.reorder)
   await press(page, 'ArrowRight')
   await expect(narration(page)).toContainText(dragPreview.arrivesAfter)
   await press(page, 'Enter')
@@ -105,26 +106,26 @@ test('a message moved past another message arrives after it, by mouse and by key
 test('on a zoomed ring, a drag pans the view unless it starts on the selected node', async ({ page }) => {
   await open(page, '#/chord/chord-64-nodes/1')
   await press(page, '+')
-  const mark = node(page, 15).locator('circle').first()
-  const start = await middleOf(mark)
-  const endPan = await drag(page, mark, { x: start.x + 40, y: start.y })
+  const target = node(page, 15).locator('circle').first()
+  const start = await centerOf(target)
+  const endPan = await drag(page, target, { x: start.x + 40, y: start.y })
   await endPan()
-  await expect.poll(async () => (await middleOf(mark)).x).toBeGreaterThan(start.x + 30)
-  const panned = await middleOf(mark)
+  await expect.poll(async () => (await centerOf(target)).x).toBeGreaterThan(start.x + 30)
+  const panned = await centerOf(target)
   await page.mouse.click(panned.x, panned.y)
-  const letGo = await drag(page, mark, { x: panned.x + 30, y: panned.y })
+  const release = await drag(page, target, { x: panned.x + 30, y: panned.y })
   await expect(narration(page)).toContainText(dragPreview.rejoins(15))
-  expect((await middleOf(mark)).x).toBeCloseTo(panned.x, 0)
-  await letGo()
+  expect((await centerOf(target)).x).toBeCloseTo(panned.x, 0)
+  await release()
   await expect(branch(page)).toBeVisible()
 })
 
 test('canceling a task drag over an agent leaves the task in the tray', async ({ page }) => {
   const { task, agent } = await openOffer(page)
-  const letGo = await drag(page, task, agent)
+  const release = await drag(page, task, agent)
   await expect(narration(page)).toContainText(dragPreview.taskOverAgent)
   await press(page, 'Escape')
-  await letGo()
+  await release()
   await expect(narration(page)).toContainText(dragPreview.noTaskPlaced)
 })
 
@@ -135,7 +136,7 @@ async function openOffer(page: Page) {
   const sheet = dragging.offerSheet(page)
   return {
     task: dragging.firstTask(sheet),
-    agent: await middleOf(dragging.agent(sheet, 'S1')),
+    agent: await centerOf(dragging.agent(sheet, 'S1')),
   }
 }
 
@@ -151,22 +152,27 @@ test.describe('by touch', () => {
     await expect(narration(page)).toContainText(describeAllowedMoves(publicScenario('chord-challenge-unheard').allowed))
     await press(page, 'Escape')
     await putBack()
-    const letGo = await drag(page, messages(page), await between(page, 8, 20), 'finger')
+    const release = await drag(page, messages(page), await between(page, 8, 20), 'finger')
     await expect(narration(page)).toContainText(dragPreview.lost)
-    await letGo()
+    await release()
     await expect(messages(page)).toHaveAttribute('data-tone', 'lost')
   })
 
   test('the read quorum is dragged to another replica, then moved by button and by keyboard', async ({ page }) => {
     await open(page, '#/quorum/quorum-stale-read')
     await press(page, 'End')
-    const letGo = await drag(page, page.locator('[data-grip] rect').last(), await middleOf(node(page, 'N2')), 'finger')
+    const release = await drag(
+      page,
+      page.locator('[data-grip] rect').last(),
+      await centerOf(node(page, 'N2')),
+      'finger',
+    )
     await expect(narration(page)).toContainText(dragPreview.readsFrom('N2'))
-    await letGo()
+    await release()
     await expect(page.locator('[data-flying]')).toHaveText([/N2/])
     await node(page, 'reader').tap()
     await press(page, 'Enter')
-    await takeFromMenu(page, dragging.moveReadQuorumItem)
+    await startDragFromMenu(page, dragging.moveReadQuorumItem)
     await press(page, 'ArrowRight')
     await dragging.moveOn(page).tap()
     await dragging.release(page).tap()
@@ -175,8 +181,8 @@ test.describe('by touch', () => {
 
   test('a task is dragged onto an agent', async ({ page }) => {
     const { task, agent } = await openOffer(page)
-    const letGo = await drag(page, task, agent, 'finger')
-    await letGo()
+    const release = await drag(page, task, agent, 'finger')
+    await release()
     await expect(narration(page)).toContainText(dragPreview.taskOnAgent)
   })
 })

@@ -4,7 +4,7 @@ import { explainPlacementRule } from '../../src/labs/mapreduce/hdfs/picture/reas
 import { common } from './locators/common.ts'
 import { actions, hdfs, job } from './locators/mapreduce.ts'
 import { expect, open, test } from './support/fixtures.ts'
-import { pick, seek, stepOnLine } from './support/mapreduce.ts'
+import { openFromPicker, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { lastStep } from './support/ring.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
@@ -26,7 +26,7 @@ test('a file is written and read back', { tag: '@quick' }, async ({ page }) => {
 test('the picker opens HDFS scenarios; lost replicas are queued, and each target is explained', async ({ page }) => {
   await open(page, '#/mapreduce/mapreduce-hdfs-write/0')
   for (const name of ['mapreduce-hdfs-read', 'mapreduce-hdfs-cluster', 'mapreduce-hdfs-silent']) {
-    const title = await pick(page, name)
+    const title = await openFromPicker(page, name)
     await expect(job.scenarioPicker(page)).toContainText(title)
     await page.keyboard.press('End')
     await expect(common.summary(page)).toBeVisible()

@@ -1,7 +1,7 @@
 import { TOPICS } from '../../src/labs/topics.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
-import { expect, open, ready, test } from './support/fixtures.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { expectStep } from './support/ring.ts'
 
 test('the home page links to every topic and lecture, and core topics have a thumbnail', async ({ page }) => {
@@ -22,7 +22,7 @@ test('the home page links to every topic and lecture, and core topics have a thu
 test('Start opens join(50), the logo links to the home page, and Back returns to the same step', async ({ page }) => {
   await open(page, '')
   await home.start(page).click()
-  await ready(page)
+  await waitUntilReady(page)
   await expect(page.locator('main')).toHaveAttribute('data-lab', 'chord')
   await page.keyboard.press('ArrowRight')
   await page.keyboard.press('ArrowRight')
@@ -37,7 +37,7 @@ test('Start opens join(50), the logo links to the home page, and Back returns to
 test('stepping forward on the home page opens the first run at step 0', async ({ page }) => {
   await open(page, '')
   await page.keyboard.press('ArrowRight')
-  await ready(page)
+  await waitUntilReady(page)
   await expect(page).toHaveURL(/chord-join-50\/0$/)
   await expectStep(page, 0)
 })

@@ -1,10 +1,10 @@
 import { formatOwnedKeyRange } from '../../src/labs/chord/words.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep, frameOf, pressTo } from './support/ring.ts'
-import { asTable, pointersOf } from './support/ringTable.ts'
+import { pointersOf, setTableView } from './support/ringTable.ts'
 import { expectSameHash } from './support/sameHash.ts'
 
 // Without motion, a step shows its final state at once.
@@ -27,7 +27,7 @@ test('C3 (CS162 slides 15 to 28): the arrow key steps through the pointers of ev
   await open(page, '#/chord/chord-join-50')
   await expect(chord.ring(page)).toHaveAccessibleName(/\b8\b.*\b50\b/)
   await expect(chord.ring(page).locator('[data-newcomer="50"]')).toBeVisible()
-  await asTable(page)
+  await setTableView(page)
   let at = 0
   for (const { slide, step, at50, at58, at44 } of slides) {
     while (at < step) await pressTo(page, 'ArrowRight', ++at)
@@ -70,7 +70,7 @@ test('change highlighting, the run hash, a lookup with successors, and the keys 
   await test.step('D3 (CS162 slide 10): the table shows which keys each node owns, and key 14 on node 15', async () => {
     const start = (await modelOf('chord-key-mapping')).recording.frame(0)
     await open(page, '#/chord/chord-key-mapping')
-    await asTable(page)
+    await setTableView(page)
     await expect(page.locator('[data-row] [data-field="owns"]')).toHaveText(
       start.addresses.map((id) => formatOwnedKeyRange(id, start.state(id), 64)),
     )
@@ -119,7 +119,7 @@ test('in presenter mode, the ring stays centered and every card stays fully visi
 }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await open(page, '#/chord/chord-join-50')
-  await present(page)
+  await enterPresenterMode(page)
   const places = new Map<string, Set<string>>()
   const rings = new Set<string>()
   for (let step = 0; step <= 16; step++) {

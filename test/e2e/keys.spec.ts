@@ -6,7 +6,7 @@ import { SPOILERS } from './locators/exercises.ts'
 import { actions, forms } from './locators/manualActions.ts'
 import { keySteps } from './locators/presenting.ts'
 import { parameters } from './locators/scenarios.ts'
-import { expect, open, present, showInvariants, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { questionBefore } from './support/questions.ts'
 import { expectStep, pressTo } from './support/ring.ts'
@@ -87,7 +87,7 @@ test('P enters presenter mode, which shows the narration and the next milestone,
 }, async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await open(page, '#/chord/chord-join-50/10')
-  await present(page)
+  await enterPresenterMode(page)
   await expect(common.labNavigation(page)).toHaveCount(0)
   await expect(common.narration(page)).toBeVisible()
   const model = await modelOf('chord-join-50')

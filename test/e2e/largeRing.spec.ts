@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, frameOf, pressTo } from './support/ring.ts'
 
@@ -12,7 +12,7 @@ const LARGE = '#/chord/chord-4096-nodes'
 const zoomOf = async (page: Page) => Number(await page.locator('[data-zoom]').getAttribute('data-zoom'))
 
 /** Returns a hash of the canvas pixels, which is much cheaper than encoding them as an image. */
-const painted = (page: Page) =>
+const canvasHash = (page: Page) =>
   page.locator('canvas[data-nodes]').evaluate((canvas: HTMLCanvasElement) => {
     // Read from a copy, because reading the original could change how the browser paints it.
     const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d')
@@ -24,7 +24,7 @@ const painted = (page: Page) =>
   })
 
 /** Returns the center of a node in page coordinates. */
-async function middleOf(page: Page, id: number) {
+async function centerOf(page: Page, id: number) {
   const box = await dht.node(page, id).locator('circle').first().boundingBox()
   if (box === null) throw new Error(`node ${id} is not drawn`)
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
@@ -46,7 +46,7 @@ test('a ring of 4,096 nodes is painted, a lookup bypasses a crashed node, and st
   const frames = []
   for (const step of steps) {
     if (step > 0) await pressTo(page, 'ArrowRight', step)
-    frames.push({ marks: await frameOf(page), canvas: await painted(page) })
+    frames.push({ marks: await frameOf(page), canvas: await canvasHash(page) })
   }
   await expect(common.stepForward(page)).toBeDisabled()
   await expectNarration(page, model, model.lastStep)
@@ -56,7 +56,7 @@ test('a ring of 4,096 nodes is painted, a lookup bypasses a crashed node, and st
   expect(frames.at(-1).canvas, 'the crash is painted').not.toBe(frames[0].canvas)
   for (let i = steps.length - 2; i >= 0; i--) {
     await pressTo(page, 'ArrowLeft', steps[i])
-    const back = { marks: await frameOf(page), canvas: await painted(page) }
+    const back = { marks: await frameOf(page), canvas: await canvasHash(page) }
     expect(back, `back at step ${steps[i]}`).toEqual(frames[i])
   }
 })
@@ -65,12 +65,12 @@ test('the large ring is zoomed by keys, wheel and buttons, in both themes and in
   await test.step('the keys +, - and 0 zoom around the active node, and identifiers appear when zoomed in', async () => {
     await open(page, LARGE)
     await pressTo(page, 'ArrowRight', 1)
-    const home = await painted(page)
+    const home = await canvasHash(page)
     await page.keyboard.press('+')
     expect(await zoomOf(page)).toBe(2)
     await page.keyboard.press('-')
     expect(await zoomOf(page)).toBe(1)
-    expect(await painted(page)).toBe(home)
+    expect(await canvasHash(page)).toBe(home)
     for (let i = 0; i < 7; i++) await page.keyboard.press('=')
     expect(await zoomOf(page)).toBe(128)
     // The view is centered on the node that has just searched its finger table.
@@ -87,22 +87,22 @@ test('the large ring is zoomed by keys, wheel and buttons, in both themes and in
     ).toBeVisible()
     await page.keyboard.press('0')
     expect(await zoomOf(page)).toBe(1)
-    expect(await painted(page)).toBe(home)
+    expect(await canvasHash(page)).toBe(home)
   })
 
   await test.step('the wheel zooms at the pointer, dragging pans, and the buttons also zoom', async () => {
-    const at = await middleOf(page, 524710)
+    const at = await centerOf(page, 524710)
     await page.mouse.move(at.x, at.y)
     for (let i = 0; i < 5; i++) await page.mouse.wheel(0, -400)
     await expect.poll(() => zoomOf(page)).toBeGreaterThan(5)
-    const zoomed = await middleOf(page, 524710)
+    const zoomed = await centerOf(page, 524710)
     // The pointer is on a whole pixel, but the node may be between pixels.
     expect(Math.hypot(zoomed.x - at.x, zoomed.y - at.y)).toBeLessThan(1.5 * (await zoomOf(page)))
     await page.mouse.move(at.x + 60, at.y - 120)
     await page.mouse.down()
     await page.mouse.move(at.x + 100, at.y - 160, { steps: 4 })
     await page.mouse.up()
-    const moved = await middleOf(page, 524710)
+    const moved = await centerOf(page, 524710)
     expect(moved.x - zoomed.x).toBeCloseTo(40, 0)
     expect(moved.y - zoomed.y).toBeCloseTo(-40, 0)
     await chord.resetZoom(page).click()
@@ -114,19 +114,19 @@ test('the large ring is zoomed by keys, wheel and buttons, in both themes and in
   })
 
   await test.step('changing the theme repaints the ring', async () => {
-    const light = await painted(page)
+    const light = await canvasHash(page)
     await common.moreMenu(page).click()
     await common.themeItem(page).click()
-    await expect.poll(() => painted(page)).not.toBe(light)
+    await expect.poll(() => canvasHash(page)).not.toBe(light)
   })
 
   await test.step('the keys zoom the ring in presenter mode', async () => {
-    await present(page)
-    const home = await painted(page)
+    await enterPresenterMode(page)
+    const home = await canvasHash(page)
     await page.keyboard.press('+')
-    expect(await painted(page)).not.toBe(home)
+    expect(await canvasHash(page)).not.toBe(home)
     await page.keyboard.press('0')
-    expect(await painted(page)).toBe(home)
+    expect(await canvasHash(page)).toBe(home)
   })
 })
 
@@ -157,8 +157,8 @@ test('a node of the large ring is selected by keyboard and by a click', async ({
       height: number
     }
     // Click a quarter turn from the top: identifier 262144 is at three o'clock on this ring.
-    const start = await middleOf(page, 297)
-    const end = await middleOf(page, 524710)
+    const start = await centerOf(page, 297)
+    const end = await centerOf(page, 524710)
     const at = { x: start.x + (end.y - start.y) / 2, y: (start.y + end.y) / 2 }
     expect(at.x).toBeLessThan(box.x + box.width)
     await page.mouse.move(at.x, at.y)
@@ -215,7 +215,7 @@ test.describe('by touch', () => {
   }) => {
     await open(page, LARGE)
     await pressTo(page, 'ArrowRight', 1)
-    const at = await middleOf(page, 524710)
+    const at = await centerOf(page, 524710)
     // Disable timers. A timer ends the wait for the second tap, and on a busy machine it could fire too early.
     await page.evaluate(() => void Object.assign(window, { setTimeout: () => -1 }))
     await page.touchscreen.tap(at.x - 110, at.y - 10)

@@ -5,10 +5,10 @@ import { common } from './locators/common.ts'
 import { FAILED_RING_NOTES, labPages } from './locators/labPages.ts'
 import { actions } from './locators/manualActions.ts'
 import { showStaleness } from './locators/quorum.ts'
-import { everyRun, samplesByLab, unlistedPages } from './support/everyRun.ts'
-import { expect, open, present, ready, setHash, test } from './support/fixtures.ts'
-import { findLayoutFaults } from './support/layoutFaults.ts'
-import { otherWords } from './support/otherWords.ts'
+import { labContents, samplesByLab, unlistedPages } from './support/everyRun.ts'
+import { enterPresenterMode, expect, open, setHash, test, waitUntilReady } from './support/fixtures.ts'
+import { findLayoutProblems } from './support/layoutFaults.ts'
+import { longTextScenarios } from './support/otherWords.ts'
 import { withoutPainting } from './support/painting.ts'
 import { lastStep } from './support/ring.ts'
 import { setViewOption } from './support/stageMenus.ts'
@@ -40,39 +40,39 @@ const SIZES = [
   { width: 360, height: 640 },
 ]
 /** The sizes at which unusually long texts are tested. */
-const WORDS_AT = [
+const LONG_TEXT_SIZES = [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
 ]
 /** The sizes at which pages without a sidebar change their layout. */
-const PAGES_AT = [
+const PAGE_SIZES = [
   { width: 1280, height: 800 },
   { width: 900, height: 700 },
   { width: 667, height: 375 },
   { width: 360, height: 640 },
 ]
-const FRAMES = [
+const EMBED_SIZES = [
   { width: 800, height: 500 },
   { width: 480, height: 360 },
   { width: 390, height: 844 },
 ]
-const PROJECTIONS = [
+const PRESENTER_SIZES = [
   { width: 1920, height: 1080 },
   { width: 1280, height: 720 },
 ]
 
 /** Resizes the page to each size, and returns the layout problems, each labeled with its page and size. */
-const faultsAt = (page: Page, sizes: typeof SIZES, where: string) =>
-  withoutPainting(page, () => findFaultsAt(page, sizes, where))
+const problemsAt = (page: Page, sizes: typeof SIZES, where: string) =>
+  withoutPainting(page, () => findProblemsAt(page, sizes, where))
 
-async function findFaultsAt(page: Page, sizes: typeof SIZES, where: string): Promise<string[]> {
+async function findProblemsAt(page: Page, sizes: typeof SIZES, where: string): Promise<string[]> {
   const found: string[] = []
   for (const size of sizes) {
     await page.setViewportSize(size)
-    const faults = await page.evaluate(findLayoutFaults)
+    const problems = await page.evaluate(findLayoutProblems)
     // Small text and small targets are reported only with `LAYOUT=all`.
-    const shown = faults.filter((fault) => process.env.LAYOUT === 'all' || !/^(words|target) of/.test(fault))
-    found.push(...shown.map((fault) => `${where}, ${size.width}x${size.height}: ${fault}`))
+    const shown = problems.filter((problem) => process.env.LAYOUT === 'all' || !/^(words|target) of/.test(problem))
+    found.push(...shown.map((problem) => `${where}, ${size.width}x${size.height}: ${problem}`))
     // When the sidebar is beside the figure, the invariants must be fully visible, whatever else the sidebar contains.
     const isBeside = size.width >= 900 && size.height >= 600
     if (isBeside && (await page.locator('[data-property]').last().isVisible()))
@@ -96,28 +96,28 @@ const runs = samplesByLab<Record<string, number[]>>(
   },
   (first) => ({ [first]: [5] }),
 ).flatMap(([lab, samples]) => Object.entries(samples).map(([name, steps]) => ({ place: `${lab}/${name}`, steps })))
-const allRuns = everyRun.flatMap(({ places }) => places.map((place) => ({ place, steps: [0, 7, 20] })))
+const allRuns = labContents.flatMap(({ places }) => places.map((route) => ({ place: route, steps: [0, 7, 20] })))
 
 const sweptRuns = process.env.LAYOUT === 'all' ? allRuns : runs
 
 /** Shows a step, or the last step of a shorter run, once the whole run is recorded. */
-async function showStep(page: Page, place: string, step: number) {
-  await open(page, `#/${place}/${step}`)
+async function showStep(page: Page, route: string, step: number) {
+  await open(page, `#/${route}/${step}`)
   const last = await lastStep(page)
   await expect(page.locator('main')).toHaveAttribute('data-step', String(Math.min(step, last)))
 }
 
-for (const { lab } of everyRun) {
+for (const { lab } of labContents) {
   test(`runs of ${lab} fit every screen`, async ({ page }) => {
     test.slow()
     const found: string[] = []
     for (const { place, steps } of sweptRuns.filter((run) => run.place.startsWith(`${lab}/`))) {
       for (const step of steps) {
         await showStep(page, place, step)
-        found.push(...(await faultsAt(page, SIZES, `${place}/${step}`)))
+        found.push(...(await problemsAt(page, SIZES, `${place}/${step}`)))
       }
-      await present(page)
-      found.push(...(await faultsAt(page, PROJECTIONS, `${place}, presented`)))
+      await enterPresenterMode(page)
+      found.push(...(await problemsAt(page, PRESENTER_SIZES, `${place}, presented`)))
       await page.keyboard.press('Escape')
       await expect(page.locator('[data-mode="presenter"]')).toHaveCount(0)
       await page.setViewportSize(SIZES[0])
@@ -141,13 +141,13 @@ test('embedded runs fit every frame', async ({ page }) => {
       },
       { step: steps.at(-1), mayBeBeyondEnd: process.env.LAYOUT === 'all' },
     )
-    await ready(page)
-    found.push(...(await faultsAt(page, FRAMES, `${place}, embedded`)))
+    await waitUntilReady(page)
+    found.push(...(await problemsAt(page, EMBED_SIZES, `${place}, embedded`)))
   }
   expect(found).toEqual([])
 })
 
-for (const { lab, at, steps } of otherWords) {
+for (const { lab, at, steps } of longTextScenarios) {
   test(`long names, Arabic and Hebrew stay in their boxes: ${lab}`, async ({ page }) => {
     const found: string[] = []
     await open(page, at(steps[0]))
@@ -155,22 +155,22 @@ for (const { lab, at, steps } of otherWords) {
     for (const step of steps) {
       await setHash(page, at(step))
       await expect(page.locator('main')).toHaveAttribute('data-step', String(step))
-      found.push(...(await faultsAt(page, WORDS_AT, `step ${step}`)))
+      found.push(...(await problemsAt(page, LONG_TEXT_SIZES, `step ${step}`)))
     }
     await page.setViewportSize({ width: 1440, height: 900 })
     await setViewOption(page, common.tableViewToggle(page))
-    found.push(...(await faultsAt(page, WORDS_AT, 'table view')))
+    found.push(...(await problemsAt(page, LONG_TEXT_SIZES, 'table view')))
     expect(found).toEqual([])
   })
 }
 
 test('only a node that the user selected has a halo, and a click does not outline the stage', async ({ page }) => {
   const halo = page.locator('main [class*="_halo_"]')
-  for (const [place, node] of [
+  for (const [route, node] of [
     ['chord/chord-join-50/10', '58'],
     ['mesos/mesos-two-frameworks/26', 'S1'],
   ] as const) {
-    await open(page, `#/${place}`)
+    await open(page, `#/${route}`)
     await expect(page.locator(`svg [data-node="${node}"]`)).toBeVisible()
     await expect(halo).toHaveCount(0)
     await page.locator(`svg [data-node="${node}"]`).click()
@@ -193,13 +193,13 @@ test('the notes about failed nodes do not overlap the actions on any screen', as
   }
   await expect(page.locator('[data-found]')).toBeVisible()
   await expect(page.locator('[data-found]')).toContainText(FAILED_RING_NOTES)
-  const faults = await faultsAt(page, [{ width: 1280, height: 800 }, ...SIZES], 'five down')
-  expect(faults.filter((fault) => FAILED_RING_NOTES.test(fault))).toEqual([])
+  const problems = await problemsAt(page, [{ width: 1280, height: 800 }, ...SIZES], 'five down')
+  expect(problems.filter((problem) => FAILED_RING_NOTES.test(problem))).toEqual([])
   // The sentence shrinks to make space for the notice, but must stay readable.
   await page.setViewportSize({ width: 390, height: 844 })
   const size = await common
     .narration(page)
-    .evaluate((voice) => Number.parseFloat(getComputedStyle(voice).fontSize) * voice.currentCSSZoom)
+    .evaluate((narration) => Number.parseFloat(getComputedStyle(narration).fontSize) * narration.currentCSSZoom)
   expect(size).toBeGreaterThan(15)
 })
 
@@ -246,17 +246,17 @@ test.describe('by touch', () => {
         // An interactive whiteboard in a lecture hall.
         { width: 1920, height: 1080 },
       ]) {
-        const faults = await withoutPainting(page, async () => {
+        const problems = await withoutPainting(page, async () => {
           await page.setViewportSize(size)
-          return page.evaluate(findLayoutFaults)
+          return page.evaluate(findLayoutProblems)
         })
         found.push(
-          ...faults
-            .filter((fault) => !fault.startsWith('words of'))
+          ...problems
+            .filter((problem) => !problem.startsWith('words of'))
             // When the sidebar is beside the figure, list rows have the line spacing of normal text.
-            .filter((fault) => size.width < 900 || !/^target.*_(line|cell|earlier)_/.test(fault))
-            .filter((fault) => size.height !== 768 || !/^target.*_row_/.test(fault))
-            .map((fault) => `${place}, ${size.width}x${size.height}: ${fault}`),
+            .filter((problem) => size.width < 900 || !/^target.*_(line|cell|earlier)_/.test(problem))
+            .filter((problem) => size.height !== 768 || !/^target.*_row_/.test(problem))
+            .map((problem) => `${place}, ${size.width}x${size.height}: ${problem}`),
         )
       }
     }
@@ -295,24 +295,24 @@ const pages = [
 test('the home page and the lab pages other than runs fit every screen', async ({ page }) => {
   const found: string[] = []
   await open(page, '')
-  for (const place of [...pages, ...unlistedPages(pages)]) {
-    await setHash(page, place || '#/')
-    const [, lab, id] = place.split('/')
-    const isThere =
+  for (const route of [...pages, ...unlistedPages(pages)]) {
+    await setHash(page, route || '#/')
+    const [, lab, id] = route.split('/')
+    const readySelector =
       id !== undefined
         ? `main[data-page="${lab}/${id}"]`
         : lab === undefined
           ? '[data-topic] svg'
           : `main[data-lecture="${lab}"]`
-    await expect(page.locator(isThere).first()).toBeVisible()
-    found.push(...(await faultsAt(page, process.env.LAYOUT === 'all' ? SIZES : PAGES_AT, place || 'home')))
+    await expect(page.locator(readySelector).first()).toBeVisible()
+    found.push(...(await problemsAt(page, process.env.LAYOUT === 'all' ? SIZES : PAGE_SIZES, route || 'home')))
   }
   // A known defect: on the narrowest phone, the titles of two runs side by side lose their last line.
-  const knownFault = /^#\/(quorum|raft)\/leaders, 360x640: cut off by span/
-  expect(found.filter((fault) => !knownFault.test(fault))).toEqual([])
+  const knownProblem = /^#\/(quorum|raft)\/leaders, 360x640: cut off by span/
+  expect(found.filter((problem) => !knownProblem.test(problem))).toEqual([])
 })
 
-const projected = [
+const presentedRoutes = [
   '#/chord/directory/keys/32/1/14/1/+50-15',
   '#/chord/directory/queries/6/directory/crashed',
   '#/overlays/compare/step=2',
@@ -338,18 +338,18 @@ test('in presenter mode, the lab pages other than runs fit and their text is lar
   page,
 }) => {
   const found: string[] = []
-  await open(page, projected[0] ?? '')
-  await present(page)
-  for (const place of projected) {
-    await setHash(page, place)
-    const [, lab, id] = place.split('/')
+  await open(page, presentedRoutes[0] ?? '')
+  await enterPresenterMode(page)
+  for (const route of presentedRoutes) {
+    await setHash(page, route)
+    const [, lab, id] = route.split('/')
     await expect(page.locator(`main[data-page="${lab}/${id}"]`)).toBeVisible()
     await expect(labPages.inProgress(page)).toHaveCount(0)
     await expect(page.locator('[data-work="running"]')).toHaveCount(0)
-    found.push(...(await faultsAt(page, PROJECTIONS, `${place}, presented`)))
+    found.push(...(await problemsAt(page, PRESENTER_SIZES, `${route}, presented`)))
     await page.setViewportSize({ width: 1920, height: 1080 })
     // The page reacts to its new size after a short delay.
-    await expect.poll(() => page.locator('main').evaluate(smallestText), { message: place }).toBeGreaterThanOrEqual(27)
+    await expect.poll(() => page.locator('main').evaluate(smallestText), { message: route }).toBeGreaterThanOrEqual(27)
   }
   expect(found).toEqual([])
 })

@@ -4,7 +4,7 @@ import { stripClaimMarkup } from '../../src/scene/beats.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps, lecture } from './locators/presenting.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { questionAt } from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { withoutPainting } from './support/painting.ts'
@@ -19,7 +19,7 @@ for (const { id, stops } of lectures) {
     await lecture.start(page).click()
     await expect(page).toHaveURL(new RegExp(first))
     await expect(common.narration(page)).toBeVisible()
-    await present(page)
+    await enterPresenterMode(page)
     const visited: string[] = []
     // A stop has at most nine key steps, and a page has a few steps of its own.
     await withoutPainting(page, async () => {

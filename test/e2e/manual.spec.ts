@@ -1,6 +1,6 @@
 import { manual } from './locators/manual.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, ready, test } from './support/fixtures.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 
 test.use({ serviceWorkers: 'allow', fresh: true })
 
@@ -18,7 +18,7 @@ test('without a network, Help opens the manual, and the manual opens a scenario'
 
   await manual.pageLink(manual.contents(tab), 'lectures').click()
   await manual.appLink(tab, 'chord/chord-join-50').click()
-  await ready(tab)
+  await waitUntilReady(tab)
   await expect(tab.locator('main')).toHaveAttribute('data-lab', 'chord')
 })
 

@@ -11,7 +11,7 @@ import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce
 import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
-import { expect, open, openAsUser, ready, test } from './support/fixtures.ts'
+import { expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
@@ -111,7 +111,7 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
   const stage = (kind: string) => pane.locator(`[data-stage="${kind}"]`)
   const expectStage = (word: string, kind: string) => {
     const { count, words, places } = summarizeWordByPhase(word, trailOfWord(word), shape).find(
-      (one) => one.kind === kind,
+      (item) => item.kind === kind,
     )
     return expect(stage(kind)).toHaveText(`${count}${words}${places}`)
   }
@@ -168,7 +168,7 @@ test('a failed worker and a slow worker', async ({ page }) => {
     await expect(page.locator('[data-bar][data-tone="again"]')).toHaveCount(1)
     const frame = await frameOf(page)
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
     await expectStep(page, noticed)
     expect(await frameOf(page)).toBe(frame)
     await page.keyboard.press('End')
@@ -350,7 +350,7 @@ test('a function that calls fetch fails, and an endless function is stopped, als
   const stopped = formatJobFailure({ kind: 'functionStopped', name: 'map', line: 1, limit: 'steps' })
   await expect(stuck).toContainText(stopped)
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   await page.keyboard.press('Home')
   await expect(stuck).toContainText(stopped)
 })

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { GERMAN, GERMAN_FILES } from '../support/germanText.ts'
 import { job, result } from './locators/mapreduce.ts'
 import { keySteps } from './locators/presenting.ts'
-import { expect, open, ready, test } from './support/fixtures.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -26,7 +26,7 @@ async function expectGermanSplit(page: Page) {
   // The mode decides whether the nodes are drawn, and thus how much text fits in a split.
   await page.locator('main[data-recording=false]').waitFor()
   await keySteps.switchOff(page).click()
-  await ready(page)
+  await waitUntilReady(page)
   await expect(job.split(page, 0)).toContainText(job.splitTitle(0))
   return page.locator('[data-split]').allTextContents()
 }

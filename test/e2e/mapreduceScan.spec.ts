@@ -3,29 +3,29 @@ import { DEFAULT_UPDATE_WORKLOAD } from '../../src/labs/mapreduce/scan/address.t
 import { randomAccessSeconds, sequentialScanSeconds } from '../../src/labs/mapreduce/scan/times.ts'
 import { formatHumanDuration } from '../../src/ui/amounts.ts'
 import { scan } from './locators/mapreduce.ts'
-import { expect, open, ready, test } from './support/fixtures.ts'
-import { pick } from './support/mapreduce.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { openFromPicker } from './support/mapreduce.ts'
 
-const way = (page: Page, name: string) => page.locator(`[data-way="${name}"]`)
+const method = (page: Page, name: string) => page.locator(`[data-way="${name}"]`)
 const seekTime = (change) => formatHumanDuration(randomAccessSeconds({ ...DEFAULT_UPDATE_WORKLOAD, ...change }))
 
 test('R7: the picker opens the page, its chart responds to keys and drags, and its fields are validated', async ({
   page,
 }) => {
   await open(page, '#/mapreduce/mapreduce-hdfs-write')
-  await pick(page, 'scan')
-  await expect(way(page, 'seek')).toContainText(seekTime({}))
-  await expect(way(page, 'scan')).toContainText(formatHumanDuration(sequentialScanSeconds(DEFAULT_UPDATE_WORKLOAD)))
+  await openFromPicker(page, 'scan')
+  await expect(method(page, 'seek')).toContainText(seekTime({}))
+  await expect(method(page, 'scan')).toContainText(formatHumanDuration(sequentialScanSeconds(DEFAULT_UPDATE_WORKLOAD)))
   await scan.chart(page).focus()
   await page.keyboard.press('ArrowRight')
   await expect(scan.percentField(page)).toHaveValue('1.5')
   await page.keyboard.press('Home')
-  await expect(way(page, 'seek')).toContainText(seekTime({ percent: 0.0001 }))
+  await expect(method(page, 'seek')).toContainText(seekTime({ percent: 0.0001 }))
   await expect(page).toHaveURL(/percent=0.0001/)
   await page.reload()
-  await expect(way(page, 'seek')).toContainText(seekTime({ percent: 0.0001 }))
+  await expect(method(page, 'seek')).toContainText(seekTime({ percent: 0.0001 }))
 
-  await ready(page)
+  await waitUntilReady(page)
   const box = await scan.chart(page).boundingBox()
   const middle = box.y + box.height / 2
   await page.mouse.move(box.x + box.width * 0.66, middle)
@@ -37,5 +37,5 @@ test('R7: the picker opens the page, its chart responds to keys and drags, and i
   await scan.seekField(page).fill('fast')
   await expect(scan.seekError(page)).toBeVisible()
   await scan.seekField(page).fill('0.1')
-  await expect(way(page, 'seek')).toContainText(seekTime({ percent: 100, seek_ms: 0.1 }))
+  await expect(method(page, 'seek')).toContainText(seekTime({ percent: 100, seek_ms: 0.1 }))
 })

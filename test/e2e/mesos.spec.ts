@@ -10,7 +10,7 @@ import { formatResourceAmount, formatResourceShare, formatResources } from '../.
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { mesos as ui } from './locators/mesos.ts'
-import { expect, open, openAsUser, present, ready, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { asTable, expectStep, frameOf, lastStep, pressTo } from './support/ring.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
@@ -297,7 +297,7 @@ test('dropping an offer creates a branch, and the link restores it', async ({ pa
   await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   const here = await frameOf(page)
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   expect(await frameOf(page)).toBe(here)
   await common.branchMenu(page, 2, 2).click()
   await ui.originalBranchItem(page).click()
@@ -399,7 +399,7 @@ test('hundreds of agents are drawn as squares, and clicking one shows its tasks'
 
 test('presenter mode shows the figure with the offer ticket and the pseudocode', async ({ page }) => {
   await open(page, `#/mesos/${LECTURE}/26`)
-  await present(page)
+  await enterPresenterMode(page)
   await expect(ui.ticket(page)).toBeVisible()
   await page.keyboard.press('c')
   await expect(ui.ticket(page)).toBeVisible()

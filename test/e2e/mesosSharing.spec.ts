@@ -1,7 +1,7 @@
 import { REMEDY_LABELS } from '../../src/labs/mesos/sharing/words.ts'
 import { common } from './locators/common.ts'
 import { comparison as ui } from './locators/mesos.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 
 test('M9 (CS162 slide 62): a framework starves among small ones, and a remedy is previewed and applied', async ({
   page,
@@ -47,7 +47,7 @@ test('M9 (CS162 slide 62): a framework starves among small ones, and a remedy is
   })
 
   await test.step('in presenter mode, a click on the chart seeks to the clicked time', async () => {
-    await present(page)
+    await enterPresenterMode(page)
     // The click lands in the middle of the chart's 300 s.
     await page.locator('svg:has([data-use="Hadoop"])').click()
     await expect(page.locator('[data-seconds="150"]')).toBeVisible()

@@ -7,7 +7,7 @@ test.use({ fresh: true })
  * Steps forward, samples the screen every 100 ms of page time, and returns a function that lists a field's distinct
  * values.
  */
-async function film(page, step) {
+async function recordAnimation(page, step) {
   await page.clock.resume()
   await open(page, `#/chord/chord-join-50/${step}`)
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
@@ -29,25 +29,27 @@ async function film(page, step) {
       }),
     )
   }
-  return (field, phase) => [...new Set(frames.filter((one) => !phase || one.phase === phase).map((one) => one[field]))]
+  return (field, phase) => [
+    ...new Set(frames.filter((frame) => !phase || frame.phase === phase).map((frame) => frame[field])),
+  ]
 }
 
 test('C3: a step animates the arrival, the state change and the next message in order, unless motion is reduced', async ({
   page,
 }) => {
   await page.clock.install()
-  const adopts = await film(page, 10)
+  const adopts = await recordAnimation(page, 10)
   expect(adopts('phase')).toEqual(['landing', 'changing', 'settingOut', 'rest'])
   expect(adopts('message', 'landing').length).toBeGreaterThan(2)
   expect(adopts('pointer', 'changing').length).toBeGreaterThan(2)
   expect(adopts('isWriting', 'changing')).toEqual([true])
   expect(adopts('message', 'changing')).toHaveLength(1)
   expect(adopts('message', 'settingOut').length).toBeGreaterThan(2)
-  const gets = await film(page, 11)
+  const gets = await recordAnimation(page, 11)
   expect(gets('keys', 'changing').length).toBeGreaterThan(2)
   expect(gets('keys', 'rest')).toEqual([undefined])
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  const cut = await film(page, 10)
-  expect(cut('phase')).toEqual(['rest'])
-  expect(cut('pointer')).toEqual(adopts('pointer', 'rest'))
+  const withoutMotion = await recordAnimation(page, 10)
+  expect(withoutMotion('phase')).toEqual(['rest'])
+  expect(withoutMotion('pointer')).toEqual(adopts('pointer', 'rest'))
 })

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
 import { labPages } from './locators/labPages.ts'
-import { expect, open, ready, test } from './support/fixtures.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { pressTo } from './support/ring.ts'
 
 test.use({ serviceWorkers: 'allow', fresh: true })
@@ -10,7 +10,7 @@ test.use({ serviceWorkers: 'allow', fresh: true })
 /** Visits the app once, which caches the whole site, and disconnects. */
 async function visitThenGoOffline(page: Page) {
   await open(page, '#/chord/chord-join-50')
-  // The service worker is `ready` shortly before it controls this page, so wait for the controller.
+  // The service worker is `waitUntilReady` shortly before it controls this page, so wait for the controller.
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { polling: 100 })
   await page.context().setOffline(true)
 }
@@ -18,7 +18,7 @@ async function visitThenGoOffline(page: Page) {
 test('after one visit, the app loads and steps without a network', { tag: '@quick' }, async ({ page }) => {
   await visitThenGoOffline(page)
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   await pressTo(page, 'ArrowRight', 1)
 })
 
@@ -39,7 +39,7 @@ test('after one visit, the parts that load on demand work without a network', as
 
   await test.step('the app reloads', async () => {
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
   })
 
   await test.step('a run can be saved as one HTML file offline, after it has been saved once online', async () => {

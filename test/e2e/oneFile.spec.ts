@@ -21,14 +21,14 @@ for (const { place, step, steps } of [
     const file = testInfo.outputPath('run.html')
     await (await download).saveAs(file)
 
-    const alone = await browser.newContext({ offline: true, reducedMotion: 'reduce' })
-    const complaints: string[] = []
-    alone.on('console', (message) => complaints.push(message.text()))
-    alone.on('weberror', (error) => complaints.push(error.error().message))
-    alone.on('request', (request) => {
-      if (!/^(?:file|data):/.test(request.url())) complaints.push(request.url())
+    const offlineContext = await browser.newContext({ offline: true, reducedMotion: 'reduce' })
+    const errors: string[] = []
+    offlineContext.on('console', (message) => errors.push(message.text()))
+    offlineContext.on('weberror', (error) => errors.push(error.error().message))
+    offlineContext.on('request', (request) => {
+      if (!/^(?:file|data):/.test(request.url())) errors.push(request.url())
     })
-    const saved = await alone.newPage()
+    const saved = await offlineContext.newPage()
     await saved.goto(`file://${file}`)
     const run = saved.locator('main')
     await expect(run).toHaveAttribute('data-step', String(step))
@@ -41,7 +41,7 @@ for (const { place, step, steps } of [
     await expect(forward).toBeDisabled()
     await expectNarration(saved, await modelOf(place.split('/')[2]), steps)
     expect(await saved.evaluate(() => localStorage.length + sessionStorage.length)).toBe(0)
-    expect(complaints).toEqual([])
-    await alone.close()
+    expect(errors).toEqual([])
+    await offlineContext.close()
   })
 }

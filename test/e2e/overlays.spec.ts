@@ -6,7 +6,7 @@ import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
-import { asTable } from './support/ringTable.ts'
+import { setTableView } from './support/ringTable.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -69,7 +69,7 @@ test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {
     await open(page, '#/overlays/overlays-kademlia-lookup/13')
     await expect(page.locator('[data-candidate="23"] [data-marked]')).toHaveCount(2)
     await expect(page.locator('[data-node]:has([data-badge="stored"])')).toHaveText(['21', '23'])
-    await asTable(page)
+    await setTableView(page)
     await expect(page.getByRole('row', { name: `23 3 29 ${CANDIDATE_STATUS_LABELS.answered}` })).toBeVisible()
   })
 })

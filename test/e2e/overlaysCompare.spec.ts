@@ -11,11 +11,11 @@ import { expect, open, test } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 
-const noRest = async () => {}
+const noPause = async () => {}
 
 async function modelAt(changes) {
-  const place = { ...DEFAULT_DHT_COMPARE_STATE, ...changes }
-  return compareDhtLookups(await buildDhtNetworks(place.nodes, place.fail, noRest), place)
+  const settings = { ...DEFAULT_DHT_COMPARE_STATE, ...changes }
+  return compareDhtLookups(await buildDhtNetworks(settings.nodes, settings.fail, noPause), settings)
 }
 
 test('D5 (CS162 slide 12): one lookup steps through five overlays, with different sizes and with crashed nodes', async ({
@@ -59,7 +59,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
     await page.keyboard.press('Escape')
     const halved = await modelAt({ nodes: 64, fail: 50, key: 'a/b & 5%+ü' })
     await expectSentence(halved, 0)
-    const [chordMeans] = await measureDhtMeans(halved.networks, noRest)
+    const [chordMeans] = await measureDhtMeans(halved.networks, noPause)
     const percent = new RegExp(`(^|\\D)${getPercentCorrect(chordMeans)}\\s?%`)
     await expect(column('chord').locator('[data-count="right"]')).toContainText(percent)
     await common.tableViewToggle(page).check()

@@ -3,7 +3,7 @@ import { checkUserHistory } from '../../src/labs/quorum/history/judgeText.ts'
 import { describeUserOperation, explainKeyViolation } from '../../src/labs/quorum/history/ownOperations.ts'
 import { historyPage } from './locators/quorum.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, ready, test } from './support/fixtures.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -99,7 +99,7 @@ test('a history is pasted, taken from an example, or opened from a file', async 
     await expect(historyPage.drawnCount(page)).toContainText(/60\D+3,000/)
     await expectVerdict(page, true)
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
     await expect(historyPage.lostHistory(page.getByRole('alert'))).toBeVisible()
   })
 })

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from '@playwright/test'
 import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
-import { refusal } from '../support/scenarios.ts'
+import { validationErrors } from '../support/scenarios.ts'
 import { hashOf, modelOf } from './support/model.ts'
 
 // Tests the output of `npm pack`, installed into an empty folder. The package contains the existing build of the page.
@@ -25,8 +25,8 @@ const node = (...args) => execFileSync(process.execPath, args, { cwd: folder, en
 const program = 'node_modules/clusterscope/lib/clusterscope.js'
 
 /** Requests the path unchanged and returns the status code. `fetch` would normalize the path. */
-async function statusOf(address, path) {
-  const [response] = await once(request(address, { path }).end(), 'response')
+async function statusOf(url, path) {
+  const [response] = await once(request(url, { path }).end(), 'response')
   response.resume()
   return response.statusCode
 }
@@ -76,7 +76,7 @@ test('the library runs and records scenarios and checks linearizability, and its
   expect(JSON.parse(printed)).toEqual({
     hash,
     verdict: false,
-    refused: expect.stringContaining(refusal(7)[0]),
+    refused: expect.stringContaining(validationErrors(7)[0]),
     last: narrateStepAsText(model.recording.step(16), model.protocol),
     nodes: expect.any(Number),
   })
@@ -84,14 +84,14 @@ test('the library runs and records scenarios and checks linearizability, and its
 
 test('the installed page opens on join(50), and the server serves no files outside the site', async ({ page }) => {
   const server = spawn(process.execPath, [program, '--port=0', '--no-open'], { cwd: folder })
-  const [said] = await once(server.stdout, 'data')
-  const address = /http:\/\/127\.0\.0\.1:\S+/.exec(String(said))?.[0] ?? ''
-  await page.goto(address)
+  const [output] = await once(server.stdout, 'data')
+  const url = /http:\/\/127\.0\.0\.1:\S+/.exec(String(output))?.[0] ?? ''
+  await page.goto(url)
   await expect(page.locator('main[data-ready="true"]')).toBeVisible()
   await expect.poll(() => page.title()).toContain((await modelOf('chord-join-50')).scenario.title)
-  expect(await statusOf(address, '/index.html')).toBe(200)
+  expect(await statusOf(url, '/index.html')).toBe(200)
   for (const path of ['/../package.json', '/..%2fpackage.json', '/%2e%2e/lib/clusterscope.js']) {
-    expect(await statusOf(address, path)).toBe(404)
+    expect(await statusOf(url, path)).toBe(404)
   }
   server.kill('SIGINT')
   expect(await once(server, 'close')).toEqual([0, null])

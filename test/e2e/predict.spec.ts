@@ -6,7 +6,7 @@ import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { common } from './locators/common.ts'
 import { predict, SPOILERS } from './locators/exercises.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { questionBefore } from './support/questions.ts'
 import { expectStep, pressTo } from './support/ring.ts'
@@ -48,7 +48,7 @@ test('a wrong guess is shown beside the right answer, and the quiz continues by 
   expect(await readFile(await (await saving).path(), 'utf8')).toContain(`"${wrong.label}","${right.label}",0`)
 
   await pressTo(page, 'ArrowRight', 12)
-  await present(page)
+  await enterPresenterMode(page)
   await pressTo(page, 'n', 14)
   const letters = predict.answers(page)
   await expect(letters).toHaveCount(3)
@@ -71,16 +71,16 @@ for (const [name, step] of [
     await page.keyboard.press('q')
     const answer = predict.answers(page).filter({ has: page.getByText(right.label, { exact: true }) })
     await expect(answer).toBeVisible()
-    const told = async () =>
+    const findSpoiler = async () =>
       SPOILERS[name].exec(await page.evaluate(() => document.body.innerHTML + document.body.textContent))?.[0]
-    expect(await told()).toBeUndefined()
+    expect(await findSpoiler()).toBeUndefined()
     await expect(page.locator('[data-tense="future"]')).toHaveCount(0)
     await expect(predict.eventTable(page).locator('td:first-child').last()).toHaveText(
       formatStepNumber(model.recording, step),
     )
     await answer.click()
     await expect(predict.score(page, 1, 1)).toBeVisible()
-    await expect.poll(told).toBeDefined()
+    await expect.poll(findSpoiler).toBeDefined()
   })
 }
 

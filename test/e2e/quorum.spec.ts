@@ -8,7 +8,7 @@ import { formatWorstCaseHeadline } from '../../src/labs/quorum/sliders/text.ts'
 import { validateQuorumRequest } from '../../src/protocols/quorum/asking.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
-import { expect, open, openAsUser, present, ready, showState, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, openAsUser, showState, test, waitUntilReady } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { asTable, expectStep, frameOf, pressTo } from './support/ring.ts'
 
@@ -150,7 +150,7 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
   await open(page, '#/quorum/quorum-put-k14/8')
 
   await test.step('presenter mode shows the figure, the code and the replies', async () => {
-    await present(page)
+    await enterPresenterMode(page)
     await expect(quorum.node(page, 'N4')).toBeVisible()
     await expect(quorum.replies(page)).toBeVisible()
     await page.keyboard.press('c')
@@ -219,7 +219,7 @@ test('dropping a write creates a branch, and the link restores it', async ({ pag
   await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   const here = await frameOf(page)
   await page.reload()
-  await ready(page)
+  await waitUntilReady(page)
   expect(await frameOf(page)).toBe(here)
   await common.branchMenu(page, 2, 2).click()
   await quorum.originalBranch(page).click()

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { parseExploreSettings } from '../../src/labs/quorum/explore/choice.ts'
 import { describeQuorumPair, formatReplicaIndices, quorumPairFromBitmasks } from '../../src/labs/quorum/explore/pair.ts'
 import { explorePage, quorum, showStaleness } from './locators/quorum.ts'
-import { expect, open, present, ready, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -62,7 +62,7 @@ test('the Explore page opens from the menu, and its sliders change the chance of
     await expect(probability(page, 'drawn')).toHaveText('–')
     await expect(page).toHaveURL(/n=3&w=1&r=2&p=0\.01&lost=0&show=stale$/)
     await page.reload()
-    await ready(page)
+    await waitUntilReady(page)
     await expect(quorum.rSlider(page)).toHaveValue('2')
   })
 })
@@ -104,7 +104,7 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
     await open(page, '#/quorum/explore/n=5&w=2&r=2')
     await explorePage.stepThrough(page).click()
     await expect(quorum.node(page, 'N2')).toBeVisible()
-    await ready(page)
+    await waitUntilReady(page)
     await page.keyboard.press('End')
     await expect(quorum.node(page, 'reader')).toHaveAttribute('data-outcome', /v1/)
     await expect(quorum.node(page, 'N2')).toHaveAttribute('data-value', 'v2')
@@ -150,8 +150,8 @@ test('with N = 7, the page fits a phone, and its table fits presenter mode', asy
   await open(page, '#/quorum/explore/n=7&w=3&r=4&lost=1')
   const wider = await page.evaluate(() =>
     [...document.querySelectorAll('main *')]
-      .filter((one) => one.getBoundingClientRect().right > window.innerWidth + 1)
-      .map((one) => one.className),
+      .filter((item) => item.getBoundingClientRect().right > window.innerWidth + 1)
+      .map((item) => item.className),
   )
   expect(wider).toEqual([])
   await page.locator('[data-cell="0 0"]').click()
@@ -159,6 +159,6 @@ test('with N = 7, the page fits a phone, and its table fits presenter mode', asy
 
   await open(page, '#/quorum/explore/n=7&w=2&r=2')
   await page.setViewportSize({ width: 1920, height: 1080 })
-  await present(page)
+  await enterPresenterMode(page)
   await expect(quorum.sizesCell(page, 7, 7)).toBeInViewport({ ratio: 0.95 })
 })

@@ -51,7 +51,7 @@ test('operations: their messages, their order, their keys, and scrolling', async
     await operation(page, BOB).hover()
     const lines = page.locator('[data-diagram] [data-highlighted]')
     await expect(lines).toHaveCount(4)
-    const ids = await lines.evaluateAll((all) => all.map((one) => (one as SVGElement).dataset.message))
+    const ids = await lines.evaluateAll((all) => all.map((item) => (item as SVGElement).dataset.message))
     await historyTab(page).hover()
     await expect(lines).toHaveCount(0)
     // The keyboard highlights and lists the same messages.
@@ -61,7 +61,7 @@ test('operations: their messages, their order, their keys, and scrolling', async
     await page.keyboard.press('Enter')
     await expect(operation(page, BOB)).toHaveAttribute('aria-pressed', 'true')
     const listed = region(page).locator('[data-listed]')
-    expect(await listed.evaluateAll((all) => all.map((one) => (one as HTMLElement).dataset.listed))).toEqual(ids)
+    expect(await listed.evaluateAll((all) => all.map((item) => (item as HTMLElement).dataset.listed))).toEqual(ids)
   })
 
   await test.step('a message links to the steps at which it is sent and arrives', async () => {

@@ -4,7 +4,7 @@ import { formatAntiEntropyCost, formatFullExchangeCost } from '../../src/labs/qu
 import { replicationSchemeNotes } from '../../src/labs/quorum/picture/schemeNotes.ts'
 import { common } from './locators/common.ts'
 import { quorum } from './locators/quorum.ts'
-import { expect, open, present, showState, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { asTable, expectStep, frameOf, pressTo } from './support/ring.ts'
 
@@ -212,15 +212,15 @@ test('in presenter mode, nodes and replies keep their positions, and all text is
     ['quorum-merkle', firstSync],
   ] as const) {
     await openAt(page, name, (model) => Math.max(0, findEvent(model) - 2))
-    await present(page)
+    await enterPresenterMode(page)
     const positions = new Set<string>()
     for (let i = 0; i < 6; i++) {
       await page.keyboard.press('ArrowRight')
       const { where, smallest } = await page.locator('[data-figure]').evaluate((figure) => ({
-        where: [...figure.querySelectorAll('svg g[data-node], [data-notes] table')].map((one) =>
-          one.matches('table')
-            ? `answers ${one.getBoundingClientRect().y}`
-            : `${one.getAttribute('data-node')} ${one.getAttribute('transform')}`,
+        where: [...figure.querySelectorAll('svg g[data-node], [data-notes] table')].map((item) =>
+          item.matches('table')
+            ? `answers ${item.getBoundingClientRect().y}`
+            : `${item.getAttribute('data-node')} ${item.getAttribute('transform')}`,
         ),
         smallest: Math.min(
           ...[...figure.querySelectorAll<SVGTextElement>('svg text')].map(
@@ -231,7 +231,7 @@ test('in presenter mode, nodes and replies keep their positions, and all text is
       for (const one of where) positions.add(one)
       expect(smallest, `${name}, ${i} steps on`).toBeGreaterThanOrEqual(26.9)
     }
-    const names = [...positions].map((one) => one.split(' ')[0])
+    const names = [...positions].map((item) => item.split(' ')[0])
     expect(names).toContain('N1')
     expect(
       [...positions].filter((_, i) => names.indexOf(names[i]) !== i),

@@ -4,7 +4,7 @@ import { EXPORT_COMMAND, exporting } from './locators/exporting.ts'
 import { lecture, speakerView } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
-import { findLayoutFaults } from './support/layoutFaults.ts'
+import { findLayoutProblems } from './support/layoutFaults.ts'
 import { questionAt } from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
@@ -81,7 +81,7 @@ test('the speaker window follows the presentation window and can control it', as
       { width: 1280, height: 720 },
     ]) {
       await speaker.setViewportSize(size)
-      expect(await speaker.evaluate(findLayoutFaults), `${size.width}`).toEqual([])
+      expect(await speaker.evaluate(findLayoutProblems), `${size.width}`).toEqual([])
     }
   })
 
@@ -131,7 +131,7 @@ test('the steps visited during an export are not broadcast to the speaker window
   await page.keyboard.press('s')
   const speaker = await opening
   await expect(speaker.locator('main')).toHaveAttribute('data-ready', 'true')
-  const heard = await speaker.evaluateHandle(() => {
+  const shownCursors = await speaker.evaluateHandle(() => {
     const cursors: number[] = []
     const channel = new BroadcastChannel('clusterscope.speaker')
     channel.onmessage = ({ data }) => data.kind === 'shown' && cursors.push(data.shown.cursor)
@@ -145,6 +145,6 @@ test('the steps visited during an export are not broadcast to the speaker window
   await download
   await page.keyboard.press('Escape')
   await page.keyboard.press('ArrowRight')
-  await expect.poll(() => heard.evaluate((cursors) => [...new Set(cursors)])).toEqual([10, 11])
+  await expect.poll(() => shownCursors.evaluate((cursors) => [...new Set(cursors)])).toEqual([10, 11])
   await speaker.close()
 })

@@ -6,7 +6,7 @@ import { common } from './locators/common.ts'
 import { stack } from './locators/stack.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
-import { findLayoutFaults } from './support/layoutFaults.ts'
+import { findLayoutProblems } from './support/layoutFaults.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { expectSameHash } from './support/sameHash.ts'
 
@@ -78,7 +78,7 @@ test.describe('by touch', () => {
     await toEnd(page)
     await expect(page.locator('[data-request]')).toContainText(/let\W+2/)
     await page.setViewportSize({ width: 390, height: 844 })
-    expect(await page.evaluate(findLayoutFaults)).toEqual([])
+    expect(await page.evaluate(findLayoutProblems)).toEqual([])
     const cell = page.locator('[data-cell="hdfs w7"]')
     await cell.tap()
     await cell.tap()

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { common } from './locators/common.ts'
 import { layerFigures, stack } from './locators/stack.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { expectStep } from './support/ring.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -52,7 +52,7 @@ test('a link opens a layer, a crash there affects the whole stack, and Back and 
   await page.goBack()
   await expectLab(page, 'chord')
   await expect(page).toHaveURL(/\/304\/.*\/in-chord$/)
-  await present(page)
+  await enterPresenterMode(page)
   await page.keyboard.press('Escape')
   await expectLab(page, 'stack')
   await expect(page.getByRole('banner')).toBeHidden()

@@ -1,7 +1,7 @@
-import { everyRun } from './support/everyRun.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { labContents } from './support/everyRun.ts'
+import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { withoutPainting } from './support/painting.ts'
-import { findMoved } from './support/standStill.ts'
+import { findLayoutShifts } from './support/standStill.ts'
 
 // Checks that fixed elements do not move while a lecturer steps, and that all text is large enough for a lecture hall.
 // `LAYOUT=all` checks every step.
@@ -9,15 +9,15 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1920,
 
 const steps = process.env.LAYOUT === 'all' ? Number.POSITIVE_INFINITY : 5
 
-for (const { lab, places } of everyRun) {
+for (const { lab, places } of labContents) {
   test(`${lab} in presenter mode: no step moves a fixed element`, async ({ page }) => {
     const found: string[] = []
-    for (const place of places) {
-      await open(page, `#/${place}/0/x`)
+    for (const route of places) {
+      await open(page, `#/${route}/0/x`)
       await expect(page.locator('main')).toHaveAttribute('data-recording', 'false')
-      if (place === places[0]) await present(page)
-      const faults = await withoutPainting(page, () => page.evaluate(findMoved, { steps, smallest: 27 }))
-      found.push(...faults.map((fault) => `${place}: ${fault}`))
+      if (route === places[0]) await enterPresenterMode(page)
+      const problems = await withoutPainting(page, () => page.evaluate(findLayoutShifts, { steps, smallest: 27 }))
+      found.push(...problems.map((problem) => `${route}: ${problem}`))
     }
     expect(found).toEqual([])
   })

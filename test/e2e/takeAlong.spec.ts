@@ -7,14 +7,14 @@ import { lectures } from '../../src/app/lecture/lectures.ts'
 import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, holdBack, open, test } from './support/fixtures.ts'
+import { delayRequests, expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 
 // Use reduced motion so that colors are not measured halfway through a fade.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** Clicks a button in the export dialog, and returns the name and content of the downloaded file. */
-async function take(page: Page, button: (dialog: Locator) => Locator) {
+async function downloadExport(page: Page, button: (dialog: Locator) => Locator) {
   const download = page.waitForEvent('download')
   await button(page.getByRole('dialog')).click()
   const file = await download
@@ -31,13 +31,13 @@ async function openExportDialog(page: Page) {
 test('the exported SVG is self-contained and has the same text as the screen', { tag: '@quick' }, async ({ page }) => {
   const model = await modelOf('chord-join-50')
   await openExportDialog(page)
-  const { name, content } = await take(page, exporting.svg)
+  const { name, content } = await downloadExport(page, exporting.svg)
   expect(name).toBe('node-50-joins-the-ring.svg')
   const svg = content.toString()
   const read = await page.evaluate(
     (text) => {
       const parsed = new DOMParser().parseFromString(text, 'image/svg+xml')
-      const words = [...parsed.querySelectorAll('text')].map((one) => one.textContent).join(' ')
+      const words = [...parsed.querySelectorAll('text')].map((item) => item.textContent).join(' ')
       const ids = new Set([...parsed.querySelectorAll('[id]')].map(({ id }) => id))
       const named = [...text.matchAll(/url\(#([^)]+)\)/g)].map(([, id]) => id ?? '')
       return {
@@ -63,13 +63,13 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
   await expectNoViolations(page, 'the dialog')
 
   await test.step('the PNG has two pixels per CSS pixel', async () => {
-    const { content } = await take(page, exporting.png)
+    const { content } = await downloadExport(page, exporting.png)
     const box = await page.locator('[data-stage]').boundingBox()
     expect(content.readUInt32BE(16)).toBe(Math.round(2 * (box?.width ?? 0)))
   })
 
   await test.step('the trace equals the output of the command line', async () => {
-    const { name, content } = await take(page, exporting.trace)
+    const { name, content } = await downloadExport(page, exporting.trace)
     expect(name).toBe('node-50-joins-the-ring.jsonl')
     const file = 'public/scenarios/chord-join-50.json'
     const printed = execFileSync('node', ['--import', 'tsx', 'src/cli/main.ts', 'trace', file])
@@ -77,7 +77,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
   })
 
   await test.step('the key steps are exported as slides and a handout, and the page stays at its step', async () => {
-    const slides = await take(page, exporting.slides)
+    const slides = await downloadExport(page, exporting.slides)
     expect(slides.name).toBe('node-50-joins-the-ring.pptx')
     const parts = unzipSync(slides.content)
     expect(Object.keys(parts).filter((name) => /^ppt\/slides\/[^/]+\.xml$/.test(name))).toHaveLength(6)
@@ -88,7 +88,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     // The image uses the presenter layout: full page width, without the pseudocode.
     const picture = Buffer.from(parts['ppt/media/image-2-1.png'] ?? [])
     expect(picture.readUInt32BE(16)).toBeGreaterThan(2 * 0.9 * (page.viewportSize()?.width ?? 0))
-    const handout = await PDFDocument.load((await take(page, exporting.pdf)).content)
+    const handout = await PDFDocument.load((await downloadExport(page, exporting.pdf)).content)
     expect(handout.getPageCount()).toBe(6)
     await expect(page.locator('main')).toHaveAttribute('data-step', '10')
   })
@@ -96,7 +96,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
   await test.step('a range of steps is exported as an animated GIF', async () => {
     await exporting.firstStep(page).fill('9')
     await exporting.lastStep(page).fill('11')
-    const { name, content } = await take(page, exporting.gif)
+    const { name, content } = await downloadExport(page, exporting.gif)
     expect(name).toBe('node-50-joins-the-ring.gif')
     expect(content.toString('latin1').split('\x21\xf9\x04')).toHaveLength(4)
   })
@@ -129,7 +129,7 @@ test('a whole lecture is exported as slides run by run, and the export can be ca
   const dialog = page.getByRole('dialog')
   await expect(dialog).toHaveAccessibleName(new RegExp(lectures[1].title))
   // Block the later scenarios, so that the export draws the first run, reaches the second, and cannot finish.
-  const release = await holdBack(page, /scenarios\/(?!tiers-request|tiers-cold-cache)/)
+  const release = await delayRequests(page, /scenarios\/(?!tiers-request|tiers-cold-cache)/)
   const second = page.waitForURL(/tiers-cold-cache/)
   await exporting.slides(dialog).click()
   await second

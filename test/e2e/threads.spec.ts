@@ -9,7 +9,7 @@ import { modelOf, modelOfDocument, plainNarration } from './support/model.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-async function letRun(page, names) {
+async function runThreads(page, names) {
   for (const name of names) await ui.runThread(page, name).click()
 }
 
@@ -33,7 +33,7 @@ test('K8: a student schedules two threads manually, opens a listed interleaving,
   await ui.showAllInterleavings(page).click()
   const headings = ui.results(page).locator('p')
   await expect(headings).toHaveText([heading('✓', 2, 2), heading('✕', 1, 18)])
-  await letRun(page, 'BBBAAA')
+  await runThreads(page, 'BBBAAA')
   await expect(page.locator('[data-shared="counter"] text').first()).toHaveText('2')
   await ui.interleaving(page, ['B read', 'A read', 'A add', 'A write', 'B add', 'B write']).click()
   await page.keyboard.press('End')
@@ -46,7 +46,7 @@ test('K8: the deadlock challenge is solved in four choices, and the wait-for cyc
   const order = ['P2', 'P1', 'P1', 'P2']
   const model = await modelWithOrder('threads-challenge-deadlock', order)
   await open(page, '#/threads/threads-challenge-deadlock')
-  await letRun(page, order)
+  await runThreads(page, order)
   await expect(plainNarration(page)).toContainText(lastLineOf(model))
   await expect(page.locator('[data-waits]')).toHaveCount(2)
   await expect(ui.solvedMessage(page)).toBeVisible()
@@ -57,6 +57,6 @@ test('K8: with manual scheduling, a sent message arrives before the next turn', 
   const model = await modelWithOrder('threads-master', order)
   expect(model.recording.frame(model.lastStep).state('S1').locals).toEqual({ x: 2 })
   await open(page, '#/threads/threads-master')
-  await letRun(page, order)
+  await runThreads(page, order)
   await expect(plainNarration(page)).toContainText(lastLineOf(model))
 })

@@ -15,16 +15,16 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const VARIANTS = ['lecture', 'paper', 'corrected'] as const
 const TWO_RINGS = '#/chord/variants/chord-broken-two-rings'
-const page_ = (page: Page) => page.locator('[data-recorded="true"]')
+const recordedPage = (page: Page) => page.locator('[data-recorded="true"]')
 const column = (page: Page, variant: string) => page.locator(`[data-variant="${variant}"]`)
 
-async function openVariants(page: Page, place: string) {
-  await open(page, place)
-  await expect(page_(page)).toBeAttached()
+async function openVariants(page: Page, route: string) {
+  await open(page, route)
+  await expect(recordedPage(page)).toBeAttached()
 }
 
 async function expectPosition(page: Page, position: number) {
-  await expect(page_(page)).toHaveAttribute('data-position', String(position))
+  await expect(recordedPage(page)).toHaveAttribute('data-position', String(position))
 }
 
 async function press(page: Page, key: string, position: number) {
@@ -40,11 +40,11 @@ async function cursors(page: Page): Promise<number[]> {
 
 /** Presses a key `count` times inside the page, without painting the intermediate positions. Returns each frame. */
 function framesWhilePressing(page: Page, key: string, count: number) {
-  return page_(page).evaluate(
+  return recordedPage(page).evaluate(
     async (root: HTMLElement, [pressed, times]) => {
       const frame = () => ({
         position: Number(root.dataset.position),
-        columns: [...root.querySelectorAll('[data-variant]')].map((one) => one.innerHTML).join('\n'),
+        columns: [...root.querySelectorAll('[data-variant]')].map((item) => item.innerHTML).join('\n'),
       })
       const frames = [frame()]
       for (let i = 0; i < times; i++) {
@@ -117,7 +117,7 @@ test('three variants run one scenario: waiting, violations, the slider, and the 
     await expect(broken.getByRole('button')).toHaveAccessibleName(new RegExp(`\\b${shownStep}\\b`))
     await broken.getByRole('button').click()
     await expect(column(page, 'paper')).toHaveAttribute('data-cursor', '38')
-    const position = await page_(page).getAttribute('data-position')
+    const position = await recordedPage(page).getAttribute('data-position')
     await expect(common.timeline(page).locator('p').first()).toHaveText(new RegExp(`^\\D*${position}\\D+45`))
     await expect(page.locator(`[data-lane="paper"] [data-broken="${position}"]`)).toBeAttached()
     await expect(page.locator('[data-lane="corrected"] [data-broken]')).toHaveCount(0)
@@ -151,7 +151,7 @@ test('three variants run one scenario: waiting, violations, the slider, and the 
     await openVariants(page, TWO_RINGS)
     await variants.scenarioChoice(page).click()
     await page.locator('[data-scenario="chord-lost-notify"]').click()
-    await expect(page_(page)).toHaveAttribute('data-positions', '26')
+    await expect(recordedPage(page)).toHaveAttribute('data-positions', '26')
     await expectAdjustments(page, (await modelOf('chord-lost-notify')).scenario, 1)
     // The page's shortcuts still work while the menu button has the focus.
     await press(page, 'ArrowRight', 1)
@@ -178,7 +178,7 @@ test('the URL of the page, and its links into the lab', async ({ page }) => {
     await press(page, 'ArrowLeft', 44)
     await expect(page).toHaveURL(/variants\/chord-broken-two-rings\/44\/x$/)
     await page.reload()
-    await expect(page_(page)).toBeAttached()
+    await expect(recordedPage(page)).toBeAttached()
     await expectPosition(page, 44)
     await column(page, 'paper').getByRole('link').click()
     await expectStep(page, 45)
@@ -209,7 +209,7 @@ test('the picker opens the page, which compares the open branch and keeps it in 
   await expectStep(page, 17)
   await dht.scenarioPicker(page).click()
   await variants.pickerItem(page).click()
-  await expect(page_(page)).toBeAttached()
+  await expect(recordedPage(page)).toBeAttached()
   await expect(page.getByRole('heading', { level: 2 })).toHaveText([...VARIANTS])
   await expectSummary(page, 0)
   await variants.scenarioChoice(page).click()
@@ -221,7 +221,7 @@ test('the picker opens the page, which compares the open branch and keeps it in 
     await expect(column(page, variant).locator('[data-node="20"]')).toHaveAttribute('data-standing', 'down')
   }
   // The URL updates after a short delay. Reloading earlier would restore the previous position.
-  const position = await page_(page).getAttribute('data-position')
+  const position = await recordedPage(page).getAttribute('data-position')
   await expect(page).toHaveURL(new RegExp(`variants/~[\\w-]+/${position}$`))
   await page.reload()
   await expect(column(page, 'paper').locator('[data-node="20"]')).toHaveAttribute('data-standing', 'down')

@@ -15,7 +15,7 @@ import { formatByteSize, formatHumanDuration } from '../../src/ui/amounts.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { dataGrowth, rent, stacks } from './locators/tiers.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
 
 /** Sentences and claims mark their emphasis with asterisks. */
@@ -25,10 +25,10 @@ const expectNarration = (page: Page, sentence: string) =>
 /**
  * Returns the page coordinates of a point in the plot, given as a fraction of the time axis and a number of machines.
  */
-async function at(page: Page, along: number, machines: number): Promise<[number, number]> {
+async function plotPoint(page: Page, timeFraction: number, machines: number): Promise<[number, number]> {
   const box = await rent.loadPlot(page).boundingBox()
   if (box === null) throw new Error('The load has no place')
-  return [box.x + box.width * along, box.y + box.height * (1 - machines / 100)]
+  return [box.x + box.width * timeFraction, box.y + box.height * (1 - machines / 100)]
 }
 
 async function drag(page: Page, from: [number, number], to: [number, number]) {
@@ -46,10 +46,10 @@ test('K1: a load is drawn by mouse and keyboard, the line of owned machines is d
   await expect(
     page.getByRole('heading', { name: describeBreakEven(computeCapacityCosts(DEFAULT_OWN_OR_RENT)) }),
   ).toBeVisible()
-  await drag(page, await at(page, 0.01, 50), await at(page, 0.99, 50))
+  await drag(page, await plotPoint(page, 0.01, 50), await plotPoint(page, 0.99, 50))
   await expect(rent.owningCost(page)).toHaveText(formatCentsAsDollars(4800))
   await expect(rent.rentingCost(page)).toHaveText(formatCentsAsDollars(12_000))
-  await drag(page, await at(page, 1, 50), await at(page, 1, 25))
+  await drag(page, await plotPoint(page, 1, 50), await plotPoint(page, 1, 25))
   await expect(rent.rejectedShare(page)).toHaveText(formatCapacityPercent(0.5))
   for (const key of ['ArrowRight', 'PageUp', 'Shift+ArrowRight', 'ArrowUp']) await rent.loadPlot(page).press(key)
   await expect(page).toHaveURL(/load=50\.60\.61\.50.*owned=25/)
@@ -62,10 +62,10 @@ test('K1: the lecture steps through its key steps, and the load can be drawn in 
   await open(page, '#/lecture-2')
   await rent.lectureItem(page).click()
   await expectNarration(page, ownOrRentKeySteps.beats[0].claim)
-  await present(page)
+  await enterPresenterMode(page)
   await page.keyboard.press('ArrowRight')
   await expectNarration(page, ownOrRentKeySteps.beats[1].claim)
-  await drag(page, await at(page, 0.01, 48), await at(page, 0.99, 48))
+  await drag(page, await plotPoint(page, 0.01, 48), await plotPoint(page, 0.99, 48))
   await expect(rent.rejectedShare(page)).toHaveText(formatCapacityPercent(0.5))
   await rent.layers(page).click()
   await expect(rent.infrastructureStack(page)).toBeVisible()
@@ -78,12 +78,12 @@ test.describe('on a phone', () => {
     await open(page, '#/tiers/rent')
     await rent.year(page).tap()
     const screen = await page.context().newCDPSession(page)
-    for (const [type, along] of [
+    for (const [type, timeFraction] of [
       ['touchStart', 0.02],
       ['touchMove', 0.5],
       ['touchMove', 0.98],
     ] as const) {
-      const [x, y] = await at(page, along, 50)
+      const [x, y] = await plotPoint(page, timeFraction, 50)
       await screen.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x, y }] })
     }
     await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })

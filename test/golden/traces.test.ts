@@ -6,7 +6,7 @@ import { isRoutineStep, runningLine } from '../../src/engine/record/step.ts'
 import { eventNames } from '../../src/engine/run/eventNames.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { getLoadedProtocol } from '../../src/protocols/registry.ts'
-import { publicScenario, shortNames } from '../support/scenarios.ts'
+import { publicScenario, shortScenarioNames } from '../support/scenarios.ts'
 
 // Each built-in scenario has two golden files, and each has its own update command, so that a rewording cannot hide
 // a change of behavior:
@@ -58,7 +58,7 @@ function formatWording({ scenario, protocol, steps }) {
 }
 
 describe('golden traces of the built-in scenarios', () => {
-  test.each(shortNames)('%s', async (name) => {
+  test.each(shortScenarioNames)('%s', async (name) => {
     const run = record(name)
     expect(simulate(run.protocol, run.scenario).hash).toBe(run.result.hash)
     const file = new URL(`./${name}.txt`, import.meta.url)
@@ -69,6 +69,6 @@ describe('golden traces of the built-in scenarios', () => {
 
   test.each(['.', './wording'])('every file in %s belongs to a scenario', (folder) => {
     const files = readdirSync(new URL(folder, import.meta.url)).filter((file) => file.endsWith('.txt'))
-    expect(files.map((file) => file.replace(/\.txt$/, '')).sort()).toEqual(shortNames)
+    expect(files.map((file) => file.replace(/\.txt$/, '')).sort()).toEqual(shortScenarioNames)
   })
 })

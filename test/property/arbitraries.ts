@@ -48,10 +48,10 @@ export const seed = fc.nat({ max: 2 ** 31 })
  * The delay in milliseconds since the previous timed action, or undefined to wait until the previous action has
  * finished.
  */
-const when = fc.option(fc.integer({ min: 0, max: 60 }), { nil: undefined, freq: 2 })
+const optionalDelay = fc.option(fc.integer({ min: 0, max: 60 }), { nil: undefined, freq: 2 })
 
 /** The random numbers from which one scripted action or user action is built. */
-export interface Draft {
+export interface ActionSeed {
   readonly verb: number
   /** `a`, `b` and `c` select the action's arguments, such as its node or key. */
   readonly a: number
@@ -60,22 +60,22 @@ export interface Draft {
   readonly later_ms: number | undefined
 }
 
-export const draft: fc.Arbitrary<Draft> = fc.record({
+export const actionSeed: fc.Arbitrary<ActionSeed> = fc.record({
   verb: fc.nat({ max: 99 }),
   a: fc.nat({ max: 999 }),
   b: fc.nat({ max: 999 }),
   c: fc.nat({ max: 999 }),
-  later_ms: when,
+  later_ms: optionalDelay,
 })
 
 export const pick = <T>(items: readonly T[], n: number): T => items[n % items.length] as T
 
 /** Sets `at_ms` on each action that has a delay, to the sum of the delays so far. */
-export function timed(actions: readonly (Document | undefined)[], drafts: readonly Draft[]): Document[] {
+export function withActionTimes(actions: readonly (Document | undefined)[], seeds: readonly ActionSeed[]): Document[] {
   let now_ms = 0
   return actions.flatMap((action, i) => {
     if (action === undefined) return []
-    const later = drafts[i]?.later_ms
+    const later = seeds[i]?.later_ms
     if (later === undefined || action.at_step !== undefined) return [action]
     now_ms += later
     return [{ ...action, at_ms: now_ms }]
@@ -123,17 +123,21 @@ const versions: fc.Arbitrary<Document> = fc.oneof(
 )
 
 /** Turns seeds into actions that are valid for the ring's members at that point. */
-function chordActions({ bits, nodes }: Ring, drafts: readonly Draft[], byHand: readonly (Draft & { step: number })[]) {
+function chordActions(
+  { bits, nodes }: Ring,
+  seeds: readonly ActionSeed[],
+  userActions: readonly (ActionSeed & { step: number })[],
+) {
   const size = 2 ** bits
   const present = new Set(nodes)
   const crashed = new Set<number>()
   const left = new Set<number>()
   const members = () => [...present].sort((x, y) => x - y)
 
-  const planned = drafts.map(({ verb, a, b, c }): Document | undefined => {
-    const alive = members()
-    if (alive.length === 0) return { do: 'heal' }
-    const node = pick(alive, a)
+  const planned = seeds.map(({ verb, a, b, c }): Document | undefined => {
+    const liveNodes = members()
+    if (liveNodes.length === 0) return { do: 'heal' }
+    const node = pick(liveNodes, a)
     if (verb < 20) {
       const free = Array.from({ length: size }, (_, id) => id).filter((id) => !present.has(id) && !left.has(id))
       if (free.length === 0) return undefined
@@ -168,16 +172,16 @@ function chordActions({ bits, nodes }: Ring, drafts: readonly Draft[], byHand: r
       present.add(back)
       return { do: 'recover', node: back }
     }
-    if (verb < 92) return { do: 'partition', groups: twoGroups(alive, b) }
+    if (verb < 92) return { do: 'partition', groups: twoGroups(liveNodes, b) }
     if (verb < 96) return { do: 'heal' }
     return { do: 'advance', seconds: (c % 50) / 1000 }
   })
 
-  const interventions = byHand.map(({ verb, a, b, c, step }): Document => {
+  const interventions = userActions.map(({ verb, a, b, c, step }): Document => {
     const at = { at_step: step, ...(c % 3 === 0 ? { mark: 'by hand' } : {}) }
     const everyone = [...new Set([...nodes, ...present, ...crashed, ...left])]
     const node = everyone.length === 0 ? 0 : pick(everyone, a)
-    if (verb < 50) return { ...meddling(verb, b, c), ...at }
+    if (verb < 50) return { ...messageFaultAction(verb, b, c), ...at }
     if (verb < 58) return { do: 'crash', node, ...at }
     if (verb < 64) return { do: 'recover', node, ...at }
     if (verb < 70) return { do: 'partition', groups: twoGroups(everyone, b), ...at }
@@ -188,14 +192,14 @@ function chordActions({ bits, nodes }: Ring, drafts: readonly Draft[], byHand: r
     if (verb < 95) return { do: 'stabilize', node, ...at }
     return { do: 'lookup', from: node, key: b % size, ...at }
   })
-  return [...timed(planned, drafts), ...interventions]
+  return [...withActionTimes(planned, seeds), ...interventions]
 }
 
 /**
  * Returns an action that drops, delivers, delays or duplicates the in-flight message selected by `b`.
  * `targetInFlightMessages` later turns this index into a message id.
  */
-export function meddling(verb: number, b: number, c: number): Document {
+export function messageFaultAction(verb: number, b: number, c: number): Document {
   const message = 1 + b
   if (verb < 14) return { do: 'drop', message }
   if (verb < 26) return { do: 'deliver', message }
@@ -204,10 +208,10 @@ export function meddling(verb: number, b: number, c: number): Document {
 }
 
 /** Points each user action on a message at a message that is in flight at its step, if there is one. */
-export function aimed<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario): Scenario {
-  const byHand = (action: ScenarioAction) => action.at_step !== undefined
-  const interventions = scenario.actions.filter(byHand).sort((a, b) => (a.at_step ?? 0) - (b.at_step ?? 0))
-  const actions = scenario.actions.filter((action) => !byHand(action))
+export function targetInFlightMessages<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario): Scenario {
+  const userActions = (action: ScenarioAction) => action.at_step !== undefined
+  const interventions = scenario.actions.filter(userActions).sort((a, b) => (a.at_step ?? 0) - (b.at_step ?? 0))
+  const actions = scenario.actions.filter((action) => !userActions(action))
   for (const action of interventions) {
     if (typeof action.message !== 'number') actions.push(action)
     else {
@@ -227,14 +231,14 @@ export function twoGroups<T>(items: readonly T[], n: number): T[][] {
 }
 
 export const intervention = fc
-  .tuple(draft, fc.oneof(fc.nat({ max: 12 }), fc.nat({ max: 50 })))
+  .tuple(actionSeed, fc.oneof(fc.nat({ max: 12 }), fc.nat({ max: 50 })))
   .map(([one, step]) => ({ ...one, step }))
 
 /** Chord scenarios with any mix of joins, failures, message loss, partitions and user actions. */
 export const chordDocuments: fc.Arbitrary<Document> = fc
   .record({
     ring: ring({ min: 1, max: 8 }),
-    drafts: fc.array(draft, { minLength: 1, maxLength: 14, size: 'max' }),
+    drafts: fc.array(actionSeed, { minLength: 1, maxLength: 14, size: 'max' }),
     byHand: fc.array(intervention, { maxLength: 6, size: 'max' }),
     version: versions,
     network,
@@ -249,7 +253,7 @@ export const chordDocuments: fc.Arbitrary<Document> = fc
   }))
 
 export const chordScenarios: fc.Arbitrary<Scenario> = chordDocuments.map((document) =>
-  aimed(chordProtocol, read(document)),
+  targetInFlightMessages(chordProtocol, read(document)),
 )
 
 function documentOf({ bits, nodes, keys }: Ring, actions: readonly Document[], version: Document = {}): Document {
@@ -301,7 +305,7 @@ export const joiningRings: fc.Arbitrary<{
 }> = fc
   .record({
     ring: ring({ min: 1, max: 7 }),
-    joining: fc.array(fc.tuple(fc.nat({ max: 999_999 }), fc.nat({ max: 999 }), when), {
+    joining: fc.array(fc.tuple(fc.nat({ max: 999_999 }), fc.nat({ max: 999 }), optionalDelay), {
       minLength: 1,
       maxLength: 6,
       size: 'max',
@@ -358,7 +362,7 @@ export const idealRings: fc.Arbitrary<{ scenario: Scenario; members: readonly nu
   })
 
 /** Lookups on a ring in which several nodes have failed at once, before any repair. */
-export const decimatedRings: fc.Arbitrary<Scenario> = fc
+export const ringsWithFailedNodes: fc.Arbitrary<Scenario> = fc
   .record({
     ring: ring({ min: 2, max: 14 }),
     dying: fc.array(fc.nat({ max: 999 }), { minLength: 1, maxLength: 12 }),
@@ -402,9 +406,12 @@ export const leavingRings: fc.Arbitrary<{ scenario: Scenario; keys: readonly num
 
 const names = ['A', 'B', 'C', 'D', 'E']
 
-function relayActions(drafts: readonly Draft[], byHand: readonly (Draft & { step: number })[]): ScenarioAction[] {
+function relayActions(
+  seeds: readonly ActionSeed[],
+  userActions: readonly (ActionSeed & { step: number })[],
+): ScenarioAction[] {
   const down: string[] = []
-  const planned = drafts.map(({ verb, a, b, c }): Document => {
+  const planned = seeds.map(({ verb, a, b, c }): Document => {
     const node = c % 7 === 0 ? 'all' : pick(names, a)
     const one = pick(names, a)
     if (verb < 35) return { do: 'say', node, to: pick(names, b), word: `w${c}`, hops: b % 6 }
@@ -421,29 +428,29 @@ function relayActions(drafts: readonly Draft[], byHand: readonly (Draft & { step
     if (verb < 97) return { do: 'heal' }
     return { do: 'advance', seconds: (c % 50) / 1000 }
   })
-  const interventions = byHand.map(({ verb, a, b, c, step }): Document => {
+  const interventions = userActions.map(({ verb, a, b, c, step }): Document => {
     const node = pick(names, a)
     const at = { at_step: step, ...(c % 3 === 0 ? { mark: 'by hand' } : {}) }
-    if (verb < 55) return { ...meddling(verb, b, c), ...at }
+    if (verb < 55) return { ...messageFaultAction(verb, b, c), ...at }
     if (verb < 65) return { do: 'crash', node, ...at }
     if (verb < 75) return { do: 'recover', node, ...at }
     if (verb < 85) return { do: 'ask', node, to: pick(names, b), ...at }
     if (verb < 92) return { do: 'wait', node, ms: c % 50, kind: 'foreground', ...at }
     return { do: 'advance', seconds: (c % 50) / 1000, ...at }
   })
-  return [...timed(planned, drafts), ...interventions] as unknown as ScenarioAction[]
+  return [...withActionTimes(planned, seeds), ...interventions] as unknown as ScenarioAction[]
 }
 
 export const relayScenarios: fc.Arbitrary<Scenario> = fc
   .record({
-    drafts: fc.array(draft, { minLength: 1, maxLength: 14, size: 'max' }),
+    drafts: fc.array(actionSeed, { minLength: 1, maxLength: 14, size: 'max' }),
     byHand: fc.array(intervention, { maxLength: 6, size: 'max' }),
     network,
     seed,
     until_ms: fc.option(fc.integer({ min: 0, max: 500 }), { nil: undefined, freq: 5 }),
   })
   .map(({ drafts, byHand, ...more }) =>
-    aimed(relay, relayScenario(relayActions(drafts, byHand), { nodes: names, ...more })),
+    targetInFlightMessages(relay, relayScenario(relayActions(drafts, byHand), { nodes: names, ...more })),
   )
 
 // ---- Branches
@@ -457,7 +464,7 @@ export interface Branching {
 
 export const branching = (
   scenarios: fc.Arbitrary<Scenario>,
-  act: (one: Draft & { step: number }, base: Scenario) => ScenarioAction[],
+  act: (one: ActionSeed & { step: number }, base: Scenario) => ScenarioAction[],
 ) =>
   fc
     .record({
@@ -469,7 +476,7 @@ export const branching = (
       scenario,
       share,
       interventions: byHand
-        .flatMap((one) => act(one, scenario))
+        .flatMap((item) => act(item, scenario))
         .map(({ at_step: _step, at_ms: _time, ...action }) => action),
     }))
 

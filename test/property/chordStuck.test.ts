@@ -98,7 +98,7 @@ test('Chord: every broken run reports why it is stuck, and the remedies repair i
             brokenRuns++
             expect(stuck).not.toEqual([])
           }
-          const remedy = stuck.findLast((one) => one.remedy.length > 0)?.remedy
+          const remedy = stuck.findLast((item) => item.remedy.length > 0)?.remedy
           if (remedy === undefined) {
             expect(properties.Ideal).not.toBe('violated')
             return

@@ -72,7 +72,7 @@ const changes = fc
     return possible
   })
 
-const places = fc.oneof(
+const urlStates = fc.oneof(
   changes.chain((made) =>
     fc.record({
       part: fc.constant('keys' as const),
@@ -99,8 +99,8 @@ const places = fc.oneof(
 
 test('the page’s state survives a round trip through the URL', () => {
   fc.assert(
-    fc.property(places, (place) => {
-      expect(parseDirectoryState(formatDirectoryState(place))).toEqual({ place, faults: [] })
+    fc.property(urlStates, (state) => {
+      expect(parseDirectoryState(formatDirectoryState(state))).toEqual({ place: state, faults: [] })
     }),
   )
 })

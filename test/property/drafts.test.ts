@@ -21,7 +21,7 @@ const state = fc.dictionary(name, tree.value, {
 }) as fc.Arbitrary<Tree>
 
 /** One change that a handler makes: a path into the state, and the operation to apply there. */
-const deed = fc.record({
+const mutation = fc.record({
   path: fc.array(name, { maxLength: 3 }),
   to: fc.array(name, { maxLength: 3 }),
   verb: fc.constantFrom('set', 'delete', 'push', 'splice', 'sort', 'reverse', 'remake', 'move', 'empty', 'read'),
@@ -30,60 +30,60 @@ const deed = fc.record({
 })
 
 function at(root: Tree, path: readonly string[]): Tree {
-  let place = root
+  let container = root
   for (const step of path) {
-    const next = place[step]
-    if (typeof next === 'object' && next !== null) place = next as Tree
+    const next = container[step]
+    if (typeof next === 'object' && next !== null) container = next as Tree
   }
-  return place
+  return container
 }
 
 function perform(root: Tree, { path, to, verb, name, value }): void {
-  const place = at(root, path)
+  const container = at(root, path)
   const fresh = structuredClone(value)
   // The new value replaces the old value that it is built from, because a state must stay a tree.
-  const old = place[name]
+  const old = container[name]
   if (verb === 'remake') {
-    if (Array.isArray(old)) place[name] = [...old.filter((one) => one !== 1), fresh]
-    else if (typeof old === 'object' && old !== null) place[name] = { ...old, more: [fresh] }
+    if (Array.isArray(old)) container[name] = [...old.filter((item) => item !== 1), fresh]
+    else if (typeof old === 'object' && old !== null) container[name] = { ...old, more: [fresh] }
     return
   }
-  if (Array.isArray(place)) {
-    if (verb === 'push') place.push(fresh)
-    else if (verb === 'splice') place.splice(Number(name) || 0, 1, fresh, 7)
-    else if (verb === 'sort') place.sort((a, b) => ((JSON.stringify(a) ?? '') < (JSON.stringify(b) ?? '') ? -1 : 1))
-    else if (verb === 'reverse') place.reverse()
-    else if (verb === 'empty') place.length = 0
-    else if (verb === 'set' && place.length > 0) place[0] = fresh
+  if (Array.isArray(container)) {
+    if (verb === 'push') container.push(fresh)
+    else if (verb === 'splice') container.splice(Number(name) || 0, 1, fresh, 7)
+    else if (verb === 'sort') container.sort((a, b) => ((JSON.stringify(a) ?? '') < (JSON.stringify(b) ?? '') ? -1 : 1))
+    else if (verb === 'reverse') container.reverse()
+    else if (verb === 'empty') container.length = 0
+    else if (verb === 'set' && container.length > 0) container[0] = fresh
     return
   }
-  if (verb === 'set') place[name] = fresh
-  else if (verb === 'delete') delete place[name]
-  else if (verb === 'read') JSON.stringify(place)
+  if (verb === 'set') container[name] = fresh
+  else if (verb === 'delete') delete container[name]
+  else if (verb === 'read') JSON.stringify(container)
   else if (verb === 'move') {
-    delete place[name]
+    delete container[name]
     const target = at(root, to)
     if (!Array.isArray(target)) target[name] = old
   }
 }
 
-function holdsDraft(value: unknown): boolean {
+function containsDraft(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false
-  return isDraft(value) || Object.values(value).some(holdsDraft)
+  return isDraft(value) || Object.values(value).some(containsDraft)
 }
 
 test('changing a draft gives the same result as changing the state in place, and leaves the old state intact', () => {
   fc.assert(
-    fc.property(state, fc.array(deed, { maxLength: 6 }), (before, deeds) => {
+    fc.property(state, fc.array(mutation, { maxLength: 6 }), (before, mutations) => {
       const old = structuredClone(before)
       const inPlace = structuredClone(before)
-      for (const one of deeds) perform(inPlace, one)
+      for (const one of mutations) perform(inPlace, one)
       const after = produceNextState(before, (draft) => {
-        for (const one of deeds) perform(draft, one)
+        for (const one of mutations) perform(draft, one)
       })
       expect(after).toStrictEqual(inPlace)
       expect(before).toStrictEqual(old)
-      expect(holdsDraft(after)).toBe(false)
+      expect(containsDraft(after)).toBe(false)
     }),
     { seed: 3, numRuns: 1000 },
   )

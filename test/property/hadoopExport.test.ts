@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest'
 import { loadSandbox } from '../../src/protocols/mapreduce/functions/sandbox.ts'
 import { runPipe, simulatedOutput } from '../support/exportedJob.ts'
 import { read } from '../support/scenarios.ts'
-import { tries } from '../support/tries.ts'
+import { inputCount } from '../support/tries.ts'
 
 beforeAll(() => loadSandbox())
 
@@ -17,7 +17,7 @@ const text = fc
   .map((parts) => parts.flat().join(''))
 const pair = fc.tuple(fc.constantFrom(...WORDS.slice(0, -1), 'a b', 'a\rb'), fc.integer({ min: -9, max: 99 }))
 const input = fc.oneof(
-  text.map((one) => ({ text: one })),
+  text.map((item) => ({ text: item })),
   fc.tuple(text, text).map((texts) => ({ files: texts.map((one, i) => ({ name: `f${i}.txt`, text: one })) })),
   fc.array(fc.array(pair, { minLength: 1, maxLength: 5 }), { minLength: 1, maxLength: 2 }).map((pairs) => ({ pairs })),
 )
@@ -111,5 +111,5 @@ function expectPipeEqualsRun(numRuns: number): void {
 test('the exported pipe equals the run for a few random jobs', () => expectPipeEqualsRun(3))
 
 test('the exported pipe equals the run for many random jobs', { tags: ['slow'], timeout: 0 }, () =>
-  expectPipeEqualsRun(tries(75)),
+  expectPipeEqualsRun(inputCount(75)),
 )

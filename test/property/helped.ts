@@ -2,13 +2,13 @@ import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { SimulationResult } from '../../src/engine/run/result.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { type Scenario, toScenarioDocument } from '../../src/engine/scenario/scenario.ts'
-import { refusal } from '../support/scenarios.ts'
+import { validationErrors } from '../support/scenarios.ts'
 import { demand } from './laws.ts'
 
 /**
  * Reruns a scenario with its first suggested remedy added, until no remedy is left. Returns the result of the last run.
  */
-export function helped<S, M, T, C>(
+export function runWithRemedies<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   rounds: number,
@@ -23,7 +23,7 @@ export function helped<S, M, T, C>(
       const at_step = simulate(protocol, next).steps
       next = { ...next, actions: [...next.actions, { ...action, at_step }] }
     }
-    const faults = refusal(toScenarioDocument(next))
-    demand(faults.length === 0, () => `what is proposed is refused: ${faults.join('; ')}`)
+    const errors = validationErrors(toScenarioDocument(next))
+    demand(errors.length === 0, () => `what is proposed is refused: ${errors.join('; ')}`)
   }
 }

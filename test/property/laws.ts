@@ -14,22 +14,22 @@ import type { ChordState } from '../../src/protocols/chord/messages.ts'
 import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
 import { scenarioFormats } from '../../src/protocols/registry.ts'
 import { accepts, type JsonSchema } from '../support/jsonSchema.ts'
-import { silentTap } from '../support/kernel.ts'
+import { noopTestObserver } from '../support/kernel.ts'
 import { relay } from '../support/relay.ts'
 import { type ChordResult, chordResult, type Document, recorded } from '../support/scenarios.ts'
-import { tries } from '../support/tries.ts'
+import { inputCount } from '../support/tries.ts'
 import {
   type Branching,
   chordBranchings,
   chordDocuments,
   chordScenarios,
-  decimatedRings,
   fullDocuments,
   idealRings,
   joiningRings,
   leavingRings,
   relayBranchings,
   relayScenarios,
+  ringsWithFailedNodes,
 } from './arbitraries.ts'
 
 /** A property that must hold for every input. Vitest tries a few inputs, and the fuzzer tries as many as requested. */
@@ -52,7 +52,7 @@ export interface Failure {
 export function law<I>(title: string, runs: number, inputs: fc.Arbitrary<I>, holds: (input: I) => void): Law {
   return {
     title,
-    runs: tries(runs),
+    runs: inputCount(runs),
     check(numRuns, seed) {
       const details = fc.check(
         fc.property(inputs, (input) => {
@@ -71,21 +71,21 @@ export function law<I>(title: string, runs: number, inputs: fc.Arbitrary<I>, hol
   }
 }
 
-class Broken extends Error {}
+class LawViolation extends Error {}
 
-export function demand(condition: boolean, what: () => string): asserts condition {
-  if (!condition) throw new Broken(what())
+export function demand(condition: boolean, message: () => string): asserts condition {
+  if (!condition) throw new LawViolation(message())
 }
 
 /** Throws unless two values have the same JSON. Undefined fields count as absent, as they do in a file. */
-export function same(a: unknown, b: unknown, what: string): void {
+export function demandEqual(a: unknown, b: unknown, message: string): void {
   if (a === b) return
   const [left, right] = [String(JSON.stringify(a)), String(JSON.stringify(b))]
   demand(left === right, () => {
     let first = 0
     while (left[first] === right[first]) first++
     const around = (text: string) => text.slice(Math.max(0, first - 200), first + 100)
-    return `${what} differ:\n  …${around(left)}…\n  …${around(right)}…`
+    return `${message} differ:\n  …${around(left)}…\n  …${around(right)}…`
   })
 }
 
@@ -103,7 +103,7 @@ export function engineLaws<S, M, T, C>(
   return [
     law(`${lab}: the same scenario gives the same result and the same hash`, runs, scenarios, (scenario) => {
       const copy = JSON.parse(JSON.stringify(scenario)) as Scenario
-      same(simulate(protocol, scenario), simulate(protocol, copy), 'two runs')
+      demandEqual(simulate(protocol, scenario), simulate(protocol, copy), 'two runs')
     }),
 
     law(`${lab}: a run changes nothing in its scenario`, runs / 2, scenarios, (scenario) => {
@@ -119,13 +119,13 @@ export function engineLaws<S, M, T, C>(
       (scenario) => {
         const recorder = new Recorder(protocol, scenario)
         recorder.advance(Number.POSITIVE_INFINITY)
-        same(recorder.result(), simulate(protocol, scenario), 'the results')
+        demandEqual(recorder.result(), simulate(protocol, scenario), 'the results')
         const run = new ScenarioRun(protocol, scenario)
         const { recording } = recorder
         const texts = new Map<unknown, string>()
         for (let cursor = 0; cursor <= recording.length; cursor++) {
           if (cursor > 0) demand(run.step(), () => `the run in place has no step ${cursor}`)
-          sameWorld(recording.frame(cursor), run.kernel, `after step ${cursor}`, texts)
+          demandSameWorld(recording.frame(cursor), run.kernel, `after step ${cursor}`, texts)
         }
         demand(!run.step(), () => 'the run in place goes on')
       },
@@ -141,7 +141,7 @@ export function engineLaws<S, M, T, C>(
           const cursor = Math.round((share / 1000) * recording.length)
           const run = new ScenarioRun(protocol, scenario)
           run.toEnd(cursor)
-          sameWorld(recording.frame(cursor), run.kernel, `at cursor ${cursor}`)
+          demandSameWorld(recording.frame(cursor), run.kernel, `at cursor ${cursor}`)
         }
       },
     ),
@@ -156,8 +156,8 @@ export function engineLaws<S, M, T, C>(
         demand(observed.length === recording.length + 1, () => 'the numbers of steps differ')
         observed.forEach(({ messages, timers }, cursor) => {
           const frame = recording.frame(cursor)
-          same(frame.inFlight.map(plainMessage), messages, `messages in flight after step ${cursor}`)
-          same(frame.timers.map(plainTimer), timers, `timers after step ${cursor}`)
+          demandEqual(frame.inFlight.map(plainMessage), messages, `messages in flight after step ${cursor}`)
+          demandEqual(frame.timers.map(plainTimer), timers, `timers after step ${cursor}`)
         })
       },
     ),
@@ -172,7 +172,7 @@ export function engineLaws<S, M, T, C>(
       branchings,
       ({ scenario, share, interventions }) => {
         const whole = recorded(protocol, scenario)
-        const before = contents(whole)
+        const before = serializeRecording(whole)
         const cursor = Math.round(share * whole.length)
         const { inFlight } = whole.frame(cursor)
         const actions = interventions.map((action) => {
@@ -184,10 +184,14 @@ export function engineLaws<S, M, T, C>(
         fork.advance(Number.POSITIVE_INFINITY)
         const fromZero = new Recorder(protocol, branched)
         fromZero.advance(Number.POSITIVE_INFINITY)
-        same(contents(fork.recording), contents(fromZero.recording), 'branch and run from zero')
-        same(fork.result(), fromZero.result(), 'their results')
-        same(fork.result(), simulate(protocol, branched), 'branch and simulation')
-        demand(contents(whole) === before, () => 'the branch has changed the recording that it comes from')
+        demandEqual(
+          serializeRecording(fork.recording),
+          serializeRecording(fromZero.recording),
+          'branch and run from zero',
+        )
+        demandEqual(fork.result(), fromZero.result(), 'their results')
+        demandEqual(fork.result(), simulate(protocol, branched), 'branch and simulation')
+        demand(serializeRecording(whole) === before, () => 'the branch has changed the recording that it comes from')
         demand(fork.recording.step(cursor) === whole.step(cursor), () => 'the past is not shared')
       },
     ),
@@ -196,12 +200,12 @@ export function engineLaws<S, M, T, C>(
       const whole = recorded(protocol, scenario)
       const recorder = new Recorder(protocol, scenario)
       while (!recorder.advance(3));
-      same(contents(recorder.recording), contents(whole), 'the recordings')
+      demandEqual(serializeRecording(recorder.recording), serializeRecording(whole), 'the recordings')
     }),
 
     law(`${lab}: nothing in a message, a timer or an answer is a part of a state`, runs, scenarios, (scenario) => {
-      const frozen = { ...protocol, behaviour: (one: Scenario) => freezing(protocol.behavior(one)) }
-      same(simulate(frozen, scenario), simulate(protocol, scenario), 'runs with and without frozen messages')
+      const frozen = { ...protocol, behaviour: (one: Scenario) => withFrozenValues(protocol.behavior(one)) }
+      demandEqual(simulate(frozen, scenario), simulate(protocol, scenario), 'runs with and without frozen messages')
     }),
   ]
 }
@@ -210,25 +214,25 @@ export function engineLaws<S, M, T, C>(
  * @param texts caches the JSON of recorded states, which frames share. Live states change in place, so they are
  * serialized each time.
  */
-function sameWorld(
+function demandSameWorld(
   frame: World<unknown>,
   live: World<unknown>,
   when: string,
   texts = new Map<unknown, string>(),
 ): void {
   const outline = (world: World<unknown>) => describeWorld(world, () => null)
-  same(outline(frame), outline(live), `the worlds ${when}`)
+  demandEqual(outline(frame), outline(live), `the worlds ${when}`)
   for (const address of frame.addresses) {
     const [kept, now] = [frame.state(address), live.state(address)]
     if (!texts.has(kept)) texts.set(kept, JSON.stringify(kept))
-    if (texts.get(kept) !== JSON.stringify(now)) same(kept, now, `the states of ${address} ${when}`)
+    if (texts.get(kept) !== JSON.stringify(now)) demandEqual(kept, now, `the states of ${address} ${when}`)
   }
 }
 
-function describeWorld(world: World<unknown>, tell: (state: unknown) => unknown) {
+function describeWorld(world: World<unknown>, describeState: (state: unknown) => unknown) {
   return {
     now_us: world.now_us,
-    nodes: world.addresses.map((address) => [address, world.status(address), tell(world.state(address))]),
+    nodes: world.addresses.map((address) => [address, world.status(address), describeState(world.state(address))]),
     operations: world.operations.map((operation: UserOperation) => operation),
     cut: world.networkPartition,
   }
@@ -246,7 +250,7 @@ function observe(protocol: AnyProtocol, scenario: Scenario) {
   const timers = new Map<number, unknown[]>()
   const run = new ScenarioRun(protocol, scenario)
   run.kernel.attach({
-    ...(silentTap as unknown as Parameters<typeof run.kernel.attach>[0]),
+    ...(noopTestObserver as unknown as Parameters<typeof run.kernel.attach>[0]),
     stepBegins: ({ timerSeq }) => void timers.delete(timerSeq ?? -1),
     sent: (id, from, to, message, dueAt) => {
       if (dueAt !== undefined) messages.set(id, [id, from, to, message, dueAt])
@@ -270,7 +274,7 @@ function observe(protocol: AnyProtocol, scenario: Scenario) {
  * Serializes everything in a recording. Each state and operation appears once and is referred to by number, because a
  * long run has thousands of frames that differ in only one node.
  */
-function contents(recording: Recording<unknown>): string {
+function serializeRecording(recording: Recording<unknown>): string {
   const { steps, messages, timers, milestones, initialVerdicts, complete } = recording
   // JSON cannot represent `Infinity`, which marks a message or timer that has not ended.
   const open = (_: string, value: unknown) => (value === Number.POSITIVE_INFINITY ? 'open' : value)
@@ -293,13 +297,13 @@ function contents(recording: Recording<unknown>): string {
     }
   })
   // A step's notes are computed lazily, so they must be read explicitly.
-  const told = steps.map((step) => ({
+  const serializedSteps = steps.map((step) => ({
     ...step,
     before: numberOf(step.before),
     after: numberOf(step.after),
     notes: step.notes,
   }))
-  const parts = [told, messages, timers, milestones, initialVerdicts, complete, worlds, [...numbers.keys()]]
+  const parts = [serializedSteps, messages, timers, milestones, initialVerdicts, complete, worlds, [...numbers.keys()]]
   return JSON.stringify(parts, open)
 }
 
@@ -338,7 +342,7 @@ function deepFrozen<V>(value: V): V {
 }
 
 /** Wraps a behavior so that every value that enters or leaves a handler is frozen, except the node's state. */
-function freezing<S, M, T, C>(behaviour: Behavior<S, M, T, C>): Behavior<S, M, T, C> {
+function withFrozenValues<S, M, T, C>(behaviour: Behavior<S, M, T, C>): Behavior<S, M, T, C> {
   const frozenContext = (ctx: HandlerContext<M, T>): HandlerContext<M, T> => ({
     self: ctx.self,
     send: (to, message) => ctx.send(to, deepFrozen(message)),
@@ -364,7 +368,7 @@ function freezing<S, M, T, C>(behaviour: Behavior<S, M, T, C>): Behavior<S, M, T
 const ownerByWalking = (key: number, members: readonly number[]) => members.find((id) => id >= key) ?? members[0]
 
 /** Returns the properties that do not hold. In a ring without keys, EveryKeyFound is expected to be undecided. */
-const unkeptIn = ({ properties, nodes }: ReturnType<typeof chordResult>) => {
+const failedProperties = ({ properties, nodes }: ReturnType<typeof chordResult>) => {
   const isWithoutKeys = nodes.every(({ keys }) => Object.keys(keys).length === 0)
   const expected = (name: string) => (isWithoutKeys && name === 'EveryKeyFound' ? 'undecided' : 'holds')
   return Object.keys(properties).filter((name) => properties[name] !== expected(name))
@@ -378,16 +382,16 @@ const chordLaws: readonly Law[] = [
     ({ scenario, members, keys }) => {
       const result = chordResult(scenario)
       const { nodes, operations } = result
-      same(unkeptIn(result), [], 'the properties that do not hold, and none,')
-      same(
+      demandEqual(failedProperties(result), [], 'the properties that do not hold, and none,')
+      demandEqual(
         nodes.map(({ id }) => id),
         members,
         'the members',
       )
       const found = operations
-        .filter((one) => one.do === 'get')
+        .filter((operation) => operation.do === 'get')
         .map(({ key, owner, value, ok }) => [key, owner, value, ok])
-      same(
+      demandEqual(
         found,
         keys.map((key) => [key, ownerByWalking(key, members), `V${key}`, true]),
         'the answers',
@@ -423,10 +427,10 @@ const chordLaws: readonly Law[] = [
       const result = chordResult(scenario)
       const { nodes } = result
       // A node that leaves notifies only its neighbors, so other nodes keep fingers to it.
-      const unkept = unkeptIn(result).filter((name) => name !== 'FingersCorrect')
-      same(unkept, [], 'the properties that do not hold, and none,')
+      const failed = failedProperties(result).filter((name) => name !== 'FingersCorrect')
+      demandEqual(failed, [], 'the properties that do not hold, and none,')
       const stored = nodes.filter(({ alive }) => alive).flatMap((node) => Object.keys(node.keys).map(Number))
-      same(
+      demandEqual(
         stored.sort((a, b) => a - b),
         [...keys].sort((a, b) => a - b),
         'the keys',
@@ -437,7 +441,7 @@ const chordLaws: readonly Law[] = [
   law(
     'chord: every lookup settles and is answered, recursive or iterative, whatever nodes have died',
     200,
-    decimatedRings,
+    ringsWithFailedNodes,
     (scenario) => {
       const run = new ScenarioRun(chordProtocol, scenario)
       const { nodes } = scenario.config as { nodes: readonly number[] }
@@ -450,7 +454,7 @@ const chordLaws: readonly Law[] = [
       for (const address of run.kernel.addresses) {
         if (run.kernel.status(address) !== 'up') continue
         const { waiting = [] } = run.kernel.state(address) as ChordState
-        same(waiting, [], `what ${address} waits for at the end, and nothing,`)
+        demandEqual(waiting, [], `what ${address} waits for at the end, and nothing,`)
       }
     },
   ),
@@ -475,14 +479,14 @@ const chordLaws: readonly Law[] = [
 
 const jsonSchema = (await scenarioJsonSchema()) as unknown as JsonSchema
 
-function readable(document: Document): Scenario {
+function parseOrThrow(document: Document): Scenario {
   const result = parseScenario(JSON.stringify(document), scenarioFormats)
-  if (!result.ok) throw new Broken(`refused: ${JSON.stringify(result.faults)}`)
+  if (!result.ok) throw new LawViolation(`refused: ${JSON.stringify(result.faults)}`)
   return result.scenario
 }
 
 /** Documents in which one field is replaced by an arbitrary JSON value. */
-const mutilated: fc.Arbitrary<unknown> = fc
+const corruptedDocuments: fc.Arbitrary<unknown> = fc
   .record({
     document: chordDocuments,
     where: fc.array(fc.nat({ max: 99 }), { maxLength: 5 }),
@@ -506,25 +510,25 @@ const mutilated: fc.Arbitrary<unknown> = fc
 
 const formatLaws: readonly Law[] = [
   law('format: parse → serialize → parse is the identity', 150, fullDocuments, (document) => {
-    const scenario = readable(document)
+    const scenario = parseOrThrow(document)
     const text = serializeScenario(scenario)
     const again = parseScenario(text, scenarioFormats)
     demand(again.ok, () => 'what was written is refused')
-    same(again.scenario, scenario, 'the scenarios')
+    demandEqual(again.scenario, scenario, 'the scenarios')
     demand(serializeScenario(again.scenario) === text, () => 'the texts differ')
   }),
 
   law('format: reading loses nothing that the document says', 80, fullDocuments, (document) => {
-    const scenario = readable(document) as unknown as Record<string, unknown>
+    const scenario = parseOrThrow(document) as unknown as Record<string, unknown>
     for (const [name, value] of Object.entries(document)) {
-      if (name !== 'config' && name !== 'network') same(scenario[name], value, `the fields "${name}"`)
+      if (name !== 'config' && name !== 'network') demandEqual(scenario[name], value, `the fields "${name}"`)
     }
   }),
 
   law('format: the JSON Schema accepts what is accepted', 80, fullDocuments, (document) => {
     demand(accepts(jsonSchema, document), () => 'the JSON Schema refuses it')
     demand(
-      accepts(jsonSchema, JSON.parse(serializeScenario(readable(document)))),
+      accepts(jsonSchema, JSON.parse(serializeScenario(parseOrThrow(document)))),
       () => 'the JSON Schema refuses what is written',
     )
   }),
@@ -532,7 +536,7 @@ const formatLaws: readonly Law[] = [
   law(
     'format: whatever is wrong, it is said, and what is accepted runs and is accepted by the JSON Schema',
     400,
-    mutilated,
+    corruptedDocuments,
     (document) => {
       const result = validateScenario(document, scenarioFormats)
       if (result.ok) {
@@ -564,6 +568,7 @@ export function describeFailure(failure: Failure): string {
   const isWrapped = typeof counterexample === 'object' && counterexample !== null && 'scenario' in counterexample
   const scenario = isWrapped ? (counterexample as { scenario: unknown }).scenario : counterexample
   const rest = isWrapped ? `\nwith ${JSON.stringify({ ...counterexample, scenario: undefined })}` : ''
-  const words = failure.error instanceof Error ? (failure.error.stack ?? failure.error.message) : String(failure.error)
-  return `${words}\n\nseed ${failure.seed}, path ${failure.path}; the smallest scenario found:\n${JSON.stringify(scenario, null, 2)}${rest}`
+  const description =
+    failure.error instanceof Error ? (failure.error.stack ?? failure.error.message) : String(failure.error)
+  return `${description}\n\nseed ${failure.seed}, path ${failure.path}; the smallest scenario found:\n${JSON.stringify(scenario, null, 2)}${rest}`
 }

@@ -7,11 +7,11 @@ import { getLoadedProtocol, scenarioFormats } from '../../src/protocols/registry
 import { type BranchOrigin, BranchTree } from '../../src/store/branches.ts'
 import { formatLink, parseLink } from '../../src/store/link.ts'
 import { compressForUrl, decompressFromUrl } from '../../src/store/pack.ts'
-import { publicNames, publicScenario } from '../support/scenarios.ts'
-import { tries } from '../support/tries.ts'
+import { publicScenario, publicScenarioNames } from '../support/scenarios.ts'
+import { inputCount } from '../support/tries.ts'
 
 /** Generates a branch and step anywhere in a tree of user actions, as they can arise on the page. */
-const placesIn = (names: readonly string[]) =>
+const linkTargetsIn = (names: readonly string[]) =>
   fc
     .record({
       built: fc.constantFrom(...names).map((name) => ({ name, scenario: publicScenario(name) })),
@@ -66,13 +66,13 @@ function editedOf(scenario: Scenario, seed: number, title: string): Scenario {
 
 describe.each([
   { tier: 'small', names: ['chord-join-50', 'quorum-put-k14'], tags: [], roundTrips: 10, truncations: 1 },
-  { tier: 'all', names: publicNames, tags: ['slow'], roundTrips: 60, truncations: tries(15) },
+  { tier: 'all', names: publicScenarioNames, tags: ['slow'], roundTrips: 60, truncations: inputCount(15) },
 ])('links into $tier scenarios', ({ names, tags, roundTrips, truncations }) => {
-  const places = placesIn(names)
+  const targets = linkTargetsIn(names)
 
   test('parsing a link gives the scenario, branch and step that it was written for', { tags }, () => {
     fc.assert(
-      fc.property(places, ({ source, scenario, tree, branch, cursor }) => {
+      fc.property(targets, ({ source, scenario, tree, branch, cursor }) => {
         const path = formatLink({ source, scenario, tree, branch, cursor }) as string
         expect(path).toMatch(/^[\w/~-]+$/)
         expect(parseLink(path)).toEqual({
@@ -98,17 +98,17 @@ describe.each([
   test('a truncated link is rejected, or gives a less specific position in the same scenario', { tags }, () => {
     let readPrefixes = 0
     fc.assert(
-      fc.property(places, (place) => {
-        const path = formatLink(place) as string
+      fc.property(targets, (target) => {
+        const path = formatLink(target) as string
         for (let end = 0; end < path.length; end++) {
           const result = parseLink(path.slice(0, end))
           if (!result.ok) continue
           readPrefixes++
           const { link } = result
           expect(link.branches).toEqual([])
-          expect(String(place.cursor).startsWith(String(link.cursor)) || link.cursor === 0).toBe(true)
-          if (link.scenario.kind === 'own') expect(link.scenario.scenario).toEqual(toScenarioDocument(place.scenario))
-          if (link.scenario.kind === 'builtIn') expect(place.source.builtIn).toContain(link.scenario.name)
+          expect(String(target.cursor).startsWith(String(link.cursor)) || link.cursor === 0).toBe(true)
+          if (link.scenario.kind === 'own') expect(link.scenario.scenario).toEqual(toScenarioDocument(target.scenario))
+          if (link.scenario.kind === 'builtIn') expect(target.source.builtIn).toContain(link.scenario.name)
         }
       }),
       { numRuns: truncations },

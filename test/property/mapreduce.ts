@@ -5,15 +5,15 @@ import type { MapReduceConfig } from '../../src/protocols/mapreduce/config.ts'
 import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
 import { endsWithinRecord, readSplitRecords } from '../../src/protocols/mapreduce/records.ts'
 import { encodeUtf8 } from '../../src/protocols/mapreduce/text.ts'
-import { helped } from './helped.ts'
-import { demand, engineLaws, type Law, law, same } from './laws.ts'
+import { runWithRemedies } from './helped.ts'
+import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
 import {
-  calmJobs,
+  faultFreeJobs,
   fileSystemBranchings,
   fileSystems,
+  jobsWithUserActions,
   mapReduceBranchings,
   mapReduceScenarios,
-  meddledJobs,
   splitTexts,
   survivableJobs,
 } from './mapreduceArbitraries.ts'
@@ -34,28 +34,29 @@ const run = (scenario: Scenario) => {
 }
 
 /** Returns a text as it would be read back from a file, with invalid Unicode replaced. */
-const written = (text: string) => new TextDecoder('utf-8', { ignoreBOM: true }).decode(new TextEncoder().encode(text))
+const roundTripUtf8 = (text: string) =>
+  new TextDecoder('utf-8', { ignoreBOM: true }).decode(new TextEncoder().encode(text))
 
 const segmenter = new Intl.Segmenter('en', { granularity: 'word' })
 
 /** Splits a token into lowercase words without punctuation. */
-const withoutMarks = (text: string) =>
+const plainWords = (text: string) =>
   Array.from(segmenter.segment(text), ({ segment, isWordLike }) =>
     isWordLike ? segment.replace(/^_+|_+$/g, '').toLowerCase() : '',
   ).filter((word) => word !== '')
 
 /** Counts the words of the scenario's input directly, without MapReduce. */
-function counted({ config }: Scenario): Map<string, number> {
+function countDirectly({ config }: Scenario): Map<string, number> {
   const { input, words: mode } = config as MapReduceConfig
   const counts = new Map<string, number>()
   const add = (key: string, value: number) => counts.set(key, (counts.get(key) ?? 0) + value)
   const words = (text: string) => {
     let word = ''
     // A byte order mark at the start of a file is not part of the first word.
-    for (const letter of `${written(text).replace(/^\ufeff/, '')} `) {
+    for (const letter of `${roundTripUtf8(text).replace(/^\ufeff/, '')} `) {
       if (!' \t\n\r\f'.includes(letter)) word += letter
       else {
-        if (mode === 'plain') for (const plain of withoutMarks(word)) add(plain, 1)
+        if (mode === 'plain') for (const plain of plainWords(word)) add(plain, 1)
         else if (word !== '') add(word, 1)
         word = ''
       }
@@ -85,29 +86,29 @@ function byBytes(a: string, b: string): number {
  */
 function demandRightOutput(scenario: Scenario, { output }: Result): void {
   const { reducers } = scenario.config as MapReduceConfig
-  same(
+  demandEqual(
     output.map(({ reducer }) => reducer),
     Array.from({ length: reducers }, (_, i) => i),
     'the parts of the output',
   )
-  const expected = [...counted(scenario)].sort((a, b) => byBytes(a[0], b[0]))
+  const expected = [...countDirectly(scenario)].sort((a, b) => byBytes(a[0], b[0]))
   for (const { pairs } of output) {
-    same(
+    demandEqual(
       [...pairs].sort((a, b) => byBytes(a[0], b[0])),
       pairs,
       'sorted keys and the keys of a part',
     )
   }
   const found = output.flatMap(({ pairs }) => pairs).sort((a, b) => byBytes(a[0], b[0]))
-  same(found, expected, 'the output and a direct count')
+  demandEqual(found, expected, 'the output and a direct count')
 }
 
 /** Far more steps than any of these runs takes. */
-const MANY_STEPS = 50_000
+const MAX_STEPS = 50_000
 
 export const mapReduceLaws: readonly Law[] = [
   law('mapreduce: every run ends, whatever is lost, late, doubled or down', 300, mapReduceScenarios, (scenario) => {
-    demand(new ScenarioRun(mapReduceProtocol, scenario).toEnd(MANY_STEPS), () => `after ${MANY_STEPS} steps it goes on`)
+    demand(new ScenarioRun(mapReduceProtocol, scenario).toEnd(MAX_STEPS), () => `after ${MAX_STEPS} steps it goes on`)
   }),
 
   ...engineLaws('mapreduce', mapReduceProtocol, mapReduceScenarios, mapReduceBranchings, 24),
@@ -124,7 +125,7 @@ export const mapReduceLaws: readonly Law[] = [
       while (endsWithinRecord(split, data.slice(offset, end))) end++
       records.push(...readSplitRecords(split, data.slice(offset, end)))
     }
-    same(records, lines, 'the records of all splits and the lines')
+    demandEqual(records, lines, 'the records of all splits and the lines')
   }),
 
   law(
@@ -134,11 +135,11 @@ export const mapReduceLaws: readonly Law[] = [
     (scenario) => {
       // The only datanode with a block that is being appended to may be down. The remedy then names the node to
       // recover.
-      const { properties, blocks } = helped(mapReduceProtocol, scenario, 3)
+      const { properties, blocks } = runWithRemedies(mapReduceProtocol, scenario, 3)
       const violated = Object.keys(properties).filter((name) => properties[name] === 'violated')
-      same(violated, [], 'the violated properties')
+      demandEqual(violated, [], 'the violated properties')
       const { length } = blocks as readonly unknown[]
-      if (length > 0) same(properties.BlocksReplicated, 'holds', 'the copies')
+      if (length > 0) demandEqual(properties.BlocksReplicated, 'holds', 'the copies')
     },
   ),
 
@@ -147,18 +148,22 @@ export const mapReduceLaws: readonly Law[] = [
   law(
     'mapreduce: where nothing fails the output is a direct count, and the counters fit',
     150,
-    calmJobs,
+    faultFreeJobs,
     (scenario) => {
       const result = run(scenario)
       demand(result.status === 'done', () => `the job is ${result.status}: ${result.why}`)
       demandRightOutput(scenario, result)
-      same([...new Set(Object.values(result.properties))], ['holds'], 'the properties')
+      demandEqual([...new Set(Object.values(result.properties))], ['holds'], 'the properties')
       const { counters } = result
-      const keys = counted(scenario).size
-      same([counters.REDUCE_INPUT_GROUPS, counters.REDUCE_OUTPUT_RECORDS], [keys, keys], 'the counters and the keys')
+      const keys = countDirectly(scenario).size
+      demandEqual(
+        [counters.REDUCE_INPUT_GROUPS, counters.REDUCE_OUTPUT_RECORDS],
+        [keys, keys],
+        'the counters and the keys',
+      )
       const { combiner } = scenario.config as MapReduceConfig
       const shuffled = combiner ? counters.COMBINE_OUTPUT_RECORDS : counters.MAP_OUTPUT_RECORDS
-      same(counters.REDUCE_INPUT_RECORDS, shuffled, 'what reduces got and what maps gave')
+      demandEqual(counters.REDUCE_INPUT_RECORDS, shuffled, 'what reduces got and what maps gave')
     },
   ),
 
@@ -184,16 +189,16 @@ export const mapReduceLaws: readonly Law[] = [
   law(
     'mapreduce: whatever a user does to messages and nodes, the output is right or the job says why it failed',
     150,
-    meddledJobs,
+    jobsWithUserActions,
     demandRightOrFailed,
   ),
 
   law(
     'mapreduce: a job that is not done says why, and what it proposes brings it to its end',
     60,
-    meddledJobs,
+    jobsWithUserActions,
     (scenario) => {
-      const result = helped(mapReduceProtocol, scenario, 8) as unknown as Result
+      const result = runWithRemedies(mapReduceProtocol, scenario, 8) as unknown as Result
       demand(result.status === 'done', () => `the job is ${result.status} without a word`)
       demandRightOutput(scenario, result)
     },
@@ -204,7 +209,7 @@ function demandRightOrFailed(scenario: Scenario): void {
   const result = run(scenario)
   demand(result.properties.EachSplitCountedOnce !== 'violated', () => 'a split is counted twice')
   if (result.status === 'done') return demandRightOutput(scenario, result)
-  const counts = counted(scenario)
+  const counts = countDirectly(scenario)
   for (const [key, value] of result.output.flatMap(({ pairs }) => pairs)) {
     demand(counts.get(key) === value, () => `the output has ${key} ${value}`)
   }

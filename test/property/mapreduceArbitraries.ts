@@ -4,15 +4,15 @@ import { type MapReduceConfig, workerConfigsOf } from '../../src/protocols/mapre
 import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
 import { type Document, read } from '../support/scenarios.ts'
 import {
-  aimed,
+  type ActionSeed,
+  actionSeed,
   type Branching,
   branching,
-  type Draft,
-  draft,
-  meddling,
+  messageFaultAction,
   network,
   pick,
   seed,
+  targetInFlightMessages,
   twoGroups,
 } from './arbitraries.ts'
 
@@ -88,7 +88,7 @@ const namesOf = (config: unknown) => workerConfigsOf(config as MapReduceConfig).
 const SUBMIT = { do: 'submit' }
 
 /** Jobs in which a node may be slow, but nothing fails. */
-export const calmJobs: fc.Arbitrary<Scenario> = fc
+export const faultFreeJobs: fc.Arbitrary<Scenario> = fc
   .record({ config: configs, slow: fc.option(fc.nat({ max: 9 }), { nil: undefined }), seed })
   .map(({ config, slow, seed }) => {
     const slowed = slow === undefined ? [] : [{ do: 'slow', node: pick(namesOf(config), slow), factor: 8 }]
@@ -113,16 +113,16 @@ export const survivableJobs: fc.Arbitrary<Scenario> = fc
   })
 
 /** Seeds for user actions, each at a step of a run that has a few hundred steps. */
-const byHand = fc.array(
-  fc.tuple(draft, fc.oneof(fc.nat({ max: 60 }), fc.nat({ max: 400 }))).map(([one, step]) => ({ ...one, step })),
+const userActionSeeds = fc.array(
+  fc.tuple(actionSeed, fc.oneof(fc.nat({ max: 60 }), fc.nat({ max: 400 }))).map(([one, step]) => ({ ...one, step })),
   { maxLength: 6, size: 'max' },
 )
 
-function intervene({ verb, a, b, c, step }: Draft & { step: number }, config: unknown): Document {
+function toUserAction({ verb, a, b, c, step }: ActionSeed & { step: number }, config: unknown): Document {
   const workers = namesOf(config)
   const everyone = [...workers, 'client', 'master', 'namenode']
   const at = { at_step: step }
-  if (verb < 50) return { ...meddling(verb, b, c), ...at }
+  if (verb < 50) return { ...messageFaultAction(verb, b, c), ...at }
   if (verb < 65) return { do: 'crash', node: pick(workers, a), ...at }
   if (verb < 75) return { do: 'recover', node: pick(everyone, a), ...at }
   if (verb < 80) return { do: 'slow', node: pick(workers, a), factor: 1 + (c % 9), ...at }
@@ -133,10 +133,15 @@ function intervene({ verb, a, b, c, step }: Draft & { step: number }, config: un
 }
 
 const scenariosWith = (networks: fc.Arbitrary<unknown>) =>
-  fc.record({ config: configs, byHand, network: networks, seed }).map(({ config, byHand, network, seed }) => {
-    const actions = byHand.map((one) => intervene(one, config))
-    return aimed(mapReduceProtocol, read(documentOf(config, [SUBMIT, ...actions], { seed, network })))
-  })
+  fc
+    .record({ config: configs, byHand: userActionSeeds, network: networks, seed })
+    .map(({ config, byHand, network, seed }) => {
+      const actions = byHand.map((item) => toUserAction(item, config))
+      return targetInFlightMessages(
+        mapReduceProtocol,
+        read(documentOf(config, [SUBMIT, ...actions], { seed, network })),
+      )
+    })
 
 /** Jobs with arbitrary network faults and node faults. */
 export const mapReduceScenarios: fc.Arbitrary<Scenario> = scenariosWith(
@@ -144,11 +149,11 @@ export const mapReduceScenarios: fc.Arbitrary<Scenario> = scenariosWith(
 )
 
 /** Jobs on a reliable network, where only user actions cause faults. */
-export const meddledJobs: fc.Arbitrary<Scenario> = scenariosWith(fc.constant({ latency_ms: 5 }))
+export const jobsWithUserActions: fc.Arbitrary<Scenario> = scenariosWith(fc.constant({ latency_ms: 5 }))
 
 export const mapReduceBranchings: fc.Arbitrary<Branching> = branching(
   mapReduceScenarios,
-  (one, { config }) => [intervene(one, config)] as unknown as ScenarioAction[],
+  (one, { config }) => [toUserAction(one, config)] as unknown as ScenarioAction[],
 )
 
 /** A text and a split size. */
@@ -161,7 +166,7 @@ const RACKS = ['d0', 'd1', 'd2', 'd3', 'd4', 'd5'].map((name, i) => ({
 }))
 
 /** A user action: its kind, its node or file, its number of bytes, and its delay after the previous action. */
-const act = fc.record({
+const fileSystemAction = fc.record({
   what: fc.constantFrom(
     'append',
     'append',
@@ -189,7 +194,7 @@ export const fileSystems: fc.Arbitrary<Scenario> = fc
     seed: fc.nat(1000),
     loss: fc.constantFrom(0, 0.1),
     duplication: fc.constantFrom(0, 0.1),
-    acts: fc.array(act, { maxLength: 16, size: 'max' }),
+    acts: fc.array(fileSystemAction, { maxLength: 16, size: 'max' }),
   })
   .map(({ seed, acts, ...faults }) => {
     const down: string[] = []
@@ -225,5 +230,5 @@ export const fileSystems: fc.Arbitrary<Scenario> = fc
 
 export const fileSystemBranchings: fc.Arbitrary<Branching> = branching(
   fileSystems,
-  (one, { config }) => [intervene(one, config)] as unknown as ScenarioAction[],
+  (one, { config }) => [toUserAction(one, config)] as unknown as ScenarioAction[],
 )

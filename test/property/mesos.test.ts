@@ -6,7 +6,7 @@ import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
 import { diagnoseMesosStuck } from '../../src/protocols/mesos/stuck.ts'
 import { describeFailure } from './laws.ts'
 import { mesosLaws } from './mesos.ts'
-import { calmClusters, faultyClusters, mendedClusters } from './mesosArbitraries.ts'
+import { faultFreeClusters, faultyClusters, repairedClusters } from './mesosArbitraries.ts'
 
 const QUICK_RUNS = 2
 
@@ -35,14 +35,14 @@ describe('the generated clusters meet the conditions of the laws', { tags: ['slo
 
   test('most fault-free clusters have no endless task', () => {
     const results = fc
-      .sample(calmClusters, { numRuns: 12, seed: 1 })
+      .sample(faultFreeClusters, { numRuns: 12, seed: 1 })
       .map((scenario) => simulate(mesosProtocol, scenario))
     const finite = results.filter(({ tasks }) => tasks.length > 0 && tasks.every(({ state }) => state !== 'running'))
     expect(finite.length).toBeGreaterThanOrEqual(6)
   })
 
   test('most repaired clusters end without a crashed node or a partition', () => {
-    const whole = finishedRuns(mendedClusters).filter(
+    const whole = finishedRuns(repairedClusters).filter(
       (world) =>
         world.networkPartition === undefined && world.addresses.every((address) => world.status(address) !== 'crashed'),
     )

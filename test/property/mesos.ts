@@ -12,19 +12,19 @@ import type { FrameworkState, MesosState, MesosTaskAttempt } from '../../src/pro
 import { diagnoseMesosStuck } from '../../src/protocols/mesos/stuck.ts'
 import { scenarioFormats } from '../../src/protocols/registry.ts'
 import { recorded } from '../support/scenarios.ts'
-import { helped } from './helped.ts'
-import { demand, engineLaws, type Law, law, same } from './laws.ts'
+import { runWithRemedies } from './helped.ts'
+import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
 import {
-  calmClusters,
+  corruptedDocuments,
+  faultFreeClusters,
   faultyClusters,
-  mendedClusters,
   mesosBranchings,
   mesosScenarios,
-  mutilatedDocuments,
+  repairedClusters,
 } from './mesosArbitraries.ts'
 
 /** Far more steps than any of these small clusters can need. */
-const ENDLESS = 60_000
+const MAX_STEPS = 60_000
 
 /** The fields of the lab's result that the laws check. */
 interface Result {
@@ -51,7 +51,7 @@ interface Result {
 /** Returns the result of a run. Throws if the run does not end. */
 function resultOf(scenario: Scenario): Result {
   const run = new ScenarioRun(mesosProtocol, scenario)
-  demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
+  demand(run.toEnd(MAX_STEPS), () => `after ${MAX_STEPS} steps the run goes on`)
   return simulate(mesosProtocol, scenario) as unknown as Result
 }
 
@@ -59,32 +59,32 @@ function resultOf(scenario: Scenario): Result {
  * Recomputes the resources from tasks and offers, and returns every mismatch in the master's allocation state or on an
  * agent.
  */
-function faultsIn(world: World<MesosState>): string[] {
+function findAccountingErrors(world: World<MesosState>): string[] {
   const master = leadingMasterState(world)
-  const faults: string[] = []
+  const errors: string[] = []
   for (const [name, { state, total, tasks, free }] of Object.entries(master.agents)) {
     if (state !== 'active') continue
     const offered = master.offers.flatMap(({ parts }) => parts.filter(({ agent }) => agent === name))
     const given = [...tasks, ...offered, free]
     if (JSON.stringify(sumResources(given)) !== JSON.stringify(total))
-      faults.push(`${name}: ${JSON.stringify(sumResources(given))}`)
-    if (given.some(({ cpus, mem_gb }) => cpus < 0 || mem_gb < 0)) faults.push(`${name} holds less than nothing`)
+      errors.push(`${name}: ${JSON.stringify(sumResources(given))}`)
+    if (given.some(({ cpus, mem_gb }) => cpus < 0 || mem_gb < 0)) errors.push(`${name} holds less than nothing`)
   }
   for (const [name, { allocated, offered }] of Object.entries(master.frameworks)) {
     const active = Object.values(master.agents).filter(({ state }) => state === 'active')
     const tasks = active.flatMap((agent) => agent.tasks.filter(({ framework }) => framework === name))
     if (JSON.stringify(sumResources(tasks)) !== JSON.stringify(allocated))
-      faults.push(`${name} holds ${JSON.stringify(allocated)}`)
+      errors.push(`${name} holds ${JSON.stringify(allocated)}`)
     const open = master.offers.filter(({ framework }) => framework === name)
     if (JSON.stringify(sumResources(open.flatMap(({ parts }) => parts))) !== JSON.stringify(offered))
-      faults.push(`${name} is offered ${JSON.stringify(offered)}`)
+      errors.push(`${name} is offered ${JSON.stringify(offered)}`)
   }
   for (const address of world.addresses) {
     const state = world.state(address)
     if (state?.role === 'agent' && !resourcesFit(sumResources(state.tasks), state.total))
-      faults.push(`${address} is over capacity`)
+      errors.push(`${address} is over capacity`)
   }
-  return faults
+  return errors
 }
 
 /** Returns the tasks that are running on live agents, formatted as "Hadoop’s task 1, attempt 2". */
@@ -97,16 +97,18 @@ function runningIn(world: World<MesosState>): string[] {
 
 const nameOf = ({ framework, task, attempt }: MesosTaskAttempt) => `${framework}’s ${task}, attempt ${attempt}`
 
-const twice = (names: readonly string[]) => names.filter((name, i) => names.indexOf(name) !== i)
+const duplicates = (names: readonly string[]) => names.filter((name, i) => names.indexOf(name) !== i)
 
 /**
  * Returns the tasks that are in two states or on two agents at once, and the offers whose operation disagrees with the
  * masters' state.
  */
-function doubtsIn(world: World<MesosState>): string[] {
-  const book = leadingMasterState(world)
-  const booked = Object.values(book.agents).flatMap(({ state, tasks }) => (state === 'active' ? tasks : []))
-  const doubts = [...twice(runningIn(world)), ...twice(booked.map(nameOf))]
+function findInconsistencies(world: World<MesosState>): string[] {
+  const allocation = leadingMasterState(world)
+  const allocatedTasks = Object.values(allocation.agents).flatMap(({ state, tasks }) =>
+    state === 'active' ? tasks : [],
+  )
+  const inconsistencies = [...duplicates(runningIn(world)), ...duplicates(allocatedTasks.map(nameOf))]
   const open = new Set<unknown>()
   for (const address of world.addresses) {
     const state = world.state(address)
@@ -114,25 +116,25 @@ function doubtsIn(world: World<MesosState>): string[] {
     if (state?.role !== 'framework') continue
     const waiting = Object.keys(state.tasks).filter((name) => state.tasks[name]?.state === 'waiting')
     if (JSON.stringify(waiting.sort()) !== JSON.stringify([...state.queue].sort()))
-      doubts.push(`${address} queues ${state.queue.join()} while ${waiting.join()} wait`)
+      inconsistencies.push(`${address} queues ${state.queue.join()} while ${waiting.join()} wait`)
   }
   for (const { id, description, returned_us } of world.operations) {
     const { of, offer } = description as { of: string; offer?: number }
-    if (of === 'offer' && (returned_us === undefined) !== open.has(id)) doubts.push(`offer ${offer}`)
+    if (of === 'offer' && (returned_us === undefined) !== open.has(id)) inconsistencies.push(`offer ${offer}`)
   }
-  return doubts
+  return inconsistencies
 }
 
 /** Returns the tasks on which frameworks and agents still disagree after the cluster has recovered. */
-function quarrelsIn(world: World<MesosState>): string[] {
+function findDisagreements(world: World<MesosState>): string[] {
   const running = runningIn(world)
   const believed: string[] = []
   for (const address of world.addresses) {
     const state = world.state(address)
     if (state?.role !== 'framework' || world.status(address) !== 'up') continue
     const framework = String(address)
-    for (const [task, { state: standing, attempt }] of Object.entries(state.tasks))
-      if (standing === 'running' || standing === 'staging') believed.push(nameOf({ framework, task, attempt }))
+    for (const [task, { state: status, attempt }] of Object.entries(state.tasks))
+      if (status === 'running' || status === 'staging') believed.push(nameOf({ framework, task, attempt }))
   }
   return [
     ...running.filter((name) => !believed.includes(name)).map((name) => `${name} runs for nobody`),
@@ -146,16 +148,16 @@ export const mesosLaws: readonly Law[] = [
   law('mesos: what is written of a scenario is read as the same scenario', 100, mesosScenarios, (scenario) => {
     const again = parseScenario(serializeScenario(scenario), scenarioFormats)
     demand(again.ok, () => 'what was written is refused')
-    same(again.scenario, scenario, 'the scenarios')
+    demandEqual(again.scenario, scenario, 'the scenarios')
   }),
 
   law(
     'mesos: a broken file is refused with its faults, or read and run; it never throws',
     300,
-    mutilatedDocuments,
+    corruptedDocuments,
     (document) => {
       const result = parseScenario(JSON.stringify(document), scenarioFormats)
-      if (result.ok) demand(new ScenarioRun(mesosProtocol, result.scenario).toEnd(ENDLESS), () => 'its run goes on')
+      if (result.ok) demand(new ScenarioRun(mesosProtocol, result.scenario).toEnd(MAX_STEPS), () => 'its run goes on')
       else
         demand(
           result.faults.every(({ text }) => text !== ''),
@@ -170,14 +172,15 @@ export const mesosLaws: readonly Law[] = [
     mesosScenarios,
     (scenario) => {
       const run = new ScenarioRun(mesosProtocol, scenario)
-      demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
+      demand(run.toEnd(MAX_STEPS), () => `after ${MAX_STEPS} steps the run goes on`)
     },
   ),
 
   law('mesos: after every step nothing is over-allocated and the book adds up', 200, mesosScenarios, (scenario) => {
     const run = new ScenarioRun(mesosProtocol, scenario)
-    same(faultsIn(run.kernel), [], 'the faults at the start, and none,')
-    while (run.step()) same(faultsIn(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
+    demandEqual(findAccountingErrors(run.kernel), [], 'the faults at the start, and none,')
+    while (run.step())
+      demandEqual(findAccountingErrors(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
   }),
 
   law(
@@ -186,21 +189,23 @@ export const mesosLaws: readonly Law[] = [
     mesosScenarios,
     (scenario) => {
       const run = new ScenarioRun(mesosProtocol, scenario)
-      while (run.step()) same(doubtsIn(run.kernel), [], `the doubts after step ${run.kernel.steps}, and none,`)
+      while (run.step())
+        demandEqual(findInconsistencies(run.kernel), [], `the doubts after step ${run.kernel.steps}, and none,`)
     },
   ),
 
   law(
     'mesos: whatever crashed, was cut off or lost, all agree on what runs when the cluster is whole again',
     150,
-    mendedClusters,
+    repairedClusters,
     (scenario) => {
       const run = new ScenarioRun(mesosProtocol, scenario)
-      demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
+      demand(run.toEnd(MAX_STEPS), () => `after ${MAX_STEPS} steps the run goes on`)
       const { kernel } = run
       // A user action with `at_step` may happen after the repair actions.
-      const isWhole = kernel.addresses.every((address) => kernel.status(address) !== 'crashed')
-      if (isWhole && kernel.networkPartition === undefined) same(quarrelsIn(kernel), [], 'the quarrels, and none,')
+      const areAllUp = kernel.addresses.every((address) => kernel.status(address) !== 'crashed')
+      if (areAllUp && kernel.networkPartition === undefined)
+        demandEqual(findDisagreements(kernel), [], 'the quarrels, and none,')
     },
   ),
 
@@ -217,13 +222,14 @@ export const mesosLaws: readonly Law[] = [
   law(
     'mesos: in a calm cluster every task that fits on an agent finishes, or waits for one that never ends',
     200,
-    calmClusters,
+    faultFreeClusters,
     (scenario) => {
       const { tasks, agents } = resultOf(scenario)
       const endless = tasks.some(({ state, ended_us }) => state === 'running' && ended_us === null)
       for (const one of tasks) {
-        const hasPlace = agents.some(({ total }) => resourcesFit(one, total))
-        if (!hasPlace) demand(one.state === 'waiting', () => `${JSON.stringify(one)} ran where nothing is large enough`)
+        const fitsAnyAgent = agents.some(({ total }) => resourcesFit(one, total))
+        if (!fitsAnyAgent)
+          demand(one.state === 'waiting', () => `${JSON.stringify(one)} ran where nothing is large enough`)
         else if (!endless) demand(one.state === 'finished', () => `${JSON.stringify(one)} did not run`)
       }
     },
@@ -232,12 +238,12 @@ export const mesosLaws: readonly Law[] = [
   law(
     'mesos: in a calm cluster the book agrees with the agents in the end, and no offer stays open',
     150,
-    calmClusters,
+    faultFreeClusters,
     (scenario) => {
       const result = resultOf(scenario)
-      same(result.properties.BooksAgree, 'holds', 'the verdict and "holds"')
+      demandEqual(result.properties.BooksAgree, 'holds', 'the verdict and "holds"')
       const { offers, utilization } = result
-      same(
+      demandEqual(
         offers.filter(({ outcome }) => outcome === 'open'),
         [],
         'the open offers, and none,',
@@ -284,7 +290,7 @@ export const mesosLaws: readonly Law[] = [
     12,
     faultyClusters,
     (scenario) => {
-      const { tasks, stuck } = helped(mesosProtocol, scenario, 12) as unknown as Result & { stuck: unknown[] }
+      const { tasks, stuck } = runWithRemedies(mesosProtocol, scenario, 12) as unknown as Result & { stuck: unknown[] }
       const waiting = tasks.filter(({ state }) => state === 'waiting' || state === 'staging')
       demand(waiting.length === 0 || stuck.length > 0, () => `nothing is said of ${JSON.stringify(waiting)}`)
     },

@@ -5,19 +5,19 @@ import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
 import { mesosMasterNames } from '../../src/protocols/mesos/state.ts'
 import { type Document, read } from '../support/scenarios.ts'
 import {
-  aimed,
+  type ActionSeed,
+  actionSeed,
   type Branching,
   branching,
-  type Draft,
-  draft,
   intervention,
-  meddling,
+  messageFaultAction,
   network,
   pick,
   reliableNetwork,
   seed,
-  timed,
+  targetInFlightMessages,
   twoGroups,
+  withActionTimes,
 } from './arbitraries.ts'
 
 const AGENTS = ['S1', 'S2', 'S3', 'S4']
@@ -83,7 +83,7 @@ interface Cluster {
 const nodesOf = ({ agents, frameworks }: Cluster) => [...agents, ...frameworks].map(({ name }) => name)
 
 /** Returns an action that is valid at any time. */
-function anything({ verb, a, b, c }: Draft, cluster: Cluster): Document {
+function anyMesosAction({ verb, a, b, c }: ActionSeed, cluster: Cluster): Document {
   const agent = pick(cluster.agents, a).name
   const { name } = pick(cluster.frameworks, b)
   const refuse = c % 2 === 0 ? {} : { refuse_s: c % 7 }
@@ -110,11 +110,11 @@ function anything({ verb, a, b, c }: Draft, cluster: Cluster): Document {
 }
 
 /** Builds a valid script, in which each action is possible for the nodes that exist at that point. */
-function planned(drafts: readonly Draft[], cluster: Cluster): Document[] {
+function scriptedActions(drafts: readonly ActionSeed[], cluster: Cluster): Document[] {
   const crashed: string[] = []
   const submitted = new Set<unknown>()
-  const actions = drafts.map((one): Document | undefined => {
-    const { verb, a, b, c } = one
+  const actions = drafts.map((draft): Document | undefined => {
+    const { verb, a, b, c } = draft
     const node = pick(['master', ...nodesOf(cluster)], a)
     if (c < 120) {
       if (!crashed.includes(node)) crashed.push(node)
@@ -123,7 +123,7 @@ function planned(drafts: readonly Draft[], cluster: Cluster): Document[] {
     if (c < 240) return crashed.length === 0 ? undefined : { do: 'recover', node: crashed.pop() }
     if (c < 280) return { do: 'partition', groups: twoGroups(['master', ...nodesOf(cluster)], b) }
     if (c < 340) return { do: 'heal' }
-    const action = anything({ ...one, verb }, cluster)
+    const action = anyMesosAction({ ...draft, verb }, cluster)
     const name = action.do === 'submit' ? (action.task as { name: string }).name : undefined
     if (name !== undefined && submitted.has(name)) return undefined
     submitted.add(name)
@@ -134,17 +134,17 @@ function planned(drafts: readonly Draft[], cluster: Cluster): Document[] {
     ...(drafts.length % 4 === 3 ? [{ do: 'removeFramework', framework: pick(cluster.frameworks, 0).name }] : []),
     ...(drafts.length % 3 === 2 ? [{ do: 'addAgent', agent: { name: 'S9', cpus: 4, mem_gb: 4 } }] : []),
   ]
-  return [...timed(actions, drafts), ...closing]
+  return [...withActionTimes(actions, drafts), ...closing]
 }
 
-function byHand(one: Draft & { step: number }, cluster: Cluster): Document {
+function toUserAction(one: ActionSeed & { step: number }, cluster: Cluster): Document {
   const { verb, a, b, c, step } = one
   const node = pick(['master', ...nodesOf(cluster)], a)
   const at = { at_step: step }
-  if (verb < 50) return { ...meddling(verb, b, c), ...at }
+  if (verb < 50) return { ...messageFaultAction(verb, b, c), ...at }
   if (verb < 58) return { do: 'crash', node, ...at }
   if (verb < 68) return { do: 'recover', node, ...at }
-  const action = anything({ verb: c % 60, a, b, c, later_ms: undefined }, cluster)
+  const action = anyMesosAction({ verb: c % 60, a, b, c, later_ms: undefined }, cluster)
   return { ...action, ...at }
 }
 
@@ -156,13 +156,13 @@ const scenariosOn = (
   fc
     .record({
       config: cluster(policies),
-      drafts: fc.array(draft, { maxLength: actions.max, size: 'max' }),
+      drafts: fc.array(actionSeed, { maxLength: actions.max, size: 'max' }),
       interventions: fc.array(intervention, { maxLength: actions.interventions, size: 'max' }),
       network: net,
       seed,
     })
     .map(({ config, drafts, interventions, network: net, seed: one }) =>
-      aimed(
+      targetInFlightMessages(
         mesosProtocol,
         read({
           schema: 'clusterscope/1',
@@ -171,7 +171,7 @@ const scenariosOn = (
           seed: one,
           network: net,
           config: JSON.parse(JSON.stringify(config)),
-          actions: [...planned(drafts, config), ...interventions.map((each) => byHand(each, config))],
+          actions: [...scriptedActions(drafts, config), ...interventions.map((each) => toUserAction(each, config))],
         }),
       ),
     )
@@ -186,19 +186,19 @@ export const mesosScenarios = scenariosOn(['greedy', 'delay', 'manual'], network
  * Fault-free clusters with fast replies. Filters last until every framework has had its turn. With shorter filters, the
  * first frameworks would get every offer and the others would starve.
  */
-export const calmClusters = scenariosOn(['greedy', 'delay'], fc.constant({ latency_ms: 10 }), {
+export const faultFreeClusters = scenariosOn(['greedy', 'delay'], fc.constant({ latency_ms: 10 }), {
   max: 0,
   interventions: 0,
 }).map((scenario) => {
   const { offer_timeout_s: _, quota: __, ...config } = scenario.config as MesosConfig
-  const frameworks = config.frameworks.map((one) => ({ ...one, refuse_s: Math.max(1, one.refuse_s) }))
+  const frameworks = config.frameworks.map((framework) => ({ ...framework, refuse_s: Math.max(1, framework.refuse_s) }))
   return { ...scenario, config: { ...config, frameworks, allocation_interval_s: 0.2 } }
 })
 
 /** Clusters with one crash, network partition or lost message that is never repaired. */
 export const faultyClusters: fc.Arbitrary<Scenario> = fc
   .record({
-    scenario: calmClusters,
+    scenario: faultFreeClusters,
     fault: fc.nat({ max: 2 }),
     a: fc.nat({ max: 9 }),
     at_step: fc.nat({ max: 60 }),
@@ -208,28 +208,31 @@ export const faultyClusters: fc.Arbitrary<Scenario> = fc
     const actions = [
       { do: 'crash', node: pick(names, a), at_step },
       { do: 'partition', groups: twoGroups(names, a), at_step },
-      { ...meddling(0, a, 0), do: 'drop', at_step },
+      { ...messageFaultAction(0, a, 0), do: 'drop', at_step },
     ]
-    return aimed(mesosProtocol, { ...scenario, actions: [actions[fault] as unknown as ScenarioAction] })
+    return targetInFlightMessages(mesosProtocol, {
+      ...scenario,
+      actions: [actions[fault] as unknown as ScenarioAction],
+    })
   })
 
 /** Clusters with arbitrary faults, after which all nodes recover, the network heals and time passes. */
-export const mendedClusters: fc.Arbitrary<Scenario> = scenariosOn(['greedy', 'delay'], reliableNetwork, {
+export const repairedClusters: fc.Arbitrary<Scenario> = scenariosOn(['greedy', 'delay'], reliableNetwork, {
   max: 8,
   interventions: 4,
 }).map((scenario) => {
   const { masters } = scenario.config as MesosConfig
   const nodes = [...mesosMasterNames(masters), ...nodesOf(scenario.config as Cluster)]
-  const mending: Document[] = [
+  const repairActions: Document[] = [
     ...nodes.map((node) => ({ do: 'recover', node })),
     { do: 'heal' },
     { do: 'advance', seconds: 300 },
   ]
-  return { ...scenario, actions: [...scenario.actions, ...(mending as unknown as ScenarioAction[])] }
+  return { ...scenario, actions: [...scenario.actions, ...(repairActions as unknown as ScenarioAction[])] }
 })
 
 /** Scenario documents in which one field is removed or replaced by an arbitrary JSON value. */
-export const mutilatedDocuments: fc.Arbitrary<unknown> = fc
+export const corruptedDocuments: fc.Arbitrary<unknown> = fc
   .record({
     scenario: mesosScenarios,
     where: fc.array(fc.nat({ max: 99 }), { minLength: 1, maxLength: 6 }),
@@ -253,5 +256,5 @@ export const mutilatedDocuments: fc.Arbitrary<unknown> = fc
   })
 
 export const mesosBranchings: fc.Arbitrary<Branching> = branching(mesosScenarios, (one, { config }) => [
-  byHand(one, config as Cluster) as unknown as ScenarioAction,
+  toUserAction(one, config as Cluster) as unknown as ScenarioAction,
 ])

@@ -13,7 +13,7 @@ import { law } from './laws.ts'
 const between = (min, max) => fc.integer({ min, max })
 
 /** Generates parameters, identifiers (the first of which are the initial nodes), keys and events. */
-const stories = (overlay, verbs, most = 20) =>
+const randomCases = (overlay, verbs, maxIds = 20) =>
   fc.constantFrom([4, 1], [6, 2], [6, 3], [12, 2], [32, 4]).chain(([bits, digitBits]) => {
     const id = between(0, 2 ** bits - 1)
     return fc.record({
@@ -28,7 +28,7 @@ const stories = (overlay, verbs, most = 20) =>
         alpha: between(1, 3),
         tables: fc.constantFrom('joined', 'computed'),
       }),
-      ids: fc.uniqueArray(id, { minLength: 2, maxLength: Math.min(most, 2 ** bits), size: 'max' }),
+      ids: fc.uniqueArray(id, { minLength: 2, maxLength: Math.min(maxIds, 2 ** bits), size: 'max' }),
       keys: fc.uniqueArray(id, { minLength: 1, maxLength: 4 }),
       events: fc.array(fc.tuple(fc.constantFrom(...verbs), fc.nat(99)), { maxLength: 10 }),
       seed: fc.nat(999),
@@ -37,7 +37,7 @@ const stories = (overlay, verbs, most = 20) =>
   })
 
 /** Turns a random case into a valid script, and returns the nodes that are alive at its end. */
-function told({ config, ids, keys, events, seed, latency_ms }) {
+function toScript({ config, ids, keys, events, seed, latency_ms }) {
   const nodes = ids.slice(0, Math.ceil(ids.length * 0.7))
   const [live, outside, down] = [[...nodes], ids.slice(nodes.length), []]
   const actions = events.flatMap(([verb, pick]) => {
@@ -55,7 +55,7 @@ function told({ config, ids, keys, events, seed, latency_ms }) {
 }
 
 /** Checks that every live node can look up and read every key. */
-function answersAreRight({ config, actions, more, live, keys }) {
+function expectCorrectAnswers({ config, actions, more, live, keys }) {
   const asked = live.flatMap((from) =>
     keys.flatMap((key) => ['lookup', 'get'].map((verb) => ({ do: verb, from, key }))),
   )
@@ -73,7 +73,7 @@ function answersAreRight({ config, actions, more, live, keys }) {
 }
 
 /** Extends a script with the suggested remedies until none is left. */
-function helped(script) {
+function withRemedies(script) {
   const actions = [...script.actions]
   for (let i = 0; i < 20; i++) {
     const remedy = overlayResult(script.config, actions, script.more).stuck[0]?.remedy ?? []
@@ -83,8 +83,8 @@ function helped(script) {
   return { ...script, actions }
 }
 
-const ANYTHING = ['join', 'join', 'crash', 'crash', 'recover', 'repair', 'put', 'get']
-const hurried = (script) => ({
+const ALL_VERBS = ['join', 'join', 'crash', 'crash', 'recover', 'repair', 'put', 'get']
+const withOverlappingActions = (script) => ({
   ...script,
   actions: script.actions.map((action, i) => ({ ...action, at_ms: 7 * i })),
 })
@@ -93,23 +93,25 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
   law(
     `${overlay}: joins alone leave right tables, lose no key, and every lookup names the responsible node`,
     25,
-    stories(overlay, ['join']),
-    (story) => {
-      const nodes = answersAreRight(told(story))
-      for (const key of story.keys) assert.ok(nodes.some((n) => key in n.keys))
+    randomCases(overlay, ['join']),
+    (testCase) => {
+      const nodes = expectCorrectAnswers(toScript(testCase))
+      for (const key of testCase.keys) assert.ok(nodes.some((n) => key in n.keys))
     },
   ),
 
   law(
     `${overlay}: where one node fails at a time, two rounds of repair make every lookup right`,
     15,
-    stories(overlay, ['join', 'crash'], 14),
-    (story) => {
+    randomCases(overlay, ['join', 'crash'], 14),
+    (testCase) => {
       // A routing table with one node per entry has no fallback, so use larger leaf sets and backups.
-      const script = told({ ...story, config: { ...story.config, leaves: 4, backups: 1 } })
-      answersAreRight({
+      const script = toScript({ ...testCase, config: { ...testCase.config, leaves: 4, backups: 1 } })
+      expectCorrectAnswers({
         ...script,
-        actions: script.actions.flatMap((one) => (one.do === 'crash' ? [one, { do: 'maintain', rounds: 2 }] : one)),
+        actions: script.actions.flatMap((action) =>
+          action.do === 'crash' ? [action, { do: 'maintain', rounds: 2 }] : action,
+        ),
       })
     },
   ),
@@ -117,18 +119,18 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
   law(
     `${overlay}: after any joins, failures and returns, even all at once, the repair that is offered makes every lookup right`,
     15,
-    fc.tuple(stories(overlay, ANYTHING, 14), fc.boolean()),
-    ([story, atOnce]) => {
-      answersAreRight(helped(atOnce ? hurried(told(story)) : told(story)))
+    fc.tuple(randomCases(overlay, ALL_VERBS, 14), fc.boolean()),
+    ([testCase, atOnce]) => {
+      expectCorrectAnswers(withRemedies(atOnce ? withOverlappingActions(toScript(testCase)) : toScript(testCase)))
     },
   ),
 
   law(
     `${overlay}: on a network that loses and doubles, a recording is the simulation, judged alike, each step on a line`,
     8,
-    stories(overlay, ANYTHING, 8),
-    (story) => {
-      const { config, actions, more } = hurried(told(story))
+    randomCases(overlay, ALL_VERBS, 8),
+    (testCase) => {
+      const { config, actions, more } = withOverlappingActions(toScript(testCase))
       const scenario = overlayScenario(config, actions, {
         ...more,
         network: { ...more.network, loss: 0.1, duplication: 0.1 },
@@ -153,13 +155,13 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
 const kademliaJoinLaw = law(
   'kademlia: after each join, the k nodes nearest to every key hold it',
   100,
-  stories('kademlia', ['join']),
-  (story) => {
-    const { config, actions, more } = told(story)
+  randomCases('kademlia', ['join']),
+  (testCase) => {
+    const { config, actions, more } = toScript(testCase)
     const { k } = config
     // Keys next to the nodes and spread over the whole space reach every shape of subtree.
     const spread = Array.from({ length: 8 }, (_, i) => i * 2 ** (config.bits - 3))
-    const keys = [...story.keys, ...story.ids, ...spread]
+    const keys = [...testCase.keys, ...testCase.ids, ...spread]
     const stored = { ...config, keys: Object.fromEntries(keys.map((key) => [key, 'V'])) }
     for (let count = 1; count <= actions.length; count++) {
       const { nodes, violated } = overlayResult(stored, actions.slice(0, count), more)

@@ -16,7 +16,7 @@ import { explainCorrectAnswer, formatAnswersCsv } from '../../src/scene/predict/
 import { generateQuestion, selectQuizSteps } from '../../src/scene/predict/series.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { chordScenarios } from './arbitraries.ts'
-import { calmJobs } from './mapreduceArbitraries.ts'
+import { faultFreeJobs } from './mapreduceArbitraries.ts'
 import { mesosScenarios } from './mesosArbitraries.ts'
 import { quorumScenarios } from './quorumArbitraries.ts'
 
@@ -30,12 +30,12 @@ function quizOf(scenario: Scenario) {
     listing: names.listing(scenario),
     config: scenario.config,
   }
-  const own = { chord, quorum, mesos, mapreduce, threads }[scenario.lab] ?? []
-  const ask = (step: number) => generateQuestion(step, trace, own) ?? []
+  const labGenerators = { chord, quorum, mesos, mapreduce, threads }[scenario.lab] ?? []
+  const ask = (step: number) => generateQuestion(step, trace, labGenerators) ?? []
   return {
     trace,
     all: () => trace.recording.steps.flatMap(({ index }) => ask(index)),
-    series: () => selectQuizSteps(trace, own).flatMap(ask),
+    series: () => selectQuizSteps(trace, labGenerators).flatMap(ask),
   }
 }
 
@@ -76,7 +76,7 @@ describe('every question has exactly one correct answer', { timeout: 0 }, () => 
     ['pointer', chordScenarios, 25],
     ['stale', quorumScenarios, 20],
     ['offered', mesosScenarios, 8],
-    ['reducer', calmJobs, 5],
+    ['reducer', faultFreeJobs, 5],
   ]
   test.each(cases)('in random runs that ask for: %s', { tags: ['slow'] }, checkQuestions)
 
@@ -117,7 +117,7 @@ test.each([
   ['mapreduce-word-count', 116, 'reducer', 2, /\b2\b/],
 ])('the quiz of %s asks before step %i a question of kind %s', (name, step, kind, right, facts) => {
   const { trace, series } = quizOf(publicScenario(name))
-  const question = series().find((one) => one.step === step) as QuizQuestion
+  const question = series().find((item) => item.step === step) as QuizQuestion
   const reason = explainCorrectAnswer(question, trace)
   expect([question.kind, question.choices.indexOf(question.right)]).toEqual([kind, right])
   expect(reason).toMatch(facts)
@@ -130,10 +130,11 @@ test.each(['overlays-can-lookup', 'tiers-request', 'threads-counter'])('%s has a
 
 test('each letter is the correct answer about equally often', () => {
   const choices = Array.from({ length: 9 }, (_, i) => ({ label: String(i), isRight: i === 4 }))
-  const places = Array.from({ length: 90 }, (_, step) =>
+  const positions = Array.from({ length: 90 }, (_, step) =>
     limitChoices(choices, 3, step).findIndex(({ isRight }) => isRight),
   )
-  for (const place of [0, 1, 2]) expect(places.filter((one) => one === place).length).toBeGreaterThan(20)
+  for (const position of [0, 1, 2])
+    expect(positions.filter((candidate) => candidate === position).length).toBeGreaterThan(20)
 })
 
 test('a title that looks like a formula is escaped in the CSV results', () => {

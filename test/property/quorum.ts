@@ -2,7 +2,7 @@ import { checkLinearizability, type HistoryEntry } from '../../src/engine/check/
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
 import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
-import { demand, engineLaws, type Law, law, same } from './laws.ts'
+import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
 import {
   calmScenarios,
   comparedScenarios,
@@ -36,23 +36,24 @@ const run = (scenario: Parameters<typeof simulate>[1]) => {
 }
 
 export function hasSimultaneousPuts(operations: Result['operations']): boolean {
-  const puts = operations.filter((one) => one.do === 'put')
+  const puts = operations.filter((operation) => operation.do === 'put')
   return new Set(puts.map(({ invoked_us }) => invoked_us)).size < puts.length
 }
 
 /** Accepts an undecided outcome, which means that the run had nothing to check. */
-const notViolated = (...outcomes: readonly unknown[]) => same(outcomes.includes('violated'), false, 'a violation')
+const notViolated = (...outcomes: readonly unknown[]) =>
+  demandEqual(outcomes.includes('violated'), false, 'a violation')
 
 /**
  * Returns whether an order of the operations respects their times, explains their results and includes every completed
  * operation.
  */
-function isExplained(history: readonly HistoryEntry[], order: readonly number[]): boolean {
+function isValidLinearization(history: readonly HistoryEntry[], order: readonly number[]): boolean {
   let value: string | null = null
-  for (const [place, index] of order.entries()) {
+  for (const [position, index] of order.entries()) {
     const one = history[index] as HistoryEntry
     const isTooLate = order
-      .slice(place + 1)
+      .slice(position + 1)
       .some((later) => ((history[later] as HistoryEntry).return ?? Number.POSITIVE_INFINITY) < one.call)
     if (isTooLate) return false
     if (one.do === 'get' && one.value !== value) return false
@@ -61,19 +62,19 @@ function isExplained(history: readonly HistoryEntry[], order: readonly number[])
     if (one.do === 'put' || (one.do === 'cas' && one.ok !== false)) value = one.value
   }
   const left = history.filter((_, index) => !order.includes(index))
-  return left.every((one) => one.return === null)
+  return left.every((item) => item.return === null)
 }
 
 /** The reference checker, which tries every order that respects the times. It is slow but obviously correct. */
 function isLinearizable(left: readonly HistoryEntry[], value: string | null = null): boolean {
-  if (left.every((one) => one.return === null)) return true
-  return left.some((one) => {
-    const others = left.filter((other) => other !== one)
-    if (others.some((other) => (other.return ?? Number.POSITIVE_INFINITY) < one.call)) return false
-    if (one.do === 'put') return isLinearizable(others, one.value)
-    if (one.do === 'get') return one.value === value && isLinearizable(others, value)
-    if (one.ok === false) return one.expect !== value && isLinearizable(others, value)
-    return one.expect === value && isLinearizable(others, one.value)
+  if (left.every((item) => item.return === null)) return true
+  return left.some((item) => {
+    const others = left.filter((other) => other !== item)
+    if (others.some((other) => (other.return ?? Number.POSITIVE_INFINITY) < item.call)) return false
+    if (item.do === 'put') return isLinearizable(others, item.value)
+    if (item.do === 'get') return item.value === value && isLinearizable(others, value)
+    if (item.ok === false) return item.expect !== value && isLinearizable(others, value)
+    return item.expect === value && isLinearizable(others, item.value)
   })
 }
 
@@ -111,10 +112,10 @@ export const quorumLaws: readonly Law[] = [
         const replies = one.do === 'put' ? one.acks : one.answers.map(({ from }) => from)
         const need = one.do === 'put' ? w : r
         demand(new Set(replies).size === replies.length, () => `${one.do} counted a replica twice: ${replies.join()}`)
-        const most = one.status === 'ok' || one.do === 'get' ? need : need - 1
-        demand(replies.length <= most, () => `${one.do} is ${one.status} with ${replies.length} of ${need}`)
-        const least = one.status !== 'ok' ? 0 : unreachable === 'answerLocal' ? 1 : need
-        demand(replies.length >= least, () => `${one.do} is ok with ${replies.length} of ${need}`)
+        const maxReplies = one.status === 'ok' || one.do === 'get' ? need : need - 1
+        demand(replies.length <= maxReplies, () => `${one.do} is ${one.status} with ${replies.length} of ${need}`)
+        const minReplies = one.status !== 'ok' ? 0 : unreachable === 'answerLocal' ? 1 : need
+        demand(replies.length >= minReplies, () => `${one.do} is ok with ${replies.length} of ${need}`)
         const values = one.answers.map(({ value }) => value)
         const isOneOfThem = one.do === 'put' || one.status !== 'ok' || values.includes(one.value)
         demand(isOneOfThem, () => `get returned ${one.value}, which no replica answered`)
@@ -130,7 +131,7 @@ export const quorumLaws: readonly Law[] = [
       const { operations, linearizable, properties } = run(scenario)
       // Simultaneous puts are ordered by writer, which may differ from the order in which they return.
       if (hasSimultaneousPuts(operations)) return
-      same(linearizable.verdict === false, false, 'the verdict')
+      demandEqual(linearizable.verdict === false, false, 'the verdict')
       notViolated(properties.Linearizable)
     },
   ),
@@ -141,7 +142,7 @@ export const quorumLaws: readonly Law[] = [
     ledScenarios,
     (scenario) => {
       const { linearizable, properties } = run(scenario)
-      same(linearizable.verdict === false, false, 'the verdict')
+      demandEqual(linearizable.verdict === false, false, 'the verdict')
       notViolated(properties.FreshReads)
     },
   ),
@@ -153,7 +154,7 @@ export const quorumLaws: readonly Law[] = [
       [false, 'violated'],
       [null, 'undecided'],
     ])
-    same(properties.Linearizable, outcomes.get(linearizable.verdict), 'the verdicts')
+    demandEqual(properties.Linearizable, outcomes.get(linearizable.verdict), 'the verdicts')
   }),
 
   law(
@@ -178,7 +179,7 @@ export const quorumLaws: readonly Law[] = [
     const crashed = new Set(scenario.actions.filter(({ do: verb }) => verb === 'crash').map(({ node }) => node))
     if (scenario.until_ms !== undefined) return
     const pending = run(scenario).operations.filter(({ status }) => status === 'pending')
-    same(
+    demandEqual(
       pending.filter(({ client }) => !crashed.has(client)),
       [],
       'what is pending, and nothing,',
@@ -187,7 +188,7 @@ export const quorumLaws: readonly Law[] = [
 
   law('quorum: one operation after the other with W + R > N is linearizable', 100, calmScenarios, (scenario) => {
     const { operations, linearizable } = run(scenario)
-    same(
+    demandEqual(
       operations.filter(({ status }) => status !== 'ok'),
       [],
       'what did not return ok, and nothing,',
@@ -206,9 +207,9 @@ export const quorumLaws: readonly Law[] = [
       demand(verdict === isLinearizable(history), () => `the checker says ${verdict}`)
       if (verdict)
         demand(
-          isExplained(
+          isValidLinearization(
             history,
-            witness.filter((i) => counts(history[i])),
+            witness.filter((i) => belongsInOrder(history[i])),
           ),
           () => `the witness ${witness.join()} explains nothing`,
         )
@@ -222,4 +223,4 @@ export const quorumLaws: readonly Law[] = [
 ]
 
 /** A get that never returned is not part of a linearization. */
-const counts = (one: HistoryEntry | undefined) => one?.do !== 'get' || one.return !== null
+const belongsInOrder = (one: HistoryEntry | undefined) => one?.do !== 'get' || one.return !== null

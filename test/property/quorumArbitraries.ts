@@ -7,19 +7,19 @@ import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
 import { createQuorumSettings } from '../../src/protocols/quorum/quorum.ts'
 import { type Document, read } from '../support/scenarios.ts'
 import {
-  aimed,
+  type ActionSeed,
+  actionSeed,
   type Branching,
   branching,
-  type Draft,
-  draft,
   intervention,
-  meddling,
+  messageFaultAction,
   network,
   pick,
   reliableNetwork,
   seed,
-  timed,
+  targetInFlightMessages,
   twoGroups,
+  withActionTimes,
 } from './arbitraries.ts'
 
 const CLIENTS = ['alice', 'bob', 'carol']
@@ -86,9 +86,9 @@ const policies: fc.Arbitrary<Document> = fc.oneof(
 )
 
 /** Sizes with W + R > N. */
-const overlapping: fc.Arbitrary<Sizes> = sizes.map((one) => ({
-  ...one,
-  r: Math.max(one.r, one.n - one.w + 1),
+const overlapping: fc.Arbitrary<Sizes> = sizes.map((size) => ({
+  ...size,
+  r: Math.max(size.r, size.n - size.w + 1),
 }))
 
 /**
@@ -97,9 +97,9 @@ const overlapping: fc.Arbitrary<Sizes> = sizes.map((one) => ({
  */
 function actionsOf(
   { nodes }: Sizes,
-  drafts: readonly Draft[],
-  byHand: readonly (Draft & { step: number })[],
-  losing = true,
+  drafts: readonly ActionSeed[],
+  userActions: readonly (ActionSeed & { step: number })[],
+  allowsDiskLoss = true,
 ) {
   const down = new Set<string>()
   const everyone = [...nodes, ...CLIENTS]
@@ -135,7 +135,7 @@ function actionsOf(
       const others = nodes.filter((name) => name !== node)
       return node === undefined ? undefined : { do: 'antiEntropy', node, with: pick(others, b) }
     }
-    if (verb === 94 && losing) {
+    if (verb === 94 && allowsDiskLoss) {
       const live = nodes.filter((name) => !down.has(name))
       return live.length === 0 ? undefined : { do: 'wipe', node: pick(live, a) }
     }
@@ -145,21 +145,21 @@ function actionsOf(
   })
   // Each client starts with a get, so that the scenario defines every client.
   const first = CLIENTS.map((client) => ({ do: 'get', client, key: 'K1' }))
-  const interventions = byHand.map(({ verb, a, b, c, step }): Document => {
+  const interventions = userActions.map(({ verb, a, b, c, step }): Document => {
     const at = { at_step: step, ...(c % 3 === 0 ? { mark: 'by hand' } : {}) }
     const node = pick(everyone, a)
-    if (verb < 60) return { ...meddling(verb % 50, b, c), ...at }
+    if (verb < 60) return { ...messageFaultAction(verb % 50, b, c), ...at }
     if (verb < 70) return { do: 'crash', node, ...at }
     if (verb < 78) return { do: 'recover', node, ...at }
     if (verb < 84) return { do: 'refuse', node: pick(nodes, b), ...at }
     if (verb < 92) return { do: 'put', client: pick(['dave', ...CLIENTS], b), key: 'K1', value: `h${c}`, ...at }
     return { do: 'get', client: pick(['dave', ...CLIENTS], b), key: 'K1', ...at }
   })
-  return [...first, ...timed(planned, drafts), ...interventions]
+  return [...first, ...withActionTimes(planned, drafts), ...interventions]
 }
 
 /** Adjusts `ackAfter` to a value that is valid for the scheme and N. */
-function fitted(config: Document): Document {
+function makeConfigConsistent(config: Document): Document {
   if (config.scheme === undefined) return config
   const { scheme, ackAfter, n } = config as { scheme: string; ackAfter: number; n: number }
   return { ...config, ackAfter: scheme === 'leader' ? Math.min(ackAfter, n - 1) : 0 }
@@ -172,19 +172,19 @@ function documentOf(config: Document | Sizes, all: readonly Document[]): Documen
     schema: 'clusterscope/1',
     lab: 'quorum',
     title: 'by chance',
-    config: fitted({ ...config }),
+    config: makeConfigConsistent({ ...config }),
     actions,
   }
 }
 
 /** Lets some gets choose their replicas, which must be replicas of the key. */
-function withFrom(document: Document, choices: readonly Draft[]): Scenario {
+function withChosenReplicas(document: Document, choices: readonly ActionSeed[]): Scenario {
   const scenario = read(document)
   const { replicasOf } = placementFor(scenario)
   const actions = scenario.actions.map((action, i): ScenarioAction => {
     const choice = choices[i % Math.max(choices.length, 1)]
-    const isLed = (scenario.config as QuorumConfig).scheme === 'leader'
-    if (isLed || action.do !== 'get' || choice === undefined || choice.a % 2 === 0) return action
+    const hasLeader = (scenario.config as QuorumConfig).scheme === 'leader'
+    if (hasLeader || action.do !== 'get' || choice === undefined || choice.a % 2 === 0) return action
     const replicas = replicasOf(action.key as string)
     return { ...action, from: replicas.slice(0, 1 + (choice.b % replicas.length)) }
   })
@@ -197,13 +197,13 @@ const placementFor = (scenario: Scenario) =>
 const scenariosOn = (
   some: fc.Arbitrary<Sizes>,
   policies: fc.Arbitrary<Document>,
-  losing: boolean,
+  allowsDiskLoss: boolean,
 ): fc.Arbitrary<Scenario> =>
   fc
     .record({
       some,
       policies,
-      drafts: fc.array(draft, { minLength: 1, maxLength: 14, size: 'max' }),
+      drafts: fc.array(actionSeed, { minLength: 1, maxLength: 14, size: 'max' }),
       byHand: fc.array(intervention, { maxLength: 6, size: 'max' }),
       network,
       seed,
@@ -212,12 +212,12 @@ const scenariosOn = (
     })
     .map(({ some, policies, drafts, byHand, network, seed, timeout_ms, W }) => {
       const legs = W === undefined ? {} : { W }
-      const actions = actionsOf(some, drafts, byHand, losing)
+      const actions = actionsOf(some, drafts, byHand, allowsDiskLoss)
       const document = documentOf({ ...some, ...policies, timeout_ms, legs }, actions)
       // Periodic anti-entropy continues while a message is delayed. With heavy-tailed latency this can take hours, so
       // limit the run.
       const end = policies.antiEntropy_s === undefined ? {} : { until_ms: 500 }
-      return aimed(quorumProtocol, withFrom({ ...document, network, seed, ...end }, drafts))
+      return targetInFlightMessages(quorumProtocol, withChosenReplicas({ ...document, network, seed, ...end }, drafts))
     })
 
 /** Scenarios with any mix of loss, duplication, replica and client crashes, clock skew, lost disks and user actions. */
@@ -232,7 +232,7 @@ export const overlappingScenarios = scenariosOn(overlapping, strictPolicies, fal
 /** Like `overlappingScenarios`, with write-back on reads and no clock skew. */
 export const writeBackScenarios = scenariosOn(
   overlapping,
-  strictPolicies.map((one) => ({ ...one, read: 'writeBack', versions: 'timestamp' })),
+  strictPolicies.map((policy) => ({ ...policy, read: 'writeBack', versions: 'timestamp' })),
   false,
 ).map(
   (scenario): Scenario => ({
@@ -249,7 +249,7 @@ export const ledScenarios: fc.Arbitrary<Scenario> = fc
   .record({
     count: fc.integer({ min: 3, max: 5 }),
     more: fc.nat({ max: 2 }),
-    drafts: fc.array(draft, { minLength: 2, maxLength: 14, size: 'max' }),
+    drafts: fc.array(actionSeed, { minLength: 2, maxLength: 14, size: 'max' }),
     crash: fc.nat({ max: 13 }),
     seed,
   })
@@ -259,7 +259,7 @@ export const ledScenarios: fc.Arbitrary<Scenario> = fc
       const by = { client: pick(CLIENTS, a), key: 'K1' }
       return verb < 50 ? { do: 'put', ...by, value: `v${i}` } : { do: 'get', ...by }
     })
-    const actions = timed(asking, drafts)
+    const actions = withActionTimes(asking, drafts)
     const at = crash % actions.length
     const at_ms = actions[at]?.at_ms
     const when = at_ms === undefined ? {} : { at_ms }
@@ -270,12 +270,12 @@ export const ledScenarios: fc.Arbitrary<Scenario> = fc
   })
 
 /** Random puts and faults, after which all nodes recover and the network heals. */
-const strewn = (some: fc.Arbitrary<Sizes>) =>
+const scatteredPuts = (some: fc.Arbitrary<Sizes>) =>
   fc
     .record({
       some,
       policies: strictPolicies,
-      drafts: fc.array(draft, { minLength: 1, maxLength: 14, size: 'max' }),
+      drafts: fc.array(actionSeed, { minLength: 1, maxLength: 14, size: 'max' }),
       seed,
     })
     .map(({ some, policies, drafts, seed }) => {
@@ -295,7 +295,7 @@ const strewn = (some: fc.Arbitrary<Sizes>) =>
  * pairs repeated.
  */
 export const comparedScenarios: fc.Arbitrary<Scenario> = fc
-  .record({ strewn: strewn(sizes), atOnce: fc.boolean(), network: reliableNetwork })
+  .record({ strewn: scatteredPuts(sizes), atOnce: fc.boolean(), network: reliableNetwork })
   .map(({ strewn: { nodes, config, drafts, actions, seed }, atOnce, network }) => {
     const pairs = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => [a, b] as const))
     const again = drafts.flatMap(({ a, c }) => {
@@ -315,11 +315,11 @@ export const comparedScenarios: fc.Arbitrary<Scenario> = fc
 /** Scenarios with very frequent periodic anti-entropy, on a network with bounded delays. */
 export const periodicScenarios: fc.Arbitrary<Scenario> = fc
   .record({
-    strewn: strewn(sizes.map((one) => ({ ...one, nodes: one.nodes.slice(0, Math.max(one.n, 4)) }))),
+    strewn: scatteredPuts(sizes.map((size) => ({ ...size, nodes: size.nodes.slice(0, Math.max(size.n, 4)) }))),
     antiEntropy_s: fc.constantFrom(0.01, 0.02, 0.1),
     latency_ms: fc.oneof(
       fc.integer({ min: 0, max: 100 }),
-      fc.integer({ min: 1, max: 50 }).map((most) => ({ kind: 'uniform' as const, min: 0, max: most })),
+      fc.integer({ min: 1, max: 50 }).map((max) => ({ kind: 'uniform' as const, min: 0, max })),
     ),
   })
   .map(({ strewn: { config, actions, seed }, antiEntropy_s, latency_ms }) => {
@@ -332,7 +332,7 @@ export const periodicScenarios: fc.Arbitrary<Scenario> = fc
 export const calmScenarios: fc.Arbitrary<Scenario> = fc
   .record({
     some: overlapping,
-    drafts: fc.array(draft, { minLength: 1, maxLength: 16, size: 'max' }),
+    drafts: fc.array(actionSeed, { minLength: 1, maxLength: 16, size: 'max' }),
     network: reliableNetwork,
     seed,
   })
@@ -342,7 +342,7 @@ export const calmScenarios: fc.Arbitrary<Scenario> = fc
       return verb < 50 ? { do: 'put', ...asking, value: `v${i}` } : { do: 'get', ...asking }
     })
     // Use a huge timeout, because heavy-tailed latency can delay a reply for a very long time.
-    return withFrom({ ...documentOf({ ...some, timeout_ms: 1e8 }, actions), network, seed }, drafts)
+    return withChosenReplicas({ ...documentOf({ ...some, timeout_ms: 1e8 }, actions), network, seed }, drafts)
   })
 
 export const quorumBranchings: fc.Arbitrary<Branching> = branching(

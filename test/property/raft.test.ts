@@ -13,14 +13,14 @@ const CLIENTS = ['A', 'B', 'C']
  * Builds a scenario that mixes requests and membership changes with crashes, pauses, partitions, losses and duplicates.
  * At the end, it repairs all faults and sends one more request.
  */
-function storm(seed, config, without = [], length = 90) {
+function chaosScenario(seed, config, without = [], length = 90) {
   const random = new RandomStream(seed, 'workload')
   const any = (list) => list[random.below(list.length)]
   const some = (list) => list.filter(() => random.below(3) > 0)
   const onServer = (verb) => () => ({ do: verb, node: any(SERVERS) })
   const put = (i) => ({ do: 'put', client: any(CLIENTS), key: any('xy'), value: String(i) })
   const get = () => ({ do: 'get', client: any(CLIENTS), key: any('xy'), via: any(SERVERS) })
-  const cut = () => {
+  const partition = () => {
     const side = some([...SERVERS, ...CLIENTS])
     return {
       do: 'partition',
@@ -33,21 +33,21 @@ function storm(seed, config, without = [], length = 90) {
     members: [...new Set([any(SERVERS), ...some(SERVERS)])],
   })
   const heal = () => ({ do: 'heal' })
-  const deeds = [
+  const actionGenerators = [
     put,
     put,
     get,
     get,
-    cut,
+    partition,
     heal,
     heal,
     change,
     ...['crash', 'pause', 'timeout', 'timeout', ...Array(7).fill('recover')].map(onServer),
   ]
   const actions = [
-    ...Array.from({ length }, (_, i) => ({ ...any(deeds)(i), at_ms: 120 * i + random.below(120) })),
-    ...[heal(), ...SERVERS.map((node) => ({ do: 'recover', node }))].map((one) => ({
-      ...one,
+    ...Array.from({ length }, (_, i) => ({ ...any(actionGenerators)(i), at_ms: 120 * i + random.below(120) })),
+    ...[heal(), ...SERVERS.map((node) => ({ do: 'recover', node }))].map((item) => ({
+      ...item,
       at_ms: 120 * length,
     })),
     { do: 'advance', seconds: 2 },
@@ -58,12 +58,12 @@ function storm(seed, config, without = [], length = 90) {
 }
 
 /** Checks the five safety properties after every event, and linearizability at the end. */
-function weather(scenario) {
+function runAndCheck(scenario) {
   const run = new ScenarioRun(raftProtocol, scenario)
-  const five = raftProtocol.suite.properties.slice(0, 5).map(({ name }) => name)
+  const safetyProperties = raftProtocol.suite.properties.slice(0, 5).map(({ name }) => name)
   const brokenOf = (names) => names.find((name) => !raftProtocol.suite.checkProperty(run.kernel, name).holds)
   let broken: string | undefined
-  while (broken === undefined && run.step()) broken = brokenOf(five)
+  while (broken === undefined && run.step()) broken = brokenOf(safetyProperties)
   return { broken: broken ?? brokenOf(['Linearizable']), kernel: run.kernel }
 }
 
@@ -85,7 +85,7 @@ for (const [numRuns, minEvents, minAnswered, tags] of [
   }, () => {
     let [events, answered] = [0, 0]
     const law: fc.IProperty<[number, unknown]> = fc.property(fc.nat(), configs, (seed, config) => {
-      const { broken, kernel } = weather(storm(seed, config))
+      const { broken, kernel } = runAndCheck(chaosScenario(seed, config))
       expect(broken).toBeUndefined()
       expect(kernel.operations.at(-1).result.status).toBe('ok')
       events += kernel.steps
@@ -97,17 +97,17 @@ for (const [numRuns, minEvents, minAnswered, tags] of [
   })
 
 test.each(['vote.once', 'vote.complete'])('the same random faults break Raft without %s', (line) => {
-  expect(Array.from({ length: 40 }, (_, seed) => seed).some((seed) => weather(storm(seed, {}, [line])).broken)).toBe(
-    true,
-  )
+  expect(
+    Array.from({ length: 40 }, (_, seed) => seed).some((seed) => runAndCheck(chaosScenario(seed, {}, [line])).broken),
+  ).toBe(true)
 })
 
 test('a recorded run with random faults has the same result as an unrecorded run', () => {
   const law = fc.property(fc.nat(), configs, (seed, config) => {
-    const scenario = storm(seed, config, [], 30)
+    const scenario = chaosScenario(seed, config, [], 30)
     const recording = recorded(raftProtocol, scenario)
     expect(raftProtocol.result(recording.frame(recording.length))).toEqual(
-      raftProtocol.result(weather(scenario).kernel),
+      raftProtocol.result(runAndCheck(scenario).kernel),
     )
   })
   fc.assert(law, { numRuns: 4, endOnFailure: true })

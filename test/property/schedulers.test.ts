@@ -12,15 +12,15 @@ import { partitionAgents } from '../../src/protocols/mesos/schedulers/partition.
 import { toAgentSpecs } from '../../src/protocols/mesos/specs.ts'
 import type { MesosState } from '../../src/protocols/mesos/state.ts'
 import { recorded } from '../support/scenarios.ts'
-import { demand, describeFailure, law, same } from './laws.ts'
-import { calmClusters, mesosScenarios } from './mesosArbitraries.ts'
+import { demand, demandEqual, describeFailure, law } from './laws.ts'
+import { faultFreeClusters, mesosScenarios } from './mesosArbitraries.ts'
 
 /** Far more steps than any of these small clusters can need. */
-const ENDLESS = 60_000
+const MAX_STEPS = 60_000
 const QUICK_RUNS = 2
 
 /** Runs the same scenarios under another scheduler, whose decisions may take time. */
-const under = (scheduler: SchedulerArchitecture, scenarios: fc.Arbitrary<Scenario>) =>
+const withScheduler = (scheduler: SchedulerArchitecture, scenarios: fc.Arbitrary<Scenario>) =>
   fc
     .record({
       scenario: scenarios,
@@ -33,7 +33,7 @@ const under = (scheduler: SchedulerArchitecture, scenarios: fc.Arbitrary<Scenari
     })
 
 /** Returns the agents that are over capacity, and the frameworks whose queue does not match their waiting tasks. */
-function faultsIn(world: World<MesosState>): string[] {
+function findInconsistencies(world: World<MesosState>): string[] {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
     if (state?.role === 'agent')
@@ -50,18 +50,18 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
     law(
       'whatever is lost, late, doubled or down: no agent is over-allocated, every task is in one state, the run ends',
       40,
-      under(scheduler, mesosScenarios),
+      withScheduler(scheduler, mesosScenarios),
       (scenario) => {
         const run = new ScenarioRun(mesosProtocol, scenario)
-        while (run.kernel.steps < ENDLESS && run.step())
-          same(faultsIn(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
-        demand(run.kernel.steps < ENDLESS, () => 'the run goes on')
+        while (run.kernel.steps < MAX_STEPS && run.step())
+          demandEqual(findInconsistencies(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
+        demand(run.kernel.steps < MAX_STEPS, () => 'the run goes on')
       },
     ),
     law(
       'recorded or at full speed, it is the same run, and no agent is over capacity at any step',
       15,
-      under(scheduler, mesosScenarios),
+      withScheduler(scheduler, mesosScenarios),
       (scenario) => {
         for (const { index, verdicts } of recorded(mesosProtocol, scenario).steps) {
           const broken = mesosProtocol.suite.properties.find(
@@ -74,7 +74,7 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
     law(
       'in a calm cluster every task that fits on an agent that it may use finishes',
       30,
-      under(scheduler, calmClusters),
+      withScheduler(scheduler, faultFreeClusters),
       (scenario) => {
         const { agents, frameworks } = scenario.config as MesosConfig
         const machines = toAgentSpecs(agents)
@@ -86,8 +86,12 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
         }
         if (tasks.some(({ state, ended_us }) => state === 'running' && ended_us === null)) return
         for (const one of tasks) {
-          const hasPlace = machines.some((agent) => resourcesFit(one, agent) && mayUse(one.framework, agent.name))
-          same(one.state, hasPlace ? 'finished' : 'waiting', `the state of ${JSON.stringify(one)} and the right one`)
+          const fitsAnyAgent = machines.some((agent) => resourcesFit(one, agent) && mayUse(one.framework, agent.name))
+          demandEqual(
+            one.state,
+            fitsAnyAgent ? 'finished' : 'waiting',
+            `the state of ${JSON.stringify(one)} and the right one`,
+          )
         }
       },
     ),

@@ -4,8 +4,8 @@ import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { getLoadedProtocol } from '../../src/protocols/registry.ts'
 import { publicScenario } from '../support/scenarios.ts'
-import { aimed, pick, twoGroups } from './arbitraries.ts'
-import { helped } from './helped.ts'
+import { pick, targetInFlightMessages, twoGroups } from './arbitraries.ts'
+import { runWithRemedies } from './helped.ts'
 
 /**
  * For each lab: its test scenarios, the faults that the page offers for a node besides a crash, and whether a result
@@ -60,19 +60,19 @@ const bases = new Map()
 function baseOf(name) {
   if (!bases.has(name)) {
     const scenario = publicScenario(name)
-    const { kernel } = ended(new ScenarioRun(getLoadedProtocol(scenario.lab), scenario))
+    const { kernel } = runToEnd(new ScenarioRun(getLoadedProtocol(scenario.lab), scenario))
     bases.set(name, { steps: kernel.steps, addresses: [...kernel.addresses] })
   }
   return bases.get(name)
 }
 
-function ended(run) {
+function runToEnd(run) {
   run.toEnd()
   return run
 }
 
 /** Generates scenarios with one or two of the crashes, losses and partitions that the page offers, at any step. */
-const faultsIn = (lab) =>
+const scenariosWithFaults = (lab) =>
   fc
     .record({
       name: fc.constantFrom(...LABS[lab].scenarios),
@@ -92,28 +92,28 @@ const faultsIn = (lab) =>
         if (verb < 6) return { do: 'partition', groups: twoGroups(addresses, a + 1), at_step }
         return { ...pick([{ do: 'crash', node }, ...LABS[lab].faults(node)], at), at_step }
       })
-      return aimed(protocol, { ...scenario, expect: [], actions: [...scenario.actions, ...actions] })
+      return targetInFlightMessages(protocol, { ...scenario, expect: [], actions: [...scenario.actions, ...actions] })
     })
 
 describe.each(Object.keys(LABS))('%s: with any crash, lost message or partition', { timeout: 0 }, (lab) => {
   const { isUndone } = LABS[lab]
 
   test('a run with unfinished work reports it, and the remedies finish the work', () => {
-    let undone = 0
+    let unfinishedRuns = 0
     fc.assert(
-      fc.property(faultsIn(lab), (scenario) => {
+      fc.property(scenariosWithFaults(lab), (scenario) => {
         const protocol = getLoadedProtocol(lab)
         const result = simulate(protocol, scenario)
         if (!isUndone(result)) return
-        undone++
+        unfinishedRuns++
         expect(result.stuck).not.toEqual([])
-        const last = helped(protocol, scenario, 8)
+        const last = runWithRemedies(protocol, scenario, 8)
         // If no remedy helps, the run must still report that it is stuck.
         expect(isUndone(last) && last.stuck.length === 0).toBe(false)
       }),
       { seed: 3, numRuns: 60 },
     )
     // Otherwise the test would pass without checking anything.
-    expect(undone).toBeGreaterThan(5)
+    expect(unfinishedRuns).toBeGreaterThan(5)
   })
 })

@@ -5,13 +5,13 @@ import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { STACK_PART_PROTOCOLS, stackPartScenario, stackRingId } from '../../src/protocols/stack/parts.ts'
 import { stackProtocol } from '../../src/protocols/stack/protocol.ts'
-import { publicScenario, publicText, read, refusal } from '../support/scenarios.ts'
+import { publicScenario, publicText, read, validationErrors } from '../support/scenarios.ts'
 
-const calm = publicScenario('stack-word-count')
+const faultFreeScenario = publicScenario('stack-word-count')
 let whole: ReturnType<typeof simulate>
 let pairs: [string, number][]
 beforeAll(() => {
-  whole = simulate(stackProtocol, calm)
+  whole = simulate(stackProtocol, faultFreeScenario)
   pairs = whole.parts.mapreduce.output.flatMap((file) => file.pairs)
 })
 
@@ -21,7 +21,7 @@ const edited = (change) => {
   return document
 }
 
-function expectRightAndWhole(scenario) {
+function expectCorrectAndRecovered(scenario) {
   const run = new ScenarioRun(stackProtocol, scenario)
   expect(run.toEnd(50_000)).toBe(true)
   const broken = Object.entries(outcomesByName(stackProtocol.suite, stackProtocol.suite.check(run.kernel))).filter(
@@ -32,8 +32,8 @@ function expectRightAndWhole(scenario) {
   expect(gets).toMatchObject([{ key: 'rose', count: 4 }])
   expect(parts.mapreduce.output).toEqual(whole.parts.mapreduce.output)
   // A finished job holds no resources.
-  const book = Object.values(run.kernel.state('Mesos').agents)
-  expect(book.flatMap(({ tasks }) => tasks)).toEqual([])
+  const agents = Object.values(run.kernel.state('Mesos').agents)
+  expect(agents.flatMap(({ tasks }) => tasks)).toEqual([])
   return machines.flatMap(({ name, alive }) => (alive ? [] : name))
 }
 
@@ -42,9 +42,9 @@ const steps = () => fc.noBias(fc.nat(whole.steps))
 
 function expectSurvivesAnyCrash(count: number) {
   const law = fc.property(fc.integer({ min: 1, max: 6 }), steps(), (machine, at_step) => {
-    const dead = expectRightAndWhole({
-      ...calm,
-      actions: [...calm.actions, { do: 'crash', node: `w${machine}`, at_step }],
+    const dead = expectCorrectAndRecovered({
+      ...faultFreeScenario,
+      actions: [...faultFreeScenario.actions, { do: 'crash', node: `w${machine}`, at_step }],
     })
     expect(dead).toEqual([`w${machine}`])
   })
@@ -74,7 +74,7 @@ test('a crash is also survived with 4 to 8 machines and varying delays, whether 
           ...(away === null ? [] : [{ do: 'recover', node, at_step: at_step + 4 + away }]),
         )
       })
-      expectRightAndWhole(read(document))
+      expectCorrectAndRecovered(read(document))
     },
   )
   fc.assert(law, runs(20))
@@ -82,7 +82,7 @@ test('a crash is also survived with 4 to 8 machines and varying delays, whether 
 
 describe('each layer gives the same result as when it runs alone', () => {
   const alone = (part, actions, config = {}) => {
-    const scenario = stackPartScenario(calm, part)
+    const scenario = stackPartScenario(faultFreeScenario, part)
     return simulate(
       STACK_PART_PROTOCOLS[part],
       read({ ...scenario, config: { ...scenario.config, ...config }, actions }),
@@ -113,7 +113,7 @@ describe('each layer gives the same result as when it runs alone', () => {
   test('the quorum store has the same replicas, placed on each word’s successors', () => {
     const ring = whole.machines.toSorted((a, b) => a.ringId - b.ringId)
     const homes = (word) =>
-      [...ring.filter((one) => one.ringId >= stackRingId(word)), ...ring].slice(0, 3).map(({ name }) => name)
+      [...ring.filter((item) => item.ringId >= stackRingId(word)), ...ring].slice(0, 3).map(({ name }) => name)
     const puts = pairs.map(([key, count]) => ({ do: 'put', client: 'store', key, value: String(count) }))
     const { replicas } = alone('quorum', puts, {
       placement: Object.fromEntries(pairs.map(([word]) => [word, homes(word)])),
@@ -146,7 +146,7 @@ test('a run that cannot recover ends, even if a heartbeat is always in flight', 
 })
 
 describe('the count is correct', { tags: ['slow'] }, () => {
-  const [submit, get] = calm.actions
+  const [submit, get] = faultFreeScenario.actions
   const [crash, recover] = ['crash', 'recover'].map((verb) => (node, more = {}) => ({
     do: verb,
     node,
@@ -173,7 +173,7 @@ describe('the count is correct', { tags: ['slow'] }, () => {
       one.config.machines.count = count
       parts.quorum = quorum
     })
-    expectRightAndWhole(read({ ...document, actions }))
+    expectCorrectAndRecovered(read({ ...document, actions }))
   })
 
   test('for a job that takes minutes', () => {
@@ -202,7 +202,7 @@ test.each([
   ],
   [({ actions }) => actions.push({ do: 'crash', node: 'w7' }), 'actions[2].node', 'w7'],
 ])('an invalid configuration is rejected with the reason (%#)', (change, path, value) => {
-  const lines = refusal(edited(change))
+  const lines = validationErrors(edited(change))
   expect(lines.find((line) => line.startsWith(`${path}: `))).toContain(value)
   expect(lines).toMatchSnapshot()
 })

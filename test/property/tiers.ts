@@ -16,7 +16,7 @@ const configs = fc.record({
   slow: fc.constantFrom(0, 0.3),
   hedge_ms: fc.constantFrom(0, 10, 40),
 })
-const usual = fc.oneof(
+const normalActions = fc.oneof(
   { weight: 4, arbitrary: fc.record({ do: fc.constantFrom('request', 'update'), key: between(1, 3) }) },
   fc.record({ do: fc.constantFrom('stall', 'clear'), node: fc.constantFrom('1a', '3a') }),
   fc.constant({ do: 'rebuild' }),
@@ -25,13 +25,13 @@ const failures = fc.record({
   do: fc.constantFrom('crash', 'recover'),
   node: fc.constantFrom('1a', 'w2', 'index', 'db', 'jobs'),
 })
-const stories = (actions) => fc.tuple(configs, fc.array(actions, { minLength: 4, maxLength: 12 }), between(0, 1000))
+const randomCases = (actions) => fc.tuple(configs, fc.array(actions, { minLength: 4, maxLength: 12 }), between(0, 1000))
 
 export const tiersLaws: readonly Law[] = [
   law(
     'tiers: one after the other, every page is whole and has the version that counts its updates',
     40,
-    stories(usual),
+    randomCases(normalActions),
     ([config, actions, seed]) => {
       const updates = [0, 0, 0, 0]
       for (const one of simulate(tiersProtocol, tiersScenario(config, actions, { seed })).operations) {
@@ -43,7 +43,7 @@ export const tiersLaws: readonly Law[] = [
   law(
     'tiers: amid losses, doubles and crashes a run ends, no cache overflows, and a recording is the simulation',
     20,
-    stories(fc.oneof(usual, usual, failures)),
+    randomCases(fc.oneof(normalActions, normalActions, failures)),
     ([config, actions, seed]) => {
       const scenario = tiersScenario(
         config,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { formatMigratedAction, migrateFirstReleaseBranch } from '../../src/protocols/migrateBranch.ts'
 import { getLoadedProtocol } from '../../src/protocols/registry.ts'
-import { attached, read, recorded } from '../support/scenarios.ts'
+import { read, recorded, withPublicFiles } from '../support/scenarios.ts'
 import { folder } from './support.ts'
 
 const readJson = (url) => JSON.parse(readFileSync(url, 'utf8'))
@@ -13,7 +13,7 @@ const branches = readJson(new URL('./e3e8da9-branches.json', import.meta.url))
 
 function branchOf(name, actions, change = {}) {
   const document = readJson(new URL(`${name}.json`, folder))
-  return attached(read({ ...document, ...change, actions: [...document.actions, ...actions] }))
+  return withPublicFiles(read({ ...document, ...change, actions: [...document.actions, ...actions] }))
 }
 
 const DROP = { do: 'drop', message: 157, at_step: 115 }

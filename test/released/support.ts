@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { realignUserActions } from '../../src/engine/run/placeActions.ts'
 import { parseScenario } from '../../src/engine/scenario/parse.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../src/protocols/registry.ts'
-import { attached } from '../support/scenarios.ts'
+import { withPublicFiles } from '../support/scenarios.ts'
 
 /** Files named `c050a76-*` were stored with that release, the others with release e3e8da9. */
 export const folder = new URL('./scenarios/', import.meta.url)
@@ -12,5 +12,5 @@ export function openStored(file: string) {
   const parsed = parseScenario(readFileSync(new URL(file, folder), 'utf8'), scenarioFormats)
   if (!parsed.ok) throw new Error(`${file} is refused: ${JSON.stringify(parsed.faults)}`)
   const protocol = getLoadedProtocol(parsed.scenario.lab)
-  return { protocol, ...realignUserActions(protocol, attached(parsed.scenario)) }
+  return { protocol, ...realignUserActions(protocol, withPublicFiles(parsed.scenario)) }
 }

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs'
-import { open, prefer, ready, test } from '../e2e/support/fixtures.ts'
+import { open, setPreferences, test, waitUntilReady } from '../e2e/support/fixtures.ts'
 import { expectStep } from '../e2e/support/ring.ts'
 import { animatedWebp, type WebpFrame } from '../support/webp.ts'
 import { drawCallouts } from './manual/callouts.ts'
@@ -19,7 +19,7 @@ test.use({
 
 const imagePath = (name: string) => `docs/images/${name}.webp`
 
-test.beforeEach(({ page }) => prefer(page, { theme: 'light' }))
+test.beforeEach(({ page }) => setPreferences(page, { theme: 'light' }))
 
 for (const { name, show, callouts, crop, hasPlainCopy } of [
   ...TOPIC_PICTURES,
@@ -50,7 +50,7 @@ test('join-50.webp', async ({ page, context }) => {
   for (let step = 0; step <= lastStep; step++) {
     if (step > 0) await page.keyboard.press('ArrowRight')
     await expectStep(page, step)
-    await ready(page)
+    await waitUntilReady(page)
     const duration_ms = step === lastStep ? 4000 : 1600
     frames.push({ ...(await encodeChanges(encoder, await page.screenshot())), duration_ms })
   }

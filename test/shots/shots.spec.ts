@@ -1,5 +1,5 @@
 import { labPages } from '../e2e/locators/labPages.ts'
-import { open, prefer, present, test } from '../e2e/support/fixtures.ts'
+import { enterPresenterMode, open, setPreferences, test } from '../e2e/support/fixtures.ts'
 
 // `npm run shots` writes a screenshot of every page in every layout to shots/, for manual review.
 test.use({ contextOptions: { reducedMotion: 'reduce' }, fresh: true })
@@ -67,7 +67,7 @@ for (const { name, place, list, key } of pages) {
       const shot = `${name}-${width}x${height}${presenter ? '-presenter' : ''}-${theme}`
       test(shot, async ({ page }) => {
         await page.setViewportSize({ width, height })
-        await prefer(page, { theme })
+        await setPreferences(page, { theme })
         await open(page, place)
         // Wait until the page has recorded or computed its content.
         if (name === 'chord-variants') await page.locator('[data-variant] svg').first().waitFor()
@@ -79,7 +79,7 @@ for (const { name, place, list, key } of pages) {
         if (name === 'overlays-compare' || name === 'tiers-slowest') await page.locator('[data-computed]').waitFor()
         if (name === 'mesos-sharing') await page.locator('[data-computed] [data-future]').waitFor()
         if (name === 'mapreduce-result') await page.locator('[data-holds="true"]').first().waitFor()
-        if (presenter) await present(page)
+        if (presenter) await enterPresenterMode(page)
         if (key) await page.keyboard.press(key)
         if (key === 'w') await page.locator('[data-order]').first().waitFor()
         // Wait two frames, so that figures have adapted to the size of their containers.

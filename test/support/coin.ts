@@ -4,7 +4,7 @@ import type { Experiment, ExperimentResult, ParameterValues } from '../../src/ex
  * A small experiment for testing the code that runs and shows experiments. It counts heads in `tosses` tosses of a fair
  * coin.
  */
-export const coin: Experiment = {
+export const coinExperiment: Experiment = {
   name: 'chord/coin',
   title: 'Tosses of a coin',
   summary: 'Heads among a number of tosses.',
@@ -61,7 +61,7 @@ export const coin: Experiment = {
 export function coinResult(values: ParameterValues): ExperimentResult {
   const tosses = values.tosses as number
   return {
-    name: coin.name,
+    name: coinExperiment.name,
     parameters: values,
     summary: { mean: tosses / 2 },
     series: [

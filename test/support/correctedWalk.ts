@@ -8,7 +8,7 @@ import type { DhtId } from '../../src/protocols/dht/identifiers.ts'
 import { chordScenario } from './scenarios.ts'
 
 /** Zave's invariant and the properties that follow from it. They must hold after every step. */
-const ALWAYS = [
+const INVARIANTS = [
   'AtLeastOneRing',
   'AtMostOneRing',
   'OrderedRing',
@@ -17,7 +17,7 @@ const ALWAYS = [
   'SufficientPrincipals',
 ]
 
-export interface Walk {
+export interface RandomWalkResult {
   /** Describes the violated property and its step. Undefined if there was no violation. */
   readonly broken: string | undefined
   readonly joins: number
@@ -28,9 +28,9 @@ export interface Walk {
  * Runs the corrected protocol for `steps` steps of random joins, failures and maintenance, some of them concurrent.
  * Failures respect Zave's assumption.
  */
-export function correctedWalk(seed: number, steps: number): Walk {
+export function runCorrectedChordWalk(seed: number, steps: number): RandomWalkResult {
   const r = 2 + (seed % 2)
-  const dice = new RandomStream(seed, 'workload')
+  const random = new RandomStream(seed, 'workload')
   const nodes = [5, 9, 17, 30, 41, 55, 70, 90]
   const run = new ScenarioRun(
     chordProtocol,
@@ -41,17 +41,17 @@ export function correctedWalk(seed: number, steps: number): Walk {
     }),
   )
   const { kernel } = run
-  const pick = <T>(items: readonly T[]): T => items[dice.below(items.length)] as T
+  const pick = <T>(items: readonly T[]): T => items[random.below(items.length)] as T
   const used = new Set<DhtId>(nodes)
   let joins = 0
   let failures = 0
 
   function act(view: ChordRingSurvey): void {
-    const verb = dice.below(10)
+    const verb = random.below(10)
     const { members } = view
     if (verb < 7) kernel.execute({ do: 'command', node: pick(members), command: { do: 'stabilize' } })
     else if (verb < 9 && members.length < 16) {
-      const joining = dice.below(128)
+      const joining = random.below(128)
       // Reuse an identifier only if no node or message still refers to it.
       if (used.has(joining) && isRemembered(joining, view, kernel.messagesInFlight() as ChordMessage[])) return
       if (kernel.status(joining) === 'up') return
@@ -69,11 +69,11 @@ export function correctedWalk(seed: number, steps: number): Walk {
   }
 
   while (kernel.steps < steps) {
-    if (kernel.pending === 0 || dice.below(4) === 0) act(surveyRing(kernel))
+    if (kernel.pending === 0 || random.below(4) === 0) act(surveyRing(kernel))
     else kernel.step()
     const verdicts = chordProtocol.suite.check(kernel)
     const broken = chordProtocol.suite.properties.find(
-      ({ name }, i) => ALWAYS.includes(name) && verdicts[i]?.holds === false,
+      ({ name }, i) => INVARIANTS.includes(name) && verdicts[i]?.holds === false,
     )
     if (broken !== undefined) {
       return {
@@ -114,5 +114,5 @@ function mayFail(id: DhtId, view: ChordRingSurvey, messages: readonly ChordMessa
   // While a list is in flight, the receiver's future list is not known yet, so no failure is allowed.
   if (listsInFlight(messages).length > 0) return false
   if (!lists.every((list) => list.some(isLeft))) return false
-  return findPrincipalNodes(view).filter((one) => one !== id).length > r
+  return findPrincipalNodes(view).filter((item) => item !== id).length > r
 }

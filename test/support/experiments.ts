@@ -1,15 +1,15 @@
-import { readInput } from '../../src/cli/input.ts'
+import { readInputText } from '../../src/cli/input.ts'
 import type { ExperimentControl, ExperimentResult, ParameterValue } from '../../src/experiments/experiment.ts'
 import { loadExperiment } from '../../src/experiments/registry.ts'
 import { validateCliParameters } from '../../src/experiments/values.ts'
 
-const UNWATCHED: ExperimentControl = { progress: () => {}, cancelled: () => false, read: readInput }
+const DEFAULT_CONTROL: ExperimentControl = { progress: () => {}, cancelled: () => false, read: readInputText }
 
 /** Runs an experiment by name, as the command line does. Throws if a parameter value is invalid. */
 export async function runExperiment(
   name: string,
   given: Readonly<Record<string, ParameterValue>> = {},
-  control = UNWATCHED,
+  control = DEFAULT_CONTROL,
 ): Promise<ExperimentResult> {
   const experiment = await loadExperiment(name)
   if (experiment === undefined) throw new Error(`There is no experiment ${name}`)
@@ -19,7 +19,7 @@ export async function runExperiment(
 }
 
 /** Returns the validation errors for the parameter values, one line each. */
-export async function experimentFaults(
+export async function experimentErrors(
   name: string,
   given: Readonly<Record<string, ParameterValue>>,
 ): Promise<readonly string[]> {
@@ -34,7 +34,7 @@ export function pointsNamed(
   { series, reference }: ExperimentResult,
   name: string,
 ): readonly (readonly [x: number, y: number])[] {
-  const found = [...series, ...reference].find((one) => one.name === name)
+  const found = [...series, ...reference].find((item) => item.name === name)
   if (found === undefined) throw new Error(`The result has no points named ${name}`)
   return found.points
 }

@@ -2,7 +2,7 @@ import { parseScenario } from '../../src/engine/scenario/parse.ts'
 import { scenarioFormats } from '../../src/protocols/registry.ts'
 
 /** The fields of a document that fail validation, without the wording of the errors. */
-export function faultPaths(document: unknown): string[] {
+export function validationErrorPaths(document: unknown): string[] {
   const result = parseScenario(JSON.stringify(document), scenarioFormats)
   return result.ok ? [] : result.faults.map(({ path }) => path)
 }

@@ -88,10 +88,10 @@ const annotations = ['$schema', 'title', 'description', 'default']
 /** Returns whether a schema accepts a value. Throws on an unknown keyword instead of ignoring it. */
 export function accepts(schema: JsonSchema | boolean, value: unknown): boolean {
   if (typeof schema === 'boolean') return schema
-  return Object.keys(schema).every((word) => {
-    if (annotations.includes(word)) return true
-    const check = checks[word]
-    if (check === undefined) throw new Error(`The schema uses "${word}", which these tests do not know`)
+  return Object.keys(schema).every((keyword) => {
+    if (annotations.includes(keyword)) return true
+    const check = checks[keyword]
+    if (check === undefined) throw new Error(`The schema uses "${keyword}", which these tests do not know`)
     return check(schema, value as never)
   })
 }

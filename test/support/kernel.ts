@@ -11,16 +11,16 @@ export interface LogState {
 }
 
 /** A function that a test runs on a node. */
-export type Order = (ctx: HandlerContext<string, string>, state: LogState) => void
+export type TestCommand = (ctx: HandlerContext<string, string>, state: LogState) => void
 
-type LogRole = Role<LogState, string, string, Order>
+type LogRole = Role<LogState, string, string, TestCommand>
 
 /** The kernel under test. Messages and timers are strings, and commands are functions that run on a node. */
 export interface TestKernel {
-  readonly kernel: Kernel<LogState, string, string, Order>
+  readonly kernel: Kernel<LogState, string, string, TestCommand>
   /** Runs a command on a node, as one step. */
-  command(node: Address, order: Order): boolean
-  execute(instruction: KernelInstruction<Order>): boolean
+  command(node: Address, nodeCommand: TestCommand): boolean
+  execute(instruction: KernelInstruction<TestCommand>): boolean
   /** Runs until nothing is pending. */
   drain(): void
   /** Returns a node's log. */
@@ -46,7 +46,7 @@ export function testKernel(
     seed?: number
     tap?: Partial<KernelObserver<LogState>>
     spawn?: () => LogState | undefined
-    judge?: ConstructorParameters<typeof Kernel<LogState, string, string, Order>>[3]
+    judge?: ConstructorParameters<typeof Kernel<LogState, string, string, TestCommand>>[3]
   } = {},
 ): TestKernel {
   const logging: LogRole = {
@@ -58,23 +58,23 @@ export function testKernel(
       state.log.push(`${timer} @${kernel.now_us / 1000}`)
       role.onTimer?.(state, timer, ctx)
     },
-    onCommand: (state, order, ctx) => order(ctx, state),
+    onCommand: (state, nodeCommand, ctx) => nodeCommand(ctx, state),
     onRecover(state, ctx) {
       state.log.push(`back @${kernel.now_us / 1000}`)
       role.onRecover?.(state, ctx)
     },
   }
-  const kernel = new Kernel<LogState, string, string, Order>(
+  const kernel = new Kernel<LogState, string, string, TestCommand>(
     { role: () => logging, spawn },
     { ...DEFAULT_NETWORK, ...network },
     seed,
     judge,
   )
   for (const node of nodes) kernel.addNode(node, { log: [] })
-  if (tap) kernel.attach({ ...silentTap, ...tap })
+  if (tap) kernel.attach({ ...noopTestObserver, ...tap })
   return {
     kernel,
-    command: (node, order) => kernel.execute({ do: 'command', node, command: order }),
+    command: (node, nodeCommand) => kernel.execute({ do: 'command', node, command: nodeCommand }),
     execute: (instruction) => kernel.execute(instruction),
     drain() {
       while (kernel.step());
@@ -86,7 +86,7 @@ export function testKernel(
 const ignore = () => {}
 
 /** A no-op observer that runs handlers in place. */
-export const silentTap: KernelObserver<LogState> = {
+export const noopTestObserver: KernelObserver<LogState> = {
   stepBegins: ignore,
   stepEnds: ignore,
   handle(_node, state, handler) {

@@ -16,7 +16,7 @@ export const overlayScenario = (...parts) => read(overlayDocument(...parts))
 export function overlayResult(...parts) {
   const result = simulate(overlayProtocol, overlayScenario(...parts))
   const violated = Object.keys(result.properties).filter((name) => result.properties[name] === 'violated')
-  return { ...result, violated, node: (id) => result.nodes.find((one) => one.id === id) }
+  return { ...result, violated, node: (id) => result.nodes.find((node) => node.id === id) }
 }
 
 /**

@@ -53,13 +53,13 @@ export function chordScenario(...arguments_: Parameters<typeof chordDocument>): 
 }
 
 /** The names of the built-in scenarios, without `.json`. */
-export const publicNames: readonly string[] = readdirSync(scenarios)
+export const publicScenarioNames: readonly string[] = readdirSync(scenarios)
   .filter((file) => file.endsWith('.json'))
   .map((file) => file.replace(/\.json$/, ''))
   .sort()
 
 /** The built-in scenarios that are short enough to check step by step. */
-export const shortNames = publicNames.filter((name) => name !== 'mesos-200-agents')
+export const shortScenarioNames = publicScenarioNames.filter((name) => name !== 'mesos-200-agents')
 
 export function publicFile(name: string): string {
   return fileURLToPath(new URL(`${name}.json`, scenarios))
@@ -72,19 +72,19 @@ export function publicText(name: string): string {
 export function publicScenario(name: string): Scenario {
   const result = parseScenario(publicText(name), scenarioFormats)
   if (!result.ok) throw new Error(`${name} is refused:\n${formatErrorLines(result.faults).join('\n')}`)
-  return attached(result.scenario)
+  return withPublicFiles(result.scenario)
 }
 
 /** Adds the contents of the public files that a scenario refers to. */
-export function attached(scenario: Scenario): Scenario {
+export function withPublicFiles(scenario: Scenario): Scenario {
   const names = scenarioFormats[scenario.lab]?.files?.(scenario) ?? []
   if (names.length === 0) return scenario
-  const texts = names.map((one) => [one, readFileSync(new URL(`../${one}`, scenarios), 'utf8')] as const)
+  const texts = names.map((name) => [name, readFileSync(new URL(`../${name}`, scenarios), 'utf8')] as const)
   return withScenarioFiles(scenario, Object.fromEntries(texts))
 }
 
 /** Returns the validation errors of a document, one line each. Empty if the document is valid. */
-export function refusal(document: unknown): string[] {
+export function validationErrors(document: unknown): string[] {
   const text = typeof document === 'string' ? document : JSON.stringify(document)
   const result = parseScenario(text, scenarioFormats)
   return result.ok ? [] : formatErrorLines(result.faults)
@@ -125,7 +125,7 @@ export function chordResult(scenario: Scenario) {
   const result = simulate(chordProtocol, scenario)
   const { nodes, operations } = result as unknown as ChordResult
   const node = (id: number) => {
-    const found = nodes.find((one) => one.id === id)
+    const found = nodes.find((node) => node.id === id)
     if (found === undefined) throw new Error(`The result has no node ${id}`)
     return found
   }

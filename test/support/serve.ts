@@ -1,11 +1,11 @@
 // Serves the built site for the browser tests, with the same handler as the installed command. The site is under a
 // subpath, as on a university's server, so any absolute URL fails.
 import { createServer } from 'node:http'
-import { answersFrom } from '../../src/cli/page.ts'
-import { builtPage } from '../../src/cli/place.ts'
+import { createStaticFileHandler } from '../../src/cli/page.ts'
+import { builtPageFolder } from '../../src/cli/place.ts'
 
 const [port = '4173', path = '/'] = process.argv.slice(2)
-const answer = answersFrom(builtPage)
+const answer = createStaticFileHandler(builtPageFolder)
 
 createServer((request, response) => {
   const isInside = request.url?.startsWith(path)

@@ -2,6 +2,6 @@
  * Returns how many inputs an expensive property test tries: a fifth of `all`, but at least ten. With FUZZ_SEED set, it
  * tries all of them.
  */
-export function tries(all: number): number {
+export function inputCount(all: number): number {
   return process.env.FUZZ_SEED ? all : Math.min(all, Math.max(10, Math.ceil(all / 5)))
 }

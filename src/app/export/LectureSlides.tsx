@@ -10,7 +10,7 @@ import styles from './TakeAlong.module.css'
 export function LectureExportDialog({ id }: { id: string }) {
   const close = useDialogs((dialogs) => dialogs.close)
   const { make, ...state } = useFileExport()
-  const lecture = lectures.find((one) => one.id === id)
+  const lecture = lectures.find((lecture) => lecture.id === id)
   if (lecture === undefined) return null
   const { title } = lecture
   const start = () =>

@@ -66,7 +66,7 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
   // A highlight is a CSS gradient. Use its first visible color.
   const highlightColor = style.backgroundImage
     .match(/(?:rgba?|color)\([^)]+\)/g)
-    ?.find((one) => toRgbColor(one) !== 'none')
+    ?.find((item) => toRgbColor(item) !== 'none')
   const fill = toRgbColor(highlightColor ?? style.backgroundColor)
   const borders = SIDES.map((side) => {
     const borderWidth = Number.parseFloat(style.getPropertyValue(`border-${side}-width`))

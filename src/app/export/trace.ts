@@ -1,4 +1,4 @@
-import { stepTeller } from '../../cli/traceStep.ts'
+import { createTraceStepFormatter } from '../../cli/traceStep.ts'
 import { StepStream } from '../../engine/record/stepStream.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
@@ -14,7 +14,7 @@ export async function exportTrace(
   steps: number,
   progress: ProgressReporter,
 ): Promise<string[]> {
-  const describeStep = stepTeller(protocol, scenario, false)
+  const describeStep = createTraceStepFormatter(protocol, scenario, false)
   const stream = new StepStream(protocol, scenario)
   const chunks: string[] = []
   let lines: string[] = []

@@ -42,7 +42,7 @@ export async function renderStopThumbnails(): Promise<Record<string, StopThumbna
   const all = [...lectures.flatMap(({ stops }) => stops), ...(await firstLessons())]
   const drawn = [...new Map(all.map((stop) => [formatStopPath(stop), stop]))].map(async ([path, stop]) => {
     const { lab, name } = await resolveThumbnailRoute(stop)
-    const thumbnail = thumbnails.find((one) => one.lab === lab)
+    const thumbnail = thumbnails.find((thumbnail) => thumbnail.lab === lab)
     const isRun = `/public/scenarios/${name}.json` in scenarioLoaders
     return [
       path,

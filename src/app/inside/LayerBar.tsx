@@ -15,7 +15,7 @@ export function LayerBar({ lens, whole }: { lens: LayerLens; whole: string }) {
   // Preload the other layers, or the whole run would flash during a switch. A load error is reported when the user
   // opens that layer.
   useEffect(() => {
-    for (const lab of LABS) if (lens.all().some((one) => one.lab === lab.id)) loadLabViews(lab).catch(() => {})
+    for (const lab of LABS) if (lens.all().some((item) => item.lab === lab.id)) loadLabViews(lab).catch(() => {})
   }, [lens])
   return (
     <nav className={`${styles.bar} ${presenting ? styles.presenting : ''}`} aria-label="Layers" data-layer-bar>
@@ -28,9 +28,9 @@ export function LayerBar({ lens, whole }: { lens: LayerLens; whole: string }) {
         <ArrowLeft size="1.15em" aria-hidden="true" />
         Back to the {whole.toLowerCase()}
       </button>
-      {lens.all().map((one) => (
-        <button key={one.id} type="button" aria-current={one === lens} onClick={() => setActiveLayer(one)}>
-          {one.title}
+      {lens.all().map((item) => (
+        <button key={item.id} type="button" aria-current={item === lens} onClick={() => setActiveLayer(item)}>
+          {item.title}
         </button>
       ))}
     </nav>

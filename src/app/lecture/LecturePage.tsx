@@ -12,7 +12,7 @@ import { formatStopPath, type LectureStopSpec, lectures } from './lectures.ts'
 
 /** The overview of a lecture: its stops in slide order, with the current stop highlighted. */
 export function LecturePage({ id }: { id: string }) {
-  const lecture = lectures.find((one) => one.id === id) ?? lectures[0]
+  const lecture = lectures.find((lecture) => lecture.id === id) ?? lectures[0]
   const stops = lecture?.stops ?? []
   const activeLecture = useLecture()
   const currentStop = activeLecture.lecture === id ? (stops[activeLecture.at] ?? stops[0]) : stops[0]

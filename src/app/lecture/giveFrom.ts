@@ -7,7 +7,7 @@ export async function startLectureAt({ id, stops }: Lecture, stop: LectureStopSp
   const { default: pictures } = await import('virtual:lecture-pictures')
   startLecture(
     id,
-    stops.map((one) => toActiveStop(one, pictures[formatStopPath(one)])),
+    stops.map((stop) => toActiveStop(stop, pictures[formatStopPath(stop)])),
     stops.indexOf(stop),
   )
 }

@@ -10,7 +10,7 @@ const RUN_MODULES = /\/(?:protocol|views|interpreter)\.ts$|quickjs/
 const excludeOtherLazyModules: Plugin = {
   name: 'rest-stays-outside',
   resolveDynamicImport(name, importer) {
-    const isNeeded = [name, importer].some((one) => RUN_MODULES.test(String(one)))
+    const isNeeded = [name, importer].some((item) => RUN_MODULES.test(String(item)))
     return isNeeded ? undefined : { id: String(name), external: true }
   },
 }

@@ -56,10 +56,10 @@ function runForwardedCommand(id: string): void {
   close()
   // A second press closes the QR code.
   if (id === open) return
-  const command = keyCommands.find((one) => one.id === id)
+  const command = keyCommands.find((command) => command.id === id)
   // Only this window knows whether B answers a question or switches the mode.
   const sameKeyCommands = keyCommands.filter(({ group, keys }) => group === 'steps' && keys[0] === command?.keys[0])
-  const enabledCommand = [command, ...sameKeyCommands].find((one) => one?.enabled())
+  const enabledCommand = [command, ...sameKeyCommands].find((item) => item?.enabled())
   enabledCommand?.run()
 }
 

@@ -104,7 +104,7 @@ export class CauseAnalyzer {
       if (visibleStep === undefined) continue
       tried++
       const other = this.#rerun(step, revertChange(step.before, earlier.before, earlier.after))
-      if (isSameData(other?.[by], actual[by]) || writers.some((one) => one.step === visibleStep)) continue
+      if (isSameData(other?.[by], actual[by]) || writers.some((writer) => writer.step === visibleStep)) continue
       const isStillCurrent = stateChangesOf(earlier).every(
         ({ field, after }) =>
           this.#recording.bookkeeping.includes(field) || isSameData(valueAtStatePath(step.before, [field]), after),
@@ -143,8 +143,8 @@ export class CauseAnalyzer {
   /** Returns the crash or partition step that prevented a step's message from reaching its receiver. */
   obstacle({ lost, node, index }: AnyStep): AnyStep | undefined {
     if (lost !== 'partition' && lost !== 'receiverDown') return undefined
-    return this.#last(index - 1, (one) =>
-      lost === 'partition' ? one.kind === 'partition' : one.node === node && one.statusAfter !== undefined,
+    return this.#last(index - 1, (item) =>
+      lost === 'partition' ? item.kind === 'partition' : item.node === node && item.statusAfter !== undefined,
     )
   }
 

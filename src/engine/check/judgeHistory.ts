@@ -30,7 +30,7 @@ export function checkRegisterHistory(
   }
   const first = serializeHistoryScalar(initial)
   const { verdict, witness } = checkLinearizability(
-    effective.map((one) => toHistoryEntry(one, first)),
+    effective.map((item) => toHistoryEntry(item, first)),
     bound,
     onProgress,
   )

@@ -72,5 +72,7 @@ function groupIndicesByKey(history: readonly HistoryEntry[]): readonly number[][
 function findReadOfUnwrittenValue(operations: readonly RegisterOperation[]): number {
   const put = new Set<string | null>([null])
   for (const one of operations) if (one.do !== 'get') put.add(one.value)
-  return operations.findIndex((one) => one.do === 'get' && one.return !== null && !put.has(one.value))
+  return operations.findIndex(
+    (operation) => operation.do === 'get' && operation.return !== null && !put.has(operation.value),
+  )
 }

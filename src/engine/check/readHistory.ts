@@ -131,7 +131,7 @@ function parseOperations(records: readonly ValueWithLine[], errors: LineValidati
   const found = records.flatMap(({ line, value }) => {
     const parsed = v.safeParse(operationSchema, value)
     const lineErrors = [...(parsed.success ? [] : errorsFromSchemaIssues(parsed.issues)), ...validateTimes(value)]
-    errors.push(...lineErrors.map((one) => ({ ...one, line })))
+    errors.push(...lineErrors.map((error) => ({ ...error, line })))
     return parsed.success && lineErrors.length === 0 ? [{ line, given: parsed.output as RawHistoryOperation }] : []
   })
   const times = found.map(({ given }) => [given.call, given.return ?? given.call] as const)

@@ -193,7 +193,7 @@ export class NodeTransitionCache<S, M, T, C> {
       },
       cancelTimer: (handle) => {
         const index = pendingTimers.findIndex(
-          (one) => one + FIRST_TIMER_ID === handle || this.#handleOf(one) === handle,
+          (timer) => timer + FIRST_TIMER_ID === handle || this.#handleOf(timer) === handle,
         )
         if (index >= 0) pendingTimers.splice(index, 1)
       },

@@ -299,7 +299,7 @@ export class ModelChecker<S, M, T, C> {
 
   #tryAll(row: StateVector, tryOne: (kind: TransitionKind, target: number) => void): void {
     const messages = row.slice(this.#stateCodec.messagesAt)
-    const immediate = messages.find((one) => this.#stateCodec.takesNoTime(one))
+    const immediate = messages.find((message) => this.#stateCodec.takesNoTime(message))
     if (immediate !== undefined) return tryOne('deliver', immediate)
     const distinct = messages.filter((message, i) => message !== messages[i - 1])
     for (const message of distinct) tryOne('deliver', message)

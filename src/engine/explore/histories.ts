@@ -46,13 +46,15 @@ export class OperationHistoryTable {
   }
 
   isDone(history: number, name: OperationId): boolean {
-    const entry = this.get(history).entries.find((one) => one.name === name)
+    const entry = this.get(history).entries.find((entry) => entry.name === name)
     return entry !== undefined && entry.operation.returned_us !== undefined
   }
 
   /** Whether an operation at this node has not yet returned. */
   isBusy(history: number, node: Address): boolean {
-    return this.get(history).operations.some((one) => one.node === node && one.returned_us === undefined)
+    return this.get(history).operations.some(
+      (operation) => operation.node === node && operation.returned_us === undefined,
+    )
   }
 
   /**

@@ -137,7 +137,7 @@ export function createPropertySuite<S, V>(
       return properties.map((property) => property.check(view))
     },
     checkProperty(world, name) {
-      const property = properties.find((one) => one.name === name)
+      const property = properties.find((property) => property.name === name)
       if (property === undefined) throw new Error(`Unknown invariant: ${name}`)
       return property.check(survey(world))
     },

@@ -123,8 +123,8 @@ class TraceTranslator<S, M, T, C> {
     const text = canonicalText(this.#translated(message))
     const label = this.#label(message)
     const found =
-      between.find((one) => canonicalText(one.message) === text) ??
-      between.find((one) => this.#label(one.message as M) === label)
+      between.find((item) => canonicalText(item.message) === text) ??
+      between.find((item) => this.#label(item.message as M) === label)
     if (found === undefined) throw new Error(`No message ${label} is in flight from ${from} to ${to}`)
     return found.id
   }

@@ -31,7 +31,7 @@ export class CheckerScript {
     const parts: { node: Address | undefined; actions: ScenarioAction[] }[] = []
     for (const action of planned) {
       const [node] = ENVIRONMENT_ACTIONS.includes(action.do) ? [] : nodesOf(action)
-      const part = node === undefined ? undefined : parts.find((one) => one.node === node)
+      const part = node === undefined ? undefined : parts.find((part) => part.node === node)
       if (part === undefined) parts.push({ node, actions: [action] })
       else part.actions.push(action)
     }

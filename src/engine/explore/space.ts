@@ -46,8 +46,8 @@ export function createStateSpace<S, M, T, C>(
   while (run.isIntervening) run.step()
   const planned = run.planned.filter((action) => spec.isOrderingOnly?.(action) !== true)
   const script = new CheckerScript(planned, scenario.may ?? [], kernel.addresses, (action) =>
-    Array.from(instructionsForAction(action, protocol, scenario, kernel), (one) =>
-      'node' in one ? [one.node] : [],
+    Array.from(instructionsForAction(action, protocol, scenario, kernel), (item) =>
+      'node' in item ? [item.node] : [],
     ).flat(),
   )
   const nodeTransitions = new NodeTransitionCache(protocol.behavior(scenario), script.addresses, spec, memory)

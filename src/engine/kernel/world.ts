@@ -23,7 +23,7 @@ export interface UserOperation {
 /** Finds an operation by its id. The ids may have gaps if the list covers only one part of a composed protocol. */
 export function findOperationById(operations: readonly UserOperation[], id: OperationId): UserOperation | undefined {
   const inPlace = operations[id - 1]
-  return inPlace?.id === id ? inPlace : operations.findLast((one) => one.id === id)
+  return inPlace?.id === id ? inPlace : operations.findLast((operation) => operation.id === id)
 }
 
 /** A read-only view of the whole system at one moment. Properties, results and views read it. */

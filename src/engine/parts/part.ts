@@ -54,7 +54,7 @@ export function worldOfPart<S>(part: ProtocolPart, world: World<unknown>): World
     get operations() {
       operations ??= world.operations
         .filter(({ node }) => part.toLocal(node) !== undefined)
-        .map((one) => toPartOperation(part, one))
+        .map((operation) => toPartOperation(part, operation))
       return operations
     },
     messagesInFlight: (local) =>

@@ -185,8 +185,8 @@ export class PartProjection implements StepExplainer<unknown> {
 function toLocalNote(part: ProtocolPart, note: StepNote): StepNote {
   const { line, says, sends } = note
   const renamed = (sentence: Sentence) =>
-    sentence.map((one) =>
-      typeof one === 'object' && 'node' in one ? { node: part.toLocal(one.node) ?? one.node } : one,
+    sentence.map((item) =>
+      typeof item === 'object' && 'node' in item ? { node: part.toLocal(item.node) ?? item.node } : item,
     )
   return {
     ...note,

@@ -68,7 +68,7 @@ function toGlobalNote<N extends StepNote>(part: ProtocolPart, note: N): N {
     ...(part.labelOf && { label: part.labelOf(local) }),
   })
   const renamed = (sentence: Sentence) =>
-    sentence.map((one) => (typeof one === 'object' && 'node' in one ? outerNode(one.node) : one))
+    sentence.map((item) => (typeof item === 'object' && 'node' in item ? outerNode(item.node) : item))
   return {
     ...note,
     ...(line && { line: `${part.name}/${line}` }),
@@ -79,9 +79,9 @@ function toGlobalNote<N extends StepNote>(part: ProtocolPart, note: N): N {
 
 /** Prefixes the procedure names and line ids of a listing with the part's name, to make them unique among all parts. */
 export function prefixListing({ name }: ProtocolPart, listing: readonly ListingProcedure[]): ListingProcedure[] {
-  return listing.map((one) => ({
-    ...one,
-    name: `${name}/${one.name}`,
-    lines: one.lines.map((line) => ({ ...line, id: `${name}/${line.id}` })),
+  return listing.map((item) => ({
+    ...item,
+    name: `${name}/${item.name}`,
+    lines: item.lines.map((line) => ({ ...line, id: `${name}/${line.id}` })),
   }))
 }

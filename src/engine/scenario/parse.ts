@@ -129,7 +129,7 @@ export function validateScenario(
   const errorPaths = new Set(resolved.faults.map(({ path }) => path))
   const others = checked.ok
     ? []
-    : checked.faults.filter(({ path }) => !withParents(path).some((one) => errorPaths.has(one)))
+    : checked.faults.filter(({ path }) => !withParents(path).some((item) => errorPaths.has(item)))
   return { ok: false, faults: withSpellingSuggestions([...resolved.faults, ...others]) }
 }
 

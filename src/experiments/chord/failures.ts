@@ -213,7 +213,7 @@ function ringMeans(samples: readonly (readonly number[])[]): number[] {
   const all = sampleVariance(means)
   const samplingVariance = arithmeticMean(samples.map((sample) => sampleVariance(sample) / sample.length))
   const share = all === 0 ? 0 : Math.sqrt(Math.max(0, 1 - samplingVariance / all))
-  return means.map((one) => middle + (one - middle) * share)
+  return means.map((mean) => middle + (mean - middle) * share)
 }
 
 /** Returns vertical lines at the published means, if the run uses the paper's settings. */

@@ -116,7 +116,7 @@ export const dataLocalityExperiment: Experiment = {
       name: dataLocalityExperiment.name,
       parameters: values,
       summary: Object.fromEntries(
-        LOCALITY_LEVELS.map((level) => [level.figure, started.filter((one) => one === level.locality).length / maps]),
+        LOCALITY_LEVELS.map((level) => [level.figure, started.filter((item) => item === level.locality).length / maps]),
       ),
       series,
       reference: [],

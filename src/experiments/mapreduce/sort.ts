@@ -80,7 +80,7 @@ export function createSortExperiment(
   return {
     ...own,
     parameters: PARAMETERS.map(
-      (one) => ({ ...one, default: defaults[one.name] ?? one.default }) as ExperimentParameter,
+      (parameter) => ({ ...parameter, default: defaults[parameter.name] ?? parameter.default }) as ExperimentParameter,
     ),
     figures: {
       makespan_s: 'Job time: seconds from submission until the last reducer finishes.',

@@ -115,13 +115,13 @@ export const delaySchedulingExperiment: Experiment = {
       attemptByTask.set(attempt.task, attempt)
     const runOf = ({ task }: (typeof tasks)[number]) => attemptByTask.get(task.name) as TimedTaskAttempt
     const jobs_s = [...group(tasks, ({ task }) => task.job).values()].map(
-      (all) => Math.max(...all.map((one) => runOf(one).ended_s)) - (all[0]?.at_ms ?? 0) / 1000,
+      (all) => Math.max(...all.map((item) => runOf(item).ended_s)) - (all[0]?.at_ms ?? 0) / 1000,
     )
     return {
       name: delaySchedulingExperiment.name,
       parameters: values,
       summary: {
-        local: arithmeticMean(tasks.map((one) => (one.task.prefers.includes(runOf(one).agent) ? 1 : 0))),
+        local: arithmeticMean(tasks.map((task) => (task.task.prefers.includes(runOf(task).agent) ? 1 : 0))),
         meanJob_s: arithmeticMean(jobs_s),
       },
       series: [jobCompletionSeries(jobs_s)],

@@ -91,7 +91,7 @@ export function granularityActions({ large, small, crashes }: GranularityWorkloa
 export function cpuSecondsLostInCrashes(attempts: readonly TimedTaskAttempt[], crashes: readonly Crash[]): number {
   const lost = crashes.flatMap(({ agent, at_s }) =>
     attempts
-      .filter((one) => one.agent === agent && one.started_s < at_s && at_s < one.ended_s)
+      .filter((attempt) => attempt.agent === agent && attempt.started_s < at_s && at_s < attempt.ended_s)
       .map(({ started_s }) => at_s - started_s),
   )
   return lost.reduce((sum, one) => sum + one, 0)

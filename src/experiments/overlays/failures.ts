@@ -102,7 +102,7 @@ export const dhtFailuresExperiment: Experiment = {
         figures: { Right: right, Hops: hops, Timeouts: timeouts, Messages: messages },
         points: Array.from(
           { length: 1 + rightPaths.reduce((a, b) => Math.max(a, b), MIN_SHOWN_HOPS) },
-          (_, maxHops) => [maxHops, rightPaths.filter((one) => one <= maxHops).length / lookups.length],
+          (_, maxHops) => [maxHops, rightPaths.filter((path) => path <= maxHops).length / lookups.length],
         ),
       }
     })

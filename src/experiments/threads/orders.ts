@@ -97,7 +97,7 @@ export const interleavingsExperiment: Experiment = {
       wrongByChance: wrong.reduce((sum, one) => sum + Number(one.chance), 0),
     }
     const results = all.results.map(
-      (one) => `${formatThreadsOutcome(one.words)} (${one.count?.toLocaleString('en') ?? 'infinitely many'})`,
+      (result) => `${formatThreadsOutcome(result.words)} (${result.count?.toLocaleString('en') ?? 'infinitely many'})`,
     )
     return {
       ...head,

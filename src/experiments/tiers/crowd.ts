@@ -79,11 +79,11 @@ export function startTiersLoadTest(loadTest: TiersLoadTestConfig): {
 function latencyStats(
   operations: readonly UserOperation[],
 ): Omit<TiersLoadTestStats, keyof TiersCacheStats | 'sent' | 'lost'> {
-  const times = sortSamples(operations.flatMap((one) => getTiersLatency(one) ?? []))
+  const times = sortSamples(operations.flatMap((operation) => getTiersLatency(operation) ?? []))
   return {
     answered: times.length,
     slow: times.filter((ms) => ms >= SLOW_REPLY_ms).length,
-    incomplete: operations.filter((one) => getTiersResponse(one)?.missing).length,
+    incomplete: operations.filter((operation) => getTiersResponse(operation)?.missing).length,
     percentiles_ms: times.length === 0 ? [] : rangeFromOne(100).map((i) => percentileOfSorted(times, i / 100)),
   }
 }

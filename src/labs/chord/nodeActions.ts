@@ -50,7 +50,9 @@ export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, sce
  * two.
  */
 function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
-  const latest = world.operations.findLast((one) => one.node === node)?.description as ChordOperation | undefined
+  const latest = world.operations.findLast((operation) => operation.node === node)?.description as
+    | ChordOperation
+    | undefined
   if (latest?.do !== 'lookup') return []
   const { key, routing = chordSettingsOf(scenario).routing } = latest
   const other: ChordRouting = routing === 'finger' ? 'successor' : 'finger'

@@ -157,7 +157,7 @@ export function DhtActionForms({
 }
 
 export function findLatestLookup({ operations }: World<unknown>): DhtOperation | undefined {
-  return operations.map(({ description }) => description as DhtOperation).findLast((one) => one.do === 'lookup')
+  return operations.map(({ description }) => description as DhtOperation).findLast((item) => item.do === 'lookup')
 }
 
 /** Returns an identifier for a new node: the middle of the widest gap between live nodes. */

@@ -37,7 +37,7 @@ function useExperiments(lab: string): readonly Experiment[] | 'failed' | undefin
     }
     const names = experimentNamesOfLab(lab)
     Promise.all(names.map(loadExperiment)).then(
-      (found) => setIfCurrent(found.filter((one) => one !== undefined)),
+      (found) => setIfCurrent(found.filter((item) => item !== undefined)),
       () => setIfCurrent('failed'),
     )
     return () => {

@@ -60,15 +60,15 @@ export function ExperimentWorkbench({
       <div className={styles.setup}>
         <nav aria-label="Experiments" data-aside>
           <ul className={styles.list}>
-            {experiments.map((one) => (
-              <li key={one.name}>
+            {experiments.map((item) => (
+              <li key={item.name}>
                 <button
                   type="button"
-                  aria-current={one === experiment ? 'true' : undefined}
-                  title={one.summary}
-                  onClick={() => one !== experiment && change(one, defaultParameterValues(one))}
+                  aria-current={item === experiment ? 'true' : undefined}
+                  title={item.summary}
+                  onClick={() => item !== experiment && change(item, defaultParameterValues(item))}
                 >
-                  {one.title}
+                  {item.title}
                 </button>
               </li>
             ))}
@@ -101,11 +101,11 @@ function Results({ experiment }: { experiment: Experiment }) {
   const chosen = useExperimentRuns((runs) => runs.shown)
   const keys = useExperimentRuns((runs) => runs.compared)
   const shown = findShownRunEntry({ entries: all, shown: chosen }, experiment.name)
-  const entries = useMemo(() => all.filter((one) => one.experiment === experiment.name), [all, experiment])
+  const entries = useMemo(() => all.filter((item) => item.experiment === experiment.name), [all, experiment])
   const compared = useMemo(
     () =>
       entries
-        .filter((one) => one !== shown && one.sweep === shown?.sweep && keys.includes(experimentRunKey(one)))
+        .filter((entry) => entry !== shown && entry.sweep === shown?.sweep && keys.includes(experimentRunKey(entry)))
         .slice(-MAX_COMPARED_RUNS),
     [entries, shown, keys],
   )

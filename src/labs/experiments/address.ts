@@ -36,7 +36,7 @@ export function formatExperimentUrl(experiment: Experiment, values: ParameterVal
  */
 export function parseExperimentUrl(urlState: string, experiments: readonly Experiment[]): ExperimentUrlState {
   const [slug, query] = split(urlState)
-  const found = experiments.find((one) => experimentSlug(one) === slug)
+  const found = experiments.find((experiment) => experimentSlug(experiment) === slug)
   const experiment = found ?? (experiments[0] as Experiment)
   if (found === undefined) {
     const lines = [`The available experiments are ${experiments.map(experimentSlug).join(', ')}.`]
@@ -72,7 +72,7 @@ export function hasDefaultParameters(
   { parameters }: Experiment,
   drafts: Readonly<Record<string, ParameterValue>>,
 ): boolean {
-  return parameters.every((one) => String(drafts[one.name]) === String(one.default))
+  return parameters.every((parameter) => String(drafts[parameter.name]) === String(parameter.default))
 }
 
 function split(urlState: string): readonly [string, string] {

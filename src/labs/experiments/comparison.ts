@@ -26,7 +26,7 @@ export function findPublishedValues(
   figure: string,
 ): readonly PublishedComparison[] {
   const given = (experiment.published ?? [])
-    .filter((one) => one.figure === figure)
+    .filter((item) => item.figure === figure)
     .filter(({ when }) => Object.entries(when).every(([name, value]) => values[name] === value))
     .map(
       ({ value, source, note }): PublishedComparison => ({
@@ -38,7 +38,7 @@ export function findPublishedValues(
       }),
     )
   const swept = (experiment.sweeps ?? []).flatMap((sweep) => {
-    const own = sweep.figures.find((one) => one.figure === figure)
+    const own = sweep.figures.find((candidate) => candidate.figure === figure)
     if (own === undefined) return []
     const differs = findDifferingParameters(experiment, sweep, values)
     return sweep.reference
@@ -53,7 +53,7 @@ export function findPublishedValues(
   })
   const isGiven = (one: PublishedComparison) =>
     given.some(({ value, source }) => value === one.value && source === one.source)
-  return [...given, ...swept.filter((one) => !isGiven(one))]
+  return [...given, ...swept.filter((item) => !isGiven(item))]
 }
 
 function findDifferingParameters(
@@ -63,7 +63,7 @@ function findDifferingParameters(
 ) {
   return parameters
     .filter(({ name }) => name !== parameter && name !== 'seed')
-    .filter((one) => values[one.name] !== (fixed[one.name] ?? one.default))
+    .filter((parameter) => values[parameter.name] !== (fixed[parameter.name] ?? parameter.default))
     .map(({ name }) => name)
 }
 

@@ -83,8 +83,8 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
         Math.max(
           0,
           ...get()
-            .entries.filter((one) => one.experiment === name)
-            .map((one) => one.number),
+            .entries.filter((entry) => entry.experiment === name)
+            .map((entry) => entry.number),
         ),
       experiment: name,
       values,
@@ -114,7 +114,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
           set({
             work: { ...current, entry },
             entries: dropOldestEntries([
-              ...entries.filter((one) => experimentRunKey(one) !== experimentRunKey(entry)),
+              ...entries.filter((candidate) => experimentRunKey(candidate) !== experimentRunKey(entry)),
               entry,
             ]),
             shown: isFirst ? { ...shown, [name]: entry.number } : shown,
@@ -169,7 +169,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
     clear: (experiment) => {
       if (get().work?.entry.experiment === experiment) get().cancel()
       set(({ entries, compared, shown, work }) => ({
-        entries: entries.filter((one) => one.experiment !== experiment),
+        entries: entries.filter((entry) => entry.experiment !== experiment),
         compared: compared.filter((key) => !key.startsWith(`${experiment} `)),
         shown: Object.fromEntries(Object.entries(shown).filter(([name]) => name !== experiment)),
         work: work?.entry.experiment === experiment ? undefined : work,
@@ -183,14 +183,14 @@ export function findShownRunEntry(
   { entries, shown }: Pick<ExperimentRunsState, 'entries' | 'shown'>,
   experiment: string,
 ): ExperimentRunEntry | undefined {
-  const own = entries.filter((one) => one.experiment === experiment)
+  const own = entries.filter((entry) => entry.experiment === experiment)
   return own.find(({ number }) => number === shown[experiment]) ?? own.at(-1)
 }
 
 /** Keeps at most `MAX_ENTRIES` entries of the newest entry's experiment. */
 function dropOldestEntries(entries: readonly ExperimentRunEntry[]): readonly ExperimentRunEntry[] {
   const newest = entries.at(-1)
-  const own = entries.filter((one) => one.experiment === newest?.experiment)
+  const own = entries.filter((entry) => entry.experiment === newest?.experiment)
   const dropped = new Set(own.slice(0, Math.max(0, own.length - MAX_ENTRIES)))
-  return entries.filter((one) => !dropped.has(one))
+  return entries.filter((entry) => !dropped.has(entry))
 }

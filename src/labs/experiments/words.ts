@@ -72,8 +72,8 @@ export function describeRunParameters(
   const differ = (name: string) => others.some(({ values }) => values[name] !== entry.values[name])
   const sweep = entry.sweep === undefined ? undefined : experiment.sweeps?.[entry.sweep]
   const words = experiment.parameters
-    .filter((one) => sweep === undefined || isLeftFreeBySweep(sweep, one.name))
-    .filter((one) => differ(one.name) || entry.values[one.name] !== one.default)
+    .filter((parameter) => sweep === undefined || isLeftFreeBySweep(sweep, parameter.name))
+    .filter((parameter) => differ(parameter.name) || entry.values[parameter.name] !== parameter.default)
     .map(({ name }) => formatParameterSetting(name, entry.values))
   return words.length === 0 ? 'default values' : words.join(', ')
 }

@@ -114,9 +114,9 @@ export function InputTextMenu() {
           <input type="file" accept=".txt,text/plain" onChange={openFile} />
         </label>
         <div className={styles.choices} role="group" aria-label="Built-in texts">
-          {BUILT_IN_TEXTS.map((one) => (
-            <Button key={one.path} onClick={() => openBuiltIn(one)}>
-              {one.title}
+          {BUILT_IN_TEXTS.map((text) => (
+            <Button key={text.path} onClick={() => openBuiltIn(text)}>
+              {text.title}
             </Button>
           ))}
         </div>

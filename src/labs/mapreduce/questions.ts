@@ -66,7 +66,7 @@ const askReducer: QuestionGenerator = (step, { recording, config }) => {
   const own = new Set(keysByWeight([map]))
   const others = allDoneMaps(recording.frame(recording.length)).filter(({ task }) => task !== map.task)
   const key = keysByWeight([map, ...others.slice(0, MAX_SAMPLED_MAPS)]).find(
-    (one) => own.has(one) && shown.every(({ data }) => findValuesForKey(data, one).length === 0),
+    (item) => own.has(item) && shown.every(({ data }) => findValuesForKey(data, item).length === 0),
   )
   if (key === undefined) return undefined
   const has = map.output.map(({ data }) => findValuesForKey(data, key).length > 0)

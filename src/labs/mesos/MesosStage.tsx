@@ -119,7 +119,7 @@ function ClusterStage() {
               zoom={layout.zoom}
               onOpen={(message, at) => setMenu({ message, at })}
               onAnswer={(framework) => {
-                const open = findOpenManualOffers(world).find((one) => one.framework === framework)
+                const open = findOpenManualOffers(world).find((item) => item.framework === framework)
                 if (open) startOfferAnswer(open)
               }}
             />

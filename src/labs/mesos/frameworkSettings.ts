@@ -10,7 +10,7 @@ export type FrameworkSettings = MesosConfig['frameworks'][number]
  * Returns a framework's settings from the scenario's configuration, or from the action that adds the framework later.
  */
 export function findFrameworkSettings(scenario: Scenario, name: string): FrameworkSettings | undefined {
-  return allSettings(scenario).find((one) => one.name === name)
+  return allSettings(scenario).find((item) => item.name === name)
 }
 
 /** Whether the user answers the offers of at least one framework. */
@@ -31,7 +31,9 @@ export function editFrameworkSettings(name: string, description: string, setting
 
 function withFramework(old: Scenario, name: string, settings: Partial<FrameworkSettings>): Scenario {
   const config = old.config as MesosConfig
-  const frameworks = config.frameworks.map((one) => (one.name === name ? { ...one, ...settings } : one))
+  const frameworks = config.frameworks.map((framework) =>
+    framework.name === name ? { ...framework, ...settings } : framework,
+  )
   const actions = old.actions.map((action) => {
     const added = action.framework as { name?: string } | undefined
     return action.do === 'addFramework' && added?.name === name
@@ -54,7 +56,7 @@ export function listRoleQuotas(scenario: Scenario): { role: string; kept: Resour
     role === DEFAULT_ROLE ? name : (role.split('/')[0] as string),
   )
   return [...new Set([...roles, ...quota.map(({ role }) => role)])].map((role) => {
-    const { cpus = 0, mem_gb = 0 } = quota.find((one) => one.role === role) ?? {}
+    const { cpus = 0, mem_gb = 0 } = quota.find((item) => item.role === role) ?? {}
     return { role, kept: cpus + mem_gb === 0 ? undefined : { cpus, mem_gb } }
   })
 }
@@ -65,9 +67,9 @@ export function editRoleQuota(role: string, kept: Resources | undefined): void {
     const hasDefaultRole = findFrameworkSettings(old, role)?.role === DEFAULT_ROLE
     const scenario = hasDefaultRole ? withFramework(old, role, { role }) : old
     const { quota = [], ...config } = scenario.config as MesosConfig
-    const { cpus: _cpus, mem_gb: _mem_gb, ...others } = quota.find((one) => one.role === role) ?? { role }
+    const { cpus: _cpus, mem_gb: _mem_gb, ...others } = quota.find((item) => item.role === role) ?? { role }
     const own = { ...others, ...kept }
-    const all = [...quota.filter((one) => one.role !== role), ...(Object.keys(own).length > 1 ? [own] : [])]
+    const all = [...quota.filter((item) => item.role !== role), ...(Object.keys(own).length > 1 ? [own] : [])]
     return { ...scenario, config: all.length === 0 ? config : { ...config, quota: all } }
   })
 }

@@ -166,9 +166,9 @@ export function describeOfferDecision(
     .map(({ figure }) => module.formatSortKey(figure))
   const others = standings
     .filter(({ framework }) => framework !== picked)
-    .map((one) => {
-      const because = passed.find(({ framework }) => framework === one.framework)?.because
-      return `${one.framework} ${because === undefined ? module.formatSortKey(one.figure) : SKIP_REASON_LABELS[because]}`
+    .map((standing) => {
+      const because = passed.find(({ framework }) => framework === standing.framework)?.because
+      return `${standing.framework} ${because === undefined ? module.formatSortKey(standing.figure) : SKIP_REASON_LABELS[because]}`
     })
   const to = [`to ${picked}`, ...own.map((share) => `(${share})`)].join(' ')
   return others.length === 0 ? to : `${to}; ${formatShortList(others)}`

@@ -66,7 +66,7 @@ export function OverlayParameters() {
       />
       <LabeledSelect
         label="Nodes"
-        options={Object.fromEntries([...NODE_COUNTS, count].map((one) => [one, one.toLocaleString('en')]))}
+        options={Object.fromEntries([...NODE_COUNTS, count].map((item) => [item, item.toLocaleString('en')]))}
         value={String(count)}
         onChange={(chosen) => editScenario('nodes', (old) => withOverlayNodeCount(old, Number(chosen)))}
       />

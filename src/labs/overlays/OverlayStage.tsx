@@ -85,7 +85,7 @@ function Stage({ picture }: { picture: OverlayViewModel }) {
         drawn &&
         (({ x, y }) => {
           const id = findOverlayNodeAt(drawn.plan, { x: x / zoom, y: y / zoom })
-          return ids.find((one) => one === id)
+          return ids.find((item) => item === id)
         })
       }
       staticLayer={

@@ -77,7 +77,7 @@ export function QuorumStage() {
   )
   // The scenario of the current branch includes the user's actions.
   const branch = opened?.tree.branch(opened.branch).scenario
-  const hasAction = (action: string) => branch?.actions.some((one) => one.do === action) ?? false
+  const hasAction = (action: string) => branch?.actions.some((candidate) => candidate.do === action) ?? false
   const hasPartition = hasAction('partition')
   const hasAntiEntropy = hasAction('antiEntropy') || config?.antiEntropy_s !== undefined
   const presenterLayout = useMemo(

@@ -164,7 +164,7 @@ export const quorumLessons: LabLessons = {
       suggestion: {
         question: 'Does the pen stay in the cart if bob’s clock is correct?',
         label: 'Correct the clock',
-        run: () => rerun((old) => ({ ...old, actions: old.actions.filter((one) => one.do !== 'clockSkew') }), 2),
+        run: () => rerun((old) => ({ ...old, actions: old.actions.filter((action) => action.do !== 'clockSkew') }), 2),
       },
       next: linkTo('Vector clocks', 'siblings'),
     },

@@ -31,7 +31,11 @@ export function withQuorumConfig(scenario: Scenario, change: Partial<QuorumConfi
   const old = scenario.config as QuorumConfig
   const config: QuorumConfig = { ...old, ...change }
   const isMarkValid = (action: ScenarioAction) => isMarkStillValid(action, config, config.scheme !== old.scheme)
-  return { ...scenario, config, actions: scenario.actions.map((one) => (isMarkValid(one) ? one : withoutMark(one))) }
+  return {
+    ...scenario,
+    config,
+    actions: scenario.actions.map((action) => (isMarkValid(action) ? action : withoutMark(action))),
+  }
 }
 
 /**

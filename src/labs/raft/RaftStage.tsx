@@ -83,8 +83,8 @@ function Stage({ picture }: { picture: RaftViewModel }) {
     return {
       ...space,
       plan: layout,
-      messages: layOutRaftMessages(picture, layout, heartbeats).map((one) =>
-        transformMessageToScreen(one, space.corner, space.zoom),
+      messages: layOutRaftMessages(picture, layout, heartbeats).map((item) =>
+        transformMessageToScreen(item, space.corner, space.zoom),
       ),
     }
   }, [picture, size, presenting, pageZoom, extent, heartbeats])

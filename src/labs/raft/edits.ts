@@ -7,7 +7,7 @@ export function getMinRaftServerCount({ config, actions }: Scenario): number {
   const named = [
     leader,
     members?.[0],
-    ...actions.flatMap((one) => [one.node, one.to, one.via, one.members, one.reaches].flat()),
+    ...actions.flatMap((action) => [action.node, action.to, action.via, action.members, action.reaches].flat()),
   ]
   return Math.max(1, servers.findLastIndex((name) => named.includes(name)) + 1)
 }
@@ -35,8 +35,8 @@ export function withRaftServerCount(scenario: Scenario, count: number): Scenario
       ...(old.members && { members: old.members.filter(stays) }),
       logs: Object.fromEntries(Object.entries(old.logs).filter(([name]) => stays(name))),
     },
-    actions: scenario.actions.map((one) =>
-      one.groups ? { ...one, groups: (one.groups as string[][]).map(resized) } : one,
+    actions: scenario.actions.map((action) =>
+      action.groups ? { ...action, groups: (action.groups as string[][]).map(resized) } : action,
     ),
   }
 }

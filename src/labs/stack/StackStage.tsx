@@ -68,11 +68,11 @@ export function StackStage() {
           <StackMargins picture={model} plan={layout} chosen={chosen} />
         </g>
       }
-      messages={layOutStackMessages(model, layout, upkeep).map((one) => ({
-        ...one,
-        width: one.width * zoom,
+      messages={layOutStackMessages(model, layout, upkeep).map((item) => ({
+        ...item,
+        width: item.width * zoom,
         curve: {
-          corners: one.curve.corners.map(({ x, y }) => ({ x: corner.x + x * zoom, y: corner.y + y * zoom })),
+          corners: item.curve.corners.map(({ x, y }) => ({ x: corner.x + x * zoom, y: corner.y + y * zoom })),
         },
       }))}
       zoom={zoom * STACK_CAPSULE_ZOOM}

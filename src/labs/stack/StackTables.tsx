@@ -13,9 +13,9 @@ export function StackTables({ picture }: { picture: StackViewModel }) {
       <PlainDataTable
         caption="Machines"
         titles={['Machine', ...STACK_LAYERS.map((layer) => STACK_LAYER_TITLES[layer])]}
-        rows={picture.machines.map((one) => [
-          one.isUp ? one.name : `${one.name} (crashed)`,
-          ...STACK_LAYERS.map((layer) => describeStackCell(layer, one)),
+        rows={picture.machines.map((machine) => [
+          machine.isUp ? machine.name : `${machine.name} (crashed)`,
+          ...STACK_LAYERS.map((layer) => describeStackCell(layer, machine)),
         ])}
       />
       {picture.failure && (

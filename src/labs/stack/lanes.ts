@@ -16,7 +16,7 @@ export const stackLayerLanes: LaneSource = {
     stateAt: (recording, step, lane) =>
       STACK_LAYERS.some(
         (layer) =>
-          LANES[layer] === lane && machineOutagesOf(recording).some((one) => isOutageUndetected(one, layer, step)),
+          LANES[layer] === lane && machineOutagesOf(recording).some((item) => isOutageUndetected(item, layer, step)),
       )
         ? 'down'
         : 'member',

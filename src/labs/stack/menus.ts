@@ -42,7 +42,7 @@ export function stackNodeActions(node: Address, model: StackViewModel): MenuItem
       run: () => performAction({ do: 'submit' }),
     })
   if (layer === 'quorum') {
-    const words = machines.find((one) => one.name === name)?.words ?? writtenWordCounts(frame)
+    const words = machines.find((machine) => machine.name === name)?.words ?? writtenWordCounts(frame)
     for (const key of [...words.keys()].slice(0, MAX_READ_ITEMS))
       items.push({ label: `Read “${key}”`, hint: '', run: () => performAction({ do: 'get', key }) })
   }

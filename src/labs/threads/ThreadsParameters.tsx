@@ -39,7 +39,7 @@ function edit(description: string, change: (config: ThreadsConfig) => ThreadsCon
       ? old.actions
       : [...threadTurnsOf(steps).map((turn) => ({ do: 'run', ...turn })), ...kills]
           .sort((a, b) => a.step - b.step)
-          .map((one) => ({ do: one.do, node: one.name }))
+          .map((item) => ({ do: item.do, node: item.name }))
     return {
       ...old,
       config,

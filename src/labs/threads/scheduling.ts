@@ -43,7 +43,7 @@ export function applyInterleaving(order: readonly Address[]): void {
 }
 
 export function threadMenuItems({ threads }: ThreadsSnapshot, name: string): MenuItem[] {
-  const phase = threads.find((one) => one.name === name)?.phase
+  const phase = threads.find((thread) => thread.name === name)?.phase
   return [
     {
       label: `Run thread ${name}`,

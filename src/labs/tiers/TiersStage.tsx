@@ -63,7 +63,7 @@ function useTimeAxisEnd(): number {
     () =>
       120 *
       Math.ceil(
-        Math.max(1, ...(recording?.frame(length).operations ?? []).map((one) => getTiersLatency(one) ?? 0)) / 120,
+        Math.max(1, ...(recording?.frame(length).operations ?? []).map((item) => getTiersLatency(item) ?? 0)) / 120,
       ),
     [recording, length],
   )

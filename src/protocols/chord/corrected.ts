@@ -154,7 +154,7 @@ export function createCorrectedMaintenance(
 
   function defer(n: ChordState, question: DeferredChordRequest, ctx: ChordContext): void {
     const deferred = isAwaitedContext(ctx) ? { ...question, isAwaited: true } : question
-    n.deferred = [...(n.deferred ?? []).map((one) => ({ ...one })), deferred]
+    n.deferred = [...(n.deferred ?? []).map((item) => ({ ...item })), deferred]
     ctx.explain?.({
       line: 'defer.wait',
       says: say`Node ${nodeSegment(ctx.self)} is still waiting for a reply to its own request, so it will answer node ${nodeSegment(question.from)} later`,

@@ -75,7 +75,7 @@ export function createFingerMaintenance(
     do table[next++] = finger
     while (next < bits && inHalfOpenInterval(fingerStart(self, next, size), self, finger))
     const changed = table.length !== n.fingers.length || table.some((one, j) => one !== n.fingers[j])
-    const old = [...new Set(n.fingers.slice(i, next))].filter((one) => one !== finger)
+    const old = [...new Set(n.fingers.slice(i, next))].filter((item) => item !== finger)
     n.fingers = Object.freeze(table)
     const which = next === i + 1 ? `finger ${i}` : `fingers ${i} to ${next - 1}`
     const from = old.length === 0 ? '' : ` instead of ${old.length === 1 ? 'node' : 'nodes'} ${old.join(' and ')}`

@@ -82,7 +82,7 @@ export class ChordRingTopology {
     const member = this.members.atOrAfter(key)
     if (member === undefined || this.#irregular.size === 0) return member
     const segments = this.#findSegments()
-    const { first, last } = segments.find((one) => one.last >= member) ?? segments[0] ?? {}
+    const { first, last } = segments.find((segment) => segment.last >= member) ?? segments[0] ?? {}
     if (first === undefined || last === undefined) return undefined
     return member === last || !inHalfOpenInterval(first, member, last) ? member : first
   }

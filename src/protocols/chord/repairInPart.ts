@@ -51,7 +51,7 @@ function withNeighbors(nodes: readonly DhtId[], { live }: ChordRingSurvey): DhtI
   const [chosen, count] = [new Set(nodes), live.length]
   return live
     .filter((id, i) =>
-      [live[(i + count - 1) % count], id, live[(i + 1) % count]].some((one) => chosen.has(one as DhtId)),
+      [live[(i + count - 1) % count], id, live[(i + 1) % count]].some((item) => chosen.has(item as DhtId)),
     )
     .reverse()
 }

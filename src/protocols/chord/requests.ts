@@ -59,7 +59,9 @@ export function isRelayedChordMessage(message: ChordMessage): boolean {
 
 /** Replaces the timeout timer of a pending request. */
 export function replaceRequestTimer(n: ChordState, waiting: PendingChordRequest, timer: TimerId): void {
-  n.waiting = Object.freeze((n.waiting ?? []).map((one) => (one === waiting ? Object.freeze({ ...one, timer }) : one)))
+  n.waiting = Object.freeze(
+    (n.waiting ?? []).map((item) => (item === waiting ? Object.freeze({ ...item, timer }) : item)),
+  )
 }
 
 /** Clears all pending requests after a crash, because their timers are lost. */
@@ -71,5 +73,5 @@ export function clearChordRequests(n: ChordState): void {
 
 /** Whether the node is waiting for the reply to a request of one of these kinds. */
 export function hasPendingChordRequest(n: Readonly<ChordState>, kinds: readonly ChordRequestPurpose['for'][]): boolean {
-  return n.waiting?.some((one) => kinds.includes(one.for)) === true
+  return n.waiting?.some((item) => kinds.includes(item.for)) === true
 }

@@ -69,7 +69,7 @@ export function chordStuckWork(
     ...found,
     ...waiting
       .slice(0, MAX_SINGLE_NODE_TRIALS)
-      .map((one) => withRemedy(whyUnanswered(one, world), retryRemedy(one, view, before))),
+      .map((item) => withRemedy(whyUnanswered(item, world), retryRemedy(item, view, before))),
   ]
 }
 
@@ -86,7 +86,9 @@ function unanswered({ operations }: World<ChordState>): UserOperation[] {
     const owner = (operation.result as DhtLookupResult | undefined)?.owner ?? null
     if (owner !== null) answered.set(nameOf(operation), operation.id)
   }
-  return operations.filter((one) => one.returned_us === undefined && (answered.get(nameOf(one)) ?? -1) < one.id)
+  return operations.filter(
+    (operation) => operation.returned_us === undefined && (answered.get(nameOf(operation)) ?? -1) < operation.id,
+  )
 }
 
 const nameOf = ({ description }: UserOperation) => {

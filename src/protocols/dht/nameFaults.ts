@@ -20,10 +20,10 @@ export function validateHashedNames(
   config: Fields,
   bits: number,
 ): ValidationError[] {
-  const tooMany = parts.flatMap((one) =>
+  const tooMany = parts.flatMap((part) =>
     (['nodes', 'keys'] as const).flatMap((kind) =>
-      one[kind].length > MAX_HASHED_NAMES
-        ? { path: one.path, text: `at most ${MAX_HASHED_NAMES} ${kind} can have names` }
+      part[kind].length > MAX_HASHED_NAMES
+        ? { path: part.path, text: `at most ${MAX_HASHED_NAMES} ${kind} can have names` }
         : [],
     ),
   )
@@ -97,7 +97,7 @@ function unknownNode(path: string, name: string, known: Iterable<string>, bits: 
  */
 function validateKeyNames(parts: readonly NamedScenarioPart[], config: Fields, bits: number): ValidationError[] {
   const written = Object.keys(isObject(config.keys) ? config.keys : {})
-  const stored = new Map<DhtId, string>(written.filter((one) => !isDhtName(one)).map((one) => [Number(one), one]))
+  const stored = new Map<DhtId, string>(written.filter((item) => !isDhtName(item)).map((item) => [Number(item), item]))
   const errors: ValidationError[] = []
   for (const name of written.filter(isDhtName)) {
     const other = stored.get(hashNameToId(name, bits))

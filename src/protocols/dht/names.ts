@@ -32,7 +32,7 @@ const SCRIPTS = ['actions', 'may', 'solution'] as const
  */
 export function mapNodesAndKeys(part: Fields, replace: Replace): Fields {
   const each = (found: unknown, kind: Kind): unknown =>
-    Array.isArray(found) ? found.map((one) => each(one, kind)) : replace(found, kind)
+    Array.isArray(found) ? found.map((item) => each(item, kind)) : replace(found, kind)
   const result = { ...part }
   for (const [field, kind] of Object.entries(NAMEABLE_FIELDS))
     if (field === 'nodes' || field === 'groups' ? Array.isArray(part[field]) : field in part)
@@ -128,7 +128,7 @@ export function restoreScenarioNames(scenario: Scenario): Scenario {
   const all = byIdentifier(
     listNamedIdentifiers({
       ...scenario,
-      actions: scenario.actions.filter((one) => one.do !== 'lookup' && one.do !== 'get'),
+      actions: scenario.actions.filter((action) => action.do !== 'lookup' && action.do !== 'get'),
     }),
   )
   const { bits } = scenario.config as Fields

@@ -66,7 +66,7 @@ export function endDhtRequest<W extends PendingDhtRequest>(
   const found = findPendingRequest(n, number)
   if (found === undefined) return undefined
   ctx.cancelTimer(found.timer)
-  n.waiting = Object.freeze((n.waiting ?? []).filter((one) => one !== found))
+  n.waiting = Object.freeze((n.waiting ?? []).filter((item) => item !== found))
   return found
 }
 

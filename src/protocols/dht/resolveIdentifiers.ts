@@ -18,7 +18,7 @@ export function resolveIdentifiers(document: Fields): ResolvedScenarioDocument {
     ])
     numeric.config = { ...(numeric.config as Fields), state: Object.fromEntries(pointers) }
   }
-  if (Array.isArray(allowed)) numeric.allowed = allowed.map((one: unknown) => withNumbersIn(one, ['nodes']))
+  if (Array.isArray(allowed)) numeric.allowed = allowed.map((item: unknown) => withNumbersIn(item, ['nodes']))
   const named = resolveScenarioNames(numeric)
   return {
     ...named,

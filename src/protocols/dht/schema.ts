@@ -53,10 +53,13 @@ export const hashedNamesSchema = v.optional(
 export function addNamesToActionSchemas<
   const Actions extends readonly (v.GenericSchema & { readonly entries: v.ObjectEntries })[],
 >(actions: Actions): Actions {
-  return actions.map((one) =>
-    Object.keys(one.entries).some((field) => field in NAMEABLE_FIELDS)
-      ? withDescription(v.getDescription(one) ?? '', strictObjectSchema({ ...one.entries, names: hashedNamesSchema }))
-      : one,
+  return actions.map((action) =>
+    Object.keys(action.entries).some((field) => field in NAMEABLE_FIELDS)
+      ? withDescription(
+          v.getDescription(action) ?? '',
+          strictObjectSchema({ ...action.entries, names: hashedNamesSchema }),
+        )
+      : action,
   ) as unknown as Actions
 }
 

@@ -60,7 +60,7 @@ export function decodeFailure(code: JobFailureCode): JobFailure {
   const [, name, line, message = ''] = FUNCTION_CODE.exec(code) ?? []
   if (name !== undefined) {
     const location = { name: name as JobFunctionName, line: line === undefined ? null : Number(line) }
-    const limit = (Object.keys(LIMIT_CODES) as SandboxLimit[]).find((one) => LIMIT_CODES[one] === message)
+    const limit = (Object.keys(LIMIT_CODES) as SandboxLimit[]).find((item) => LIMIT_CODES[item] === message)
     return limit ? { kind: 'functionStopped', ...location, limit } : { kind: 'functionThrew', ...location, message }
   }
   for (const { kind, pattern } of PATTERNS) {

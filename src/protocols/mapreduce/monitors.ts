@@ -20,7 +20,7 @@ export function mapReduceMonitors(world: World<MapReduceState>): InvariantMonito
       afterStep(node) {
         const state = world.state(node)
         return (
-          state?.role === 'worker' && Object.values(state.reduces).some((one) => findDuplicateFetch(one).length > 0)
+          state?.role === 'worker' && Object.values(state.reduces).some((item) => findDuplicateFetch(item).length > 0)
         )
       },
     },

@@ -38,7 +38,7 @@ export function reduceReportOf(world: World<MapReduceState>, task: number): Redu
   for (const address of world.addresses) {
     const state = world.state(address)
     if (state?.role !== 'worker') continue
-    const attempt = Object.values(state.reduces).find((one) => one.task === task && one.report !== null)
+    const attempt = Object.values(state.reduces).find((item) => item.task === task && item.report !== null)
     if (attempt?.report) return attempt.report
   }
   return undefined

@@ -310,8 +310,8 @@ function reducePieces({ pieces, sources }: ReduceAttempt, { shape, lines }: MapR
   const whole = executeReduceTask(pieces, sources.length, shape.own)
   if (lines.sorts) return whole
   const each = pieces.map((piece) => executeReduceTask([piece], 1, shape.own))
-  const output = each.flatMap((one) => one.output)
-  const groups = each.flatMap((one) => one.groups)
+  const output = each.flatMap((item) => item.output)
+  const groups = each.flatMap((item) => item.groups)
   return { groups, output, report: { ...whole.report, outputRecords: output.length } }
 }
 

@@ -63,7 +63,7 @@ export class ClusterRoster {
   }
 
   count(role: 'agent' | 'framework'): number {
-    return [...this.#roles.values()].filter((one) => one === role).length
+    return [...this.#roles.values()].filter((item) => item === role).length
   }
 
   /** Adds the tasks of a framework. Returns validation errors for duplicate task names. */

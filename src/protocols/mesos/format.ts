@@ -74,7 +74,7 @@ function validateFrameworks(
 /** Checks that each role has at most one initial quota, and that no guarantee exceeds its limit. */
 function validateQuotas(document: RawScenarioObject, isValidAt: MesosPathValidity): ValidationError[] {
   const validQuotas = (quotas: RawScenarioObject[], path: MesosFieldPath) =>
-    quotas.map((quota, i) => ({ quota, path: [...path, i] })).filter((one) => isValidAt(one.path))
+    quotas.map((quota, i) => ({ quota, path: [...path, i] })).filter((item) => isValidAt(item.path))
   const given = validQuotas(objectListAt(document.config as RawScenarioObject, 'quota'), ['config', 'quota'])
   const set = validQuotas(objectListAt(document, 'actions'), ['actions']).filter(({ quota }) => quota.do === 'setQuota')
   const roles = given.map(({ quota }) => quota.role)

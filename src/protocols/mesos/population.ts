@@ -15,7 +15,7 @@ export function createMesosNodes(scenario: Scenario): [Address, MesosState][] {
     ...masters.map((name): [Address, MesosState] => [name, newMaster(scenario, masters, name === FIRST_MESOS_MASTER)]),
     ...toAgentSpecs(config.agents).map((spec): [Address, MesosState] => [spec.name, createAgentState(spec, report_us)]),
     ...config.frameworks
-      .map((one) => toFrameworkSpec(one, config))
+      .map((framework) => toFrameworkSpec(framework, config))
       .map((spec): [Address, MesosState] => [spec.name, createFrameworkState(spec)]),
   ]
 }

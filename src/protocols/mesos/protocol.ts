@@ -166,7 +166,7 @@ function finishTask(framework: string, task: string, world: World<MesosState>): 
   const runs = world.addresses.flatMap((address) => {
     const state = world.state(address)
     if (state?.role !== 'agent' || world.status(address) !== 'up') return []
-    const run = state.tasks.find((one) => one.framework === framework && one.task === task)
+    const run = state.tasks.find((candidate) => candidate.framework === framework && candidate.task === task)
     return run === undefined ? [] : [{ agent: String(address), attempt: run.attempt }]
   })
   const [last] = runs.sort((a, b) => b.attempt - a.attempt)

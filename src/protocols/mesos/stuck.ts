@@ -71,7 +71,7 @@ function findUnreportedFinish(framework: string, world: Cluster): string | undef
   const tasks = unfinishedMesosTasks(world.state(framework) as FrameworkState)
   // A task that was declared lost waits for another attempt, even if the earlier attempt finished.
   const hasFinished = ([task, { state, attempt }]: [string, FrameworkTask]) =>
-    state !== 'waiting' && finished.some((one) => isSameAttempt(one, { framework, task, attempt }))
+    state !== 'waiting' && finished.some((item) => isSameAttempt(item, { framework, task, attempt }))
   return tasks.every(hasFinished) ? tasks[0]?.[0] : undefined
 }
 
@@ -158,7 +158,7 @@ function diagnoseQuota(name: string, task: string, world: Cluster): StuckWork | 
   if (master.scheduler !== undefined || !left.some((available) => resourcesFit(needs, available))) return undefined
   const isIn = (one: string, role: string) => `${one}/`.startsWith(`${role}/`)
   const quotas = Object.entries(master.registry.quotas).map(([role, quota]) => {
-    const members = Object.values(master.frameworks).filter((one) => isIn(one.group, role))
+    const members = Object.values(master.frameworks).filter((item) => isIn(item.group, role))
     const held = sumResources(members.map(({ allocated }) => allocated))
     return { role, quota, held, missing: unmetGuarantee(quota, held) }
   })
@@ -168,7 +168,7 @@ function diagnoseQuota(name: string, task: string, world: Cluster): StuckWork | 
     const { role, quota } = own
     return withRemedy(says, `Remove the limit for ${role}`, { do: 'setQuota', role, ...quota.guarantee })
   }
-  const others = quotas.filter((one) => one !== own)
+  const others = quotas.filter((quota) => quota !== own)
   const spare = subtractResources(
     sumResources(left),
     others.map(({ missing }) => missing).reduce(addResources, NO_RESOURCES),
@@ -197,7 +197,7 @@ function diagnoseOpenOffer(framework: string, id: number, world: Cluster): Stuck
       unreachable.action,
     )
   const f = world.state(framework) as FrameworkState
-  const held = f.offers.find((one) => one.id === id)
+  const held = f.offers.find((offer) => offer.id === id)
   if (held === undefined) {
     const says = say`An offer to ${nodeSegment(framework)}, or the reply to it, was lost`
     return withRemedy(says, 'Request offers again', { do: 'revive', framework })

@@ -194,8 +194,10 @@ export function transferKeysToOwners<S extends OverlayPeer>(
   isForeign: (key: DhtId) => boolean,
   ctx: OverlayContext,
 ): void {
-  const moving = new Set(n.waiting?.map((one) => one.for === 'answer' && one.errand.do === 'move' && one.errand.key))
-  const foreign = getPeerKeys(n).filter((one) => isForeign(one) && !moving.has(one))
+  const moving = new Set(
+    n.waiting?.map((item) => item.for === 'answer' && item.errand.do === 'move' && item.errand.key),
+  )
+  const foreign = getPeerKeys(n).filter((item) => isForeign(item) && !moving.has(item))
   for (const one of foreign)
     startOverlayQuery(forwarder, n, { do: 'move', key: one, item: n.keys[one] }, withoutNarration(ctx))
   if (foreign.length > 0) ctx.explain?.({ sends: say`hands over ${mentionOverlayKeys(foreign)}` })

@@ -87,7 +87,7 @@ export function awaitOverlayReply(
 }
 
 export const hasPendingRequestFor = (n: OverlayPeer, purpose: OverlayRequestPurpose['for']): boolean =>
-  n.waiting?.some((one) => one.for === purpose) === true
+  n.waiting?.some((item) => item.for === purpose) === true
 
 /** Clears all pending requests and operations, for a node that has lost its timers. */
 export function clearPendingOverlayWork(n: OverlayPeer): void {

@@ -149,7 +149,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
         ({ result }) => result !== undefined && (result as DhtLookupResult).owner !== null,
       )
       return hasAnswers
-        ? new Set(operations.filter(isWrongOverlayAnswer).map((one) => one.node as DhtId))
+        ? new Set(operations.filter(isWrongOverlayAnswer).map((operation) => operation.node as DhtId))
         : vacuousVerdict('no lookups yet')
     },
   },

@@ -81,7 +81,7 @@ function suggestRepair(view: OverlayGlobalView, outdated: readonly DhtId[], via:
 
 /** Returns the requests that got no answer, except those that were repeated later. */
 function findUnansweredRequests({ world, members }: OverlayGlobalView, member: DhtId): StuckWork[] {
-  const latest = new Map(world.operations.map(toCheckedDhtLookup).map((one) => [`${one.do}(${one.key})`, one]))
+  const latest = new Map(world.operations.map(toCheckedDhtLookup).map((item) => [`${item.do}(${item.key})`, item]))
   return [...latest].flatMap(([requestText, { do: verb, key: asked, from, owner }]) => {
     if (owner !== null) return []
     const says = say`${callSegment(requestText)} from node ${nodeSegment(from)} got no reply`

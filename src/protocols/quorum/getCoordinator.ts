@@ -318,7 +318,7 @@ export function sendGetToFallbacks(op: QuorumGetState, quorum: QuorumSettings, c
   const responders = op.answers.map(({ from }) => from)
   const fallbacks = assignFallbackNodes(op, findUnresponsiveReplicas(op, responders), quorum)
   op.standIns.push(...fallbacks)
-  op.asked = [...op.asked, ...fallbacks.map((one) => one.node)]
+  op.asked = [...op.asked, ...fallbacks.map((fallback) => fallback.node)]
   for (const one of fallbacks) ctx.send(one.node, { kind: 'read', operation: op.id, key: op.key })
   op.standInTimer = null
   if (fallbacks.length === 0) return
@@ -330,7 +330,7 @@ export function sendGetToFallbacks(op: QuorumGetState, quorum: QuorumSettings, c
       ctx.self as QuorumNodeName,
       fallbacks.map(({ home }) => home),
     ),
-    sends: say`asks ${mentionReplicas(fallbacks.map((one) => one.node))} instead (sloppy quorum)`,
+    sends: say`asks ${mentionReplicas(fallbacks.map((fallback) => fallback.node))} instead (sloppy quorum)`,
     milestone: quorumMilestones.getSloppy(),
   })
 }

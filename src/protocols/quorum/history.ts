@@ -52,9 +52,9 @@ export function checkQuorumHistory(operations: readonly UserOperation[], bound?:
   const points = new Map<number, number>()
   for (const ofKey of groupByKey(found).values()) {
     const at = linearizationPoints(
-      ofKey.map((one) => ({
-        call: one.invoked_us,
-        return: hasReturnedOk(one) ? (one.returned_us as number) : null,
+      ofKey.map((item) => ({
+        call: item.invoked_us,
+        return: hasReturnedOk(item) ? (item.returned_us as number) : null,
       })),
     )
     ofKey.forEach(({ id }, i) => {
@@ -114,7 +114,7 @@ export function findLinearizabilityViolators(world: World<unknown>): Linearizabi
   const clients = new Set<string>()
   let isUndecided = false
   for (const [key, operations] of groupByKey(world.operations)) {
-    const returned = operations.filter((one) => one.returned_us !== undefined).length
+    const returned = operations.filter((operation) => operation.returned_us !== undefined).length
     const before = known.get(key)
     // A put that has just started cannot explain an earlier read, so only a return can change the verdict.
     const needsCheck = before === undefined || (before.violators.length === 0 && before.returned !== returned)
@@ -135,7 +135,7 @@ export function lastReturnBrokeLinearizability(world: World<unknown>, key: strin
   if (checked === undefined || checked.violators.length === 0) return false
   const returned = groupByKey(world.operations)
     .get(key)
-    ?.filter((one) => one.returned_us !== undefined)
+    ?.filter((item) => item.returned_us !== undefined)
   return returned?.length === checked.returned
 }
 

@@ -92,9 +92,9 @@ export function getRegisterValue(copy: ReplicaValue | null, operations: readonly
   const versions = listVersions(copy)
   if (versions.length <= 1) return copy?.value ?? null
   const last = operations.findLast(
-    (one) =>
-      (one.description as QuorumRequest).do === 'put' &&
-      versions.some(({ version }) => isSamePut(version, getPutVersion(one))),
+    (operation) =>
+      (operation.description as QuorumRequest).do === 'put' &&
+      versions.some(({ version }) => isSamePut(version, getPutVersion(operation))),
   )
   return (last?.description as Extract<QuorumRequest, { do: 'put' }> | undefined)?.value ?? null
 }
@@ -133,8 +133,10 @@ export function findPutByVersion(
   operations: readonly UserOperation[],
 ): (QuorumRequest & { do: 'put' }) | undefined {
   const put = operations.find(
-    (one) =>
-      version !== null && (one.description as QuorumRequest).do === 'put' && isSamePut(getPutVersion(one), version),
+    (operation) =>
+      version !== null &&
+      (operation.description as QuorumRequest).do === 'put' &&
+      isSamePut(getPutVersion(operation), version),
   )
   return put?.description as (QuorumRequest & { do: 'put' }) | undefined
 }

@@ -122,7 +122,8 @@ function createSummaryCache(world: World<QuorumState>): () => OperationSummary {
   let pending: UserOperation[] = []
   return () => {
     const { operations } = world
-    const hasChanged = known < operations.length || pending.some((one) => findOperationById(operations, one.id) !== one)
+    const hasChanged =
+      known < operations.length || pending.some((item) => findOperationById(operations, item.id) !== item)
     if (!hasChanged) return summary
     pending = [...pending, ...operations.slice(known)]
       .map(({ id }) => findOperationById(operations, id) as UserOperation)
@@ -161,7 +162,7 @@ function checkAllGets({ gets }: InvariantInput, isCorrect: (judgement: QuorumRea
 function putsAreStored({ keys }: InvariantInput): PropertyVerdict {
   const put = keys.filter(({ latest }) => latest.length > 0)
   if (put.length === 0) return vacuousVerdict('no completed writes yet')
-  return holdsUnless(put.filter((one) => !isOnWReplicas(one)).map(({ key }) => key))
+  return holdsUnless(put.filter((item) => !isOnWReplicas(item)).map(({ key }) => key))
 }
 
 function replicasAgree({ keys }: InvariantInput): PropertyVerdict {

@@ -42,7 +42,8 @@ export const quorumProtocol: QuorumProtocol = {
   suite: quorumProperties,
   monitors: createQuorumMonitors,
   fieldLabels: quorumFieldLabels,
-  listing: ({ config, actions }) => createQuorumListing(config as QuorumConfig, new Set(actions.map((one) => one.do))),
+  listing: ({ config, actions }) =>
+    createQuorumListing(config as QuorumConfig, new Set(actions.map((action) => action.do))),
   parameters: describeQuorumParameters,
   behavior: createBehavior,
   initialNodes: (scenario) => createInitialQuorumNodes(scenario.config as QuorumConfig, scenario.actions),

@@ -176,7 +176,7 @@ export function handlePutRefusal(
     outcome: fails,
   })
   if (isSloppy && !fails) {
-    const home = op.standIns.find((one) => one.node === from)?.home ?? from
+    const home = op.standIns.find((item) => item.node === from)?.home ?? from
     const fallbacks = assignFallbackNodes(op, [home], quorum)
     if (fallbacks.length > 0) {
       ctx.explain?.({
@@ -210,7 +210,7 @@ export function sendPutToFallbacks(op: QuorumPutState, quorum: QuorumSettings, c
   if (fallbacks.length === 0) return
   // If a replica refused the write, the unresponsive node is its fallback node.
   const unresponsive = fallbacks.map(({ home }) =>
-    op.refused.includes(home) ? (op.standIns.findLast((one) => one.home === home)?.node ?? home) : home,
+    op.refused.includes(home) ? (op.standIns.findLast((item) => item.home === home)?.node ?? home) : home,
   )
   ctx.explain?.({ says: describeMissingReplies(ctx.self as QuorumNodeName, unresponsive) })
   sendHintedWrites(op, fallbacks, quorum, ctx)
@@ -232,7 +232,7 @@ function sendHintedWrites(
   ctx.announce?.({
     line: 'put.standIn',
     value: fallbacks.map(({ home, node: name }) => `${name} for ${home}`).join(', '),
-    sends: say`sends the write to ${mentionReplicas(fallbacks.map((one) => one.node))} as a fallback, with a hint (sloppy quorum)`,
+    sends: say`sends the write to ${mentionReplicas(fallbacks.map((fallback) => fallback.node))} as a fallback, with a hint (sloppy quorum)`,
     milestone: quorumMilestones.putSloppy(),
   })
 }

@@ -21,7 +21,7 @@ export function assignFallbackNodes(
   homes: readonly QuorumNodeName[],
   { fallbacksOf }: QuorumSettings,
 ): FallbackAssignment[] {
-  const free = fallbacksOf(op.key).filter((name) => !op.standIns.some((one) => one.node === name))
+  const free = fallbacksOf(op.key).filter((name) => !op.standIns.some((item) => item.node === name))
   return homes.slice(0, free.length).map((home, i) => ({ home, node: free[i] as QuorumNodeName }))
 }
 
@@ -34,7 +34,7 @@ export function findUnresponsiveReplicas(
   responders: readonly QuorumNodeName[],
 ): QuorumNodeName[] {
   return getContactedReplicas(op).filter((home) => {
-    const last = op.standIns.findLast((one) => one.home === home)
+    const last = op.standIns.findLast((item) => item.home === home)
     return !responders.includes(home) && (last === undefined || !responders.includes(last.node))
   })
 }

@@ -33,11 +33,11 @@ interface Obstacle {
  */
 export function findQuorumStuckWork(world: QuorumWorld, { config, actions }: Scenario): StuckWork[] {
   const quorum = config as QuorumConfig
-  const compares = quorum.antiEntropy_s !== undefined || actions.some((one) => one.do === 'antiEntropy')
+  const compares = quorum.antiEntropy_s !== undefined || actions.some((action) => action.do === 'antiEntropy')
   const repairs = quorum.scheme === 'quorum' && (quorum.read !== 'none' || compares)
   return [
-    ...findUnsuccessfulOperations(world).map((one) => suggestRetry(one, world, quorum)),
-    ...findUndeliveredHints(world).map((one) => suggestHintDelivery(one, world, quorum)),
+    ...findUnsuccessfulOperations(world).map((item) => suggestRetry(item, world, quorum)),
+    ...findUndeliveredHints(world).map((item) => suggestHintDelivery(item, world, quorum)),
     ...(repairs ? findDivergedReplicas(world) : []),
   ]
 }
@@ -202,7 +202,9 @@ function createRemedy(
   finalLabel: string,
   last: readonly ScenarioAction[],
 ): StuckWork['remedy'] {
-  const uniqueObstacles = [...new Map(obstacles.map((one) => [JSON.stringify(one.action), one])).values()]
+  const uniqueObstacles = [
+    ...new Map(obstacles.map((obstacle) => [JSON.stringify(obstacle.action), obstacle])).values(),
+  ]
   const labels = [...uniqueObstacles.map(({ label }) => label), ...(finalLabel === '' ? [] : [finalLabel])]
   const shown = labels.length > MAX_LABEL_STEPS + 1 ? [...labels.slice(0, MAX_LABEL_STEPS), '…', finalLabel] : labels
   const text = shown.filter((word) => word !== '').join(', ')

@@ -39,7 +39,7 @@ function logWarnings({ logs }: RaftConfig): ScenarioLintWarning[] {
   return all.flatMap(([name, log], i): ScenarioLintWarning[] => {
     for (const [otherName, other] of all.slice(0, i)) {
       const term = log.find(
-        (one) => other.includes(one) && entriesBefore(one, log).join() !== entriesBefore(one, other).join(),
+        (item) => other.includes(item) && entriesBefore(item, log).join() !== entriesBefore(item, other).join(),
       )
       if (term === undefined) continue
       return [

@@ -68,10 +68,10 @@ function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, c
   const { kind, task } = parseAttemptId(slot)
   const isLocal = kind === 'map' && (job.maps[task] as MapTask).split.hosts.includes(worker)
   if (kind === 'map') {
-    job.waitingMaps = job.waitingMaps.filter((one) => one !== task)
+    job.waitingMaps = job.waitingMaps.filter((map) => map !== task)
     assignMapTask(m, job, { task, worker, locality: isLocal ? 'node' : 'rack', backup: false }, ctx)
   } else {
-    job.waitingReduces = job.waitingReduces.filter((one) => one !== task)
+    job.waitingReduces = job.waitingReduces.filter((reduce) => reduce !== task)
     assignReduceTask(m, job, { task, worker, locality: null, backup: false }, ctx)
   }
   ctx.explain?.({

@@ -42,7 +42,9 @@ export function writtenWordCounts(world: World<unknown>): Map<string, string> {
   const requests = world.operations.flatMap(({ node, description }) =>
     node === STORE_CLIENT ? (description as QuorumRequest) : [],
   )
-  return new Map(requests.flatMap((one): [string, string][] => (one.do === 'put' ? [[one.key, one.value]] : [])))
+  return new Map(
+    requests.flatMap((request): [string, string][] => (request.do === 'put' ? [[request.key, request.value]] : [])),
+  )
 }
 
 /** Returns the words that are missing from at least one machine that should store them. */

@@ -29,7 +29,9 @@ function propertyOfPart(
   name: string,
 ): Property & { check(world: World<unknown>): PropertyVerdict } {
   const { suite } = STACK_PART_PROTOCOLS[part]
-  const { label, meaning, kind, isViolationPermanent } = suite.properties.find((one) => one.name === name) as Property
+  const { label, meaning, kind, isViolationPermanent } = suite.properties.find(
+    (property) => property.name === name,
+  ) as Property
   return {
     name,
     label,

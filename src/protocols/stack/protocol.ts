@@ -118,20 +118,20 @@ function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
   if (action.do === 'get') return [{ do: 'command', node: STORE_CLIENT, command: { do: 'get', key: action.key } }]
   const machine = action.node as string
   const nodes = nodesOnMachine(machine)
-  if (action.do === 'recover') return nodes.map((one) => ({ do: 'recover', node: one }))
+  if (action.do === 'recover') return nodes.map((node) => ({ do: 'recover', node }))
   const crashNote = {
     says: say`${errorSegment(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`,
     milestone: stackMilestones.crashMachine(machine),
   }
-  return nodes.map((one) => ({
+  return nodes.map((node) => ({
     do: 'crash',
-    node: one,
+    node,
     note:
-      one === nodes.at(-1)
+      node === nodes.at(-1)
         ? crashNote
         : {
             routine: true,
-            says: say`The crash of machine ${machine} stops ${typeof one === 'number' ? 'Chord node ' : ''}${nodeSegment(one)}`,
+            says: say`The crash of machine ${machine} stops ${typeof node === 'number' ? 'Chord node ' : ''}${nodeSegment(node)}`,
           },
   }))
 }

@@ -46,7 +46,7 @@ export type ThreadsOutcome =
 
 export function parseThreadsOutcome(code: string): ThreadsOutcome {
   const kind = (Object.keys(THREADS_OUTCOME_CODES) as FixedThreadsOutcome[]).find(
-    (one) => THREADS_OUTCOME_CODES[one] === code,
+    (item) => THREADS_OUTCOME_CODES[item] === code,
   )
   if (kind !== undefined) return { kind }
   const count = Number(/\d+/.exec(code)?.[0])

@@ -109,7 +109,7 @@ export class ThreadsSnapshot {
       const access = phase === 'ready' || phase === 'running' ? this.code.nextAccessOf(name, state) : undefined
       return access && this.code.shared[access.on]?.kind === 'variable' ? { name, ...access } : []
     })
-    const write = uses.find((one) => one.op !== 'read' && uses.some((other) => other !== one && other.on === one.on))
+    const write = uses.find((use) => use.op !== 'read' && uses.some((other) => other !== use && other.on === use.on))
     return write && { on: write.on, threads: uses.filter(({ on }) => on === write.on).map(({ name }) => name) }
   }
 

@@ -12,9 +12,9 @@ export const tiersModelCheckSpec: ModelCheckSpec<TiersState, TiersMessage, Tiers
     if (state.role === 'web')
       return {
         ...state,
-        open: state.open.map((one) => ({
-          ...one,
-          missing: one.missing.toSorted((a, b) => (a < b ? -1 : 1)),
+        open: state.open.map((item) => ({
+          ...item,
+          missing: item.missing.toSorted((a, b) => (a < b ? -1 : 1)),
         })),
       }
     return state.role === 'database' ? { ...state, reads: 0 } : state

@@ -17,13 +17,13 @@ export function checkPageIsStale(page: UserOperation, { operations }: World<Tier
   const version = getTiersResponse(page)?.version ?? null
   if (verb !== 'request' || version === null) return false
   return operations.some(
-    (one) =>
-      getTiersRequest(one).do === 'update' &&
-      getTiersRequest(one).key === key &&
-      getTiersResponse(one)?.missing === 0 &&
-      one.returned_us !== undefined &&
-      one.returned_us <= page.invoked_us &&
-      (getTiersResponse(one)?.version ?? 0) > version,
+    (operation) =>
+      getTiersRequest(operation).do === 'update' &&
+      getTiersRequest(operation).key === key &&
+      getTiersResponse(operation)?.missing === 0 &&
+      operation.returned_us !== undefined &&
+      operation.returned_us <= page.invoked_us &&
+      (getTiersResponse(operation)?.version ?? 0) > version,
   )
 }
 

@@ -48,14 +48,14 @@ export function buildTiersResult(world: World<TiersState>): Record<string, unkno
       hits,
       misses,
     })),
-    operations: world.operations.map((one) => ({
-      ...getTiersRequest(one),
-      user: one.node,
+    operations: world.operations.map((operation) => ({
+      ...getTiersRequest(operation),
+      user: operation.node,
       version: null,
       missing: null,
-      ...getTiersResponse(one),
-      latency_ms: getTiersLatency(one),
-      stale: isStalePage(one),
+      ...getTiersResponse(operation),
+      latency_ms: getTiersLatency(operation),
+      stale: isStalePage(operation),
     })),
   }
 }

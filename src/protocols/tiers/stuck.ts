@@ -12,14 +12,16 @@ export function findTiersStuckWork(world: World<TiersState>): StuckWork[] {
       .filter((name) => world.status(name) === 'crashed')
       .map((name) => ({ do: 'recover', node: name })),
   ]
-  const latest = new Map(world.operations.map((one) => [JSON.stringify([one.node, one.description]), one]))
+  const latest = new Map(
+    world.operations.map((operation) => [JSON.stringify([operation.node, operation.description]), operation]),
+  )
   return [...latest.values()]
-    .filter((one) => one.returned_us === undefined)
-    .map((one) => ({
-      says: say`User ${nodeSegment(one.node)} has received no reply to ${callSegment(`${getTiersRequest(one).do}(${getTiersRequest(one).key})`)}`,
+    .filter((item) => item.returned_us === undefined)
+    .map((item) => ({
+      says: say`User ${nodeSegment(item.node)} has received no reply to ${callSegment(`${getTiersRequest(item).do}(${getTiersRequest(item).key})`)}`,
       remedy: {
         label: repairActions.length > 0 ? 'Repair all failures and retry' : 'Retry the request',
-        actions: [...repairActions, { ...getTiersRequest(one), user: one.node }],
+        actions: [...repairActions, { ...getTiersRequest(item), user: item.node }],
       },
     }))
 }

@@ -184,7 +184,7 @@ function reply(web: WebServerState, pending: PendingWebRequest, ctx: TiersContex
   const isPage = pending.do === 'request'
   const message = { kind: isPage ? 'page' : 'ok', op, key, user, version, missing: missing.length } as const
   for (const timer of timers) ctx.cancelTimer(timer)
-  web.open = web.open.filter((one) => one.op !== op)
+  web.open = web.open.filter((item) => item.op !== op)
   ctx.send(LOAD_BALANCER_NODE, message)
   ctx.explain?.({
     line: isPage ? 'answer.reply' : 'update.reply',

@@ -80,7 +80,7 @@ function getInvariantStatus(
   { protocol, scenario }: ComparedRun,
   frame: Frame<unknown>,
 ): ComparedInvariantStatus | undefined {
-  const index = protocol.suite.properties.findIndex((one) => one.name === name)
+  const index = protocol.suite.properties.findIndex((property) => property.name === name)
   const [property, verdict] = [protocol.suite.properties[index], frame.verdicts[index]]
   if (property === undefined || verdict === undefined || verdict === VERDICT_NOT_APPLICABLE) return undefined
   if (verdict.holds) return { state: 'holds', words: 'holds' }

@@ -115,8 +115,8 @@ export function* traceEffects(run: CausalContext, target: AnyStep): CausalChain 
   yield createLink(run, target)
   for (const step of recording.steps.slice(target.index, run.horizon)) {
     if (isRoutineStep(step)) continue
-    const cause = [causes.trigger(step), causes.obstacle(step)].find((one) => reached.has(one))
-    const writer = !cause ? causes.writers(step).find((one) => reached.has(one.step)) : undefined
+    const cause = [causes.trigger(step), causes.obstacle(step)].find((item) => reached.has(item))
+    const writer = !cause ? causes.writers(step).find((item) => reached.has(item.step)) : undefined
     const missed =
       target.lost && !cause && !writer
         ? causes.missed(step).find(({ record }) => record.id === target.messageId)
@@ -193,7 +193,7 @@ function describeWrittenFields(
   const [path] = shown
   if (path === undefined) return `the list of events that ${formatNodeName(reader.node)} is waiting for`
   if (shown.length > 1 || path.length > 1)
-    return [...new Set(shown.map((one) => formatFieldPath(one.slice(0, 1), fieldLabels)))].slice(0, 2).join(', ')
+    return [...new Set(shown.map((item) => formatFieldPath(item.slice(0, 1), fieldLabels)))].slice(0, 2).join(', ')
   const value = formatShortValue(valueAtStatePath(state, path))
   const field = formatFieldPath(path, fieldLabels)
   return value === undefined ? field : `${field} (now ${value})`

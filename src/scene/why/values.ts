@@ -11,7 +11,7 @@ export function formatShortValue(value: unknown): string | undefined {
   if (value === null || value === undefined) return 'nil'
   if (isArrayOrPlainObject(value) && (!Array.isArray(value) || value.some(isArrayOrPlainObject))) return undefined
   const text = Array.isArray(value)
-    ? value.map((one) => one ?? 'nil').join(', ')
+    ? value.map((item) => item ?? 'nil').join(', ')
     : String(value as string | number | boolean)
   return text.length > MAX_VALUE_LENGTH ? undefined : text || 'none'
 }

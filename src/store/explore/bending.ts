@@ -35,7 +35,7 @@ export function withLineVariant(
   line: string,
   variant: LineVariant,
 ): Scenario {
-  const disabled = without.filter((one) => one !== line)
+  const disabled = without.filter((item) => item !== line)
   if (variant === 'out') disabled.push(line)
   const replaced = Object.entries(instead).filter(([one]) => one !== line)
   if (typeof variant === 'object') replaced.push([line, variant.as])

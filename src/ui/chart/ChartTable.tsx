@@ -20,7 +20,7 @@ export function ChartTable({ chart }: { chart: ChartModel }) {
           <tr key={x}>
             <th scope="row">{formatAxisValue(chart.x, x)}</th>
             {curves.map(({ name }) => {
-              const value = values.find((one) => one.name === name)
+              const value = values.find((value) => value.name === name)
               return <td key={name}>{value === undefined ? '' : formatAxisValue(chart.y, value.y)}</td>
             })}
           </tr>

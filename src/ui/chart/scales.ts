@@ -122,7 +122,7 @@ function getOneTwoFiveTicks(low: number, high: number): readonly number[] {
   const values: number[] = []
   for (let power = Math.floor(Math.log10(low)); 10 ** power <= high; power++) {
     // Dividing by a power of ten is correctly rounded, but multiplying by 0.1 adds a rounding error.
-    values.push(...[1, 2, 5].map((one) => (power < 0 ? one / 10 ** -power : one * 10 ** power)))
+    values.push(...[1, 2, 5].map((item) => (power < 0 ? item / 10 ** -power : item * 10 ** power)))
   }
   return values.filter((value) => value >= low * (1 - 1e-9) && value <= high * (1 + 1e-9))
 }

@@ -13,7 +13,7 @@ import styles from './LineForms.module.css'
  * changed.
  */
 export function useLineMutation(line: string): { readonly bend: CodeMutation; readonly form: LineVariant } | undefined {
-  const bend = useSession(({ opened }) => opened?.protocol.format.mutations?.find((one) => one.line === line))
+  const bend = useSession(({ opened }) => opened?.protocol.format.mutations?.find((mutation) => mutation.line === line))
   const scenario = useSession(({ opened }) => opened && currentBranchScenario(opened))
   return bend === undefined || scenario === undefined ? undefined : { bend, form: getLineVariant(scenario, line) }
 }

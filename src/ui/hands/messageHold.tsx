@@ -33,10 +33,10 @@ export function createMessageDragBehavior(
   messages: readonly Drawn[],
   zoom: number,
 ): DragBehavior<MessageDropTarget> | undefined {
-  const record = opened.frame.inFlight.find((one) => one.id === id)
+  const record = opened.frame.inFlight.find((item) => item.id === id)
   if (record === undefined) return undefined
-  const drawn = messages.find((one) => one.id === id)
-  const others = messages.filter((one) => one.id !== id && one.tone !== 'lost')
+  const drawn = messages.find((message) => message.id === id)
+  const others = messages.filter((message) => message.id !== id && message.tone !== 'lost')
   return {
     title: `Move ${opened.protocol.label(record.message)}`,
     start: id,
@@ -46,7 +46,7 @@ export function createMessageDragBehavior(
       return targets[targets.indexOf(target) + side] ?? target
     },
     preview(target, pointer) {
-      const passed = others.find((one) => one.id === target)
+      const passed = others.find((other) => other.id === target)
       const there = passed && getRestPosition(passed)
       const above = there && { x: there.x, y: there.y - 36 * zoom }
       const ghost = drawn && (

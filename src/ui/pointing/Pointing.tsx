@@ -24,7 +24,7 @@ export function HoverHighlight({ opened }: { opened: OpenRun }) {
   }, [mark, opened])
   if (!mark?.isConnected) return null
   const mention = isHeld ? getElementMention(mark) : undefined
-  const term = mark.dataset.term ?? splitAtGlossaryTerms(mention?.text ?? '', glossary).find((one) => one.term)?.term
+  const term = mark.dataset.term ?? splitAtGlossaryTerms(mention?.text ?? '', glossary).find((item) => item.term)?.term
   if (term === undefined && mention === undefined) return null
   return (
     <ExplanationCard beside={mark}>

@@ -82,8 +82,8 @@ export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerat
 
   const narration = useMemo(() => guess && frame.last && narrateStep(frame.last, trace.names), [guess, frame, trace])
   const answered = answers.map((answer) => answer.question.step)
-  const unanswered = series.filter((one) => !answered.includes(one) && !(isPosed && one === step))
-  const next = unanswered.find((one) => one > cursor) ?? unanswered[0]
+  const unanswered = series.filter((item) => !answered.includes(item) && !(isPosed && item === step))
+  const next = unanswered.find((item) => item > cursor) ?? unanswered[0]
   const goToNextQuestion = next === undefined ? undefined : () => poseQuestion(recording, next)
   const choose = (choice: QuizChoice | undefined) => {
     if (isOpen && choice) submitQuizAnswer(recording, { question, choice })

@@ -19,7 +19,7 @@ export class QueryParser {
   }
 
   oneOf<T extends string | number>(name: string, allowed: readonly T[]): T | undefined {
-    return this.read(name, (text) => allowed.find((one) => String(one) === text))
+    return this.read(name, (text) => allowed.find((item) => String(item) === text))
   }
 }
 

@@ -32,14 +32,14 @@ export function PlaybackSpeedMenu() {
           onKeyDown={(event) => event.stopPropagation()}
         >
           <DropdownMenu.RadioGroup value={String(speed)} onValueChange={(value) => setSpeed(Number(value))}>
-            {PLAYBACK_SPEEDS.map((one) => (
-              <DropdownMenu.RadioItem key={one} value={String(one)} className={`${menu.item} ${picker.item}`}>
+            {PLAYBACK_SPEEDS.map((speed) => (
+              <DropdownMenu.RadioItem key={speed} value={String(speed)} className={`${menu.item} ${picker.item}`}>
                 <span className={picker.mark}>
                   <DropdownMenu.ItemIndicator>
                     <Check size={16} aria-hidden="true" />
                   </DropdownMenu.ItemIndicator>
                 </span>
-                {one}×
+                {speed}×
               </DropdownMenu.RadioItem>
             ))}
           </DropdownMenu.RadioGroup>

@@ -17,7 +17,7 @@ export function FollowedWordTrail({
   axis: StepAxis
 }) {
   const at = ({ step, address }: { step: number; address: Address }) => {
-    const lane = lanes.find((one) => one.address === address)
+    const lane = lanes.find((lane) => lane.address === address)
     return lane && { x: axis.x(step), y: lane.y }
   }
   const placed = touches.flatMap((touch) => {

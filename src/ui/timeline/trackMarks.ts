@@ -46,6 +46,6 @@ function labelOf({ recording, protocol }: RecordedRun, { step, beat }: LocatedKe
   const isAction = event.kind !== 'message' && event.kind !== 'timer'
   const action = isAction ? describeStepEvent(event, protocol).replace(/^node /, 'Node ') : undefined
   if (action !== undefined && action.length <= MAX_LABEL_LENGTH) return action
-  const milestone = numberMilestones(recording.milestones).find((one) => one.step === step)
+  const milestone = numberMilestones(recording.milestones).find((item) => item.step === step)
   return milestone?.label ?? `Step ${formatStepNumber(recording, step)}`
 }

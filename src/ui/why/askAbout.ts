@@ -17,7 +17,7 @@ export function askWhyAboutMention(mention: Mention, { frame, protocol }: OpenRu
  */
 export function askWhyAboutField(address: string | undefined, name: string): void {
   const frame = getVisibleRun()?.frame
-  const node = frame?.addresses.find((one) => String(one) === address)
+  const node = frame?.addresses.find((candidate) => String(candidate) === address)
   const path = node === undefined ? undefined : findStatePathOfField(frame?.state(node), name)
   if (node !== undefined && path === undefined) useView.getState().select(node)
   askWhy(

@@ -6,7 +6,7 @@ import { LABS } from '../../../src/labs/registry.ts'
 import { findStepByEventHash } from '../../../src/store/eventMark.ts'
 import { type ParsedLink, parseLink } from '../../../src/store/link.ts'
 import { resolveLink } from '../../../src/store/linkedPlace.ts'
-import { attached, publicScenario } from '../../support/scenarios.ts'
+import { publicScenario, withPublicFiles } from '../../support/scenarios.ts'
 import { checkLabPage } from './labPages.ts'
 import { linksOf } from './links.ts'
 import { codeOf, type Page } from './pages.ts'
@@ -49,7 +49,7 @@ async function checkRun(lab: LabWithContents, link: ParsedLink): Promise<readonl
     const layers = (await lab.loadLenses?.()) ?? []
     if (!layers.some(({ id }) => id === link.layer)) return ['no such layer']
   }
-  if (link.scenario.kind === 'own') return checkStep(link, attached(link.scenario.scenario), undefined)
+  if (link.scenario.kind === 'own') return checkStep(link, withPublicFiles(link.scenario.scenario), undefined)
   const name = link.scenario.kind === 'first' ? lab.firstScenario : link.scenario.name
   const exists = lab.scenarios.some((scenario) => scenario.name === name)
   return exists ? checkStep(link, publicScenario(name), name) : ['no such scenario or page']

@@ -5,7 +5,7 @@ import { transformWithOxc } from 'vite'
 import { errorsFromSchemaIssues, formatErrorLines } from '../../../src/engine/scenario/fault.ts'
 import { isObject } from '../../../src/engine/scenario/shapes.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
-import { publicText, refusal } from '../../support/scenarios.ts'
+import { publicText, validationErrors } from '../../support/scenarios.ts'
 import { parseJsonValues } from './output.ts'
 import { codeOf, type Page, ROOT, type Sample, samplesOf } from './pages.ts'
 
@@ -44,7 +44,7 @@ async function validateSample(sample: Sample): Promise<string[]> {
   const { config, actions } = sample.attributes
   if (config !== undefined) return checkFragment('config', config, sample.text)
   if (actions !== undefined) return checkFragment('actions', actions, sample.text)
-  if (isScenario(sample)) return refusal(sample.text)
+  if (isScenario(sample)) return validationErrors(sample.text)
   if (sample.language === 'json') parseJsonValues(sample.text)
   if (isScript(sample)) await compile(sample)
   return []

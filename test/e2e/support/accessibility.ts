@@ -9,7 +9,7 @@ const AXE_SCRIPT = new URL(import.meta.resolve('axe-core/axe.min.js'))
 const STANDARDS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
 
 /** The rules whose result depends on the theme. */
-const COLOUR_RULES = ['color-contrast', 'link-in-text-block']
+const COLOR_RULES = ['color-contrast', 'link-in-text-block']
 
 /**
  * Expects axe to find no violation on the current page, in both the light and the dark system theme. The page needs
@@ -17,7 +17,7 @@ const COLOUR_RULES = ['color-contrast', 'link-in-text-block']
  */
 export async function expectNoViolations(page: Page, where: string) {
   await expectNone(page, `${where}, light`, 'light', { type: 'tag', values: STANDARDS })
-  await expectNone(page, `${where}, dark`, 'dark', { type: 'rule', values: COLOUR_RULES })
+  await expectNone(page, `${where}, dark`, 'dark', { type: 'rule', values: COLOR_RULES })
 }
 
 async function expectNone(page: Page, where: string, colorScheme: 'light' | 'dark', runOnly: axe.RunOnly) {

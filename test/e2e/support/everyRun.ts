@@ -1,7 +1,7 @@
 import { LABS } from '../../../src/labs/registry.ts'
 
 /** The scenarios and pages of every lab in the registry. Each built-in scenario is given as the start of its URL. */
-export const everyRun = await Promise.all(
+export const labContents = await Promise.all(
   LABS.map(async (lab) => {
     const { scenarios, pages } = await lab.loadContents()
     return { lab: lab.id, first: lab.firstScenario, places: scenarios.map(({ name }) => `${lab.id}/${name}`), pages }
@@ -27,7 +27,7 @@ export function samplesByLab<Sample>(
  */
 export function unlistedPages(listed: readonly string[]): string[] {
   const isListed = (url: string) => listed.some((other) => `${other}/`.startsWith(`${url}/`))
-  return everyRun
+  return labContents
     .flatMap(({ lab, pages }) => pages.filter(({ id }) => id !== 'experiments').map(({ id }) => `#/${lab}/${id}`))
     .filter((url) => !isListed(url))
 }

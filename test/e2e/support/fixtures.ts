@@ -1,6 +1,6 @@
 import { test as base, type ConsoleMessage, expect, type Page, type Request, type WebError } from '@playwright/test'
 import { common } from '../locators/common.ts'
-import { BEEN_HERE, type KeptPages, keptPage, knownContext } from './keptPage.ts'
+import { getReusedPage, newReturningVisitorContext, RETURNING_VISITOR_STORAGE, type ReusedPages } from './keptPage.ts'
 
 /** The preferences in local storage that tests can set. */
 export interface Preferences {
@@ -17,42 +17,42 @@ interface TestFixtures {
  * Playwright's `test`, extended so that console errors, uncaught exceptions and requests to other origins fail the
  * test.
  */
-export const test = base.extend<TestFixtures, { kept: KeptPages }>({
+export const test = base.extend<TestFixtures, { kept: ReusedPages }>({
   fresh: [false, { option: true }],
   kept: [({ browser }, provide) => provide({ browser }), { scope: 'worker' }],
   page: async ({ browser, kept, fresh, hasTouch, baseURL, viewport, contextOptions }, provide) => {
     if (fresh) {
-      const context = await knownContext(browser)
+      const context = await newReturningVisitorContext(browser)
       await provide(await context.newPage())
       await context.close()
       return
     }
     const { reducedMotion = null } = contextOptions
-    await provide(await keptPage(kept, hasTouch ? 'touch' : 'mouse', { baseURL, viewport, reducedMotion }))
+    await provide(await getReusedPage(kept, hasTouch ? 'touch' : 'mouse', { baseURL, viewport, reducedMotion }))
   },
   context: async ({ page }, provide) => provide(page.context()),
   watch: [
     async ({ context, baseURL }, provide) => {
-      const complaints: string[] = []
-      const hear = (message: ConsoleMessage) => {
+      const errors: string[] = []
+      const onConsoleMessage = (message: ConsoleMessage) => {
         const isPolicy = /content security policy/i.test(message.text())
         if (message.type() === 'error' || (message.type() === 'warning' && isPolicy)) {
-          complaints.push(`console.${message.type()}: ${message.text()} (${message.location().url})`)
+          errors.push(`console.${message.type()}: ${message.text()} (${message.location().url})`)
         }
       }
-      const catchError = (error: WebError) => {
-        complaints.push(`uncaught: ${error.error().stack ?? error.error().message}`)
+      const onPageError = (error: WebError) => {
+        errors.push(`uncaught: ${error.error().stack ?? error.error().message}`)
       }
-      const follow = (request: Request) => {
+      const onRequest = (request: Request) => {
         const { origin, protocol } = new URL(request.url())
         if (protocol.startsWith('http') && origin !== new URL(baseURL ?? '').origin) {
-          complaints.push(`request to another origin: ${request.url()}`)
+          errors.push(`request to another origin: ${request.url()}`)
         }
       }
-      context.on('console', hear).on('weberror', catchError).on('request', follow)
+      context.on('console', onConsoleMessage).on('weberror', onPageError).on('request', onRequest)
       await provide(undefined)
-      context.off('console', hear).off('weberror', catchError).off('request', follow)
-      expect(complaints, 'errors on the console and requests to elsewhere').toEqual([])
+      context.off('console', onConsoleMessage).off('weberror', onPageError).off('request', onRequest)
+      expect(errors, 'errors on the console and requests to elsewhere').toEqual([])
     },
     { auto: true },
   ],
@@ -61,13 +61,13 @@ export const test = base.extend<TestFixtures, { kept: KeptPages }>({
 export { expect }
 
 /** Sets preferences before the page first loads. Preferences that the page stores later are not overwritten. */
-export async function prefer(page: Page, preferences: Preferences) {
+export async function setPreferences(page: Page, preferences: Preferences) {
   await page.addInitScript(
     ([preferred, known]) => {
       const key = 'clusterscope.preferences'
       if ([null, known].includes(localStorage.getItem(key))) localStorage.setItem(key, preferred)
     },
-    [JSON.stringify({ state: preferences }), BEEN_HERE] as const,
+    [JSON.stringify({ state: preferences }), RETURNING_VISITOR_STORAGE] as const,
   )
 }
 
@@ -77,33 +77,33 @@ export async function prefer(page: Page, preferences: Preferences) {
  * without which the number would refer to the first release. If the test has already opened a route, the page navigates
  * without reloading.
  */
-export async function open(page: Page, place: string) {
-  const [, run, , step = '0'] = /^(#\/(\w+)\/\2-[\w-]+)(?:\/(\d+))?$/.exec(place) ?? []
-  await openAsUser(page, run === undefined ? place : `${run}/${step}/x/all-messages`)
-  if ((await page.locator('main [data-pace="beats"]').count()) === 0 || place.endsWith('/key-steps')) return
+export async function open(page: Page, route: string) {
+  const [, run, , step = '0'] = /^(#\/(\w+)\/\2-[\w-]+)(?:\/(\d+))?$/.exec(route) ?? []
+  await openAsUser(page, run === undefined ? route : `${run}/${step}/x/all-messages`)
+  if ((await page.locator('main [data-pace="beats"]').count()) === 0 || route.endsWith('/key-steps')) return
   await page.keyboard.press('b')
-  if (place.split('/').length <= 3) await page.keyboard.press('Home')
-  await ready(page)
+  if (route.split('/').length <= 3) await page.keyboard.press('Home')
+  await waitUntilReady(page)
 }
 
 /** Opens a route in the mode that a user gets: a long run opens in key step mode, at its first key step. */
-export async function openAsUser(page: Page, place: string) {
-  const hash = place.replace(/^(#\/(\w+)\/\2-[\w-]*\/\d+)$/, '$1/x')
+export async function openAsUser(page: Page, route: string) {
+  const hash = route.replace(/^(#\/(\w+)\/\2-[\w-]*\/\d+)$/, '$1/x')
   await page.goto(`./${hash}`)
   // The page rewrites the URL with the real event mark once the run is open. Until then, it still shows the previous
   // run.
   const isRun = /^#\/(\w+)\/\1-[\w-]+(\/\d+\/x(\/all-messages)?)?$/.test(hash)
-  if (isRun) await page.waitForFunction((asked) => location.hash !== asked, hash)
+  if (isRun) await page.waitForFunction((requested) => location.hash !== requested, hash)
   // Stack runs take a moment to record, and on a phone the progress indicator covers the page until then.
   if (isRun && hash.startsWith('#/stack/')) await page.locator('main[data-recording=false]').waitFor()
-  await ready(page)
+  await waitUntilReady(page)
 }
 
 /**
  * Waits until the page is ready, its fonts are loaded, and a frame is painted. Figures adapt to their containers before
  * that frame.
  */
-export async function ready(page: Page) {
+export async function waitUntilReady(page: Page) {
   // `waitForFunction` checks at every frame. `expect` would pause for up to half a second, and describe the whole page
   // after every failed check.
   await page.waitForFunction(() => document.querySelector('main[data-ready="true"]')?.checkVisibility())
@@ -119,7 +119,7 @@ export async function ready(page: Page) {
  * Delays matching requests until the returned function is called, so that work which needs them cannot finish before
  * the test stops it.
  */
-export async function holdBack(page: Page, files: RegExp): Promise<() => void> {
+export async function delayRequests(page: Page, files: RegExp): Promise<() => void> {
   let release = () => {}
   const released = new Promise<void>((resolve) => {
     release = resolve
@@ -135,10 +135,10 @@ export async function setHash(page: Page, hash: string) {
   }, hash)
 }
 
-export async function present(page: Page) {
+export async function enterPresenterMode(page: Page) {
   await page.keyboard.press('p')
   await expect(page.locator('[data-mode="presenter"]').first()).toBeAttached()
-  await ready(page)
+  await waitUntilReady(page)
 }
 
 /** Shows the pane with the state and the messages in flight, in labs where it shares its space with other panes. */

@@ -1,7 +1,7 @@
 import type { Browser, BrowserContext, Page } from '@playwright/test'
 
 /** The page settings that a test may change, with their values at the start of a test. */
-interface Start {
+interface PageSettings {
   readonly baseURL: string
   readonly viewport: { readonly width: number; readonly height: number }
   readonly reducedMotion: 'reduce' | 'no-preference' | null
@@ -11,52 +11,56 @@ interface Start {
  * The pages that a worker reuses from test to test, one with touch and one with a mouse. A reused page has the app's
  * scripts cached, and loads the app in less than half the time of a new page.
  */
-export interface KeptPages {
+export interface ReusedPages {
   readonly browser: Browser
   touch?: Page
   mouse?: Page
 }
 
 /** The stored preferences of a returning visitor who has changed no setting. */
-export const BEEN_HERE = JSON.stringify({ state: {} })
+export const RETURNING_VISITOR_STORAGE = JSON.stringify({ state: {} })
 
 /**
  * Creates the browser context of a returning visitor, who does not get the tour. The test runner applies the test's
  * options to it.
  */
-export async function knownContext(browser: Browser): Promise<BrowserContext> {
+export async function newReturningVisitorContext(browser: Browser): Promise<BrowserContext> {
   const context = await browser.newContext()
   await context.addInitScript((known) => {
     const key = 'clusterscope.preferences'
     // An embedded page must store nothing, and pages that are not served over HTTP have no storage.
     if (location.protocol === 'http:' && !/[?&]embed/.test(location.search) && !localStorage.getItem(key))
       localStorage.setItem(key, known)
-  }, BEEN_HERE)
+  }, RETURNING_VISITOR_STORAGE)
   return context
 }
 
 /**
  * Returns the reused page, reset to a blank page with no stored data, no intercepted requests and no pointer over it.
  */
-export async function keptPage(kept: KeptPages, pointer: 'touch' | 'mouse', start: Start): Promise<Page> {
-  const page = kept[pointer]
+export async function getReusedPage(
+  pages: ReusedPages,
+  pointer: 'touch' | 'mouse',
+  settings: PageSettings,
+): Promise<Page> {
+  const page = pages[pointer]
   if (page === undefined || page.isClosed()) {
-    const context = await knownContext(kept.browser)
-    kept[pointer] = await context.newPage()
-    return kept[pointer]
+    const context = await newReturningVisitorContext(pages.browser)
+    pages[pointer] = await context.newPage()
+    return pages[pointer]
   }
   const context = page.context()
   for (const other of context.pages()) if (other !== page) await other.close()
   await page.mouse.move(-1, -1)
   await page.goto('about:blank')
   await page.unrouteAll()
-  await page.emulateMedia({ media: null, colorScheme: 'light', reducedMotion: start.reducedMotion })
-  await page.setViewportSize(start.viewport)
-  const tools = await context.newCDPSession(page)
-  await tools.send('Storage.clearDataForOrigin', {
-    origin: new URL(start.baseURL).origin,
+  await page.emulateMedia({ media: null, colorScheme: 'light', reducedMotion: settings.reducedMotion })
+  await page.setViewportSize(settings.viewport)
+  const devTools = await context.newCDPSession(page)
+  await devTools.send('Storage.clearDataForOrigin', {
+    origin: new URL(settings.baseURL).origin,
     storageTypes: 'cookies,local_storage,indexeddb,cache_storage',
   })
-  await tools.detach()
+  await devTools.detach()
   return page
 }

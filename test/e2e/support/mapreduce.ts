@@ -21,9 +21,9 @@ export const stepOnLine = (model: RunModel, line: string, node?: string) =>
   model.findStep((step) => (node === undefined || step.node === node) && step.notes.some((note) => note.line === line))
 
 /** Opens a scenario or page of the lab through the scenario picker, and returns its title. */
-export async function pick(page: Page, name: string): Promise<string> {
+export async function openFromPicker(page: Page, name: string): Promise<string> {
   const { scenarios, pages } = mapReduceContents(() => ({ id: 'experiments' }))
-  const { title } = [...scenarios, ...pages].find((one) => (one.name ?? one.id) === name)
+  const { title } = [...scenarios, ...pages].find((item) => (item.name ?? item.id) === name)
   await job.scenarioPicker(page).click()
   await job.scenarioItem(page, title).click()
   return title

@@ -28,9 +28,9 @@ export class RunModel {
   }
 
   /** Returns the narration at a step, as plain text. During prediction, the narration must not reveal the next step. */
-  narrationAt(step: number, foretells = true): string {
+  narrationAt(step: number, revealsFuture = true): string {
     return sentenceToText(
-      frameCaption(this.recording.frame(step, foretells), this.protocol, openingCaption(this.scenario)),
+      frameCaption(this.recording.frame(step, revealsFuture), this.protocol, openingCaption(this.scenario)),
     )
   }
 
@@ -38,7 +38,7 @@ export class RunModel {
   milestone(id: string) {
     const all = milestonesInWindow(this.recording.milestones, { first: 0, last: this.lastStep })
     const found = all.find((milestone) => milestone.id === id)
-    if (found === undefined) throw new Error(`No milestone ${id} among: ${all.map((one) => one.id).join('; ')}`)
+    if (found === undefined) throw new Error(`No milestone ${id} among: ${all.map((item) => item.id).join('; ')}`)
     return found
   }
 

@@ -2,8 +2,8 @@ import { compressForUrl } from '../../../src/store/pack.ts'
 
 // Scenarios whose names and texts are as long as the format allows, in Latin, Arabic and Hebrew script.
 
-const LONG = 'Donaudampfschifffahrtselektrizitätenhauptbetriebswerkbauunterbeamte'.slice(0, 60)
-const ADDRESS = 'https://example.org/a/rather/long/address?with=parameters#and-a-part'
+const LONG_WORD = 'Donaudampfschifffahrtselektrizitätenhauptbetriebswerkbauunterbeamte'.slice(0, 60)
+const LONG_URL = 'https://example.org/a/rather/long/address?with=parameters#and-a-part'
 const ARABIC = 'مفتاح طويل'
 /** Names in a quorum scenario have at most 24 characters. */
 const HEBREW = { client: 'לקוחותינוהיקריםמכולםתמיד', replica: 'שרת־הנתונים־הראשי־בחיפה', key: 'מפתח־ארוך' }
@@ -11,8 +11,8 @@ const HEBREW = { client: 'לקוחותינוהיקריםמכולםתמיד', rep
 const chord = {
   lab: 'chord',
   title: `${ARABIC} (50)`,
-  summary: ADDRESS,
-  config: { bits: 6, nodes: [4, 8, 15, 20, 32], keys: { 6: ARABIC, 14: LONG, 30: ADDRESS } },
+  summary: LONG_URL,
+  config: { bits: 6, nodes: [4, 8, 15, 20, 32], keys: { 6: ARABIC, 14: LONG_WORD, 30: LONG_URL } },
   actions: [
     { do: 'get', from: 32, key: 14 },
     { do: 'put', from: 4, key: 18, value: `${ARABIC} = ${ARABIC}` },
@@ -22,7 +22,7 @@ const chord = {
 
 const quorum = {
   lab: 'quorum',
-  title: LONG,
+  title: LONG_WORD,
   summary: ARABIC,
   config: {
     nodes: ['N1', HEBREW.replica, 'a-replica-with-24-letter', 'N4'],
@@ -32,7 +32,7 @@ const quorum = {
   },
   actions: [
     { do: 'put', client: HEBREW.client, key: HEBREW.key, value: 'ערך ארוך מאוד (1)' },
-    { do: 'put', client: 'a-client-of-24-letters-x', key: 'a-key-of-24-letters-xxxx', value: LONG },
+    { do: 'put', client: 'a-client-of-24-letters-x', key: 'a-key-of-24-letters-xxxx', value: LONG_WORD },
     { do: 'get', client: HEBREW.client, key: 'a-key-of-24-letters-xxxx' },
     { do: 'get', client: 'c', key: HEBREW.key },
   ],
@@ -41,7 +41,7 @@ const quorum = {
 const mesos = {
   lab: 'mesos',
   title: 'Names of 24 letters',
-  summary: LONG,
+  summary: LONG_WORD,
   config: {
     agents: [
       { name: 'an-agent-of-24-letters-a', cpus: 8, mem_gb: 8, rack: 'a-rack-of-24-letters-xxx' },
@@ -78,8 +78,8 @@ const mapreduce = {
   config: {
     input: {
       files: [
-        { name: 'arabic.txt', text: `الوردة هي الوردة هي الوردة ${LONG}` },
-        { name: 'hebrew.txt', text: `ורד הוא ורד הוא ורד ${ADDRESS} ${LONG}` },
+        { name: 'arabic.txt', text: `الوردة هي الوردة هي الوردة ${LONG_WORD}` },
+        { name: 'hebrew.txt', text: `ורד הוא ורד הוא ורד ${LONG_URL} ${LONG_WORD}` },
       ],
     },
     reducers: 2,
@@ -89,7 +89,7 @@ const mapreduce = {
 }
 
 /** For each scenario, the steps that display the most text, and a function that returns the URL of a step. */
-export const otherWords = [
+export const longTextScenarios = [
   { scenario: chord, steps: [9, 16] },
   { scenario: quorum, steps: [12, 28] },
   { scenario: mesos, steps: [12, 20, 30] },

@@ -9,7 +9,7 @@ export interface Pointers {
 }
 
 /** Switches between the table view and the figure. */
-export async function asTable(page: Page, on = true) {
+export async function setTableView(page: Page, on = true) {
   await setViewOption(page, common.tableViewToggle(page), on)
 }
 

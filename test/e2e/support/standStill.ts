@@ -3,20 +3,20 @@
  * element that moved, and for each text smaller than `smallest` pixels. The function is sent to the page as source
  * text, so it must contain everything that it uses.
  */
-export async function findMoved({ steps, smallest }: { steps: number; smallest: number }): Promise<string[]> {
+export async function findLayoutShifts({ steps, smallest }: { steps: number; smallest: number }): Promise<string[]> {
   /**
    * The data attributes that identify figure elements. If an element displays its name, the name is tracked, because
    * the box around it may grow.
    */
-  const NAMED = ['node', 'card', 'replica', 'task', 'split', 'output', 'share', 'bar'] as const
+  const NAMED_ATTRIBUTES = ['node', 'card', 'replica', 'task', 'split', 'output', 'share', 'bar'] as const
   const HEADINGS = 'th, h2, h3, [class*="itle_"]'
   const FRAMES = 'section, table, figure, [data-part="timeline"] button'
   /** Smaller shifts come from rounding. */
-  const SLACK = 1.5
+  const TOLERANCE_PX = 1.5
   const main = document.querySelector('main') as HTMLElement
-  const faults = new Set<string>()
+  const problems = new Set<string>()
 
-  const wordsOf = (element: Element) =>
+  const ownTextOf = (element: Element) =>
     [...element.childNodes]
       .map((node) => (node.nodeType === 3 ? node.textContent : ''))
       .join('')
@@ -25,40 +25,42 @@ export async function findMoved({ steps, smallest }: { steps: number; smallest: 
     const zoom = element instanceof SVGGraphicsElement ? element.getScreenCTM()?.a : element.currentCSSZoom
     return Number.parseFloat(getComputedStyle(element).fontSize) * (zoom ?? 1)
   }
-  const isSeen = (element: Element) => element.checkVisibility() && element.getBoundingClientRect().width > 2
+  const isVisible = (element: Element) => element.checkVisibility() && element.getBoundingClientRect().width > 2
 
-  const readWords = () => {
+  const checkTextSizes = () => {
     for (const element of main.querySelectorAll('*')) {
-      const words = wordsOf(element)
-      if (words === '' || !isSeen(element)) continue
+      const words = ownTextOf(element)
+      if (words === '' || !isVisible(element)) continue
       const size = sizeOf(element)
-      if (size < smallest - 0.05) faults.add(`words of ${size.toFixed(1)} px: “${words.slice(0, 40)}”`)
+      if (size < smallest - 0.05) problems.add(`words of ${size.toFixed(1)} px: “${words.slice(0, 40)}”`)
     }
   }
   /** Returns the box of each tracked element, by name. Elements with a duplicate name are not tracked. */
-  const places = () => {
+  const measureBoxes = () => {
     const found = new Map<string, DOMRect | undefined>()
     const add = (name: string, element: Element) =>
       found.set(name, found.has(name) ? undefined : element.getBoundingClientRect())
-    for (const element of main.querySelectorAll<HTMLElement>(NAMED.map((key) => `[data-${key}]`).join())) {
+    for (const element of main.querySelectorAll<HTMLElement>(NAMED_ATTRIBUTES.map((key) => `[data-${key}]`).join())) {
       // Entries in the re-replication queue move up on purpose.
-      if (!isSeen(element) || element.matches('[data-lacking]')) continue
+      if (!isVisible(element) || element.matches('[data-lacking]')) continue
       const { dataset } = element
-      const name = NAMED.flatMap((key) => (dataset[key] === undefined ? [] : [`${key} ${dataset[key]}`])).join(', ')
+      const name = NAMED_ATTRIBUTES.flatMap((key) =>
+        dataset[key] === undefined ? [] : [`${key} ${dataset[key]}`],
+      ).join(', ')
       const owner = element.parentElement?.closest<HTMLElement>('[data-node]')?.dataset.node
       const full = owner === undefined ? name : `${name} of ${owner}`
       // Track the element's label if it has one, because its box may grow with its content.
       const title = dataset.node ?? dataset.card ?? dataset.share
-      const written = [...element.querySelectorAll('*')].find((one) => isSeen(one) && wordsOf(one) === title)
+      const written = [...element.querySelectorAll('*')].find((item) => isVisible(item) && ownTextOf(item) === title)
       if (written) add(`the name of ${full}`, written)
       else add(full, element)
     }
     for (const element of main.querySelectorAll(`${HEADINGS}, ${FRAMES}`)) {
-      if (!isSeen(element) || element.closest('[data-node]')) continue
-      add(`${element.tagName} “${element.getAttribute('aria-label') ?? wordsOf(element)}”`, element)
+      if (!isVisible(element) || element.closest('[data-node]')) continue
+      add(`${element.tagName} “${element.getAttribute('aria-label') ?? ownTextOf(element)}”`, element)
     }
-    const voice = main.querySelector('[data-testid="narration"]')
-    if (voice) add('the sentence', voice)
+    const narration = main.querySelector('[data-testid="narration"]')
+    if (narration) add('the sentence', narration)
     return found
   }
   /**
@@ -69,39 +71,39 @@ export async function findMoved({ steps, smallest }: { steps: number; smallest: 
     [to - from, to + now - from - size, to + now / 2 - from - size / 2].reduce((a, b) =>
       Math.abs(b) < Math.abs(a) ? b : a,
     )
-  const drawn = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
+  const nextFrame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
 
-  const movedSince = (before: ReturnType<typeof places>, now: ReturnType<typeof places>) =>
+  const movedSince = (before: ReturnType<typeof measureBoxes>, now: ReturnType<typeof measureBoxes>) =>
     [...before].flatMap(([name, old]) => {
-      const place = now.get(name)
-      if (old === undefined || place === undefined) return []
-      const x = moved(old.x, old.width, place.x, place.width)
-      const y = moved(old.y, old.height, place.y, place.height)
-      return Math.max(Math.abs(x), Math.abs(y)) > SLACK ? [`${name} by ${x.toFixed(0)}, ${y.toFixed(0)}`] : []
+      const box = now.get(name)
+      if (old === undefined || box === undefined) return []
+      const x = moved(old.x, old.width, box.x, box.width)
+      const y = moved(old.y, old.height, box.y, box.height)
+      return Math.max(Math.abs(x), Math.abs(y)) > TOLERANCE_PX ? [`${name} by ${x.toFixed(0)}, ${y.toFixed(0)}`] : []
     })
   /** Presses the key and returns whether the step changed. React may render the change a few frames later. */
-  const stepped = async (shiftKey: boolean) => {
+  const stepForward = async (shiftKey: boolean) => {
     const { step, steps: last } = main.dataset
     if (step === last) return false
     const event = { key: 'ArrowRight', shiftKey, bubbles: true, cancelable: true }
     document.body.dispatchEvent(new KeyboardEvent('keydown', event))
-    for (let i = 0; i < 20 && main.dataset.step === step; i++) await drawn()
+    for (let i = 0; i < 20 && main.dataset.step === step; i++) await nextFrame()
     return main.dataset.step !== step
   }
 
-  await drawn()
-  let before = places()
-  readWords()
-  for (let i = 0; await stepped(i >= steps); i++) {
-    let now = places()
+  await nextFrame()
+  let before = measureBoxes()
+  checkTextSizes()
+  for (let i = 0; await stepForward(i >= steps); i++) {
+    let now = measureBoxes()
     // Figures are laid out again after their container is resized, so measure once more.
     if (movedSince(before, now).length > 0) {
-      await drawn()
-      now = places()
+      await nextFrame()
+      now = measureBoxes()
     }
-    for (const what of movedSince(before, now)) faults.add(`step ${main.dataset.step} moves ${what}`)
-    readWords()
+    for (const what of movedSince(before, now)) problems.add(`step ${main.dataset.step} moves ${what}`)
+    checkTextSizes()
     before = now
   }
-  return [...faults]
+  return [...problems]
 }

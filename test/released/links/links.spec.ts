@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { LABS } from '../../../src/labs/registry.ts'
 import { common } from '../../e2e/locators/common.ts'
-import { expect, ready, test } from '../../e2e/support/fixtures.ts'
+import { expect, test, waitUntilReady } from '../../e2e/support/fixtures.ts'
 import { expectNarration, modelOf } from '../../e2e/support/model.ts'
 
 interface ReleasedLink {
@@ -36,7 +36,7 @@ async function openLink(page: Page, hash: string, releasedTitle = '') {
   const title = name.startsWith('~') ? releasedTitle.split(' · ')[0] : listed.title
   await page.goto(`./${hash}`)
   await expect.poll(() => page.title()).toContain(`${title} · ${lab.title}`)
-  await ready(page)
+  await waitUntilReady(page)
 }
 
 test('a link of release c050a76 opens at its event', { tag: '@quick' }, async ({ page }) => {
@@ -54,7 +54,7 @@ test('links of the first release open the same state', async ({ page }) => {
       const main = page.locator('main').first()
       const shown = async () => {
         if (narration !== undefined) return common.narration(page).innerText()
-        const fields = await main.locator('input').evaluateAll((all) => all.map((one) => one.value))
+        const fields = await main.locator('input').evaluateAll((all) => all.map((item) => item.value))
         return `${await main.innerText()} ${fields.join(' ')}`
       }
       for (const value of must) await expect.poll(shown).toContain(value)

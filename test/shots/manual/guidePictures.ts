@@ -5,7 +5,7 @@ import { common } from '../../e2e/locators/common.ts'
 import { predict } from '../../e2e/locators/exercises.ts'
 import { exporting } from '../../e2e/locators/exporting.ts'
 import { speakerView } from '../../e2e/locators/presenting.ts'
-import { expect, open, openAsUser, present, showInvariants } from '../../e2e/support/fixtures.ts'
+import { enterPresenterMode, expect, open, openAsUser, showInvariants } from '../../e2e/support/fixtures.ts'
 import { labelOf, modelOf } from '../../e2e/support/model.ts'
 import { openKeyStep } from './navigation.ts'
 import { inFigure, inMain, type Picture } from './picture.ts'
@@ -15,7 +15,7 @@ const RUN = '#/chord/chord-join-50'
 async function showPresenterMode(page: Page) {
   await page.setViewportSize({ width: 1280, height: 720 })
   await openKeyStep(page, RUN, 4)
-  await present(page)
+  await enterPresenterMode(page)
 }
 
 async function showSpeakerView(page: Page): Promise<Page> {
@@ -34,7 +34,7 @@ async function showSpeakerView(page: Page): Promise<Page> {
 
 async function showQuestion(page: Page) {
   await open(page, `${RUN}/10`)
-  await present(page)
+  await enterPresenterMode(page)
   await page.keyboard.press('q')
   await expect(predict.answers(page).first()).toBeVisible()
 }

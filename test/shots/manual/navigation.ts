@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { keySteps } from '../../e2e/locators/presenting.ts'
-import { expect, openAsUser, ready } from '../../e2e/support/fixtures.ts'
+import { expect, openAsUser, waitUntilReady } from '../../e2e/support/fixtures.ts'
 import { lastStep } from '../../e2e/support/ring.ts'
 
 /** Opens a run at one of its key steps, counted from 1. */
@@ -12,12 +12,12 @@ export async function openKeyStep(page: Page, url: string, number: number) {
   await page.keyboard.press('Home')
   for (let current = 1; current < number; current++) await page.keyboard.press('ArrowRight')
   await expect(page.locator('[data-counter]')).toContainText(new RegExp(`^\\D+${number}\\b`))
-  await ready(page)
+  await waitUntilReady(page)
 }
 
 export async function goToEnd(page: Page) {
   const step = await lastStep(page)
   await page.keyboard.press('End')
   await expect(page.locator('main')).toHaveAttribute('data-step', String(step))
-  await ready(page)
+  await waitUntilReady(page)
 }

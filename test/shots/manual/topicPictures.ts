@@ -1,5 +1,5 @@
 // One annotated picture for each topic, taken from the topic's first lesson.
-import { open, openAsUser, ready } from '../../e2e/support/fixtures.ts'
+import { open, openAsUser, waitUntilReady } from '../../e2e/support/fixtures.ts'
 import { goToEnd, openKeyStep } from './navigation.ts'
 import { inFigure, inMain, type Picture } from './picture.ts'
 
@@ -173,7 +173,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
       await page.locator('[data-computed="true"]').waitFor()
       await page.keyboard.press('End')
       await page.waitForURL(/step=4/)
-      await ready(page)
+      await waitUntilReady(page)
     },
     callouts: [
       {

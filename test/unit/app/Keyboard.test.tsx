@@ -309,7 +309,7 @@ describe('with single-key shortcuts disabled', () => {
 
 describe('on a lab page with its own timeline', () => {
   const moves: TimelineMove[] = []
-  const take = () =>
+  const registerKeys = () =>
     registerPageStepHandlers({
       forward: () => moves.push('forward'),
       back: () => moves.push('back'),
@@ -325,29 +325,29 @@ describe('on a lab page with its own timeline', () => {
   })
 
   test('the step keys move the page’s timeline, and the hidden run stays at its step', () => {
-    const giveBack = take()
+    const unregister = registerKeys()
     page()
     for (const key of ['ArrowRight', 'PageUp', 'Home', ']', '[']) expect(press(key)).toBe(true)
     expect(moves).toEqual(['forward', 'back', 'toStart', 'nextMilestone', 'previousMilestone'])
     expect(opened().cursor).toBe(5)
-    giveBack()
+    unregister()
   })
 
   test('the key of an unavailable move is left to the browser', () => {
-    const giveBack = take()
+    const unregister = registerKeys()
     page()
     expect(press('End')).toBe(false)
-    giveBack()
+    unregister()
   })
 
   test('the page does not get the keys while the run is shown, or after it unregisters', () => {
-    const giveBack = take()
+    const unregister = registerKeys()
     page()
     useView.setState({ page: undefined })
     press('ArrowRight')
     expect([moves, opened().cursor]).toEqual([[], 6])
     useView.setState({ page: { kind: 'lab', lab: 'chord', id: 'variants', rest: '' } })
-    giveBack()
+    unregister()
     expect(press('ArrowRight')).toBe(false)
     expect([moves, opened().cursor]).toEqual([[], 6])
   })

@@ -4,11 +4,11 @@ import { beforeEach, expect, test, vi } from 'vitest'
 import { NoticeList } from '../../../src/app/Notices.tsx'
 import { useNotices } from '../../../src/store/notices.ts'
 import { shell } from '../locators/shell.ts'
-import { dismissAll, titles } from './testLab.ts'
+import { dismissAllNotices, noticeTitles } from './testLab.ts'
 
 beforeEach(() => {
   vi.useRealTimers()
-  dismissAll()
+  dismissAllNotices()
 })
 
 const show: ReturnType<typeof useNotices.getState>['show'] = (notice) => act(() => useNotices.getState().show(notice))
@@ -31,10 +31,10 @@ test('a notice is dismissed by its button, and its action runs once', async () =
   show({ kind: 'error', title: 'First', lines: [] })
   show({ kind: 'error', title: 'Second', lines: [], action: { label: 'Go to start', run } })
   await userEvent.click(shell.dismissNotice('First'))
-  expect(titles()).toEqual(['Second'])
+  expect(noticeTitles()).toEqual(['Second'])
   await userEvent.click(screen.getByRole('button', { name: 'Go to start' }))
   expect(run).toHaveBeenCalledOnce()
-  expect(titles()).toEqual([])
+  expect(noticeTitles()).toEqual([])
 })
 
 test('a long notice shows twelve lines, counts the rest, and can be focused', () => {
@@ -60,7 +60,7 @@ test('an info notice disappears after a while, but errors and notices with an ac
   })
   show({ kind: 'error', title: 'It is wrong', lines: [] })
   act(() => void vi.advanceTimersByTime(60_000))
-  expect(titles()).toEqual(['A new version is ready', 'It is wrong'])
+  expect(noticeTitles()).toEqual(['A new version is ready', 'It is wrong'])
 })
 
 test('an info notice stays while it has the focus', () => {
@@ -69,8 +69,8 @@ test('an info notice stays while it has the focus', () => {
   show({ kind: 'info', title: 'The link is copied', lines: [] })
   shell.dismissNotice('The link is copied').focus()
   act(() => void vi.advanceTimersByTime(20_000))
-  expect(titles()).toEqual(['The link is copied'])
+  expect(noticeTitles()).toEqual(['The link is copied'])
   act(() => (document.activeElement as HTMLElement).blur())
   act(() => void vi.advanceTimersByTime(2_000))
-  expect(titles()).toEqual([])
+  expect(noticeTitles()).toEqual([])
 })

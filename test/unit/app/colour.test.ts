@@ -35,7 +35,7 @@ type Matrix = readonly [Rgb, Rgb, Rgb]
 const times = (matrix: Matrix, [a, b, c]: Rgb) => matrix.map(([x, y, z]) => x * a + y * b + z * c) as unknown as Rgb
 
 /** Matrices that simulate full dichromacy in linear RGB, from Machado, Oliveira and Fernandes (2009). */
-const SIGHTS: Readonly<Record<string, Matrix>> = {
+const VISION_TYPES: Readonly<Record<string, Matrix>> = {
   normal: [
     [1, 0, 0],
     [0, 1, 0],
@@ -69,14 +69,14 @@ const TO_LAB: Matrix = [
   [0.0259040371, 0.7827717662, -0.808675766],
 ]
 
-function oklab(colour: Rgb): Rgb {
-  return times(TO_LAB, times(TO_LMS, colour).map(Math.cbrt) as unknown as Rgb)
+function oklab(color: Rgb): Rgb {
+  return times(TO_LAB, times(TO_LMS, color).map(Math.cbrt) as unknown as Rgb)
 }
 
 /** Returns the distance between two colors as seen with this type of vision, in hundredths of an OKLab unit. */
-function distance(one: Rgb, other: Rgb, sight: Matrix): number {
-  const shown = (colour: Rgb) =>
-    oklab(times(sight, colour).map((channel) => Math.min(1, Math.max(0, channel))) as unknown as Rgb)
+function distance(one: Rgb, other: Rgb, vision: Matrix): number {
+  const shown = (color: Rgb) =>
+    oklab(times(vision, color).map((channel) => Math.min(1, Math.max(0, channel))) as unknown as Rgb)
   const [a, b] = [shown(one), shown(other)]
   return 100 * Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2])
 }
@@ -84,8 +84,8 @@ function distance(one: Rgb, other: Rgb, sight: Matrix): number {
 const pairs = <T>(items: readonly T[]): (readonly [T, T])[] =>
   items.flatMap((one, i) => items.slice(i + 1).map((other) => [one, other] as const))
 
-const MEANINGS = ['msg', 'chg', 'fail', 'join', 'key']
-const IDENTITIES = ['cat-1', 'cat-2', 'cat-3', 'cat-4', 'cat-5']
+const SEMANTIC_COLORS = ['msg', 'chg', 'fail', 'join', 'key']
+const CATEGORY_COLORS = ['cat-1', 'cat-2', 'cat-3', 'cat-4', 'cat-5']
 
 describe.each([
   ['light', ':root,[data-theme=light]'],
@@ -93,7 +93,7 @@ describe.each([
 ])('the colors of the %s theme', (_, selector) => {
   const spaced = selector.replace(',', ',\n').replace(/=(\w+)/g, '="$1"')
   const tokens = tokensOf(css.includes(`${selector}{`) ? selector : spaced)
-  const colour = (name: string): Rgb => {
+  const color = (name: string): Rgb => {
     const found = tokens.get(name)
     if (found === undefined) throw new Error(`There is no colour --${name}`)
     return found
@@ -113,16 +113,16 @@ describe.each([
   })
 
   test.each(texts)('--%s has enough contrast on --%s', (text, on) => {
-    expect(contrast(colour(text), colour(on))).toBeGreaterThanOrEqual(4.5)
+    expect(contrast(color(text), color(on))).toBeGreaterThanOrEqual(4.5)
   })
 
-  describe.each(Object.entries(SIGHTS))('with %s vision', (_, sight) => {
-    test.each(pairs(MEANINGS))('the semantic colors --%s and --%s are distinguishable', (one, other) => {
-      expect(distance(colour(one), colour(other), sight)).toBeGreaterThanOrEqual(10)
+  describe.each(Object.entries(VISION_TYPES))('with %s vision', (_, vision) => {
+    test.each(pairs(SEMANTIC_COLORS))('the semantic colors --%s and --%s are distinguishable', (one, other) => {
+      expect(distance(color(one), color(other), vision)).toBeGreaterThanOrEqual(10)
     })
 
-    test.each(pairs(IDENTITIES))('the category colors --%s and --%s are distinguishable', (one, other) => {
-      expect(distance(colour(one), colour(other), sight)).toBeGreaterThanOrEqual(9)
+    test.each(pairs(CATEGORY_COLORS))('the category colors --%s and --%s are distinguishable', (one, other) => {
+      expect(distance(color(one), color(other), vision)).toBeGreaterThanOrEqual(9)
     })
   })
 })
@@ -132,8 +132,8 @@ describe('the color metrics', () => {
     expect(contrast(linear('#000'), linear('#ffffff'))).toBeCloseTo(21)
     expect(oklab(linear('#fff'))[0]).toBeCloseTo(1, 3)
     const [red, green] = [linear('#b06a00'), linear('#6f8400')]
-    expect(distance(red, green, SIGHTS.deutan as Matrix)).toBeLessThan(
-      distance(red, green, SIGHTS.normal as Matrix) / 2,
+    expect(distance(red, green, VISION_TYPES.deutan as Matrix)).toBeLessThan(
+      distance(red, green, VISION_TYPES.normal as Matrix) / 2,
     )
   })
 })

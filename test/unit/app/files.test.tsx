@@ -5,7 +5,7 @@ import { FileDropZone } from '../../../src/app/DropZone.tsx'
 import { exportScenario, formatFileName, openFiles } from '../../../src/app/files.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session.ts'
-import { dismissAll, opened, scenarioOf, scenarioText, titles } from './testLab.ts'
+import { dismissAllNotices, noticeTitles, opened, scenarioOf, scenarioText } from './testLab.ts'
 
 const lookup = new File([scenarioText('chord-lookup-37')], 'lookup.json')
 const lastNotice = () => useNotices.getState().notices.at(-1)
@@ -13,7 +13,7 @@ const noticeText = () => [lastNotice().title, ...lastNotice().lines]
 const dropTarget = () => document.querySelector('p')
 
 beforeEach(async () => {
-  dismissAll()
+  dismissAllNotices()
   await useSession.getState().open(scenarioOf('chord-join-50'), { builtIn: 'chord-join-50' }, { cursor: 5 })
 })
 
@@ -40,7 +40,7 @@ describe('drag and drop', () => {
     expect(dropTarget()).toBeNull()
     await waitFor(() => expect(opened().scenario).toEqual(scenarioOf('chord-lookup-37')))
     expect(opened().source).toEqual({ builtIn: undefined })
-    expect(titles()).toEqual([])
+    expect(noticeTitles()).toEqual([])
   })
 
   test('dragged text is ignored', () => {
@@ -60,7 +60,7 @@ test('a file can be chosen through the hidden input, which is then reset so that
 })
 
 describe('opening an unusable file keeps the current run', () => {
-  const keeps = async (...files: File[]) => {
+  const openAndExpectUnchanged = async (...files: File[]) => {
     const before = opened()
     await openFiles(files)
     expect(opened()).toBe(before)
@@ -71,7 +71,7 @@ describe('opening an unusable file keeps the current run', () => {
     const big = new File([], 'big.json')
     Object.defineProperty(big, 'size', { value: 70_000_000 })
     const read = vi.spyOn(big, 'arrayBuffer')
-    expect(await keeps(big)).toMatchObject({
+    expect(await openAndExpectUnchanged(big)).toMatchObject({
       kind: 'error',
       title: expect.stringContaining('big.json'),
       lines: expect.arrayContaining([expect.stringMatching(/70 MB.*64 MB/)]),
@@ -87,7 +87,7 @@ describe('opening an unusable file keeps the current run', () => {
   })
 
   test('invalid JSON is reported with its line and column', async () => {
-    const notice = await keeps(new File(['{"schema": oops}'], 'a.json'))
+    const notice = await openAndExpectUnchanged(new File(['{"schema": oops}'], 'a.json'))
     expect(notice).toMatchObject({ kind: 'error', title: expect.stringContaining('a.json') })
     expect(notice?.lines[0].match(/\d+/g)).toEqual(['1', '12'])
     expect(noticeText()).toMatchInlineSnapshot(`
@@ -104,7 +104,7 @@ describe('opening an unusable file keeps the current run', () => {
       seed: -1,
       actions: [{ do: 'join', node: 99, via: 15 }],
     }
-    const notice = await keeps(new File([JSON.stringify(document)], 'a.json'))
+    const notice = await openAndExpectUnchanged(new File([JSON.stringify(document)], 'a.json'))
     expect(notice?.lines).toEqual([
       expect.stringMatching(/^seed: /),
       expect.stringMatching(/^actions\[0\]\.node: .*\b0\b.*\b63.*99/),
@@ -120,7 +120,10 @@ describe('opening an unusable file keeps the current run', () => {
   test('an unreadable file is reported', async () => {
     const folder = new File([], 'folder')
     vi.spyOn(folder, 'arrayBuffer').mockRejectedValue(new DOMException('', 'NotFoundError'))
-    expect(await keeps(folder)).toMatchObject({ kind: 'error', title: expect.stringContaining('folder') })
+    expect(await openAndExpectUnchanged(folder)).toMatchObject({
+      kind: 'error',
+      title: expect.stringContaining('folder'),
+    })
     expect(noticeText()).toMatchInlineSnapshot(`
       [
         "Could not open folder",
@@ -136,7 +139,7 @@ describe('opening an unusable file keeps the current run', () => {
     ['in GBK', new Uint8Array([0xc3, 0xa8, 32, 0xb9, 0xb7])],
     ['empty', new Uint8Array()],
   ])('a file that is neither a scenario nor text is reported: %s', async (_, bytes) => {
-    const found = await keeps(new File([bytes], 'photo.png'))
+    const found = await openAndExpectUnchanged(new File([bytes], 'photo.png'))
     expect(found).toMatchObject({
       kind: 'error',
       title: expect.stringContaining('photo.png'),
@@ -146,13 +149,13 @@ describe('opening an unusable file keeps the current run', () => {
   })
 
   test('the error disappears when the next file opens', async () => {
-    await keeps(new File([], 'empty.txt'))
+    await openAndExpectUnchanged(new File([], 'empty.txt'))
     await openFiles([lookup])
-    expect(titles()).toEqual([])
+    expect(noticeTitles()).toEqual([])
   })
 
   test('an empty selection shows no error', async () => {
-    expect(await keeps()).toBeUndefined()
+    expect(await openAndExpectUnchanged()).toBeUndefined()
   })
 })
 
@@ -172,17 +175,17 @@ test('a Windows-1252 file opens with a notice about its encoding, and a UTF-16 f
       "The file is not UTF-8, so it was read as Windows-1252. If some letters look wrong, save the file as UTF-8.",
     ]
   `)
-  dismissAll()
+  dismissAllNotices()
   await openFiles([new File([new Uint8Array([0xff, 0xfe, 0xe9, 0, 10, 0])], 'win.txt')])
   expect(opened().scenario.config).toMatchObject({ input: { text: 'é\n' } })
-  expect(titles()).toEqual([])
+  expect(noticeTitles()).toEqual([])
 })
 
 test('a text that is too long to step through opens on the word count result page', async () => {
   const before = opened()
   await openFiles([new File(['to be or '.repeat(1_000_000)], 'long.txt')])
   expect(opened()).toBe(before)
-  expect(titles()).toEqual([])
+  expect(noticeTitles()).toEqual([])
   expect(location.hash).toMatch(/^#\/mapreduce\/result\/kept-\d+$/)
 })
 
@@ -216,9 +219,9 @@ test('a user action whose event no longer occurs stays at its step, with a notic
       "The action at step 9 was saved after an event that no longer occurs, so its effect may differ.",
     ]
   `)
-  dismissAll()
+  dismissAllNotices()
   await openFiles([fileWith(crash('join @50'))])
-  expect(titles()).toEqual([])
+  expect(noticeTitles()).toEqual([])
 })
 
 test('an export contains the branch’s user actions, and importing it gives the same scenario', async () => {
@@ -240,7 +243,7 @@ test('an export contains the branch’s user actions, and importing it gives the
   create.mockRestore()
 
   await openFiles([new File([blob as Blob], 'join-50.json')])
-  expect(titles()).toEqual([])
+  expect(noticeTitles()).toEqual([])
   expect(opened().scenario).toEqual(exported)
   expect(opened().length).toBe(steps)
 })

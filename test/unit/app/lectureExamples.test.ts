@@ -31,9 +31,9 @@ async function questionAt(name: string, cursor: number) {
   return { trace, question: generateQuestion(trace.recording.stopAfter(cursor), trace, askers) }
 }
 
-function explain(name: string, story: typeof traceCauses, step: number) {
+function explain(name: string, traceLinks: typeof traceCauses, step: number) {
   const trace = traceOf(name)
-  return [...story(trace, trace.recording.step(step))].filter((link) => link !== undefined)
+  return [...traceLinks(trace, trace.recording.step(step))].filter((link) => link !== undefined)
 }
 
 test('dragging node 32 previews the keys that would move', () => {
@@ -132,7 +132,7 @@ test('the shortest counterexamples have 3 steps without notify, and 12 steps for
   const check = (scenario, name: string, step: number) => {
     const protocol = getLoadedProtocol(scenario.lab)
     const found = new CounterexampleSearch(protocol, { scenario, step, property: name, bounds: {} }).runFor(Infinity)
-    const property = protocol.suite.properties.find((one) => one.name === name)
+    const property = protocol.suite.properties.find((property) => property.name === name)
     return { length: found.way?.steps.length, answer: formatModelCheckAnswer(found, property) }
   }
   const join = publicScenario('chord-join-50')

@@ -16,7 +16,7 @@ test.each(lectures)(
     expect([...shown].sort()).toEqual([...rows[id as keyof typeof rows]].sort())
     const listed = await loadLabsWithContents(LABS)
     const missing = stops.flatMap(({ place }) => {
-      const lab = listed.find((one) => one.id === place?.lab)
+      const lab = listed.find((item) => item.id === place?.lab)
       const names = [...(lab?.scenarios ?? []).map(({ name }) => name), ...(lab?.pages ?? []).map((page) => page.id)]
       return place === undefined || names.includes(place.name) ? [] : [place.name]
     })

@@ -60,7 +60,7 @@ describe('the error page', () => {
   })
   afterEach(() => void vi.mocked(console.error).mockClear())
 
-  const broken = (thrown: unknown) => {
+  const renderWithError = (thrown: unknown) => {
     const Broken = () => {
       throw thrown
     }
@@ -74,7 +74,7 @@ describe('the error page', () => {
 
   test('describes the error, shows the link, and copies the details', async () => {
     const writeText = vi.fn(async (text: string) => void text)
-    broken(new Error('The ring has no node 7.'))
+    renderWithError(new Error('The ring has no node 7.'))
     expect(screen.getByRole('alert')).toHaveTextContent('The ring has no node 7')
     expect(screen.getByRole('alert').textContent).toMatchInlineSnapshot(
       `"Clusterscope stopped because of an error: The ring has no node 7. Reload the page to return to the step that you were viewing."`,
@@ -89,7 +89,7 @@ describe('the error page', () => {
   })
 
   test('renders even if the thrown value is not an Error', () => {
-    broken(undefined)
+    renderWithError(undefined)
     expect(screen.getByRole('heading')).toBeVisible()
     expect(screen.getByRole('heading').textContent).toMatchInlineSnapshot(`"Something went wrong"`)
   })

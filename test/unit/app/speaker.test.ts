@@ -7,7 +7,7 @@ import {
 } from '../../../src/app/speaker/schedule.ts'
 import { buildSpeakerOutline, findUpcomingItem, type PresentationState } from '../../../src/app/speaker/shown.ts'
 
-const beat = (step: number, claim: string) => ({ step, beat: { at: claim, claim, check: [] } })
+const keyStep = (step: number, claim: string) => ({ step, beat: { at: claim, claim, check: [] } })
 const stops = ['one', 'two', 'three'].map((name) => ({ path: `/chord/${name}`, question: `${name}?` }))
 
 const shown = (cursor: number, lecture?: PresentationState['lecture']): PresentationState => ({
@@ -17,7 +17,11 @@ const shown = (cursor: number, lecture?: PresentationState['lecture']): Presenta
   isQrFullScreen: false,
   pace: 'beats',
   cursor,
-  beats: [beat(0, '[50] wants to join.'), beat(7, '50 has its successor: *58*.'), beat(9, 'The ring is whole.')],
+  beats: [
+    keyStep(0, '[50] wants to join.'),
+    keyStep(7, '50 has its successor: *58*.'),
+    keyStep(9, 'The ring is whole.'),
+  ],
   claim: undefined,
   lecture,
 })
@@ -45,12 +49,12 @@ describe('the preview in the speaker window', () => {
 })
 
 describe('the schedule', () => {
-  const beatsAt = (path: string) => ({ '/chord/one': 5, '/chord/two': 3 })[path] ?? 0
+  const keyStepCountAt = (path: string) => ({ '/chord/one': 5, '/chord/two': 3 })[path] ?? 0
 
   test('a stop without key steps counts as one step, and the current key step is not yet done', () => {
-    expect(computeKeyStepProgress(shown(0, inLecture(1)), beatsAt)).toEqual({ done: 5, all: 9 })
-    expect(computeKeyStepProgress(shown(9, inLecture(1)), beatsAt)).toEqual({ done: 7, all: 9 })
-    expect(computeKeyStepProgress(shown(9), beatsAt)).toBeUndefined()
+    expect(computeKeyStepProgress(shown(0, inLecture(1)), keyStepCountAt)).toEqual({ done: 5, all: 9 })
+    expect(computeKeyStepProgress(shown(9, inLecture(1)), keyStepCountAt)).toEqual({ done: 7, all: 9 })
+    expect(computeKeyStepProgress(shown(9), keyStepCountAt)).toBeUndefined()
   })
 
   const minutes = (count: number) => count * 60_000

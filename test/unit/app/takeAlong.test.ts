@@ -31,7 +31,7 @@ test('the slide deck has one slide per key step, with its claim and notes as tex
   expect(read('ppt/notesSlides/notesSlide1.xml')).toContain('Is 1 &lt; 2 &amp; 3? Nobody &lt;knows&gt; 50.')
   expect(read('docProps/core.xml')).toContain('a &lt;b&gt; &amp; &quot;c&quot;')
   // Every part that a relationships file refers to must exist.
-  for (const name of Object.keys(parts).filter((one) => one.endsWith('.rels'))) {
+  for (const name of Object.keys(parts).filter((item) => item.endsWith('.rels'))) {
     const folder = name.replace(/_rels\/[^/]+$/, '')
     for (const [, target = ''] of read(name).matchAll(/Target="([^"]+)"/g)) {
       expect(Object.keys(parts)).toContain(new URL(target, `file:///${folder}`).pathname.slice(1))
@@ -41,8 +41,8 @@ test('the slide deck has one slide per key step, with its claim and notes as tex
 
 test('the handout has one page per key step, and text that PDF fonts cannot show is drawn as an image', async () => {
   const painted: string[] = []
-  const file = await createHandoutPdf(title, pages, async (words) => {
-    painted.push(words)
+  const file = await createHandoutPdf(title, pages, async (text) => {
+    painted.push(text)
     return { png, height: 20 }
   })
   const read = await PDFDocument.load(file)
@@ -53,8 +53,8 @@ test('the handout has one page per key step, and text that PDF fonts cannot show
 
 test('the GIF has one frame per image and loops forever', async () => {
   async function* frames() {
-    for (const grey of [0, 128, 255]) {
-      yield { data: new Uint8ClampedArray(4 * 6).fill(grey), width: 3, height: 2 } as ImageData
+    for (const gray of [0, 128, 255]) {
+      yield { data: new Uint8ClampedArray(4 * 6).fill(gray), width: 3, height: 2 } as ImageData
     }
   }
   const text = String.fromCharCode(...(await encodeGif(frames(), 3)))

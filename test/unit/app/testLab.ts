@@ -52,8 +52,8 @@ export function opened(): OpenRun {
   return found
 }
 
-export const titles = () => useNotices.getState().notices.map(({ title }) => title)
+export const noticeTitles = () => useNotices.getState().notices.map(({ title }) => title)
 
-export function dismissAll(): void {
+export function dismissAllNotices(): void {
   for (const { id } of useNotices.getState().notices) useNotices.getState().dismiss(id)
 }

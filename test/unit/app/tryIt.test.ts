@@ -22,7 +22,10 @@ async function entriesAtEnd(name: string) {
   const lab = await loadLabWithContents(labNamed(name))
   await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: Number.MAX_SAFE_INTEGER })
   const context = { opened: opened(), views: await lab.load(), scenarios: lab.scenarios }
-  return { context, entries: Object.fromEntries(TRY_IT_FEATURES.map((one) => [one.id, planTryItEntry(one, context)])) }
+  return {
+    context,
+    entries: Object.fromEntries(TRY_IT_FEATURES.map((feature) => [feature.id, planTryItEntry(feature, context)])),
+  }
 }
 
 const request = () => useMenuRequest.getState().request
@@ -78,6 +81,6 @@ test.each(LABS)('$id: each entry starts in the first run, or in its example', { 
   expect(Object.keys(entries).filter((id) => entries[id] && !entries[id].start)).toEqual([])
   for (const [id, name] of Object.entries(context.views.tryIt?.examples ?? {})) {
     const example = await entriesAtEnd(name)
-    expect(TRY_IT_FEATURES.find((one) => one.id === id).plan(example.context), name).toHaveProperty('start')
+    expect(TRY_IT_FEATURES.find((feature) => feature.id === id).plan(example.context), name).toHaveProperty('start')
   }
 })

@@ -13,7 +13,7 @@ import type { LabContents } from '../../../src/labs/lab.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session.ts'
 import { useView } from '../../../src/store/view.ts'
-import { contents, dismissAll, opened, scenarioOf, scenarioText, testLab, titles } from './testLab.ts'
+import { contents, dismissAllNotices, noticeTitles, opened, scenarioOf, scenarioText, testLab } from './testLab.ts'
 
 const labs = [testLab]
 /** Returns the test lab with these scenarios instead of its own. */
@@ -27,21 +27,21 @@ function Page() {
   return null
 }
 
-const place = () => location.hash.slice(1)
+const currentPath = () => location.hash.slice(1)
 /** Returns the current path without its event mark. */
-const plainPlace = () => place().replace(/\/x\w+$/, '')
+const pathWithoutEvent = () => currentPath().replace(/\/x\w+$/, '')
 const notice = () => useNotices.getState().notices.at(-1)
 /** Matches a title that names the part of the link that is wrong. */
 const naming = (part: string) => expect.stringContaining(part)
-const served = vi.fn(async (address: URL) => {
-  const name = /scenarios\/([\w-]+)\.json$/.exec(address.pathname)?.[1] as string
+const fetchMock = vi.fn(async (url: URL) => {
+  const name = /scenarios\/([\w-]+)\.json$/.exec(url.pathname)?.[1] as string
   return new Response(scenarioText(name))
 })
 
 beforeEach(() => {
-  vi.stubGlobal('fetch', served)
+  vi.stubGlobal('fetch', fetchMock)
   vi.stubGlobal('matchMedia', () => ({ matches: true }))
-  dismissAll()
+  dismissAllNotices()
   useSession.setState({ opened: undefined })
   useView.setState({ page: undefined })
   history.replaceState(null, '', '#')
@@ -75,15 +75,15 @@ describe('the home page', () => {
 
   test.each(['', '/'])('opens for the path %j', async (path) => {
     await loadHome(path)
-    expect(place()).toBe(path)
+    expect(currentPath()).toBe(path)
     expect(useSession.getState().opened).toBeUndefined()
-    expect(titles()).toEqual([])
+    expect(noticeTitles()).toEqual([])
   })
 
   test('opens with an error for a link to an unknown lab', async () => {
     await loadHome('/paxos/nothing/3')
-    expect(place()).toBe('/')
-    expect(titles()).toEqual([naming('paxos')])
+    expect(currentPath()).toBe('/')
+    expect(noticeTitles()).toEqual([naming('paxos')])
     expect(notice()?.title).toMatchInlineSnapshot(`"There is no lab named “paxos”"`)
   })
 
@@ -91,9 +91,9 @@ describe('the home page', () => {
     await load('/chord/chord-join-50/8')
     await follow('/')
     await follow('/paxos/nothing/3')
-    await waitFor(() => expect(titles()).toEqual([naming('paxos')]))
+    await waitFor(() => expect(noticeTitles()).toEqual([naming('paxos')]))
     expect(useView.getState().page).toEqual({ kind: 'home' })
-    expect(place()).toBe('/')
+    expect(currentPath()).toBe('/')
   })
 
   test('keeps its history entry when a scenario is opened from it', async () => {
@@ -125,8 +125,8 @@ describe('the first load', () => {
     await load(path)
     expect(opened().source.builtIn).toBe(name)
     expect(opened().cursor).toBe(cursor)
-    expect(plainPlace()).toBe(written)
-    expect(titles()).toEqual([])
+    expect(pathWithoutEvent()).toBe(written)
+    expect(noticeTitles()).toEqual([])
   })
 
   test.each(['/chord/~AAAA/3', '/chord/~eNqrVkrOz0lVslLKKC0u0c1ILSpOzCvRLQAxAFPcCFo/3', '/chord/nothing/3'])(
@@ -134,8 +134,8 @@ describe('the first load', () => {
     async (path) => {
       await load(path)
       expect(opened().source.builtIn).toBe('chord-join-50')
-      expect(plainPlace()).toBe('/chord/chord-join-50/0')
-      expect(titles()).toHaveLength(1)
+      expect(pathWithoutEvent()).toBe('/chord/chord-join-50/0')
+      expect(noticeTitles()).toHaveLength(1)
       expect(notice()?.title).toMatchSnapshot()
       expect(notice()?.kind).toBe('error')
       expect(notice()?.lines.length).toBeGreaterThan(0)
@@ -145,7 +145,7 @@ describe('the first load', () => {
   test('of a step beyond the end opens the last step, and offers to go to the start', async () => {
     await load('/chord/chord-join-50/40')
     expect(opened().cursor).toBe(16)
-    expect(plainPlace()).toBe('/chord/chord-join-50/16')
+    expect(pathWithoutEvent()).toBe('/chord/chord-join-50/16')
     expect(notice()).toMatchObject({
       kind: 'error',
       title: naming('40'),
@@ -164,17 +164,17 @@ describe('the first load', () => {
   test('of a step beyond the end shows an error even if the run is already open', async () => {
     await load('/chord/chord-join-50/8')
     await follow('/chord/chord-join-50/99')
-    await waitFor(() => expect(titles()).toEqual([naming('99')]))
+    await waitFor(() => expect(noticeTitles()).toEqual([naming('99')]))
     expect(opened().cursor).toBe(16)
-    expect(plainPlace()).toBe('/chord/chord-join-50/16')
+    expect(pathWithoutEvent()).toBe('/chord/chord-join-50/16')
   })
 
   test('a notice about the linked step disappears at another step, but a general notice stays', async () => {
     await load('/chord/chord-join-50/40')
     act(() => useNotices.getState().show({ kind: 'info', title: 'A new version is ready', lines: [] }))
-    expect(titles()).toEqual([naming('40'), 'A new version is ready'])
+    expect(noticeTitles()).toEqual([naming('40'), 'A new version is ready'])
     await act(async () => useSession.getState().goTo(15))
-    expect(titles()).toEqual(['A new version is ready'])
+    expect(noticeTitles()).toEqual(['A new version is ready'])
   })
 
   test.each([
@@ -184,13 +184,13 @@ describe('the first load', () => {
     await load('/chord/nothing/3')
     act(() => useNotices.getState().show({ kind: 'info', title: 'A new version is ready', lines: [] }))
     await act(async () => useSession.getState().goTo(3))
-    expect(titles()).toEqual([naming('nothing'), 'A new version is ready'])
+    expect(noticeTitles()).toEqual([naming('nothing'), 'A new version is ready'])
     await follow(path)
-    await waitFor(() => expect(titles()).toEqual(['A new version is ready']))
+    await waitFor(() => expect(noticeTitles()).toEqual(['A new version is ready']))
   })
 
   test('reports a network failure, and retries on request', async () => {
-    served.mockRejectedValue(new TypeError('Failed to fetch'))
+    fetchMock.mockRejectedValue(new TypeError('Failed to fetch'))
     history.replaceState(null, '', '#/chord/chord-lost-notify')
     const lab = withScenarios({ name: 'chord-lost-notify', title: 'A lost notify' })
     const Other = () => {
@@ -198,9 +198,9 @@ describe('the first load', () => {
       return null
     }
     const { unmount } = render(<Other />)
-    await waitFor(() => expect(titles()).toContainEqual(naming('A lost notify')))
+    await waitFor(() => expect(noticeTitles()).toContainEqual(naming('A lost notify')))
     expect(notice()?.title).toMatchInlineSnapshot(`"Could not load “A lost notify”"`)
-    served.mockImplementation(async () => new Response(scenarioText('chord-lost-notify')))
+    fetchMock.mockImplementation(async () => new Response(scenarioText('chord-lost-notify')))
     act(() => notice()?.action?.run())
     await waitFor(() => expect(opened().source.builtIn).toBe('chord-lost-notify'))
     unmount()
@@ -225,9 +225,9 @@ describe('the URL', () => {
     const replace = vi.spyOn(history, 'replaceState')
     act(() => useSession.getState().goTo(4))
     for (let step = 5; step <= 9; step++) act(() => useSession.getState().goTo(step))
-    expect(plainPlace()).toBe('/chord/chord-join-50/3')
+    expect(pathWithoutEvent()).toBe('/chord/chord-join-50/3')
     act(() => void vi.advanceTimersByTime(300))
-    expect(plainPlace()).toBe('/chord/chord-join-50/9')
+    expect(pathWithoutEvent()).toBe('/chord/chord-join-50/9')
     expect(replace).toHaveBeenCalledOnce()
     expect(history.length).toBe(before)
     replace.mockRestore()
@@ -242,9 +242,9 @@ describe('the URL', () => {
     // The browser changes the URL first, and fires the event later.
     history.replaceState(null, '', '#/chord/chord-lookup-37')
     act(() => void vi.advanceTimersByTime(3000))
-    expect(place()).toBe('/chord/chord-lookup-37')
+    expect(currentPath()).toBe('/chord/chord-lookup-37')
     vi.useRealTimers()
-    await follow(place())
+    await follow(currentPath())
     await waitFor(() => expect(opened().source.builtIn).toBe('chord-lookup-37'))
   })
 
@@ -255,10 +255,10 @@ describe('the URL', () => {
     renderHook(() => useUrlSync([lab]))
     await waitFor(() => expect(useView.getState().page).toMatchObject({ id: 'sizes', rest: '1' }))
     act(() => savePageStateInUrl('chord', 'sizes', '2'))
-    expect(place()).toBe('/chord/sizes/2')
+    expect(currentPath()).toBe('/chord/sizes/2')
     history.replaceState(null, '', '#/chord/sizes')
     act(() => savePageStateInUrl('chord', 'sizes', '3'))
-    expect(place()).toBe('/chord/sizes')
+    expect(currentPath()).toBe('/chord/sizes')
   })
 
   test('gets a new history entry for a new branch or an edit, and the previous entry keeps its last step', async () => {
@@ -269,10 +269,10 @@ describe('the URL', () => {
     act(() => void useSession.getState().act({ do: 'crash', node: 58 }))
     expect(replace).toHaveBeenLastCalledWith(null, '', expect.stringMatching(/^#\/chord\/chord-join-50\/5\/x/))
     expect(push).toHaveBeenCalledOnce()
-    expect(place()).toMatch(/^\/chord\/chord-join-50\/6\/[\w-]+$/)
+    expect(currentPath()).toMatch(/^\/chord\/chord-join-50\/6\/[\w-]+$/)
     act(() => void useSession.getState().edit((scenario) => ({ ...scenario, seed: 7 })))
     expect(push).toHaveBeenCalledTimes(2)
-    expect(plainPlace()).toMatch(/^\/chord\/~[\w-]+\/6$/)
+    expect(pathWithoutEvent()).toMatch(/^\/chord\/~[\w-]+\/6$/)
     push.mockRestore()
     replace.mockRestore()
   })
@@ -282,7 +282,7 @@ describe('the URL', () => {
     const { recording } = opened()
     act(() => void useSession.getState().act({ do: 'crash', node: 58 }))
     const branch = opened()
-    await follow(place())
+    await follow(currentPath())
     expect(opened()).toBe(branch)
     expect(branch.recording).not.toBe(recording)
   })
@@ -296,7 +296,7 @@ describe('the URL', () => {
     act(() => void useSession.getState().edit((scenario) => ({ ...scenario, seed: 7 })))
     push.mockRestore()
     act(() => void vi.advanceTimersByTime(3000))
-    expect(place()).toMatch(/^\/chord\/~/)
+    expect(currentPath()).toMatch(/^\/chord\/~/)
     vi.useRealTimers()
   })
 })
@@ -304,10 +304,10 @@ describe('the URL', () => {
 describe('Back', () => {
   test('from a branch returns to the fork and keeps the branch, and Forward returns to the branch', async () => {
     await load('/chord/chord-join-50/5')
-    const trunk = place()
+    const trunk = currentPath()
     const { recording } = opened()
     act(() => void useSession.getState().act({ do: 'crash', node: 58 }))
-    const branch = place()
+    const branch = currentPath()
     await follow(trunk)
     expect(opened()).toMatchObject({ branch: 0, cursor: 5 })
     expect(opened().recording).toBe(recording)
@@ -319,9 +319,9 @@ describe('Back', () => {
   test('from an edit returns to the scenario with its branches', async () => {
     await load('/chord/chord-join-50/5')
     act(() => void useSession.getState().act({ do: 'crash', node: 58 }))
-    const branch = place()
+    const branch = currentPath()
     act(() => void useSession.getState().edit((scenario) => ({ ...scenario, seed: 7 })))
-    const edit = place()
+    const edit = currentPath()
     await follow(branch)
     expect(opened()).toMatchObject({ source: { builtIn: 'chord-join-50' }, branch: 1, cursor: 6 })
     await follow(edit)
@@ -336,10 +336,10 @@ describe('a bad link', () => {
       await load('/chord/chord-join-50/7')
       const before = opened()
       await follow(path)
-      await waitFor(() => expect(titles()).toHaveLength(1))
+      await waitFor(() => expect(noticeTitles()).toHaveLength(1))
       expect(notice()?.kind).toBe('error')
       expect(opened()).toBe(before)
-      expect(plainPlace()).toBe('/chord/chord-join-50/7')
+      expect(pathWithoutEvent()).toBe('/chord/chord-join-50/7')
     },
   )
 })
@@ -363,7 +363,7 @@ test('while a link is loading, the current run ignores input, and its focus is r
   await waitFor(() => expect(isRunActive()).toBe(true))
   getByRole('button').focus()
   let answer: (response: Response) => void = () => {}
-  served.mockImplementationOnce(
+  fetchMock.mockImplementationOnce(
     () =>
       new Promise((resolve) => {
         answer = resolve
@@ -383,7 +383,7 @@ test('while a link is loading, the current run ignores input, and its focus is r
 test('a slow link does not replace a run that was opened in the meantime', async () => {
   await load('/chord/chord-join-50/7')
   let answer: (response: Response) => void = () => {}
-  served.mockImplementationOnce(
+  fetchMock.mockImplementationOnce(
     () =>
       new Promise((resolve) => {
         answer = resolve

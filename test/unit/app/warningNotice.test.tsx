@@ -7,14 +7,14 @@ import { useUrlSync } from '../../../src/app/useLink.ts'
 import { formatLink } from '../../../src/store/link.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session.ts'
-import { dismissAll, opened, scenarioText, testLab, titles } from './testLab.ts'
+import { dismissAllNotices, noticeTitles, opened, scenarioText, testLab } from './testLab.ts'
 
 const source = `{"schema": "clusterscope/1", "lab": "chord", "title": "t", "seed": 1, "seed": 2,
   "config": {"bits": 6, "nodes": [4, 8]}, "actions": [{"do": "lookup", "from": 4, "key": "K37"}]}`
 const openSource = () => openFiles([new File([source], 'slides.json')])
 const warnedPaths = () => useNotices.getState().notices.flatMap(({ lines }) => lines.map((line) => line.split(':')[0]))
 
-beforeEach(dismissAll)
+beforeEach(dismissAllNotices)
 afterEach(() => void vi.useRealTimers())
 
 test('a file opens with its warnings, which stay until another file is opened', async () => {
@@ -26,14 +26,14 @@ test('a file opens with its warnings, which stay until another file is opened', 
   vi.useRealTimers()
   expect(warnedPaths()).toEqual(['seed', 'actions[0].key'])
   await act(() => openFiles([new File([scenarioText('chord-join-50')], 'join.json')]))
-  expect(titles()).toEqual([])
+  expect(noticeTitles()).toEqual([])
 })
 
 test('a link opens with the warnings of its scenario', async () => {
   await openSource()
   history.replaceState(null, '', `#${formatLink(opened())}`)
   useSession.setState({ opened: undefined })
-  dismissAll()
+  dismissAllNotices()
   vi.stubGlobal('matchMedia', () => ({ matches: true }))
   const labs = [testLab]
   renderHook(() => useUrlSync(labs))

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { argumentsOf, meant, optionFaults } from '../../../src/cli/arguments.ts'
+import { formatDidYouMean, parseCliArguments, validateCliOptions } from '../../../src/cli/arguments.ts'
 
 const read = (...args) => {
-  const { operands, options } = argumentsOf(args, ['help'])
+  const { operands, options } = parseCliArguments(args, ['help'])
   return { operands, options: { ...options } }
 }
 
@@ -24,22 +24,23 @@ describe('parsing the arguments after a verb', () => {
   })
 
   test('an option with a missing value does not consume the next option', () => {
-    const { options } = argumentsOf(['file', '--top', '--reducers', '2'], [])
-    const faults = optionFaults(options, ['top', 'reducers'])
-    expect(faults).toMatchObject([{ path: '--top' }])
-    expect(faults[0].text).toMatchInlineSnapshot(`"this option needs a value"`)
+    const { options } = parseCliArguments(['file', '--top', '--reducers', '2'], [])
+    const errors = validateCliOptions(options, ['top', 'reducers'])
+    expect(errors).toMatchObject([{ path: '--top' }])
+    expect(errors[0].text).toMatchInlineSnapshot(`"this option needs a value"`)
   })
 
   test('the error for an unknown option suggests a similar option, or lists all options', () => {
     const known = ['reducers', 'top']
-    const say = (options) => optionFaults(options, known, ['quiet']).map(({ path, text }) => `${path} ${text}`)
+    const formatErrors = (options) =>
+      validateCliOptions(options, known, ['quiet']).map(({ path, text }) => `${path} ${text}`)
     const lines = [
       { reducer: '2' },
       { quite: undefined },
       { nonsense: '' },
       { '-x': undefined },
       { quiet: 'yes' },
-    ].flatMap(say)
+    ].flatMap(formatErrors)
     expect(lines.map((line) => line.match(/(?<!\S)-[\w-]+/g))).toEqual([
       ['--reducer', '--reducers'],
       ['--quite', '--quiet'],
@@ -58,11 +59,11 @@ describe('parsing the arguments after a verb', () => {
     `)
   })
 
-  const suggested = (typed, names) => names.filter((name) => meant(typed, names)?.includes(name))
+  const suggested = (typed, names) => names.filter((name) => formatDidYouMean(typed, names)?.includes(name))
 
   test('no name is suggested if none is similar', () => {
     expect(suggested('chord/churm', ['chord/churn', 'chord/failures'])).toEqual(['chord/churn'])
-    expect(meant('entirely', ['run', 'trace'])).toBeUndefined()
+    expect(formatDidYouMean('entirely', ['run', 'trace'])).toBeUndefined()
   })
 
   test('suggests up to three names that are equally similar or contain the typed text', () => {
@@ -70,7 +71,7 @@ describe('parsing the arguments after a verb', () => {
     const more = [...names, 'lookup-54', 'lookup-61']
     expect(suggested('lookup-3', names)).toEqual(['lookup-37'])
     expect(suggested('lookup', more)).toEqual(['lookup-37', 'lookup-42', 'lookup-54'])
-    expect([meant('lookup-3', names), meant('lookup', more)]).toMatchInlineSnapshot(`
+    expect([formatDidYouMean('lookup-3', names), formatDidYouMean('lookup', more)]).toMatchInlineSnapshot(`
       [
         "Did you mean lookup-37?",
         "Did you mean lookup-37 or lookup-42 or lookup-54?",

@@ -4,16 +4,16 @@ import { scenarioJsonSchema } from '../../../src/cli/json-schema.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { accepts, type JsonSchema } from '../../support/jsonSchema.ts'
-import { chordDocument, type Document, publicNames, publicText } from '../../support/scenarios.ts'
+import { chordDocument, type Document, publicScenarioNames, publicText } from '../../support/scenarios.ts'
 
 const schema = (await scenarioJsonSchema()) as unknown as JsonSchema
 const file = new URL('../../../public/scenario.schema.json', import.meta.url)
 
 /** Yields every schema nested in a schema, with its path. */
-function* inside(value: unknown, path = ''): Generator<[string, JsonSchema]> {
+function* subschemas(value: unknown, path = ''): Generator<[string, JsonSchema]> {
   if (typeof value !== 'object' || value === null) return
   if (!Array.isArray(value)) yield [path, value as JsonSchema]
-  for (const [name, inner] of Object.entries(value)) yield* inside(inner, `${path}/${name}`)
+  for (const [name, inner] of Object.entries(value)) yield* subschemas(inner, `${path}/${name}`)
 }
 
 describe('public/scenario.schema.json', () => {
@@ -29,15 +29,15 @@ describe('public/scenario.schema.json', () => {
   })
 
   test('every field except do and kind has a description', () => {
-    const silent = [...inside(schema)]
+    const withoutDescription = [...subschemas(schema)]
       .filter(([path, field]) => /\/properties\/[^/]+$/.test(path) && field.description === undefined)
       .map(([path]) => path)
-    const described = silent.filter((path) => !/\/(do|kind)$/.test(path) && !describedByOptions(path))
-    expect(described).toEqual([])
+    const missing = withoutDescription.filter((path) => !/\/(do|kind)$/.test(path) && !describedByOptions(path))
+    expect(missing).toEqual([])
   })
 
   function describedByOptions(path: string): boolean {
-    const field = [...inside(schema)].find(([other]) => other === path)?.[1]
+    const field = [...subschemas(schema)].find(([other]) => other === path)?.[1]
     const options = field?.anyOf ?? field?.oneOf ?? []
     return options.length > 0 && options.every((option) => option.description !== undefined)
   }
@@ -51,7 +51,7 @@ describe('public/scenario.schema.json', () => {
     expect(actions?.filter(({ description }) => description === undefined)).toEqual([])
   })
 
-  test.each(publicNames)('accepts public/scenarios/%s.json', (name) => {
+  test.each(publicScenarioNames)('accepts public/scenarios/%s.json', (name) => {
     expect(accepts(schema, JSON.parse(publicText(name)))).toBe(true)
   })
 

@@ -4,20 +4,20 @@ import { describe, expect, inject, test } from 'vitest'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
-type Given = Record<string, unknown>
+type JsonRecord = Record<string, unknown>
 
 /** Checks a history as `npm run cli -- linearizable -` does. */
-function judge(history: readonly Given[] | string, options: readonly string[] = []) {
-  const input = typeof history === 'string' ? history : history.map((one) => `${JSON.stringify(one)}\n`).join('')
+function checkHistory(history: readonly JsonRecord[] | string, options: readonly string[] = []) {
+  const input = typeof history === 'string' ? history : history.map((item) => `${JSON.stringify(item)}\n`).join('')
   const { status, stdout, stderr } = spawnSync(process.execPath, [inject('cli'), 'linearizable', '-', ...options], {
     cwd: root,
     input,
     encoding: 'utf8',
   })
-  return { status, stderr, output: stdout === '' ? undefined : (JSON.parse(stdout) as Given) }
+  return { status, stderr, output: stdout === '' ? undefined : (JSON.parse(stdout) as JsonRecord) }
 }
 
-const put = (value: unknown, call: number, end: number | null, more: Given = {}): Given => ({
+const put = (value: unknown, call: number, end: number | null, more: JsonRecord = {}): JsonRecord => ({
   client: 'a',
   do: 'put',
   key: 'x',
@@ -26,7 +26,7 @@ const put = (value: unknown, call: number, end: number | null, more: Given = {})
   return: end,
   ...more,
 })
-const get = (value: unknown, call: number, end: number | null, more: Given = {}): Given => ({
+const get = (value: unknown, call: number, end: number | null, more: JsonRecord = {}): JsonRecord => ({
   ...put(value, call, end),
   client: 'b',
   do: 'get',
@@ -36,7 +36,7 @@ const get = (value: unknown, call: number, end: number | null, more: Given = {})
 describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
   test('put [0,10] followed by get → NIL [20,30] is a violation, and the witness contains both operations', () => {
     const history = [put('1', 0, 10), get(null, 20, 30)]
-    const { status, output, stderr } = judge(history)
+    const { status, output, stderr } = checkHistory(history)
     expect([status, stderr]).toEqual([0, ''])
     expect(output).toEqual({
       verdict: false,
@@ -46,15 +46,15 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
   })
 
   test('get → NIL [10,20] is allowed, and the witness is a linearization order', () => {
-    const { output } = judge([put('1', 0, 10), get(null, 10, 20)])
+    const { output } = checkHistory([put('1', 0, 10), get(null, 10, 20)])
     expect(output).toMatchObject({ verdict: true, witness: [{ line: 2 }, { line: 1 }] })
   })
 
   test('a byte order mark, and an `expect` of null in every line, change nothing', () => {
     const history = [put('1', 0, 10, { expect: null }), get('1', 20, 30, { expect: null })]
-    const lines = history.map((one) => JSON.stringify(one)).join('\r\n')
-    expect(judge(`\uFEFF${lines}`).output).toMatchObject({ verdict: true, operations: 2 })
-    const { status, stderr } = judge([put('1', 0, 10, { expect: '0' })])
+    const lines = history.map((item) => JSON.stringify(item)).join('\r\n')
+    expect(checkHistory(`\uFEFF${lines}`).output).toMatchObject({ verdict: true, operations: 2 })
+    const { status, stderr } = checkHistory([put('1', 0, 10, { expect: '0' })])
     expect(status).toBe(2)
     expect(stderr).toMatch(/^line 1: expect: /)
     expect(stderr).toMatchInlineSnapshot(`
@@ -66,11 +66,11 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
   test('keys are checked independently, values may be numbers, and a put without a return may have taken effect', {
     tags: ['slow'],
   }, () => {
-    expect(judge([put(1, 0, null), get(1, 5, 6), get(null, 7, 8, { key: 'y' })]).output).toMatchObject({
+    expect(checkHistory([put(1, 0, null), get(1, 5, 6), get(null, 7, 8, { key: 'y' })]).output).toMatchObject({
       verdict: true,
       operations: 3,
     })
-    expect(judge([put(1, 0, 1), get('1', 5, 6)]).output).toMatchObject({ verdict: false })
+    expect(checkHistory([put(1, 0, 1), get('1', 5, 6)]).output).toMatchObject({ verdict: false })
   })
 
   test('of two concurrent compare-and-set operations that expect the same value, one must fail', {
@@ -85,15 +85,15 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
       call,
       return: call + 9,
     })
-    expect(judge([cas(true, 0), cas(false, 1)]).output).toMatchObject({ verdict: true })
-    expect(judge([cas(true, 0), cas(true, 1)]).output).toMatchObject({ verdict: false })
+    expect(checkHistory([cas(true, 0), cas(false, 1)]).output).toMatchObject({ verdict: true })
+    expect(checkHistory([cas(true, 0), cas(true, 1)]).output).toMatchObject({ verdict: false })
   })
 
   test('a register may have an initial value other than NIL', () => {
     const history = [get(0, 1, 2), { ...put(4, 3, 4), do: 'cas', expect: 0, ok: true }, get(4, 5, 6)]
-    expect(judge(history).output).toMatchObject({ verdict: false })
-    expect(judge(history, ['--initial', '0']).output).toMatchObject({ verdict: true })
-    expect(judge([get(null, 1, 2)], ['--initial', '0']).output).toMatchObject({ verdict: false })
+    expect(checkHistory(history).output).toMatchObject({ verdict: false })
+    expect(checkHistory(history, ['--initial', '0']).output).toMatchObject({ verdict: true })
+    expect(checkHistory([get(null, 1, 2)], ['--initial', '0']).output).toMatchObject({ verdict: false })
   })
 
   test('a witness keeps every digit of its timestamps, and an empty history has no verdict', () => {
@@ -104,7 +104,7 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
       encoding: 'utf8',
     })
     expect(stdout).toContain('"call":1754000000123456789,"return":1754000000123456790}')
-    const { status, stderr, output } = judge('')
+    const { status, stderr, output } = checkHistory('')
     expect(status).toBe(0)
     expect(output).toEqual({ verdict: null, operations: 0, why: expect.any(String), witness: [] })
     expect(stderr).toContain(output.why)
@@ -115,7 +115,7 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
   })
 
   test('every invalid line is reported, and no result is printed', () => {
-    const { status, output, stderr } = judge(
+    const { status, output, stderr } = checkHistory(
       [
         '{"do":"pot"}',
         '',

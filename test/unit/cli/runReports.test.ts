@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, inject, onTestFinished, test } from 'vitest'
 import { record, run } from '../../../src/cli/library.ts'
-import { type Progress, withSetupProgress } from '../../../src/cli/progress.ts'
+import { type CliProgressReporter, withSetupProgress } from '../../../src/cli/progress.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { chordDocument, read } from '../../support/scenarios.ts'
@@ -50,7 +50,7 @@ test('the library checks a large ring only on request', async () => {
 
 test('building a large ring reports progress before the first step', () => {
   const lines: string[] = []
-  const progress = { report: (format) => void lines.push(format()) } as Progress
+  const progress = { report: (format) => void lines.push(format()) } as CliProgressReporter
   const { kernel } = new ScenarioRun(withSetupProgress(getLoadedProtocol('chord'), progress), read(ringOf(9000)))
   expect(kernel.addresses).toHaveLength(9000)
   expect(lines).toEqual([expect.stringContaining('4,096'), expect.stringContaining('8,192')])

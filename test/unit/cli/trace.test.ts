@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
-import { stepTeller } from '../../../src/cli/traceStep.ts'
+import { createTraceStepFormatter } from '../../../src/cli/traceStep.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { StepStream } from '../../../src/engine/record/stepStream.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { chordScenario, publicScenario, read, shortNames } from '../../support/scenarios.ts'
+import { chordScenario, publicScenario, read, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
 /** Returns the steps of a run as `trace` prints them, and the run's result. */
 function traced(scenario, isFull = false) {
   const protocol = getLoadedProtocol(scenario.lab)
-  const tell = stepTeller(protocol, scenario, isFull)
+  const formatStep = createTraceStepFormatter(protocol, scenario, isFull)
   const stream = new StepStream(protocol, scenario)
   const steps = []
   for (let next = stream.next(); next !== undefined; next = stream.next()) {
-    steps.push(JSON.stringify(tell(next.step, next.sent)))
+    steps.push(JSON.stringify(formatStep(next.step, next.sent)))
   }
   return { steps, result: stream.result() }
 }
@@ -21,13 +21,13 @@ function traced(scenario, isFull = false) {
 /** Returns the same data as `traced`, but from a recording and with complete fields. */
 function recorded(scenario) {
   const protocol = getLoadedProtocol(scenario.lab)
-  const tell = stepTeller(protocol, scenario, true)
+  const formatStep = createTraceStepFormatter(protocol, scenario, true)
   const recorder = new Recorder(protocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
   const steps = recording.steps.map((step) =>
     JSON.stringify(
-      tell(
+      formatStep(
         step,
         step.sent.map((id) => recording.message(id)),
       ),
@@ -36,7 +36,7 @@ function recorded(scenario) {
   return { steps, result: recorder.result() }
 }
 
-testScenarios(shortNames, '%s: the trace has what a recording has, and its fields are whole', (name) => {
+testScenarios(shortScenarioNames, '%s: the trace has what a recording has, and its fields are whole', (name) => {
   const scenario = publicScenario(name)
   expect(traced(scenario)).toEqual(recorded(scenario))
 })

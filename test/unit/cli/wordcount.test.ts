@@ -23,7 +23,7 @@ function wordcount(args: readonly string[], input = '', program = [inject('cli')
 }
 
 /** Counts the words of a text without MapReduce. Sorts by descending count, then by bytes. */
-function directly(text: string): [string, number][] {
+function countDirectly(text: string): [string, number][] {
   const counts = new Map<string, number>()
   for (const word of text.split(/[ \t\n\r\f]+/)) if (word !== '') counts.set(word, (counts.get(word) ?? 0) + 1)
   const bytes = (word: string) => Buffer.from(word).toString('latin1')
@@ -37,7 +37,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
     const { status, stdout, stderr } = wordcount([declaration, '--reducers', '4', '--top', '3'])
     expect([status, stderr, stdout.split('\n').length]).toEqual([0, '', 2])
     const text = readFileSync(declaration, 'utf8')
-    const expected = directly(text)
+    const expected = countDirectly(text)
     const result = JSON.parse(stdout) as Record<string, unknown>
     expect(result.top).toEqual(expected.slice(0, 3))
     const words = expected.reduce((sum, [, count]) => sum + count, 0)
@@ -53,7 +53,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
   test.each([1, 7, 100, 4096])('splits of %i bytes give the same counts', (splitBytes) => {
     const text = `${'un été à Où\n'.repeat(20)}${'x '.repeat(3000)}\n漢字 👍 no line break at the end`
     const { top, counters } = countWords(Buffer.from(text), shape, splitBytes, 100)
-    expect(top).toEqual(directly(text))
+    expect(top).toEqual(countDirectly(text))
     expect(counters.MAP_INPUT_RECORDS).toBe(text.split('\n').length)
   })
 
@@ -62,7 +62,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
     (partitioner) => {
       const text = readFileSync(declaration, 'utf8')
       const { top } = countWords(Buffer.from(text), { ...shape, partitioner }, 1000, 10_000)
-      expect(top).toEqual(directly(text))
+      expect(top).toEqual(countDirectly(text))
     },
   )
 

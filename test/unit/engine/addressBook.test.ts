@@ -4,15 +4,15 @@ import { Kernel } from '../../../src/engine/kernel/kernel.ts'
 
 describe('address lookup', () => {
   test('finds small integers, hashed identifiers, unusual numbers and names, and no absent address', () => {
-    const book = new NodeAddressIndex()
+    const index = new NodeAddressIndex()
     const hashed = Array.from({ length: 5000 }, (_, i) => Math.imul(i + 1, 0x9e3779b1) >>> 0)
     const addresses = [0, 1, 2, 50, ...hashed, -7, 0.5, 2 ** 40, 'S1', '1']
     addresses.forEach((address, i) => {
-      book.add(address, i)
+      index.add(address, i)
     })
-    expect(addresses.map((address) => book.find(address))).toEqual(addresses.map((_, i) => i))
+    expect(addresses.map((address) => index.find(address))).toEqual(addresses.map((_, i) => i))
     for (const absent of [3, 49, 2 ** 31, -1, 2 ** 40 + 1, Number.NaN, 'S2', '0']) {
-      expect(book.find(absent)).toBeUndefined()
+      expect(index.find(absent)).toBeUndefined()
     }
   })
 })

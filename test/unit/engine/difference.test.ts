@@ -39,9 +39,9 @@ test('applying the diff to the first list gives the second list', () => {
   const entries = fc.array(fc.nat(3), { maxLength: 6 })
   const lists = fc.tuple(entries, entries, fc.nat(600))
   fc.assert(
-    fc.property(lists, ([out, come, at]) => {
-      const before = many.toSpliced(at, 0, ...out)
-      const after = many.toSpliced(at, 0, ...come)
+    fc.property(lists, ([removed, added, at]) => {
+      const before = many.toSpliced(at, 0, ...removed)
+      const after = many.toSpliced(at, 0, ...added)
       expect(patched(before, differingEntries(before, after))).toEqual(after)
     }),
     { numRuns: 100, seed: 1 },

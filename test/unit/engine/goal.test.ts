@@ -4,14 +4,14 @@ import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { countMovesLeft } from '../../../src/store/challenge/allowed.ts'
-import { waysToGoal } from '../../support/deeds.ts'
-import { chordDocument, publicNames, publicScenario, read } from '../../support/scenarios.ts'
+import { findSolutions } from '../../support/deeds.ts'
+import { chordDocument, publicScenario, publicScenarioNames, read } from '../../support/scenarios.ts'
 import { rejectedPaths } from './rejectedPaths.ts'
 
-const challenges = publicNames.filter((name) => name.includes('-challenge-'))
+const challenges = publicScenarioNames.filter((name) => name.includes('-challenge-'))
 
-const after = (scenario: Scenario, deeds = scenario.solution ?? []) =>
-  evaluateChallengeGoal(getLoadedProtocol(scenario.lab), { ...scenario, actions: [...scenario.actions, ...deeds] })
+const evaluateAfter = (scenario: Scenario, moves = scenario.solution ?? []) =>
+  evaluateChallengeGoal(getLoadedProtocol(scenario.lab), { ...scenario, actions: [...scenario.actions, ...moves] })
 
 describe('the built-in challenges', () => {
   test('include at least nine challenges in five labs', () => {
@@ -26,9 +26,9 @@ describe('the built-in challenges', () => {
       const { solution = [], allowed = [], hints } = scenario
       expect(hints).toHaveLength(3)
       expect(countMovesLeft(allowed, solution)).toBeDefined()
-      expect(after(scenario)).toMatchObject({ met: true })
-      for (let deeds = 0; deeds < solution.length; deeds++) {
-        expect([...waysToGoal(scenario, deeds)]).toEqual([])
+      expect(evaluateAfter(scenario)).toMatchObject({ met: true })
+      for (let moves = 0; moves < solution.length; moves++) {
+        expect([...findSolutions(scenario, moves)]).toEqual([])
       }
     },
     60_000,

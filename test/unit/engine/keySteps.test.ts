@@ -3,7 +3,7 @@ import { defineMilestones } from '../../../src/engine/kernel/milestone.ts'
 import { resolveKeySteps, unresolvedKeyStepWarnings } from '../../../src/engine/record/keySteps.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../support/scenarios.ts'
 
-const keySteps = (...places: string[]) => places.map((at) => ({ at, claim: '', check: [] }))
+const keySteps = (...positions: string[]) => positions.map((at) => ({ at, claim: '', check: [] }))
 
 test('rewording a milestone changes neither its id nor its released label', () => {
   const milestones = defineMilestones(
@@ -21,8 +21,8 @@ test('rewording a milestone changes neither its id nor its released label', () =
 describe('a key step', () => {
   test('resolves by milestone id, released label, event name, start and end', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
-    const places = keySteps('adopt(58, 50)', '58 adopts 50', 'notify 50>58', 'start', 'end')
-    expect(resolveKeySteps(recording, places, true)).toEqual([11, 11, 11, 0, 16])
+    const positions = keySteps('adopt(58, 50)', '58 adopts 50', 'notify 50>58', 'start', 'end')
+    expect(resolveKeySteps(recording, positions, true)).toEqual([11, 11, 11, 0, 16])
   })
 
   test('resolves to a repeated milestone by its number', () => {

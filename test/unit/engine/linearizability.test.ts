@@ -85,10 +85,10 @@ describe('histories of one register', () => {
 
 describe('keys', () => {
   test('are checked one after another, with progress reported to a callback', () => {
-    const heard: string[] = []
+    const progress: string[] = []
     const history = [put('1', 0, 1), put('2', 0, 1, 'y'), get('2', 2, 3, 'y')]
-    checkLinearizability(history, undefined, ({ done, keys }) => void heard.push(`${done} of ${keys}`))
-    expect(heard).toEqual(['0 of 2', '1 of 2'])
+    checkLinearizability(history, undefined, ({ done, keys }) => void progress.push(`${done} of ${keys}`))
+    expect(progress).toEqual(['0 of 2', '1 of 2'])
   })
 
   test('are checked independently', () => {

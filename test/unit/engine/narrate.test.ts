@@ -131,15 +131,17 @@ describe('narration of steps that no role explains', () => {
   })
 
   test('interventions on a message', () => {
-    const meddle = (action: ScenarioAction) => narration(send, { message: 1, at_step: 1, ...action })[1]
-    expect(meddle({ do: 'drop' })).toMatchInlineSnapshot(
+    const narrateIntervention = (action: ScenarioAction) => narration(send, { message: 1, at_step: 1, ...action })[1]
+    expect(narrateIntervention({ do: 'drop' })).toMatchInlineSnapshot(
       `"The message “one” from node A is dropped, so it never arrives."`,
     )
-    expect(meddle({ do: 'delay', ms: 3 })).toMatchInlineSnapshot(`"The message “one” from node A is delayed."`)
-    expect(meddle({ do: 'duplicate' })).toMatchInlineSnapshot(
+    expect(narrateIntervention({ do: 'delay', ms: 3 })).toMatchInlineSnapshot(
+      `"The message “one” from node A is delayed."`,
+    )
+    expect(narrateIntervention({ do: 'duplicate' })).toMatchInlineSnapshot(
       `"The message “one” from node A is duplicated, so it will arrive twice."`,
     )
-    expect(meddle({ do: 'deliver' })).toMatchInlineSnapshot(`"B hears one."`)
+    expect(narrateIntervention({ do: 'deliver' })).toMatchInlineSnapshot(`"B hears one."`)
   })
 
   test('a message lost to a partition is explained', () => {

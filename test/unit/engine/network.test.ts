@@ -24,12 +24,12 @@ describe('the network', () => {
   })
 
   test('a partition separates groups in both directions, and isolates a node that is in no group', () => {
-    const cut = network()
-    cut.partition([
+    const net = network()
+    net.partition([
       [1, 2],
       [3, 'N4'],
     ])
-    const separated = ([a, b]: readonly [number | string, number | string]) => cut.separates(a, b)
+    const separated = ([a, b]: readonly [number | string, number | string]) => net.separates(a, b)
     expect(
       (
         [
@@ -55,13 +55,13 @@ describe('the network', () => {
   })
 
   test('a second partition replaces the first, and healing ends it', () => {
-    const cut = network()
-    cut.partition([[1], [2, 3]])
-    cut.partition([[1, 2], [3]])
-    expect([cut.separates(1, 2), cut.separates(2, 3)]).toEqual([false, true])
-    expect(cut.networkPartition).toEqual([[1, 2], [3]])
-    cut.heal()
-    expect([cut.separates(2, 3), cut.networkPartition]).toEqual([false, undefined])
+    const net = network()
+    net.partition([[1], [2, 3]])
+    net.partition([[1, 2], [3]])
+    expect([net.separates(1, 2), net.separates(2, 3)]).toEqual([false, true])
+    expect(net.networkPartition).toEqual([[1, 2], [3]])
+    net.heal()
+    expect([net.separates(2, 3), net.networkPartition]).toEqual([false, undefined])
   })
 })
 

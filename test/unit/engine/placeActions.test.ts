@@ -20,8 +20,8 @@ describe('event names', () => {
 describe('an action that is anchored to an event', () => {
   const lookup = { do: 'lookup', from: 4, key: 37 }
   const run = traceScenario(chord, chordScenario([lookup]), 1000)
-  const flying = run.messages[2]
-  const drop = withEventNames({ do: 'drop', message: flying?.id, at_step: flying?.sentStep }, run)
+  const inFlight = run.messages[2]
+  const drop = withEventNames({ do: 'drop', message: inFlight?.id, at_step: inFlight?.sentStep }, run)
 
   test('keeps its step if the run is unchanged', () => {
     const scenario = chordScenario([lookup, drop])

@@ -4,14 +4,15 @@ import { looksLikeHistory, readHistory } from '../../../src/engine/check/readHis
 import { expectErrors } from '../protocols/quorum/rejections.ts'
 
 /** Returns the verdict for a history text followed by the line numbers of its witness, or the validation errors. */
-function judged(text, initial = null) {
+function checkText(text, initial = null) {
   const read = readHistory(text)
   if (!read.ok) return read.faults
   const { verdict, witness } = checkRegisterHistory(read.operations, initial, 10_000)
   return [verdict, ...witness.map(({ line }) => line)]
 }
 
-const lines = (...records) => records.map((one) => (typeof one === 'string' ? one : JSON.stringify(one))).join('\n')
+const lines = (...records) =>
+  records.map((record) => (typeof record === 'string' ? record : JSON.stringify(record))).join('\n')
 
 describe('histories with one record per operation', () => {
   test('19-digit nanosecond timestamps that are 60 ns apart keep their order', () => {
@@ -21,15 +22,15 @@ describe('histories with one record per operation', () => {
       put(2, '1754000000124456849', '1754000000125456849'),
       '{"do": "get", "value": 1, "call": 1754000000125456909, "return": 1754000000126456909}',
     )
-    expect(judged(text)).toEqual([false, 1, 2, 3])
+    expect(checkText(text)).toEqual([false, 1, 2, 3])
     // Seconds with nine decimal places, as `date +%s.%N` writes them.
-    expect(judged(text.replaceAll('1754000000', '1754000000.'))).toEqual([false, 1, 2, 3])
+    expect(checkText(text.replaceAll('1754000000', '1754000000.'))).toEqual([false, 1, 2, 3])
   })
 
   test('19-digit values that differ only in the last digit stay distinct', () => {
     const record = (verb, value, at) => `{"do":"${verb}","value":${value},"call":${at},"return":${at + 1}}`
     const text = lines(record('put', '9007199254740993', 0), record('get', '9007199254740992', 2))
-    expect(judged(text)[0]).toBe(false)
+    expect(checkText(text)[0]).toBe(false)
     const { operations } = readHistory(text)
     expect(serializeHistoryScalar(operations[0].given.value)).toBe('9007199254740993')
   })
@@ -41,8 +42,8 @@ describe('histories with one record per operation', () => {
         { do: 'put', value: 2, call: 3, return: end, ok: false },
         { do: 'get', value: 2, call: 5, return: 6 },
       )
-    expect(judged(history(4))).toEqual([false, 3])
-    expect(judged(history(null))).toEqual([true, 1, 2, 3])
+    expect(checkText(history(4))).toEqual([false, 3])
+    expect(checkText(history(null))).toEqual([true, 1, 2, 3])
   })
 
   test('a JSON array and multi-line objects are also accepted', () => {
@@ -50,14 +51,14 @@ describe('histories with one record per operation', () => {
       { do: 'put', value: 1, call: 1, return: 2 },
       { do: 'get', value: null, call: 3, return: 4 },
     ]
-    expect(judged(JSON.stringify(records, null, 2))).toEqual([false, 2, 8])
-    expect(judged(records.map((one) => JSON.stringify(one, null, 2)).join('\n'))).toEqual([false, 1, 7])
+    expect(checkText(JSON.stringify(records, null, 2))).toEqual([false, 2, 8])
+    expect(checkText(records.map((record) => JSON.stringify(record, null, 2)).join('\n'))).toEqual([false, 1, 7])
   })
 
   test('a history without effective operations gets a reason instead of a verdict', () => {
     const failed = lines({ do: 'put', value: 1, call: 1, return: 2, ok: false })
-    const judge = (text) => checkRegisterHistory(readHistory(text).operations, null, 10)
-    const verdicts = [judge('\n'), judge(failed)]
+    const check = (text) => checkRegisterHistory(readHistory(text).operations, null, 10)
+    const verdicts = [check('\n'), check(failed)]
     expect(verdicts).toEqual(Array(2).fill({ verdict: null, witness: [], why: expect.any(String) }))
     expect(verdicts[0].why).not.toBe(verdicts[1].why)
     expect(verdicts.map(({ why }) => why)).toMatchInlineSnapshot(`
@@ -86,10 +87,10 @@ describe('histories with two events per operation', () => {
         [1, 'invoke', 'read', 'nil'],
         [1, 'ok', 'read', 4],
       ).join('\n')
-    expect(judged(history('ok'))).toEqual([true, 1, 4, 6, 8])
-    expect(judged(history('info'))).toEqual([true, 1, 4, 6, 8])
-    expect(judged(history('fail'))).toEqual([false, 4])
-    expect(judged(`; a comment\n[${history('ok')}]`)).toEqual([true, 2, 5, 7, 9])
+    expect(checkText(history('ok'))).toEqual([true, 1, 4, 6, 8])
+    expect(checkText(history('info'))).toEqual([true, 1, 4, 6, 8])
+    expect(checkText(history('fail'))).toEqual([false, 4])
+    expect(checkText(`; a comment\n[${history('ok')}]`)).toEqual([true, 2, 5, 7, 9])
   })
 
   test('supports several registers as [key value] and [key [old new]], tagged records and extra fields', () => {
@@ -99,7 +100,7 @@ describe('histories with two events per operation', () => {
         jepsen([2, 'invoke', 'cas', '[7 [1 2]]'], [2, 'ok', 'cas', '[7 [1 2]]']),
       )
       .join('\n')
-    expect(judged(text)).toEqual([true, 1, 6, 3])
+    expect(checkText(text)).toEqual([true, 1, 6, 3])
   })
 
   test('JSON lines are sorted by time, with nanosecond precision', () => {
@@ -111,7 +112,7 @@ describe('histories with two events per operation', () => {
       event('a', 'invoke', 'write', 1, 801),
       event('a', 'complete', 'write', 1, 802),
     )
-    expect(judged(text)).toEqual([false, 3, 1])
+    expect(checkText(text)).toEqual([false, 3, 1])
   })
 
   test('invalid events are reported with their line numbers', () => {
@@ -122,13 +123,13 @@ describe('histories with two events per operation', () => {
       [1, 'invoke', 'append', 4],
       [2, 'invokes', 'read', 'nil'],
     )
-    expectErrors(judged(events.join('\n')), [
+    expectErrors(checkText(events.join('\n')), [
       ['line 2', 0, 1],
       ['line 3', 1],
       ['line 4: f', 'append'],
       ['line 5: type', 'invokes'],
     ])
-    expectErrors(judged('{:process 0, :type :invoke\n'), ['line 2'])
+    expectErrors(checkText('{:process 0, :type :invoke\n'), ['line 2'])
   })
 })
 

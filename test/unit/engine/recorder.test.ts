@@ -7,7 +7,7 @@ import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { type RelayProtocol, type RelayState, relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
 
-const tell = (from: string, to: string, word: string, more: Partial<ScenarioAction> = {}): ScenarioAction => ({
+const sendWord = (from: string, to: string, word: string, more: Partial<ScenarioAction> = {}): ScenarioAction => ({
   do: 'say',
   node: from,
   to,
@@ -22,7 +22,7 @@ const stepOf = (recording: Recording<RelayState>, index: number) => recording.st
 
 describe('steps', () => {
   test('a step records its time, kind, node and input', () => {
-    const recording = record([tell('A', 'B', 'one')])
+    const recording = record([sendWord('A', 'B', 'one')])
     expect(recording.length).toBe(2)
     expect(stepOf(recording, 1)).toMatchObject({
       index: 1,
@@ -51,7 +51,7 @@ describe('steps', () => {
   })
 
   test('notes are kept in order, and the last line that they name is the running line', () => {
-    const recording = record([tell('A', 'B', 'one')])
+    const recording = record([sendWord('A', 'B', 'one')])
     expect(stepOf(recording, 2).notes.map((note) => note.line)).toEqual(['hear.note'])
     expect(runningLine(stepOf(recording, 2))).toBe('hear.note')
     expect(runningLine(stepOf(recording, 1))).toBeUndefined()
@@ -60,7 +60,11 @@ describe('steps', () => {
   })
 
   test('changes list only the modified fields, with their old and new values', () => {
-    const recording = record([tell('A', 'B', 'one'), tell('A', 'B', 'two'), { do: 'work', node: 'A', ticks: 0 }])
+    const recording = record([
+      sendWord('A', 'B', 'one'),
+      sendWord('A', 'B', 'two'),
+      { do: 'work', node: 'A', ticks: 0 },
+    ])
     expect(stateChangesOf(stepOf(recording, 1))).toEqual([])
     expect(stateChangesOf(stepOf(recording, 4))).toEqual([
       { node: 'B', field: 'heard', before: ['one'], after: ['one', 'two'] },
@@ -70,7 +74,7 @@ describe('steps', () => {
 
   test('creation, crash, recovery and departure are recorded as status changes', () => {
     const recording = record([
-      tell('D', 'A', 'new here'),
+      sendWord('D', 'A', 'new here'),
       { do: 'crash', node: 'D' },
       { do: 'recover', node: 'D' },
       { do: 'quit', node: 'D' },
@@ -91,8 +95,8 @@ describe('steps', () => {
   test('causedBy points to the step that sent the message or set the timer', () => {
     const recording = record([
       { do: 'wait', node: 'A', ms: 3, kind: 'background' },
-      tell('A', 'B', 'one'),
-      tell('B', 'C', 'two', { at_step: 2 }),
+      sendWord('A', 'B', 'one'),
+      sendWord('B', 'C', 'two', { at_step: 2 }),
       { do: 'delay', message: 2, ms: 1, at_step: 3 },
       { do: 'drop', message: 3, at_step: 4 },
     ])
@@ -108,7 +112,7 @@ describe('steps', () => {
   })
 
   test('the states before and after a step share their unchanged parts', () => {
-    const recording = record([tell('A', 'B', 'one')])
+    const recording = record([sendWord('A', 'B', 'one')])
     const { before, after } = stepOf(recording, 2)
     expect([before?.heard, after?.heard]).toEqual([[], ['one']])
     expect(after?.peers).toBe(before?.peers)
@@ -123,7 +127,11 @@ describe('messages', () => {
     )
 
   test('a message is in flight from sending to arrival, and messages are listed in sending order', () => {
-    const recording = record([tell('A', 'B', 'one'), tell('A', 'C', 'two', { at_ms: 4 }), tell('C', 'A', 'three')])
+    const recording = record([
+      sendWord('A', 'B', 'one'),
+      sendWord('A', 'C', 'two', { at_ms: 4 }),
+      sendWord('C', 'A', 'three'),
+    ])
     expect(inFlight(recording)).toEqual([[], [1], [1, 2], [2], [], [3], []])
     expect(recording.frame(2).inFlight).toMatchObject([
       { id: 1, from: 'A', to: 'B', sentStep: 1, sentAt_us: 0, dueAt_us: 10_000, endStep: 3, lost: undefined },
@@ -132,7 +140,7 @@ describe('messages', () => {
   })
 
   test('a message that the network loses immediately is never in flight, and is shown at the step that sent it', () => {
-    const recording = record([tell('A', 'B', 'one')], {
+    const recording = record([sendWord('A', 'B', 'one')], {
       network: { latency_ms: 10, loss: 1, duplication: 0 },
     })
     expect(inFlight(recording)).toEqual([[], []])
@@ -143,26 +151,26 @@ describe('messages', () => {
   })
 
   test('lostNow does not include messages that are still in flight', () => {
-    const recording = record([tell('A', 'B', 'one')])
+    const recording = record([sendWord('A', 'B', 'one')])
     expect(recording.frame(1).lostNow).toEqual([])
   })
 
   test('every loss has a reason: the network, a partition at sending or arrival, a crashed receiver, or a drop', () => {
-    const why = (actions: readonly ScenarioAction[], loss = 0) =>
+    const lossReason = (actions: readonly ScenarioAction[], loss = 0) =>
       record(actions, { network: { latency_ms: 10, loss, duplication: 0 } }).message(1)?.lost
-    const send = tell('A', 'B', 'one')
-    const cut = { do: 'partition', groups: [['A'], ['B', 'C']] }
-    expect(why([send])).toBeUndefined()
-    expect(why([send], 1)).toBe('network')
-    expect(why([cut, send])).toBe('partition')
-    expect(why([send, { ...cut, at_step: 1 }])).toBe('partition')
-    expect(why([send, { do: 'crash', node: 'B', at_step: 1 }])).toBe('receiverDown')
-    expect(why([send, { do: 'drop', message: 1, at_step: 1 }])).toBe('dropped')
-    expect(why([tell('A', 'nobody', 'one')])).toBe('receiverDown')
+    const send = sendWord('A', 'B', 'one')
+    const partition = { do: 'partition', groups: [['A'], ['B', 'C']] }
+    expect(lossReason([send])).toBeUndefined()
+    expect(lossReason([send], 1)).toBe('network')
+    expect(lossReason([partition, send])).toBe('partition')
+    expect(lossReason([send, { ...partition, at_step: 1 }])).toBe('partition')
+    expect(lossReason([send, { do: 'crash', node: 'B', at_step: 1 }])).toBe('receiverDown')
+    expect(lossReason([send, { do: 'drop', message: 1, at_step: 1 }])).toBe('dropped')
+    expect(lossReason([sendWord('A', 'nobody', 'one')])).toBe('receiverDown')
   })
 
   test('an arrival at a crashed node is a step of kind lost on that node', () => {
-    const recording = record([tell('A', 'B', 'one'), { do: 'crash', node: 'B', at_step: 1 }])
+    const recording = record([sendWord('A', 'B', 'one'), { do: 'crash', node: 'B', at_step: 1 }])
     expect(stepOf(recording, 3)).toMatchObject({
       kind: 'lost',
       node: 'B',
@@ -174,13 +182,13 @@ describe('messages', () => {
   })
 
   test('a duplicate refers to its original, whether the user or the network created it', () => {
-    const byHand = record([tell('A', 'B', 'one'), { do: 'duplicate', message: 1, at_step: 1 }])
-    expect(byHand.messages).toMatchObject([
+    const manual = record([sendWord('A', 'B', 'one'), { do: 'duplicate', message: 1, at_step: 1 }])
+    expect(manual.messages).toMatchObject([
       { id: 1, copyOf: undefined },
       { copyOf: 1, sentStep: 2, dueAt_us: 10_000 },
     ])
-    expect(stepOf(byHand, 2).sent).toEqual([byHand.messages[1]?.id])
-    const byNetwork = record([tell('A', 'B', 'one')], {
+    expect(stepOf(manual, 2).sent).toEqual([manual.messages[1]?.id])
+    const byNetwork = record([sendWord('A', 'B', 'one')], {
       network: { latency_ms: 10, loss: 0, duplication: 1 },
     })
     expect(byNetwork.messages).toMatchObject([
@@ -190,7 +198,7 @@ describe('messages', () => {
   })
 
   test('a delayed message shows its old due time before the delay and its new due time after it', () => {
-    const recording = record([tell('A', 'B', 'one'), { do: 'delay', message: 1, ms: 5, at_step: 1 }])
+    const recording = record([sendWord('A', 'B', 'one'), { do: 'delay', message: 1, ms: 5, at_step: 1 }])
     const due = (cursor: number) => recording.frame(cursor).inFlight.map(({ dueAt_us }) => dueAt_us)
     expect([due(1), due(2)]).toEqual([[10_000], [15_000]])
     expect(recording.prefix(1).frame(1).inFlight).toMatchObject([{ id: 1, dueAt_us: 10_000 }])
@@ -209,7 +217,7 @@ describe('messages', () => {
         }),
       }),
     }
-    expect(() => recorded(aliasing, relayScenario([tell('A', 'B', 'one')]))).toThrow(/"heard"/)
+    expect(() => recorded(aliasing, relayScenario([sendWord('A', 'B', 'one')]))).toThrow(/"heard"/)
   })
 })
 
@@ -240,7 +248,7 @@ describe('timers', () => {
 
 describe('the world at a cursor', () => {
   test('states, statuses, addresses and time match the cursor position', () => {
-    const recording = record([tell('A', 'B', 'one'), tell('D', 'B', 'two'), { do: 'crash', node: 'B' }])
+    const recording = record([sendWord('A', 'B', 'one'), sendWord('D', 'B', 'two'), { do: 'crash', node: 'B' }])
     const seen = Array.from({ length: 6 }, (_, cursor) => {
       const frame = recording.frame(cursor)
       return [frame.now_us, frame.addresses.length, frame.state('B')?.heard, frame.status('B'), frame.status('D')]
@@ -281,9 +289,9 @@ describe('the world at a cursor', () => {
 
   test('verdicts match the cursor position, including the initial state', () => {
     const recording = record([
-      tell('A', 'B', 'one'),
-      tell('A', 'B', 'two'),
-      tell('A', 'B', 'x'),
+      sendWord('A', 'B', 'one'),
+      sendWord('A', 'B', 'two'),
+      sendWord('A', 'B', 'x'),
       { do: 'crash', node: 'B' },
     ])
     const verdicts = Array.from({ length: 8 }, (_, cursor) => recording.frame(cursor).verdicts[0])
@@ -292,7 +300,7 @@ describe('the world at a cursor', () => {
   })
 
   test('a cursor outside 0..length is rejected', () => {
-    const recording = record([tell('A', 'B', 'one')])
+    const recording = record([sendWord('A', 'B', 'one')])
     for (const cursor of [-1, 3, 0.5, Number.NaN]) expect(() => recording.frame(cursor)).toThrow(RangeError)
     expect(recording.frame(2).next).toBeUndefined()
     expect(recording.frame(0).last).toBeUndefined()
@@ -302,7 +310,7 @@ describe('the world at a cursor', () => {
 
 describe('milestones', () => {
   test('a mark in the scenario takes precedence over a restored property, which takes precedence over a protocol milestone', () => {
-    const recording = record([tell('A', 'B', 'one', { mark: 'start' }), tell('A', 'B', 'two')])
+    const recording = record([sendWord('A', 'B', 'one', { mark: 'start' }), sendWord('A', 'B', 'two')])
     expect(recording.milestones).toMatchObject([
       { step: 1, label: 'start' },
       { step: 2, label: 'B hears one' },
@@ -312,7 +320,7 @@ describe('milestones', () => {
 })
 
 describe('incremental recording', () => {
-  const actions = [tell('A', 'B', 'one'), tell('B', 'C', 'two'), { do: 'ask', node: 'C', to: 'A' }]
+  const actions = [sendWord('A', 'B', 'one'), sendWord('B', 'C', 'two'), { do: 'ask', node: 'C', to: 'A' }]
 
   test('advance records the given number of steps and returns whether the run has ended', () => {
     const recorder = new Recorder(relay, relayScenario(actions))
@@ -334,9 +342,9 @@ describe('incremental recording', () => {
 
 describe('branches', () => {
   const actions = [
-    tell('A', 'B', 'one', { mark: 'start' }),
+    sendWord('A', 'B', 'one', { mark: 'start' }),
     { do: 'ask', node: 'C', to: 'B', at_ms: 2 },
-    tell('D', 'C', 'late', { at_ms: 30 }),
+    sendWord('D', 'C', 'late', { at_ms: 30 }),
   ]
 
   test('a prefix is the recording as it was after that many steps', () => {
@@ -384,12 +392,12 @@ describe('branches', () => {
     const fork = (scenario: typeof actions, cursor: number) => () =>
       new Recorder(relay, relayScenario(scenario), { recording: whole, cursor })
     expect(fork(actions, whole.length + 1)).toThrow(RangeError)
-    expect(fork([tell('A', 'B', 'one')], 3)).toThrow(RangeError)
+    expect(fork([sendWord('A', 'B', 'one')], 3)).toThrow(RangeError)
   })
 
   test('a long recording can be branched', () => {
     const recording = new Recording<RelayState>()
-    const { steps } = record([tell('A', 'B', 'one')])
+    const { steps } = record([sendWord('A', 'B', 'one')])
     const template = steps[0] as Step<RelayState>
     for (let index = 1; index <= 300_000; index++) recording.endStep({ ...template, index, milestone: { id: 'here' } })
     const prefix = recording.prefix(299_999)

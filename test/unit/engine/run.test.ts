@@ -5,7 +5,7 @@ import type { Scenario, ScenarioAction } from '../../../src/engine/scenario/scen
 import { type RelayMessage, relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
 
-const tell = (node: string, to: string, word: string, more: Partial<ScenarioAction> = {}): ScenarioAction => ({
+const sendWord = (node: string, to: string, word: string, more: Partial<ScenarioAction> = {}): ScenarioAction => ({
   do: 'say',
   node,
   to,
@@ -27,9 +27,9 @@ const wait = (
 })
 
 /** Returns each step of a run as `milliseconds kind node input`. */
-function story(scenario: Scenario): string[] {
+function stepLog(scenario: Scenario): string[] {
   return recorded(relay, scenario).steps.map((step) => {
-    const words =
+    const input =
       step.messageId !== null
         ? relay.label(step.input as RelayMessage)
         : step.kind === 'command'
@@ -37,7 +37,7 @@ function story(scenario: Scenario): string[] {
           : step.kind === 'timer'
             ? String(step.input)
             : ''
-    return [step.time_us / 1000, step.kind, step.node, words].filter((part) => part !== '' && part !== null).join(' ')
+    return [step.time_us / 1000, step.kind, step.node, input].filter((part) => part !== '' && part !== null).join(' ')
   })
 }
 
@@ -50,7 +50,7 @@ const marks = (scenario: Scenario) =>
 
 describe('an action without a time starts when the previous action has settled', () => {
   test('the first action starts immediately, and each later action starts when no message is in flight', () => {
-    expect(story(relayScenario([tell('A', 'B', 'one'), tell('B', 'C', 'two')]))).toEqual([
+    expect(stepLog(relayScenario([sendWord('A', 'B', 'one'), sendWord('B', 'C', 'two')]))).toEqual([
       '0 command A say',
       '10 message B one',
       '10 command B say',
@@ -59,24 +59,24 @@ describe('an action without a time starts when the previous action has settled',
   })
 
   test('the next action waits for a foreground timer but not for a background timer', () => {
-    expect(story(relayScenario([wait('A', 7, 'foreground'), wait('A', 9, 'background'), tell('A', 'B', 'x')]))).toEqual(
-      [
-        '0 command A wait',
-        '7 timer A alarm',
-        '7 command A wait',
-        '7 command A say',
-        '16 timer A alarm',
-        '17 message B x',
-      ],
-    )
+    expect(
+      stepLog(relayScenario([wait('A', 7, 'foreground'), wait('A', 9, 'background'), sendWord('A', 'B', 'x')])),
+    ).toEqual([
+      '0 command A wait',
+      '7 timer A alarm',
+      '7 command A wait',
+      '7 command A say',
+      '16 timer A alarm',
+      '17 message B x',
+    ])
   })
 
   test('the run ends when it has settled, even if background timers are set', () => {
-    expect(story(relayScenario([wait('A', 9, 'background')]))).toEqual(['0 command A wait'])
+    expect(stepLog(relayScenario([wait('A', 9, 'background')]))).toEqual(['0 command A wait'])
   })
 
   test('an action for "all" runs on one node at a time, each after the previous one has settled', () => {
-    expect(story(relayScenario([tell('all', 'B', 'hi')]))).toEqual([
+    expect(stepLog(relayScenario([sendWord('all', 'B', 'hi')]))).toEqual([
       '0 command A say',
       '10 message B hi',
       '10 command B say',
@@ -88,20 +88,20 @@ describe('an action without a time starts when the previous action has settled',
 
   test('"all" means the live nodes at the time of the action', () => {
     expect(
-      story(relayScenario([{ do: 'crash', node: 'B' }, { do: 'quit', node: 'C' }, wait('all', 1, 'background')])),
+      stepLog(relayScenario([{ do: 'crash', node: 'B' }, { do: 'quit', node: 'C' }, wait('all', 1, 'background')])),
     ).toEqual(['0 crash B', '0 command C quit', '0 command A wait'])
   })
 
   test('an action without a valid target is not a step and does not delay later actions', () => {
     expect(
-      story(relayScenario([{ do: 'recover', node: 'A' }, { do: 'drop', message: 5 }, tell('A', 'B', 'one')])),
+      stepLog(relayScenario([{ do: 'recover', node: 'A' }, { do: 'drop', message: 5 }, sendWord('A', 'B', 'one')])),
     ).toEqual(['0 command A say', '10 message B one'])
   })
 })
 
 describe('actions with at_ms', () => {
   test('the action happens at that time, even if messages are in flight', () => {
-    expect(story(relayScenario([tell('A', 'B', 'slow'), tell('C', 'B', 'fast', { at_ms: 4 })]))).toEqual([
+    expect(stepLog(relayScenario([sendWord('A', 'B', 'slow'), sendWord('C', 'B', 'fast', { at_ms: 4 })]))).toEqual([
       '0 command A say',
       '4 command C say',
       '10 message B slow',
@@ -110,7 +110,7 @@ describe('actions with at_ms', () => {
   })
 
   test('events that are due at the same time happen first', () => {
-    expect(story(relayScenario([tell('A', 'B', 'one'), { do: 'crash', node: 'B', at_ms: 10 }]))).toEqual([
+    expect(stepLog(relayScenario([sendWord('A', 'B', 'one'), { do: 'crash', node: 'B', at_ms: 10 }]))).toEqual([
       '0 command A say',
       '10 message B one',
       '10 crash B',
@@ -118,14 +118,14 @@ describe('actions with at_ms', () => {
   })
 
   test("the clock jumps to the action's time if nothing happens earlier", () => {
-    expect(story(relayScenario([tell('A', 'B', 'x', { at_ms: 500 })]))).toEqual([
+    expect(stepLog(relayScenario([sendWord('A', 'B', 'x', { at_ms: 500 })]))).toEqual([
       '500 command A say',
       '510 message B x',
     ])
   })
 
   test('an action for "all" happens on all nodes at once', () => {
-    expect(story(relayScenario([tell('all', 'B', 'hi', { at_ms: 3 })]))).toEqual([
+    expect(stepLog(relayScenario([sendWord('all', 'B', 'hi', { at_ms: 3 })]))).toEqual([
       '3 command A say',
       '3 command B say',
       '3 command C say',
@@ -137,7 +137,9 @@ describe('actions with at_ms', () => {
 
   test('an action whose time has passed happens as soon as it is next in the script', () => {
     expect(
-      story(relayScenario([wait('A', 50, 'foreground'), tell('A', 'B', 'a'), tell('A', 'B', 'b', { at_ms: 20 })])),
+      stepLog(
+        relayScenario([wait('A', 50, 'foreground'), sendWord('A', 'B', 'a'), sendWord('A', 'B', 'b', { at_ms: 20 })]),
+      ),
     ).toEqual([
       '0 command A wait',
       '50 timer A alarm',
@@ -149,7 +151,7 @@ describe('actions with at_ms', () => {
   })
 
   test('an untimed action after a timed action waits until the run has settled', () => {
-    expect(story(relayScenario([tell('A', 'B', 'x', { at_ms: 5 }), tell('B', 'A', 'y')]))).toEqual([
+    expect(stepLog(relayScenario([sendWord('A', 'B', 'x', { at_ms: 5 }), sendWord('B', 'A', 'y')]))).toEqual([
       '5 command A say',
       '15 message B x',
       '15 command B say',
@@ -161,12 +163,12 @@ describe('actions with at_ms', () => {
 describe('advance', () => {
   test('lets time pass and runs the events due in that time before the next action', () => {
     expect(
-      story(relayScenario([wait('A', 9, 'background'), { do: 'advance', seconds: 0.02 }, tell('A', 'B', 'x')])),
+      stepLog(relayScenario([wait('A', 9, 'background'), { do: 'advance', seconds: 0.02 }, sendWord('A', 'B', 'x')])),
     ).toEqual(['0 command A wait', '9 timer A alarm', '20 advance', '20 command A say', '30 message B x'])
   })
 
   test('includes events that are due exactly at its end', () => {
-    expect(story(relayScenario([wait('A', 20, 'background'), { do: 'advance', seconds: 0.02 }]))).toEqual([
+    expect(stepLog(relayScenario([wait('A', 20, 'background'), { do: 'advance', seconds: 0.02 }]))).toEqual([
       '0 command A wait',
       '20 timer A alarm',
       '20 advance',
@@ -174,7 +176,7 @@ describe('advance', () => {
   })
 
   test('starts when the previous action has settled', () => {
-    expect(story(relayScenario([tell('A', 'B', 'x'), { do: 'advance', seconds: 1 }]))).toEqual([
+    expect(stepLog(relayScenario([sendWord('A', 'B', 'x'), { do: 'advance', seconds: 1 }]))).toEqual([
       '0 command A say',
       '10 message B x',
       '1010 advance',
@@ -182,13 +184,13 @@ describe('advance', () => {
   })
 
   test('advancing by 0 is a step that does not change the time', () => {
-    expect(story(relayScenario([{ do: 'advance', seconds: 0 }]))).toEqual(['0 advance'])
+    expect(stepLog(relayScenario([{ do: 'advance', seconds: 0 }]))).toEqual(['0 advance'])
   })
 })
 
 describe('the end of a run', () => {
   test('pending work that only background timers drive is finished before the run ends', () => {
-    expect(story(relayScenario([{ do: 'work', node: 'A', ticks: 2 }]))).toEqual([
+    expect(stepLog(relayScenario([{ do: 'work', node: 'A', ticks: 2 }]))).toEqual([
       '0 command A work',
       '3 timer A work',
       '6 timer A work',
@@ -197,23 +199,28 @@ describe('the end of a run', () => {
 
   test('background timers keep firing up to until_ms, but not later', () => {
     const scenario = relayScenario([wait('all', 30, 'background')], { until_ms: 30 })
-    expect(story(scenario).slice(3)).toEqual(['30 timer A alarm', '30 timer B alarm', '30 timer C alarm'])
-    expect(story({ ...scenario, until_ms: 29 })).toHaveLength(3)
+    expect(stepLog(scenario).slice(3)).toEqual(['30 timer A alarm', '30 timer B alarm', '30 timer C alarm'])
+    expect(stepLog({ ...scenario, until_ms: 29 })).toHaveLength(3)
   })
 
   test('until_ms cuts off messages in flight, pending work and later actions', () => {
     expect(
-      story(
-        relayScenario([{ do: 'work', node: 'A', ticks: 9 }, tell('A', 'B', 'x'), tell('A', 'B', 'y', { at_ms: 8 })], {
-          until_ms: 7,
-        }),
+      stepLog(
+        relayScenario(
+          [{ do: 'work', node: 'A', ticks: 9 }, sendWord('A', 'B', 'x'), sendWord('A', 'B', 'y', { at_ms: 8 })],
+          {
+            until_ms: 7,
+          },
+        ),
       ),
     ).toEqual(['0 command A work', '0 command A say', '3 timer A work', '6 timer A work'])
   })
 
   test('an advance that ends after until_ms does not happen', () => {
-    expect(story(relayScenario([{ do: 'advance', seconds: 1 }, tell('A', 'B', 'x')], { until_ms: 999 }))).toEqual([])
-    expect(story(relayScenario([{ do: 'advance', seconds: 1 }], { until_ms: 1000 }))).toEqual(['1000 advance'])
+    expect(stepLog(relayScenario([{ do: 'advance', seconds: 1 }, sendWord('A', 'B', 'x')], { until_ms: 999 }))).toEqual(
+      [],
+    )
+    expect(stepLog(relayScenario([{ do: 'advance', seconds: 1 }], { until_ms: 1000 }))).toEqual(['1000 advance'])
   })
 
   test('a scenario without actions has no step', () => {
@@ -222,15 +229,15 @@ describe('the end of a run', () => {
 })
 
 describe('interventions: actions with at_step', () => {
-  const base = [tell('A', 'B', 'one'), tell('B', 'C', 'two')]
+  const base = [sendWord('A', 'B', 'one'), sendWord('B', 'C', 'two')]
 
   test('an intervention happens right after its step, regardless of messages in flight and its position in the script', () => {
-    expect(story(relayScenario([...base, { do: 'crash', node: 'B', at_step: 1 }]))).toEqual([
+    expect(stepLog(relayScenario([...base, { do: 'crash', node: 'B', at_step: 1 }]))).toEqual([
       '0 command A say',
       '0 crash B',
       '10 lost B one',
     ])
-    expect(story(relayScenario([{ do: 'crash', node: 'C', at_step: 3 }, ...base]))).toEqual([
+    expect(stepLog(relayScenario([{ do: 'crash', node: 'C', at_step: 3 }, ...base]))).toEqual([
       '0 command A say',
       '10 message B one',
       '10 command B say',
@@ -240,8 +247,10 @@ describe('interventions: actions with at_step', () => {
   })
 
   test('at_step can be 0, before all steps, or the number of the last step', () => {
-    expect(story(relayScenario([tell('A', 'B', 'one'), { do: 'crash', node: 'B', at_step: 0 }]))[0]).toBe('0 crash B')
-    expect(story(relayScenario([tell('A', 'B', 'one'), tell('B', 'A', 'more', { at_step: 2 })]))).toEqual([
+    expect(stepLog(relayScenario([sendWord('A', 'B', 'one'), { do: 'crash', node: 'B', at_step: 0 }]))[0]).toBe(
+      '0 crash B',
+    )
+    expect(stepLog(relayScenario([sendWord('A', 'B', 'one'), sendWord('B', 'A', 'more', { at_step: 2 })]))).toEqual([
       '0 command A say',
       '10 message B one',
       '10 command B say',
@@ -250,16 +259,16 @@ describe('interventions: actions with at_step', () => {
   })
 
   test('an intervention at a step that the run never reaches does not happen', () => {
-    expect(story(relayScenario([tell('A', 'B', 'one'), { do: 'heal', at_step: 3 }]))).toHaveLength(2)
+    expect(stepLog(relayScenario([sendWord('A', 'B', 'one'), { do: 'heal', at_step: 3 }]))).toHaveLength(2)
   })
 
   test('interventions at the same step happen in file order, each as its own step', () => {
     const both = [
       { do: 'partition', groups: [['A'], ['B']], at_step: 1 },
       { do: 'heal', at_step: 1 },
-      tell('C', 'A', 'hi', { at_step: 1 }),
+      sendWord('C', 'A', 'hi', { at_step: 1 }),
     ]
-    expect(story(relayScenario([tell('A', 'B', 'one'), ...both]))).toEqual([
+    expect(stepLog(relayScenario([sendWord('A', 'B', 'one'), ...both]))).toEqual([
       '0 command A say',
       '0 partition',
       '0 heal',
@@ -271,35 +280,39 @@ describe('interventions: actions with at_step', () => {
 
   test('an intervention at a later step interrupts the remaining interventions of an earlier step', () => {
     expect(
-      story(
+      stepLog(
         relayScenario([
-          tell('A', 'B', 'one'),
+          sendWord('A', 'B', 'one'),
           { do: 'crash', node: 'C', at_step: 2 },
           { do: 'heal', at_step: 1 },
-          tell('all', 'A', 'hi', { at_step: 1 }),
+          sendWord('all', 'A', 'hi', { at_step: 1 }),
         ]),
       ).slice(0, 6),
     ).toEqual(['0 command A say', '0 heal', '0 crash C', '0 command A say', '0 command B say', '0 message A hi'])
   })
 
   test('interventions refer to messages by ID', () => {
-    const send = tell('A', 'B', 'one')
-    const meddled = (more: Partial<ScenarioAction> & { do: string }) =>
-      story(relayScenario([send, { message: 1, at_step: 1, ...more }])).slice(1)
-    expect(meddled({ do: 'deliver' })).toEqual(['0 message B one'])
-    expect(meddled({ do: 'drop' })).toEqual(['0 drop one'])
-    expect(meddled({ do: 'delay', ms: 5 })).toEqual(['0 delay one', '15 message B one'])
-    expect(meddled({ do: 'duplicate' })).toEqual(['0 duplicate one', '10 message B one', '10 message B one'])
+    const send = sendWord('A', 'B', 'one')
+    const logWith = (more: Partial<ScenarioAction> & { do: string }) =>
+      stepLog(relayScenario([send, { message: 1, at_step: 1, ...more }])).slice(1)
+    expect(logWith({ do: 'deliver' })).toEqual(['0 message B one'])
+    expect(logWith({ do: 'drop' })).toEqual(['0 drop one'])
+    expect(logWith({ do: 'delay', ms: 5 })).toEqual(['0 delay one', '15 message B one'])
+    expect(logWith({ do: 'duplicate' })).toEqual(['0 duplicate one', '10 message B one', '10 message B one'])
   })
 
   test('a manual advance pauses the script, and an advance in the script still completes', () => {
     expect(
-      story(
-        relayScenario([{ do: 'advance', seconds: 5 }, { do: 'advance', seconds: 2, at_step: 0 }, tell('A', 'B', 'x')]),
+      stepLog(
+        relayScenario([
+          { do: 'advance', seconds: 5 },
+          { do: 'advance', seconds: 2, at_step: 0 },
+          sendWord('A', 'B', 'x'),
+        ]),
       ),
     ).toEqual(['2000 advance', '7000 advance', '7000 command A say', '7010 message B x'])
     expect(
-      story(
+      stepLog(
         relayScenario([
           wait('A', 3_000, 'background'),
           { do: 'advance', seconds: 5, mark: 'long' },
@@ -313,7 +326,9 @@ describe('interventions: actions with at_step', () => {
 describe('marks', () => {
   test('an action marks only its first step', () => {
     expect(
-      marks(relayScenario([tell('all', 'B', 'hi', { mark: 'greeting' }), tell('A', 'C', 'x', { mark: 'end' })])),
+      marks(
+        relayScenario([sendWord('all', 'B', 'hi', { mark: 'greeting' }), sendWord('A', 'C', 'x', { mark: 'end' })]),
+      ),
     ).toEqual(['1 command greeting', '7 command end'])
   })
 
@@ -326,11 +341,15 @@ describe('marks', () => {
   test('the mark of an action that does nothing does not move to another step', () => {
     expect(
       marks(
-        relayScenario([{ do: 'recover', node: 'A', mark: 'nothing' }, wait('A', 1, 'foreground'), tell('A', 'B', 'x')]),
+        relayScenario([
+          { do: 'recover', node: 'A', mark: 'nothing' },
+          wait('A', 1, 'foreground'),
+          sendWord('A', 'B', 'x'),
+        ]),
       ),
     ).toEqual([])
     expect(
-      marks(relayScenario([tell('all', 'B', 'hi'), { do: 'drop', message: 99, at_step: 2, mark: 'nothing' }])),
+      marks(relayScenario([sendWord('all', 'B', 'hi'), { do: 'drop', message: 99, at_step: 2, mark: 'nothing' }])),
     ).toEqual([])
   })
 
@@ -338,7 +357,7 @@ describe('marks', () => {
     expect(
       marks(
         relayScenario([
-          tell('A', 'B', 'one', { mark: 'start' }),
+          sendWord('A', 'B', 'one', { mark: 'start' }),
           { do: 'partition', groups: [['A'], ['B']], at_step: 1, mark: 'cut' },
           { do: 'heal', at_step: 1 },
           { do: 'drop', message: 1, at_step: 1, mark: 'dropped' },
@@ -350,7 +369,7 @@ describe('marks', () => {
 
 describe('limits', () => {
   test('toEnd runs at most the given number of steps and returns whether the run has ended', () => {
-    const run = new ScenarioRun(relay, relayScenario([tell('A', 'B', 'x'), tell('B', 'C', 'y')]))
+    const run = new ScenarioRun(relay, relayScenario([sendWord('A', 'B', 'x'), sendWord('B', 'C', 'y')]))
     expect([run.toEnd(3), run.kernel.steps]).toEqual([false, 3])
     expect([run.toEnd(), run.kernel.steps]).toEqual([true, 4])
     expect([run.step(), run.kernel.steps]).toEqual([false, 4])

@@ -18,11 +18,11 @@ import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/regis
 import {
   chordDocument,
   type Document,
-  publicNames,
   publicScenario,
+  publicScenarioNames,
   publicText,
   read,
-  refusal,
+  validationErrors,
 } from '../../support/scenarios.ts'
 import { rejectedPaths } from './rejectedPaths.ts'
 
@@ -32,8 +32,8 @@ const withAction = (action: unknown) =>
 const withConfig = (config: Document) => chordDocument([], { config })
 
 describe('valid scenarios are parsed', () => {
-  test.each(publicNames)('public/scenarios/%s.json', (name) => {
-    expect(refusal(publicText(name))).toEqual([])
+  test.each(publicScenarioNames)('public/scenarios/%s.json', (name) => {
+    expect(validationErrors(publicText(name))).toEqual([])
     expect(publicScenario(name)).toMatchObject({ schema: 'clusterscope/1', lab: name.split('-')[0] })
   })
 
@@ -101,7 +101,7 @@ describe('valid scenarios are parsed', () => {
     ]
     expect(read(chordDocument(actions)).actions).toEqual(actions)
     const known = new Set(actions.map((action) => action.do))
-    const named = refusal(withAction({ do: 'nothing' }))[0] ?? ''
+    const named = validationErrors(withAction({ do: 'nothing' }))[0] ?? ''
     expect(
       [...named.matchAll(/"(\w+)"/g)].map(([, verb]) => verb).filter((verb) => !known.has(verb as string)),
     ).toEqual(['nothing'])
@@ -127,7 +127,7 @@ describe('valid scenarios are parsed', () => {
 
   test('"$schema" is kept, and a byte order mark is ignored', () => {
     const document = { $schema: '../scenario.schema.json', ...chordDocument([]) }
-    expect(refusal(`\uFEFF${JSON.stringify(document)}`)).toEqual([])
+    expect(validationErrors(`\uFEFF${JSON.stringify(document)}`)).toEqual([])
     expect(read(document)).toHaveProperty('$schema', '../scenario.schema.json')
   })
 })
@@ -238,28 +238,28 @@ describe('all validation errors are reported at once, with their paths', () => {
     const document = chordDocument([{ do: 'heal' }])
     const before = JSON.stringify(document)
     read(document)
-    refusal(document)
+    validationErrors(document)
     expect(JSON.stringify(document)).toBe(before)
   })
 })
 
 describe('ring membership is tracked from action to action', () => {
-  const faultsOf = (...actions: Document[]) => rejectedPaths(chordDocument(actions))
+  const errorPathsOf = (...actions: Document[]) => rejectedPaths(chordDocument(actions))
 
   test('a member cannot join or be created again', () => {
-    expect(faultsOf({ do: 'join', node: 4, via: 15 }, { do: 'create', node: 8 })).toEqual([
+    expect(errorPathsOf({ do: 'join', node: 4, via: 15 }, { do: 'create', node: 8 })).toEqual([
       'actions[0].node',
       'actions[1].node',
     ])
   })
 
   test('a join can be retried, because its message may be lost', () => {
-    expect(faultsOf({ do: 'join', node: 50, via: 15 }, { do: 'join', node: 50, via: 4 })).toEqual([])
+    expect(errorPathsOf({ do: 'join', node: 50, via: 15 }, { do: 'join', node: 50, via: 4 })).toEqual([])
   })
 
   test('an action can refer only to nodes that are in the ring at that time', () => {
     expect(
-      faultsOf(
+      errorPathsOf(
         { do: 'join', node: 50, via: 51 },
         { do: 'stabilize', node: 52 },
         { do: 'lookup', from: 53, key: 1 },
@@ -267,31 +267,31 @@ describe('ring membership is tracked from action to action', () => {
         { do: 'leave', node: 55 },
       ),
     ).toEqual(['actions[0].via', 'actions[1].node', 'actions[2].from', 'actions[3].node', 'actions[4].node'])
-    expect(faultsOf({ do: 'join', node: 50, via: 15 }, { do: 'lookup', from: 50, key: 1 })).toEqual([])
+    expect(errorPathsOf({ do: 'join', node: 50, via: 15 }, { do: 'lookup', from: 50, key: 1 })).toEqual([])
   })
 
   test('a failed node can only recover or join again', () => {
     const fail = { do: 'fail', node: 15 }
-    expect(faultsOf(fail, { do: 'lookup', from: 15, key: 1 })).toHaveLength(1)
-    expect(faultsOf(fail, { do: 'recover', node: 15 }, { do: 'lookup', from: 15, key: 1 })).toEqual([])
-    expect(faultsOf(fail, { do: 'join', node: 15, via: 4 })).toEqual([])
+    expect(errorPathsOf(fail, { do: 'lookup', from: 15, key: 1 })).toHaveLength(1)
+    expect(errorPathsOf(fail, { do: 'recover', node: 15 }, { do: 'lookup', from: 15, key: 1 })).toEqual([])
+    expect(errorPathsOf(fail, { do: 'join', node: 15, via: 4 })).toEqual([])
   })
 
   test('only a crashed node can recover', () => {
-    expect(faultsOf({ do: 'recover', node: 15 }, { do: 'recover', node: 50 })).toEqual([
+    expect(errorPathsOf({ do: 'recover', node: 15 }, { do: 'recover', node: 50 })).toEqual([
       'actions[0].node',
       'actions[1].node',
     ])
   })
 
   test('a node that has left can join again but cannot recover', () => {
-    expect(faultsOf({ do: 'leave', node: 15 }, { do: 'join', node: 15, via: 4 })).toEqual([])
-    expect(faultsOf({ do: 'leave', node: 15 }, { do: 'recover', node: 15 })).toEqual(['actions[1].node'])
-    expect(faultsOf({ do: 'leave', node: 'all' }, { do: 'lookup', from: 4, key: 1 })).toHaveLength(1)
+    expect(errorPathsOf({ do: 'leave', node: 15 }, { do: 'join', node: 15, via: 4 })).toEqual([])
+    expect(errorPathsOf({ do: 'leave', node: 15 }, { do: 'recover', node: 15 })).toEqual(['actions[1].node'])
+    expect(errorPathsOf({ do: 'leave', node: 'all' }, { do: 'lookup', from: 4, key: 1 })).toHaveLength(1)
   })
 
   test('a partition group must contain valid identifiers without duplicates', () => {
-    expect(faultsOf({ do: 'partition', groups: [[4, 99], [8], [4, 4]] })).toEqual([
+    expect(errorPathsOf({ do: 'partition', groups: [[4, 99], [8], [4, 4]] })).toEqual([
       'actions[0].groups[0][1]',
       'actions[0].groups[2][1]',
     ])
@@ -299,7 +299,7 @@ describe('ring membership is tracked from action to action', () => {
 
   test('nodes that interventions or invalid actions add or remove cause no further errors', () => {
     expect(
-      faultsOf(
+      errorPathsOf(
         { do: 'join', node: 50, via: 15, at_step: 3 },
         { do: 'fail', node: 4, at_step: 9 },
         { do: 'stabilize', node: 50 },
@@ -307,7 +307,7 @@ describe('ring membership is tracked from action to action', () => {
         { do: 'fail', node: 60, at_step: 2 },
       ),
     ).toEqual([])
-    expect(faultsOf({ do: 'join', node: 50, via: 99 }, { do: 'stabilize', node: 50 })).toEqual(['actions[0].via'])
+    expect(errorPathsOf({ do: 'join', node: 50, via: 99 }, { do: 'stabilize', node: 50 })).toEqual(['actions[0].via'])
   })
 
   test('the members of a ring generated from the seed are also tracked', () => {
@@ -315,7 +315,7 @@ describe('ring membership is tracked from action to action', () => {
       chordDocument([{ do: 'lookup', from, key: 1 }], { seed, config: { nodes: { count: 8 } } })
     const everyId = Array.from({ length: 64 }, (_, id) => id)
     for (const seed of [1, 2]) {
-      const members = everyId.filter((id) => refusal(drawn(seed, id)).length === 0)
+      const members = everyId.filter((id) => validationErrors(drawn(seed, id)).length === 0)
       const ring = new ScenarioRun(chordProtocol, read(chordDocument([], { seed, config: { nodes: { count: 8 } } })))
       expect(members).toEqual(ring.kernel.addresses)
     }
@@ -347,7 +347,7 @@ describe('invalid JSON', () => {
   test.each(cases)('%s', (_, text, lineAndColumn) => {
     expect(() => JSON.parse(text)).toThrow(SyntaxError)
     expect(rejectedPaths(text)).toEqual([''])
-    expect((refusal(text)[0].match(/\d+/g) ?? []).slice(0, 2).map(Number)).toEqual(lineAndColumn)
+    expect((validationErrors(text)[0].match(/\d+/g) ?? []).slice(0, 2).map(Number)).toEqual(lineAndColumn)
   })
 
   test('valid JSON that is not a scenario', () => {
@@ -394,9 +394,9 @@ describe('hostile documents', () => {
 
   test('thousands of errors are all reported', () => {
     const nodes = Array.from({ length: 4_000 }, () => 99)
-    expect(refusal(withConfig({ nodes })).length).toBeGreaterThanOrEqual(4_000)
+    expect(validationErrors(withConfig({ nodes })).length).toBeGreaterThanOrEqual(4_000)
     const actions = Array.from({ length: 10_000 }, () => ({ do: 'create', node: 99 }))
-    expect(refusal(chordDocument(actions))).toHaveLength(10_000)
+    expect(validationErrors(chordDocument(actions))).toHaveLength(10_000)
   })
 
   test('a total duration too long for exact virtual time is rejected', () => {
@@ -432,7 +432,7 @@ describe('hostile documents', () => {
 })
 
 describe('serialization and error formatting', () => {
-  test.each(publicNames)('%s: parse → serialize → parse is the identity', (name) => {
+  test.each(publicScenarioNames)('%s: parse → serialize → parse is the identity', (name) => {
     const scenario = publicScenario(name)
     const again = parseScenario(serializeScenario(scenario), scenarioFormats)
     expect(again).toEqual({ ok: true, scenario: toScenarioDocument(scenario) })

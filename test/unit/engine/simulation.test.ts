@@ -39,11 +39,11 @@ describe('the hash of a run', () => {
   })
 
   test('does not depend on the title, summary, marks or expectations', () => {
-    const spoken = relayScenario(
+    const reworded = relayScenario(
       actions.map((action) => ({ ...action, mark: 'here' })),
       { title: 'other', summary: 'other', expect: [{ property: 'EvenlyHeard', outcome: 'holds' }] },
     )
-    expect(hashOf(spoken)).toBe(hashOf(relayScenario(actions)))
+    expect(hashOf(reworded)).toBe(hashOf(relayScenario(actions)))
   })
 
   test('depends on each step’s time, kind, node, sender and input, and on the final states', () => {

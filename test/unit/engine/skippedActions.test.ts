@@ -4,7 +4,7 @@ import { formatSkippedActions } from '../../../src/engine/run/skippedActions.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session.ts'
-import { chordScenario, publicScenario, publicText, read, shortNames } from '../../support/scenarios.ts'
+import { chordScenario, publicScenario, publicText, read, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
 function skippedIn(scenario) {
@@ -17,7 +17,7 @@ const positions = (skipped) => skipped.map(({ index, step }) => [index, step])
 const LOOKUP = { do: 'lookup', from: 4, key: 37 }
 
 describe('skipped actions', () => {
-  testScenarios(shortNames, '%s has none', (name) => {
+  testScenarios(shortScenarioNames, '%s has none', (name) => {
     expect(skippedIn(publicScenario(name))).toEqual([])
   })
 

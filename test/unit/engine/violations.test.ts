@@ -85,7 +85,7 @@ describe('violations', () => {
     ['LeaderCompleteness', 'raft-figure-8-lost', {}],
     ['NoStaleAnswer', 'tiers-stale', {}],
   ])('%s is violated in %s with %o', (property, name, change) => {
-    expect(violationsOf({ ...publicScenario(name), ...change }).map((one) => one.property)).toContain(property)
+    expect(violationsOf({ ...publicScenario(name), ...change }).map((item) => item.property)).toContain(property)
   })
 
   /** Returns the lab's protocol with an injected bug: `corrupt` runs after every message handler. */
@@ -120,7 +120,7 @@ describe('violations', () => {
       if (kind === 'piece') for (const { copied } of Object.values(state.reduces)) copied.push(0, 0)
     })
     const scenario = { ...publicScenario('mapreduce-hello-world'), until_ms: 30_000 }
-    expect(violationsOf(scenario, {}, protocol).map((one) => one.property)).toContain('EachSplitCountedOnce')
+    expect(violationsOf(scenario, {}, protocol).map((item) => item.property)).toContain('EachSplitCountedOnce')
   })
 
   test.each([

@@ -12,8 +12,8 @@ import {
   keysMovedByModuloHashing,
   nodeByModuloHashing,
 } from '../../../src/protocols/chord/directory.ts'
-import { experimentFaults } from '../../support/experiments.ts'
-import { makeEveryRestDue } from '../../support/makeEveryRestDue.ts'
+import { experimentErrors } from '../../support/experiments.ts'
+import { forceCancellationChecks } from '../../support/makeEveryRestDue.ts'
 import { LECTURE_NODES } from '../../support/scenarios.ts'
 
 const QUIET: ExperimentControl = { progress: () => {}, cancelled: () => false }
@@ -27,7 +27,8 @@ async function run(name: string, given: ParameterValues, control = QUIET) {
 }
 
 /** Returns the relative difference between a measured value and a published value. */
-const off = (figure: number | undefined, published: number) => Math.abs((figure as number) - published) / published
+const relativeError = (figure: number | undefined, published: number) =>
+  Math.abs((figure as number) - published) / published
 
 describe('D1 and D2 (CS162 slides 8 and 9): which keys move', () => {
   const keys = Array.from({ length: 64 }, (_, key) => key)
@@ -51,7 +52,7 @@ describe('D1 and D2 (CS162 slides 8 and 9): which keys move', () => {
   test("chord/keys-moved: nearly all keys move with modulo hashing, and about one node's share with consistent hashing", async () => {
     const { summary } = await run('chord/keys-moved', { nodes: 20, keys: 2000 })
     expect(summary.modulo).toBeCloseTo(20 / 21, 1)
-    expect(off(summary.consistent, 1 / 21)).toBeLessThan(0.35)
+    expect(relativeError(summary.consistent, 1 / 21)).toBeLessThan(0.35)
   })
 })
 
@@ -64,7 +65,7 @@ describe('chord/path-length (Stoica et al. 2003, section V-C)', () => {
     [1024, 4.91, 6000],
   ])('%i nodes: %f hops on average', { tags: ['slow'] }, async (nodes, published, lookups) => {
     const { summary, series } = await run('chord/path-length', { nodes, lookups, seed: 7 })
-    expect(off(summary.mean, published)).toBeLessThan(0.03)
+    expect(relativeError(summary.mean, published)).toBeLessThan(0.03)
     expect(summary.theory).toBe(Math.log2(nodes) / 2)
     const total = (series[0]?.points ?? []).reduce((sum, [, share]) => sum + share, 0)
     expect(total).toBeCloseTo(1, 9)
@@ -74,7 +75,7 @@ describe('chord/path-length (Stoica et al. 2003, section V-C)', () => {
 describe('small instances of the measurements of Stoica et al. 2003', () => {
   test('chord/path-length: 2.8 hops with 64 nodes', async () => {
     const { summary } = await run('chord/path-length', { nodes: 64, lookups: 1000, seed: 7 })
-    expect(off(summary.mean, 2.8)).toBeLessThan(0.08)
+    expect(relativeError(summary.mean, 2.8)).toBeLessThan(0.08)
   })
 
   test('chord/failures: long successor lists keep every lookup correct, at the cost of timeouts', async () => {
@@ -97,7 +98,7 @@ describe('chord/path-length on large rings (Stoica et al. 2003, section V-C)', (
     { tags: ['slow'] },
     async (nodes) => {
       const { summary } = await run('chord/path-length', { nodes, lookups: 10_000, seed: 7 })
-      expect(off(summary.mean, Math.log2(nodes) / 2)).toBeLessThan(0.03)
+      expect(relativeError(summary.mean, Math.log2(nodes) / 2)).toBeLessThan(0.03)
     },
   )
 })
@@ -115,14 +116,14 @@ describe('chord/failures (Stoica et al. 2003, table II): 1,000 nodes, r = 20, no
     { tags: ['slow'] },
     async (failed, path, timeouts) => {
       const { summary } = await run('chord/failures', { failed, lookups: 10_000 })
-      expect(off(summary.meanPath, path)).toBeLessThan(0.08)
+      expect(relativeError(summary.meanPath, path)).toBeLessThan(0.08)
       if (timeouts === 0) expect(summary.meanTimeouts).toBe(0)
       // For one ring in three of the paper's size, the timeouts differ from the mean by a fifth. See failures.ts.
-      else expect(off(summary.meanTimeouts, timeouts)).toBeLessThan(failed === 0.1 ? 0.25 : 0.08)
+      else expect(relativeError(summary.meanTimeouts, timeouts)).toBeLessThan(failed === 0.1 ? 0.25 : 0.08)
       // By the paper's own analysis, each hop is preceded by p / (1 - p) timeouts.
-      const account = ((summary.meanPath as number) * failed) / (1 - failed)
-      expect(summary.meanTimeouts).toBeGreaterThanOrEqual(account)
-      expect(summary.meanTimeouts).toBeLessThanOrEqual(1.25 * account)
+      const predicted = ((summary.meanPath as number) * failed) / (1 - failed)
+      expect(summary.meanTimeouts).toBeGreaterThanOrEqual(predicted)
+      expect(summary.meanTimeouts).toBeLessThanOrEqual(1.25 * predicted)
       expect([summary.correct, summary.answered]).toEqual([1, 1])
     },
   )
@@ -148,9 +149,9 @@ describe('chord/load-balance (Stoica et al. 2003, figures 8 and 9)', () => {
   }, async () => {
     const one = await run('chord/load-balance', { nodes: 2000, keys: 100_000 })
     expect(one.summary.mean).toBe(50)
-    expect(off(one.summary.p99, 4.6)).toBeLessThan(0.12)
+    expect(relativeError(one.summary.p99, 4.6)).toBeLessThan(0.12)
     const many = await run('chord/load-balance', { nodes: 2000, keys: 100_000, virtualNodes: 20 })
-    expect(off(many.summary.p99, 1.6)).toBeLessThan(0.12)
+    expect(relativeError(many.summary.p99, 1.6)).toBeLessThan(0.12)
     expect([one.summary.p1, many.summary.empty]).toEqual([0, 0])
   })
 })
@@ -160,8 +161,8 @@ test('chord/load-balance at full size, 10,000 nodes and 500,000 keys: 99th perce
 }, async () => {
   const { summary } = await run('chord/load-balance', {})
   expect([summary.mean, summary.p1]).toEqual([50, 0])
-  expect(off(summary.p99, 4.6)).toBeLessThan(0.05)
-  expect(off(summary.empty, 1 / 51)).toBeLessThan(0.2)
+  expect(relativeError(summary.p99, 4.6)).toBeLessThan(0.05)
+  expect(relativeError(summary.empty, 1 / 51)).toBeLessThan(0.2)
 })
 
 describe('chord/churn (Stoica et al. 2003, table III): 1,000 nodes, r = 20', () => {
@@ -244,9 +245,9 @@ describe('every experiment', () => {
     if (experiment === undefined) throw new Error('missing')
     const sizes: Readonly<Record<string, number>> = { nodes: 1000, lookups: 50, keys: 500, failed: 0.1 }
     const given = Object.fromEntries(
-      experiment.parameters.flatMap((one) =>
-        one.kind === 'number' && sizes[one.name] !== undefined
-          ? [[one.name, Math.min(one.max, sizes[one.name] as number)]]
+      experiment.parameters.flatMap((parameter) =>
+        parameter.kind === 'number' && sizes[parameter.name] !== undefined
+          ? [[parameter.name, Math.min(parameter.max, sizes[parameter.name] as number)]]
           : [],
       ),
     )
@@ -278,22 +279,22 @@ describe('every experiment', () => {
     ['chord/churn', { nodes: 50_000, lookups: 1 }],
     ['chord/keys-moved', { nodes: 100_000 }],
   ])('%s yields while it builds a ring, and stops there when canceled', async (name, given) => {
-    makeEveryRestDue()
-    let rests = 0
+    forceCancellationChecks()
+    let pauses = 0
     const control = {
       progress: (share: number) => {
-        rests++
+        pauses++
         expect(share).toBeLessThan(0.5)
       },
-      cancelled: () => rests >= 2,
+      cancelled: () => pauses >= 2,
     }
     await expect(run(name, given, control)).rejects.toThrow(ExperimentCanceledError)
-    expect(rests).toBe(2)
+    expect(pauses).toBe(2)
   })
 
   // The first experiment measures real time, and the others use no randomness.
   const seedless = ['mesos/allocator-scale', 'mapreduce/combiner', 'threads/orders']
-  for (const name of experimentNames.filter((one) => !seedless.includes(one)))
+  for (const name of experimentNames.filter((name) => !seedless.includes(name)))
     test(`${name}: the same seed gives the same result, and a different seed gives a different result`, {
       tags: tagsOf(name),
     }, async () => {
@@ -312,7 +313,7 @@ describe('every experiment', () => {
     })
 
   test('a canceled experiment stops', async () => {
-    makeEveryRestDue()
+    forceCancellationChecks()
     const control = { progress: () => {}, cancelled: () => true }
     await expect(run('chord/path-length', { nodes: 1024, lookups: 1_000_000 }, control)).rejects.toThrow(
       ExperimentCanceledError,
@@ -324,9 +325,9 @@ describe('every experiment', () => {
     ['chord/path-length', { nodes: 65, bits: 6 }, 'nodes', { nodes: 64, bits: 6 }],
     ['chord/churn', { stabilizeMin_s: 46 }, 'stabilizeMin_s', { stabilizeMin_s: 45 }],
   ])('%s: incompatible values are rejected instead of being clamped', async (name, given, path, fitting) => {
-    const [faults, none] = [await experimentFaults(name, given), await experimentFaults(name, fitting)]
-    expect([faults.map((line) => line.split(':')[0]), none]).toEqual([[path], []])
-    expect(faults).toMatchSnapshot()
+    const [errors, none] = [await experimentErrors(name, given), await experimentErrors(name, fitting)]
+    expect([errors.map((line) => line.split(':')[0]), none]).toEqual([[path], []])
+    expect(errors).toMatchSnapshot()
   })
 
   test('all invalid values are reported at once', async () => {

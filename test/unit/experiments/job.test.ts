@@ -7,13 +7,13 @@ import { type ExperimentJob, type ExperimentJobReport, runExperimentJob } from '
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
 import { sweepCurves, sweepPoints, validateSweepPoints } from '../../../src/experiments/sweeps.ts'
 import { validateCliParameters } from '../../../src/experiments/values.ts'
-import { COIN_VALUES, coin, coinResult } from '../../support/coin.ts'
+import { COIN_VALUES, coinExperiment, coinResult } from '../../support/coin.ts'
 
-const sweep = coin.sweeps?.[0] as ParameterSweep
+const sweep = coinExperiment.sweeps?.[0] as ParameterSweep
 
 async function reportsOf(
   job: ExperimentJob,
-  experiment: Experiment | undefined = coin,
+  experiment: Experiment | undefined = coinExperiment,
 ): Promise<readonly ExperimentJobReport[]> {
   const reports: ExperimentJobReport[] = []
   await runExperimentJob(
@@ -26,7 +26,7 @@ async function reportsOf(
 
 describe('an experiment job', () => {
   test('with one run reports its progress, its result and its end', async () => {
-    expect(await reportsOf({ experiment: coin.name, points: [COIN_VALUES] })).toEqual([
+    expect(await reportsOf({ experiment: coinExperiment.name, points: [COIN_VALUES] })).toEqual([
       { kind: 'progress', share: 0.5 },
       { kind: 'result', result: coinResult(COIN_VALUES) },
       { kind: 'progress', share: 1 },
@@ -35,16 +35,16 @@ describe('an experiment job', () => {
   })
 
   test('with several points reports each result as it is ready, and the overall progress', async () => {
-    const reports = await reportsOf({ experiment: coin.name, points: sweepPoints(sweep, COIN_VALUES) })
-    const shares = reports.flatMap((one) => (one.kind === 'progress' ? [Number(one.share.toFixed(3))] : []))
+    const reports = await reportsOf({ experiment: coinExperiment.name, points: sweepPoints(sweep, COIN_VALUES) })
+    const shares = reports.flatMap((report) => (report.kind === 'progress' ? [Number(report.share.toFixed(3))] : []))
     expect(shares).toEqual([0.167, 0.333, 0.5, 0.667, 0.833, 1])
-    const means = reports.flatMap((one) => (one.kind === 'result' ? [one.result.summary.mean] : []))
+    const means = reports.flatMap((report) => (report.kind === 'result' ? [report.result.summary.mean] : []))
     expect(means).toEqual([1, 2, 4])
   })
 
   test('that fails reports the reason and ends', async () => {
-    const broken: Experiment = { ...coin, run: () => Promise.reject(new Error('no coin')) }
-    const job = { experiment: coin.name, points: [COIN_VALUES, COIN_VALUES] }
+    const broken: Experiment = { ...coinExperiment, run: () => Promise.reject(new Error('no coin')) }
+    const job = { experiment: coinExperiment.name, points: [COIN_VALUES, COIN_VALUES] }
     expect(await reportsOf(job, broken)).toEqual([{ kind: 'failed', why: 'no coin' }])
     const [unknown] = await (async () => {
       const reports: ExperimentJobReport[] = []
@@ -75,7 +75,7 @@ describe('the worker of a job', () => {
       this.dispatchEvent(new MessageEvent('message', { data: report }))
     }
   }
-  const job: ExperimentJob = { experiment: coin.name, points: [COIN_VALUES] }
+  const job: ExperimentJob = { experiment: coinExperiment.name, points: [COIN_VALUES] }
   const start = () => {
     vi.stubGlobal('Worker', TestWorker)
     const reports: ExperimentJobReport[] = []
@@ -128,19 +128,21 @@ describe('a sweep', () => {
 
   test('reports validation errors for its points', () => {
     const wide = { ...sweep, values: [8, 2000] }
-    const faults = validateSweepPoints(coin, wide, COIN_VALUES)
-    expect(faults).toMatchObject([
+    const errors = validateSweepPoints(coinExperiment, wide, COIN_VALUES)
+    expect(errors).toMatchObject([
       { path: 'tosses', requirement: { kind: 'domain', parameter: { min: 1, max: 1000 } } },
     ])
-    expect(faults[0].text).toMatchInlineSnapshot(`"expected an integer 1..1000, got 2000"`)
-    expect(validateSweepPoints(coin, sweep, COIN_VALUES)).toEqual([])
+    expect(errors[0].text).toMatchInlineSnapshot(`"expected an integer 1..1000, got 2000"`)
+    expect(validateSweepPoints(coinExperiment, sweep, COIN_VALUES)).toEqual([])
   })
 
   test.each(experimentNames)('%s: every sweep is valid with the default values', async (name) => {
     const experiment = (await loadExperiment(name)) as Experiment
     const checked = validateCliParameters(experiment, {})
     if (!('values' in checked)) throw new Error('The standard values do not fit')
-    expect((experiment.sweeps ?? []).flatMap((one) => validateSweepPoints(experiment, one, checked.values))).toEqual([])
+    expect((experiment.sweeps ?? []).flatMap((item) => validateSweepPoints(experiment, item, checked.values))).toEqual(
+      [],
+    )
   })
 })
 
@@ -178,13 +180,13 @@ describe('a result as CSV', () => {
 
 describe('the command line that reproduces a result', () => {
   test('lists every value, quoted where the shell requires it', () => {
-    expect(formatExperimentCommand(coin, { ...COIN_VALUES, side: "it's tails" }, undefined)).toBe(
+    expect(formatExperimentCommand(coinExperiment, { ...COIN_VALUES, side: "it's tails" }, undefined)).toBe(
       "npx clusterscope experiment chord/coin --tosses 10 --side 'it'\\''s tails' --fairCoin true --seed 1",
     )
   })
 
   test('omits the parameters that a sweep sets', () => {
-    expect(formatExperimentCommand(coin, COIN_VALUES, 0)).toBe(
+    expect(formatExperimentCommand(coinExperiment, COIN_VALUES, 0)).toBe(
       'npx clusterscope experiment chord/coin --sweep 1 --side heads --seed 1',
     )
   })

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { allocateAllAgents, createEqualAgents } from '../../../src/experiments/mesos/allocatorScale.ts'
-import { experimentFaults, pointsNamed, runExperiment } from '../../support/experiments.ts'
+import { experimentErrors, pointsNamed, runExperiment } from '../../support/experiments.ts'
 
 const SCHEDULERS = ['static', 'global', 'mesos', 'sharedState'] as const
 
@@ -91,23 +91,23 @@ describe('mesos/delay-scheduling (CS162 slide 61; Hindman et al. 2011, section 6
   })
 
   test('the total number of tasks is limited', async () => {
-    const faults = await experimentFaults('mesos/delay-scheduling', { jobs: 1000, tasks: 11 })
-    expect(faults).toEqual([expect.stringMatching(/^tasks:/)])
-    expect(faults[0]).toMatchInlineSnapshot(
+    const errors = await experimentErrors('mesos/delay-scheduling', { jobs: 1000, tasks: 11 })
+    expect(errors).toEqual([expect.stringMatching(/^tasks:/)])
+    expect(errors[0]).toMatchInlineSnapshot(
       `"tasks: expected at most 10 tasks per job with this number of jobs, got 11"`,
     )
-    expect(await experimentFaults('mesos/delay-scheduling', { jobs: 1000, tasks: 10 })).toEqual([])
+    expect(await experimentErrors('mesos/delay-scheduling', { jobs: 1000, tasks: 10 })).toEqual([])
   })
 })
 
 describe('mesos/grain (CS162 slide 52)', () => {
-  const cut = async (task_s: number) =>
+  const runWithTaskLength = async (task_s: number) =>
     (await runExperiment('mesos/grain', { task_s, jobs: 2 })).summary as Record<string, number>
 
   test('with the same work in long tasks, small jobs wait longer and crashes lose more work', {
     tags: ['slow'],
   }, async () => {
-    const [fine, coarse] = [await cut(10), await cut(200)]
+    const [fine, coarse] = [await runWithTaskLength(10), await runWithTaskLength(200)]
     expect(coarse.meanWait_s).toBeGreaterThan(5 * fine.meanWait_s)
     expect(coarse.lost_s).toBeGreaterThan(5 * fine.lost_s)
     expect(coarse.meanLarge_s).toBeGreaterThan(fine.meanLarge_s)

@@ -8,8 +8,8 @@ import { buildDhtNodeStates } from '../../../src/experiments/overlays/tables.ts'
 import { DhtTestbed } from '../../../src/experiments/overlays/testbed.ts'
 import { generateLookupRequests, workloadNodeIds } from '../../../src/experiments/overlays/workload.ts'
 import { defaultParameterValues } from '../../../src/experiments/values.ts'
-import { experimentFaults, runExperiment } from '../../support/experiments.ts'
-import { makeEveryRestDue } from '../../support/makeEveryRestDue.ts'
+import { experimentErrors, runExperiment } from '../../support/experiments.ts'
+import { forceCancellationChecks } from '../../support/makeEveryRestDue.ts'
 
 const figures = async (name, given) => (await runExperiment(`overlays/${name}`, given)).summary
 
@@ -102,10 +102,10 @@ test.each(COMPARED_DHTS)(
 )
 
 test('an odd leaf set size is rejected, and joins can be canceled', async () => {
-  const faults = await experimentFaults('overlays/state', { leaves: 5 })
-  expect(faults).toEqual([expect.stringMatching(/^leaves: /)])
-  expect(faults[0]).toMatchInlineSnapshot(`"leaves: expected an even number, got 5"`)
-  makeEveryRestDue()
+  const errors = await experimentErrors('overlays/state', { leaves: 5 })
+  expect(errors).toEqual([expect.stringMatching(/^leaves: /)])
+  expect(errors[0]).toMatchInlineSnapshot(`"leaves: expected an even number, got 5"`)
+  forceCancellationChecks()
   const control = { progress: () => {}, cancelled: () => true }
   await expect(runExperiment('overlays/state', { nodes: 4096, tables: 'joined' }, control)).rejects.toThrow(
     ExperimentCanceledError,

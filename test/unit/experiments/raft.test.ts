@@ -6,7 +6,7 @@ const elect = async (values: ParameterValues) =>
   (await runExperiment('raft/election', { trials: 300, ...values })).summary
 const serve = async (values: ParameterValues) =>
   (await runExperiment('raft/availability', { requests: 300, ...values })).summary
-const off = (figure: number | undefined, from: number) => Math.abs((figure as number) / from - 1)
+const relativeError = (figure: number | undefined, from: number) => Math.abs((figure as number) / from - 1)
 
 describe('raft/election (Ongaro and Ousterhout 2014, figure 16)', () => {
   const BROADCASTS = [
@@ -28,17 +28,17 @@ describe('raft/election (Ongaro and Ousterhout 2014, figure 16)', () => {
   test.each(BROADCASTS)('150-155 ms, broadcast %i ms: a median near 287 ms', async (broadcast_ms, disk_ms) => {
     const summary = await elect({ disk_ms })
     expect(summary).toMatchObject({ broadcast_ms, unelected: 0 })
-    expect(off(summary.median_ms, 287)).toBeLessThan(0.1)
+    expect(relativeError(summary.median_ms, 287)).toBeLessThan(0.1)
   })
 
   test('150-200 ms: the longest of 1,000 trials is within one timeout of 513 ms', {
     tags: ['slow'],
   }, async () => {
-    expect(off((await elect({ spread_ms: 50, trials: 1000 })).longest_ms, 513)).toBeLessThan(200 / 513)
+    expect(relativeError((await elect({ spread_ms: 50, trials: 1000 })).longest_ms, 513)).toBeLessThan(200 / 513)
   })
 
   test('12-24 ms: the mean is within a third of 35 ms, and timeouts below the broadcast time elect no leader', async () => {
-    expect(off((await elect({ timeout_ms: 12, spread_ms: 12 })).mean_ms, 35)).toBeLessThan(1 / 3)
+    expect(relativeError((await elect({ timeout_ms: 12, spread_ms: 12 })).mean_ms, 35)).toBeLessThan(1 / 3)
     expect((await elect({ timeout_ms: 12, spread_ms: 12, disk_ms: 20, trials: 1 })).unelected).toBe(1)
   })
 
@@ -50,7 +50,7 @@ describe('raft/election (Ongaro and Ousterhout 2014, figure 16)', () => {
   test('with equal logs, the first of four servers to time out wins, after a fifth of the spread on average', async () => {
     const [heartbeat, timeout, votes, crash] = [2.5, 150 + 1000 / 5, 15, 75 / 2]
     expect(
-      off((await elect({ logs: 'equal', spread_ms: 1000 })).mean_ms, heartbeat + timeout + votes - crash),
+      relativeError((await elect({ logs: 'equal', spread_ms: 1000 })).mean_ms, heartbeat + timeout + votes - crash),
     ).toBeLessThan(0.08)
   })
 })
@@ -67,7 +67,7 @@ describe('raft/availability', () => {
     }, async () => {
       const { served, majority, formula } = await serve({ servers, repair_s: 3600 })
       expect(formula).toBeCloseTo(chance, 9)
-      expect(off(served, majority as number)).toBeLessThan(0.01)
+      expect(relativeError(served, majority as number)).toBeLessThan(0.01)
       expect(Math.abs((served as number) - chance)).toBeLessThan(3 * Math.sqrt((chance * (1 - chance)) / 300))
     })
 

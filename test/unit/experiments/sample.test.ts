@@ -4,7 +4,7 @@ import { integrateToInfinity } from '../../../src/experiments/integrate.ts'
 import { EmpiricalDistribution } from '../../../src/experiments/sample.ts'
 import { percentileOfSorted, wilsonInterval95 } from '../../../src/experiments/statistics.ts'
 
-const unwatched = async () => {}
+const ignoreProgress = async () => {}
 
 test("a sample's percentiles and cumulative shares match those of the sorted values", async () => {
   const value = fc.oneof(fc.constant(0), fc.double({ min: 0, max: 1e300, noNaN: true }), fc.integer({ min: 0, max: 5 }))
@@ -12,11 +12,11 @@ test("a sample's percentiles and cumulative shares match those of the sorted val
   await fc.assert(
     fc.asyncProperty(fc.array(value, { minLength: 1 }), share, async (values, part) => {
       // Convert −0 to 0, because `toBe` distinguishes them.
-      const sorted = values.map((one) => one + 0).sort((a, b) => a - b)
-      const sample = await EmpiricalDistribution.of(Float64Array.from(sorted.toReversed()), unwatched)
+      const sorted = values.map((value) => value + 0).sort((a, b) => a - b)
+      const sample = await EmpiricalDistribution.of(Float64Array.from(sorted.toReversed()), ignoreProgress)
       expect(sample.percentile(part)).toBe(percentileOfSorted(sorted, part))
       const at = percentileOfSorted(sorted, part)
-      expect(sample.fractionAtMost(at)).toBe(sorted.filter((one) => one <= at).length / sorted.length)
+      expect(sample.fractionAtMost(at)).toBe(sorted.filter((item) => item <= at).length / sorted.length)
     }),
   )
 })

@@ -10,10 +10,10 @@ import { toAgentSpecs } from '../../../src/protocols/mesos/specs.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { openingCaption } from '../../../src/scene/caption.ts'
 import { findParameterChanges, producesSameRun, withEditDescription } from '../../../src/store/editedWords.ts'
-import { publicNames, publicScenario, read, refusal } from '../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, read, validationErrors } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
-const upTo = (most, first = 1) => Array.from({ length: most - first + 1 }, (_, i) => i + first)
+const upTo = (max, first = 1) => Array.from({ length: max - first + 1 }, (_, i) => i + first)
 const configs = (values) => (old) => values.map((change) => ({ ...old, config: { ...old.config, ...change } }))
 
 /**
@@ -103,12 +103,12 @@ const VALUES = {
 const settings = ({ seed, network, config }) => JSON.stringify([seed, network, config])
 
 describe('the title and summary of a built-in scenario after any edit', () => {
-  testScenarios(publicNames, '%s', (name) => {
+  testScenarios(publicScenarioNames, '%s', (name) => {
     const original = publicScenario(name)
     const protocol = getLoadedProtocol(original.lab)
     const seeds = [{ ...original, seed: original.seed + 1 }]
     const changed = [...CHANGES[original.lab](original), ...seeds].filter(
-      (one) => refusal(toScenarioDocument(one)).length === 0,
+      (item) => validationErrors(toScenarioDocument(item)).length === 0,
     )
     expect(changed.length).toBeGreaterThan(5)
     let checkedValues = 0
@@ -117,21 +117,21 @@ describe('the title and summary of a built-in scenario after any edit', () => {
       const isSame = settings(edited) === settings(original)
       expect(producesSameRun(edited, original)).toBe(isSame)
       if (isSame) continue
-      const worded = withEditDescription(protocol, edited, original)
+      const described = withEditDescription(protocol, edited, original)
       const changes = findParameterChanges(protocol, edited, original)
       expect(changes).not.toEqual([])
-      expect(worded.title).toContain(original.title)
+      expect(described.title).toContain(original.title)
       for (const { name: parameter, now } of changes) {
-        expect(worded.summary).toContain(now)
+        expect(described.summary).toContain(now)
         // A title with many changes gives their count instead.
-        if (changes.length === 1) expect(worded.title).toContain(now)
+        if (changes.length === 1) expect(described.title).toContain(now)
         if (!(parameter in VALUES)) continue
         expect(Number(/\d+/.exec(now)?.[0]), parameter).toBe(VALUES[parameter](edited))
         checkedValues++
       }
-      const opening = openingCaption(worded)
+      const opening = openingCaption(described)
       for (const sentence of original.summary.split(/(?<=[.!?])\s+/)) expect(opening).not.toContain(sentence)
-      expect(refusal(toScenarioDocument(worded))).toEqual([])
+      expect(validationErrors(toScenarioDocument(described))).toEqual([])
     }
     expect(checkedValues).toBeGreaterThan(0)
   })

@@ -16,7 +16,7 @@ function resolves(path: string): boolean {
   const [root, labId, name] = path.split('/')
   const lab = listed.find(({ id }) => id === labId)
   if (root !== '' || lab === undefined) return false
-  const names = [lab.blankScenario, ...lab.scenarios.map((one) => one.name), ...lab.pages.map(({ id }) => id)]
+  const names = [lab.blankScenario, ...lab.scenarios.map((scenario) => scenario.name), ...lab.pages.map(({ id }) => id)]
   return name === undefined || names.includes(name)
 }
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { dataGrowthKeySteps } from '../../../src/labs/tiers/deluge/beats.ts'
 import { ownOrRentKeySteps } from '../../../src/labs/tiers/rent/beats.ts'
 import { softwareStacksKeySteps } from '../../../src/labs/tiers/stacks/beats.ts'
-import { publicNames, publicText } from '../../support/scenarios.ts'
+import { publicScenarioNames, publicText } from '../../support/scenarios.ts'
 
 const SCENARIO_TERMS = [
   'load balancer',
@@ -49,11 +49,11 @@ const PAGE_TERMS = [
 
 function missingTerms(terms: readonly string[], beats: readonly { claim: string }[]): string[] {
   const headlines = beats.map(({ claim }) => claim.replaceAll('*', '').toLowerCase())
-  return terms.filter((term) => !headlines.some((one) => one.includes(term.toLowerCase())))
+  return terms.filter((term) => !headlines.some((headline) => headline.includes(term.toLowerCase())))
 }
 
 test('the headlines of the cloud scenarios use the terms of the lecture', () => {
-  const beats = publicNames
+  const beats = publicScenarioNames
     .filter((name) => name.startsWith('tiers-'))
     .flatMap((name) => JSON.parse(publicText(name)).beats ?? [])
   expect(missingTerms(SCENARIO_TERMS, beats)).toEqual([])

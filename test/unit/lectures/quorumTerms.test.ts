@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { publicNames, publicText } from '../../support/scenarios.ts'
+import { publicScenarioNames, publicText } from '../../support/scenarios.ts'
 
 /** CS162 lecture 24, slides 3 to 5. */
 const QUORUM_SLIDES = [
@@ -32,7 +32,7 @@ const STANDARD = [
 ]
 
 test('every term of the topic appears in the headline of a key step', () => {
-  const headlines = publicNames
+  const headlines = publicScenarioNames
     .filter((name) => name.startsWith('quorum-'))
     .flatMap((name): { claim: string }[] => JSON.parse(publicText(name)).beats ?? [])
     .map(({ claim }) => claim.replaceAll('*', '').toLowerCase())

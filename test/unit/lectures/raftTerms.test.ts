@@ -1,6 +1,6 @@
 // The lectures do not cover Raft, so these terms come from the paper (Ongaro and Ousterhout 2014) and the dissertation.
 import { expect, test } from 'vitest'
-import { publicNames, publicText } from '../../support/scenarios.ts'
+import { publicScenarioNames, publicText } from '../../support/scenarios.ts'
 
 const TERMS = [
   'leader',
@@ -31,9 +31,9 @@ const TERMS = [
 ]
 
 test('the headlines of the Raft lab use the terms of the paper', () => {
-  const headlines = publicNames
+  const headlines = publicScenarioNames
     .filter((name) => name.startsWith('raft-'))
     .flatMap((name) => JSON.parse(publicText(name)).beats ?? [])
     .map(({ claim }) => claim.replaceAll('*', '').toLowerCase())
-  expect(TERMS.filter((term) => !headlines.some((one) => one.includes(term.toLowerCase())))).toEqual([])
+  expect(TERMS.filter((term) => !headlines.some((headline) => headline.includes(term.toLowerCase())))).toEqual([])
 })

@@ -12,12 +12,12 @@ import { chordScenario, publicScenario, read } from '../../support/scenarios.ts'
  * Runs the model checker. Returns its verdict and the actions of the shortest counterexample, after replaying that
  * counterexample in the engine.
  */
-function found(protocol, scenario, question) {
-  const checked = runModelCheck({ protocol, scenario, run: new ScenarioRun(protocol, scenario), ...question })
+function modelCheck(protocol, scenario, query) {
+  const checked = runModelCheck({ protocol, scenario, run: new ScenarioRun(protocol, scenario), ...query })
   const { outcome, states, depth, waitsForTimers, counterexample } = checked
   const deeds = counterexample?.actions.map(({ do: verb, node }) => [verb, node])
   if (counterexample !== null)
-    expect(simulate(protocol, counterexample).properties).toMatchObject({ [question.property]: 'violated' })
+    expect(simulate(protocol, counterexample).properties).toMatchObject({ [query.property]: 'violated' })
   return { outcome, states, depth, deeds, waitsForTimers }
 }
 
@@ -30,10 +30,10 @@ describe('Chord with r = 2 and atomic operations, where a node fails only if all
         ...['stabilize', 'reconcile', 'update'].map((verb) => ({ do: verb, node: 'all' })),
       ],
     })
-  const ask = { settles: true, bounds: { depth: 12, crashes: 2 } }
+  const query = { settles: true, bounds: { depth: 12, crashes: 2 } }
 
   test('Zave 2012, figure "AtMostOneRing": the ideal ring 25, 60 splits into two rings in 6 operations (the paper needs 8)', () => {
-    const two = found(chordProtocol, ring('paper', [25, 60], [31, 19]), { ...ask, property: 'AtMostOneRing' })
+    const two = modelCheck(chordProtocol, ring('paper', [25, 60], [31, 19]), { ...query, property: 'AtMostOneRing' })
     expect(two).toMatchObject({ outcome: 'violated', depth: 6 })
     expect(two.deeds.slice(-2)).toEqual([
       ['crash', 31],
@@ -42,14 +42,17 @@ describe('Chord with r = 2 and atomic operations, where a node fails only if all
   })
 
   test('Zave 2012, figure "AtLeastOneRing": no ring is left after 3 operations', () => {
-    const none = found(chordProtocol, ring('paper', [3, 14, 26], []), { ...ask, property: 'AtLeastOneRing' })
+    const none = modelCheck(chordProtocol, ring('paper', [3, 14, 26], []), { ...query, property: 'AtLeastOneRing' })
     expect(none).toMatchObject({ outcome: 'violated', depth: 3 })
   })
 
   test.each(['AtMostOneRing', 'AtLeastOneRing'])(
     'Zave 2017: in the corrected protocol, %s holds for every interleaving of 12 operations',
     (property) => {
-      const { outcome, states } = found(chordProtocol, ring('corrected', [14, 25, 60], [31]), { ...ask, property })
+      const { outcome, states } = modelCheck(chordProtocol, ring('corrected', [14, 25, 60], [31]), {
+        ...query,
+        property,
+      })
       expect([outcome, states > 300]).toEqual(['holds', true])
     },
   )
@@ -64,7 +67,7 @@ test.each([2, 3, 4])(
       { config: { nodes } },
     )
     // Each node has four events (start, request, reply and notify), and therefore five phases.
-    expect(found(chordProtocol, scenario, { property: 'AtLeastOneRing' })).toMatchObject({
+    expect(modelCheck(chordProtocol, scenario, { property: 'AtLeastOneRing' })).toMatchObject({
       outcome: 'holds',
       states: 5 ** count,
       depth: 4 * count,
@@ -85,21 +88,21 @@ describe('a put and two gets by three clients, with N = 3 and W = R = 2', () => 
         { do: 'get', client: 'bob', key: 'k' },
       ],
     })
-  const ask = { property: 'Linearizable' }
+  const query = { property: 'Linearizable' }
 
   test('without write-back, the second get can return the older value after 12 events (Attiya, Bar-Noy and Dolev 1995)', () => {
-    expect(found(quorumProtocol, scenario('none'), ask)).toMatchObject({ outcome: 'violated', depth: 12 })
+    expect(modelCheck(quorumProtocol, scenario('none'), query)).toMatchObject({ outcome: 'violated', depth: 12 })
   })
 
   test('with write-back, every interleaving is linearizable', { tags: ['slow'] }, () => {
-    expect(found(quorumProtocol, scenario('writeBack'), ask).outcome).toBe('holds')
+    expect(modelCheck(quorumProtocol, scenario('writeBack'), query).outcome).toBe('holds')
   })
 })
 
 /** Returns a run that has been stepped until the condition holds. */
-function runUntil(protocol, scenario, isSo) {
+function runUntil(protocol, scenario, condition) {
   const run = new ScenarioRun(protocol, scenario)
-  while (!isSo(run)) run.step()
+  while (!condition(run)) run.step()
   return run
 }
 
@@ -120,8 +123,8 @@ test('Mesos: no agent is over-allocated in any interleaving of two tasks, three 
   })
   // All nodes have registered, and no task has been submitted yet.
   const run = runUntil(mesosProtocol, scenario, ({ isSettled }) => isSettled)
-  const ask = { run, property: 'NoAgentOverCapacity', bounds: { rounds: 3, crashes: 1, depth: 1000 } }
-  const { outcome, states, waitsForTimers } = found(mesosProtocol, scenario, ask)
+  const query = { run, property: 'NoAgentOverCapacity', bounds: { rounds: 3, crashes: 1, depth: 1000 } }
+  const { outcome, states, waitsForTimers } = modelCheck(mesosProtocol, scenario, query)
   // The search is exhaustive. It ends waiting for timers, because a framework that needs the lost agent's resources is
   // offered the remainder forever.
   expect([outcome, waitsForTimers, states > 50_000]).toEqual(['holds', true, true])
@@ -141,8 +144,8 @@ test('MapReduce: the output equals the direct count in every interleaving of two
   })
   // The input is in HDFS, and the first tasks have been assigned.
   const run = runUntil(mapReduceProtocol, scenario, ({ kernel }) => kernel.state('master').job?.phase === 'running')
-  const ask = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 } }
-  const { outcome, states } = found(mapReduceProtocol, scenario, ask)
+  const query = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 } }
+  const { outcome, states } = modelCheck(mapReduceProtocol, scenario, query)
   expect([outcome, states > 400_000]).toEqual(['holds', true])
 })
 
@@ -158,11 +161,11 @@ test('a message that is lost in a crash is not delivered after recovery, so N1 m
       { do: 'recover', node: 'N1' },
     ],
   })
-  expect(found(quorumProtocol, scenario, { property: 'ReplicasAgree' })).toMatchObject({ outcome: 'violated' })
+  expect(modelCheck(quorumProtocol, scenario, { property: 'ReplicasAgree' })).toMatchObject({ outcome: 'violated' })
 })
 
 test('a scripted action waits for its precondition, so no node joins through a node that does not exist yet', () => {
   const scenario = publicScenario('chord-broken-no-ring-corrected')
-  const ask = { property: 'AtLeastOneRing', settles: true }
-  expect(found(chordProtocol, scenario, ask).outcome).toBe('holds')
+  const query = { property: 'AtLeastOneRing', settles: true }
+  expect(modelCheck(chordProtocol, scenario, query).outcome).toBe('holds')
 })

@@ -18,7 +18,7 @@ const builtIn = (name, without = [], config = {}) => {
   const scenario = publicScenario(`raft-${name}`)
   return { ...scenario, without, config: { ...scenario.config, ...config } }
 }
-const ended = (...parts) => simulate(raftProtocol, raftScenario(...parts))
+const runToEnd = (...parts) => simulate(raftProtocol, raftScenario(...parts))
 
 test('Raft, figure 7: all six follower logs end up equal to the leader’s log', () => {
   expect(logsOf(simulate(raftProtocol, builtIn('figure-7')))).toBe(Array(7).fill('11144556668').join(' '))
@@ -40,10 +40,10 @@ describe('Raft, figure 8', () => {
   test('the runs pass through the five states in the figure', () => {
     const recording = recorded(raftProtocol, builtIn('figure-8'))
     const before = (mark) => recording.steps.find((step) => step.milestone?.id === mark).index - 1
-    const pictures = [...['(b)', '(c)', '(d)'].map(before), recording.length].map((step) =>
+    const snapshots = [...['(b)', '(c)', '(d)'].map(before), recording.length].map((step) =>
       logsOf(raftProtocol.result(recording.frame(step))),
     )
-    expect(pictures).toEqual(['12 12 1 1 1', '12 12 1 1 13', '124 12 12 1 13', '13 13 13 13 13'])
+    expect(snapshots).toEqual(['12 12 1 1 1', '12 12 1 1 13', '124 12 12 1 13', '13 13 13 13 13'])
     expect(logsOf(simulate(raftProtocol, builtIn('figure-8-kept')))).toBe('124 124 124 1 13')
   })
 
@@ -90,7 +90,7 @@ test.each(['joint', 'single'])('Raft, §6: all members can be replaced, includin
     ...THREE.map((node) => ({ do: 'crash', node })),
     { do: 'get', key: 'x' },
   ]
-  expect(ended({ members: THREE, leader: 'S1', membership }, actions).operations).toMatchObject([
+  expect(runToEnd({ members: THREE, leader: 'S1', membership }, actions).operations).toMatchObject([
     { status: 'ok' },
     { status: 'ok' },
     { value: '1' },
@@ -118,7 +118,7 @@ test('Ongaro’s dissertation, §9.6: a partitioned server disrupts the current 
 
 test('a paused leader is still the leader when it resumes, but a crashed leader restarts as a follower', () => {
   const role = (verb) =>
-    ended({ leader: 'S1', held: true }, [
+    runToEnd({ leader: 'S1', held: true }, [
       { do: verb, node: 'S1' },
       { do: 'recover', node: 'S1' },
     ]).servers[0].role
@@ -134,8 +134,8 @@ test('LeaderAppendOnly detects a leader that truncates its log', () => {
 
 test('a single server serves requests alone, and with endless split votes the run ends and the client gives up', () => {
   const put = [{ do: 'put', key: '__proto__', value: '1' }]
-  expect(ended({ servers: ['S1'] }, put).operations[0].status).toBe('ok')
-  expect(ended({ servers: THREE, spread_ms: 0 }, put)).toMatchObject({
+  expect(runToEnd({ servers: ['S1'] }, put).operations[0].status).toBe('ok')
+  expect(runToEnd({ servers: THREE, spread_ms: 0 }, put)).toMatchObject({
     leader: null,
     operations: [{ status: 'unknown' }],
   })

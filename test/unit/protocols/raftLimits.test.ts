@@ -10,10 +10,10 @@ import { raftDocument, raftScenario } from '../../support/raft.ts'
 import { publicScenario, read } from '../../support/scenarios.ts'
 import { scenarioErrors } from './quorum/rejections.ts'
 
-const LED = { servers: ['S1', 'S2', 'S3'], leader: 'S1' }
+const WITH_LEADER = { servers: ['S1', 'S2', 'S3'], leader: 'S1' }
 const PUT = { do: 'put', key: 'x', value: '1' }
 const on = (node, verb, more = {}) => ({ do: verb, node, ...more })
-const ended = (...parts) => simulate(raftProtocol, raftScenario(...parts))
+const runToEnd = (...parts) => simulate(raftProtocol, raftScenario(...parts))
 
 test.each([[{ disk_ms: 400 }], [{ timeout_ms: 10, spread_ms: 5 }]])(
   'a run in which no vote arrives in time still executes its script and ends: %o',
@@ -25,24 +25,27 @@ test.each([[{ disk_ms: 400 }], [{ timeout_ms: 10, spread_ms: 5 }]])(
 )
 
 test('a leader that crashes long after the last request is replaced', () => {
-  expect(ended(LED, [on('S1', 'crash', { at_ms: 31_000 })]).leader).toMatch(/S[23]/)
+  expect(runToEnd(WITH_LEADER, [on('S1', 'crash', { at_ms: 31_000 })]).leader).toMatch(/S[23]/)
 })
 
 test('a server that was down while timers were held or released behaves like the other servers', () => {
   const around = (verb) => [on('S2', 'crash'), { do: verb }, on('S2', 'recover')]
-  expect(ended(LED, [...around('hold'), { do: 'advance', seconds: 2 }]).leader).toBe('S1')
-  expect(ended({ ...LED, held: true }, [...around('release'), on('S1', 'crash')]).leader).toMatch(/S[23]/)
+  expect(runToEnd(WITH_LEADER, [...around('hold'), { do: 'advance', seconds: 2 }]).leader).toBe('S1')
+  expect(runToEnd({ ...WITH_LEADER, held: true }, [...around('release'), on('S1', 'crash')]).leader).toMatch(/S[23]/)
 })
 
 test('a leader that has missed a membership change votes for the new member', () => {
-  const { leader } = ended({ ...LED, servers: [...LED.servers, 'S4'], members: LED.servers }, [
-    { do: 'partition', groups: [['S1'], ['S2', 'S3', 'S4', 'A', 'B']] },
-    on('S2', 'timeout'),
-    { do: 'change', via: 'S2', members: ['S1', 'S2', 'S4'] },
-    on('S2', 'crash'),
-    on('S3', 'crash'),
-    { do: 'heal' },
-  ])
+  const { leader } = runToEnd(
+    { ...WITH_LEADER, servers: [...WITH_LEADER.servers, 'S4'], members: WITH_LEADER.servers },
+    [
+      { do: 'partition', groups: [['S1'], ['S2', 'S3', 'S4', 'A', 'B']] },
+      on('S2', 'timeout'),
+      { do: 'change', via: 'S2', members: ['S1', 'S2', 'S4'] },
+      on('S2', 'crash'),
+      on('S3', 'crash'),
+      { do: 'heal' },
+    ],
+  )
   expect(leader).toBe('S4')
 })
 
@@ -51,7 +54,7 @@ test.each([
   [{ logs: { S1: [1] }, committed: 1 }, 'config.committed'],
   [{ logs: { S2: [1] }, term: 1 }, 'config.logs.S2'],
 ])('an initial state that Raft cannot reach is rejected: %o', (config, path) => {
-  expect(scenarioErrors(raftDocument({ ...LED, ...config })).map((error) => error.path)).toContain(path)
+  expect(scenarioErrors(raftDocument({ ...WITH_LEADER, ...config })).map((error) => error.path)).toContain(path)
 })
 
 test('Raft, §8: without sequence numbers, a retried request violates linearizability', () => {
@@ -62,13 +65,17 @@ test('Raft, §8: without sequence numbers, a retried request violates linearizab
 test.each([
   ['in a lossy network', 7, { network: { loss: 0.6, duplication: 0.3 } }],
   ['past the end of the scenario', 5, { until_ms: 15 }],
-  ['while timers are being released', 2, { config: { ...LED, held: true }, actions: [{ do: 'release', at_step: 0 }] }],
+  [
+    'while timers are being released',
+    2,
+    { config: { ...WITH_LEADER, held: true }, actions: [{ do: 'release', at_step: 0 }] },
+  ],
   ['by a restart that forgets a vote', 0, { without: ['restart.vote'] }],
 ])('a counterexample that is found %s can be replayed both as a file and as a branch', (_, step, more) => {
-  const scenario = raftScenario(LED, [PUT], { without: ['vote.once'], ...more })
-  const asked = { property: 'ElectionSafety', bounds: {} }
-  const file = read(runModelCheck(createModelCheckQuery(raftProtocol, scenario, step, asked)).counterexample)
-  const { way } = new CounterexampleSearch(raftProtocol, { scenario, step, ...asked }).runFor(Number.POSITIVE_INFINITY)
+  const scenario = raftScenario(WITH_LEADER, [PUT], { without: ['vote.once'], ...more })
+  const query = { property: 'ElectionSafety', bounds: {} }
+  const file = read(runModelCheck(createModelCheckQuery(raftProtocol, scenario, step, query)).counterexample)
+  const { way } = new CounterexampleSearch(raftProtocol, { scenario, step, ...query }).runFor(Number.POSITIVE_INFINITY)
   const branch = BranchTree.of(raftProtocol, scenario)
     .addBranch({ parent: 0, ...way.origin })
     .branch(1)

@@ -2,13 +2,13 @@ import { spawnSync } from 'node:child_process'
 import { describe, expect, inject, test } from 'vitest'
 import { run, warnings } from '../../../src/cli/library.ts'
 import { duplicateFieldWarnings } from '../../../src/engine/scenario/duplicateFields.ts'
-import { chordDocument, publicNames, publicText } from '../../support/scenarios.ts'
+import { chordDocument, publicScenarioNames, publicText } from '../../support/scenarios.ts'
 
-const found = async (scenario) => (await warnings(scenario)).map(({ code, path }) => [code, path])
-const texts = async (scenario) => (await warnings(scenario)).map(({ text }) => text)
+const warningCodes = async (scenario) => (await warnings(scenario)).map(({ code, path }) => [code, path])
+const warningTexts = async (scenario) => (await warnings(scenario)).map(({ text }) => text)
 
 test('no built-in scenario has a warning', async () => {
-  const all = await Promise.all(publicNames.map(async (name) => [name, await warnings(publicText(name))]))
+  const all = await Promise.all(publicScenarioNames.map(async (name) => [name, await warnings(publicText(name))]))
   expect(all.filter(([, list]) => list.length > 0)).toEqual([])
 })
 
@@ -24,7 +24,7 @@ describe('a duplicated field', () => {
     "actions": [{"do": "put", "client": "writer", "key": "colour", "value": "deep red"}]}`
 
   test('is named in a warning', async () => {
-    expect(await found(twice)).toEqual([['duplicateField', 'config.w']])
+    expect(await warningCodes(twice)).toEqual([['duplicateField', 'config.w']])
   })
 
   test('is reported on standard error, and the run uses its last value', { tags: ['slow'] }, async () => {
@@ -72,7 +72,7 @@ describe('the initial state of Raft', () => {
     ['different entries before a shared entry', divergent, 'config.logs.Elm'],
     ['a term that starts at two indexes', { logs: { Oak: [1, 1, 3], Ash: [1, 3] } }, 'config.logs.Ash'],
   ])('is impossible with %s', async (_, config, path) => {
-    expect(await found(raft(config))).toEqual([['impossibleStart', path]])
+    expect(await warningCodes(raft(config))).toEqual([['impossibleStart', path]])
   })
 
   test.each([
@@ -81,11 +81,14 @@ describe('the initial state of Raft', () => {
     ['entries of the current term', { leader: 'Oak', term: 2, logs: { Oak: [1, 2], Elm: [1, 2], Ash: [1, 2] } }],
     ['no leader', { logs: neverElected.logs }],
   ])('is possible with %s', async (_, config) => {
-    expect(await found(raft(config))).toEqual([])
+    expect(await warningCodes(raft(config))).toEqual([])
   })
 
   test('warnings give the reason', async () => {
-    expect([...(await texts(raft(neverElected))), ...(await texts(raft(divergent)))]).toMatchInlineSnapshot(`
+    expect([
+      ...(await warningTexts(raft(neverElected))),
+      ...(await warningTexts(raft(divergent))),
+    ]).toMatchInlineSnapshot(`
       [
         "Oak cannot have won the election for term 7. Its log is less up-to-date than the log of Elm and of Ash, so it gets at most 1 of 3 votes.",
         "the logs of Oak and Elm differ before their first entry of term 3. Raft cannot reach this state, because all entries of a term come from one leader.",
@@ -108,7 +111,7 @@ describe('a name that looks like an identifier', () => {
 
   test('is still hashed, with one warning at its first use', async () => {
     expect((await run(slides)).operations[0].key).toBe(19)
-    expect(await found(slides)).toEqual([
+    expect(await warningCodes(slides)).toEqual([
       ['nameLikeIdentifier', 'actions[0].key'],
       ['nameLikeIdentifier', 'actions[1].node'],
     ])
@@ -117,29 +120,29 @@ describe('a name that looks like an identifier', () => {
   test.each(['K37', 'n 50', '#12', 'key 14', '3b7e', '0B10', '3, 9, 14', '[N3 N9]', '0x', '0b102', ' 0x10', 'K99999'])(
     '%j gets a warning',
     async (key) => {
-      expect(await found(lookup(key))).toEqual([['nameLikeIdentifier', 'actions[0].key']])
+      expect(await warningCodes(lookup(key))).toEqual([['nameLikeIdentifier', 'actions[0].key']])
     },
   )
 
   test.each(['ada', 'cafe', '10.0.0.2', 'server1', 'route 66', '0x10', '0b10'])('%j gets no warning', async (key) => {
-    expect(await found(lookup(key))).toEqual([])
+    expect(await warningCodes(lookup(key))).toEqual([])
   })
 
   test('a name of only letters gets a warning if identifiers are displayed in hexadecimal', async () => {
-    expect(await found(lookup('CAFE', { overlay: 'tapestry', digitBits: 4 }, 'overlays'))).toHaveLength(1)
+    expect(await warningCodes(lookup('CAFE', { overlay: 'tapestry', digitBits: 4 }, 'overlays'))).toHaveLength(1)
   })
 
   test('is found in the configuration, but generated machine names are not reported', async () => {
-    expect(await found(lookup(1, { nodes: [4, '3, 9, 14'], keys: { K7: 'V' } }))).toEqual([
+    expect(await warningCodes(lookup(1, { nodes: [4, '3, 9, 14'], keys: { K7: 'V' } }))).toEqual([
       ['nameLikeIdentifier', 'config.nodes'],
       ['nameLikeIdentifier', 'config.keys'],
     ])
     const config = { nodes: { count: 4, placement: 'hash' } }
-    expect(await found(chordDocument([{ do: 'crash', node: 'node 2' }], { config }))).toEqual([])
+    expect(await warningCodes(chordDocument([{ do: 'crash', node: 'node 2' }], { config }))).toEqual([])
   })
 
   test('the warning says what to write instead', async () => {
-    const all = await Promise.all(['K37', '3b7e', '3, 9, 14', 'K99999'].map((key) => texts(lookup(key))))
+    const all = await Promise.all(['K37', '3b7e', '3, 9, 14', 'K99999'].map((key) => warningTexts(lookup(key))))
     expect(all.flat()).toMatchInlineSnapshot(`
       [
         ""K37" is a name, not the number 37, and is hashed to identifier 19582. If you mean the number, write 37.",

@@ -17,7 +17,7 @@ import {
   parseThreadsOutcome,
   THREADS_OUTCOME_CODES,
 } from '../../../src/protocols/threads/releasedCodes.ts'
-import { publicScenario, read, recorded, refusal } from '../../support/scenarios.ts'
+import { publicScenario, read, recorded, validationErrors } from '../../support/scenarios.ts'
 
 const documentOf = (config, more = {}) => ({
   schema: 'clusterscope/1',
@@ -29,26 +29,27 @@ const documentOf = (config, more = {}) => ({
 })
 const scenarioOf = (config, more) => read(documentOf(config, more))
 const running = (order) => ({ actions: [...order].map((node) => ({ do: 'run', node })) })
-const explored = (scenario, property) =>
+const modelCheck = (scenario, property) =>
   runModelCheck(createModelCheckQuery(threadsProtocol, scenario, 0, { property }))
-function allOf(config) {
+function allInterleavings(config) {
   const search = threadInterleavingsOf(scenarioOf(config))
   search.search()
   return search.all(24)
 }
 /** The number of interleavings for each outcome code. The codes are released names, not wording. */
-const countsOf = (config) => Object.fromEntries(allOf(config).results.map(({ words, count }) => [words, Number(count)]))
+const countsOf = (config) =>
+  Object.fromEntries(allInterleavings(config).results.map(({ words, count }) => [words, Number(count)]))
 
 /** Enumerates every interleaving of read, add and write directly, without the engine. */
 function directCounts(count, rounds) {
   const counts = {}
-  const go = (places, registers, counter) => {
-    if (places.every((place) => place === 3 * rounds))
+  const go = (positions, registers, counter) => {
+    if (positions.every((position) => position === 3 * rounds))
       counts[`counter is ${counter}`] = (counts[`counter is ${counter}`] ?? 0) + 1
-    places.forEach((place, i) => {
-      if (place === 3 * rounds) return
-      const r = [counter, registers[i] + 1, registers[i]][place % 3]
-      go(places.with(i, place + 1), registers.with(i, r), place % 3 === 2 ? r : counter)
+    positions.forEach((position, i) => {
+      if (position === 3 * rounds) return
+      const r = [counter, registers[i] + 1, registers[i]][position % 3]
+      go(positions.with(i, position + 1), registers.with(i, r), position % 3 === 2 ? r : counter)
     })
   }
   go(Array(count).fill(0), Array(count).fill(0), 0)
@@ -69,7 +70,7 @@ describe('K8: a shared counter', () => {
   })
 
   test('running each listed interleaving gives its listed outcome', () => {
-    const listed = allOf({ program: 'counter' }).results.flatMap((result) =>
+    const listed = allInterleavings({ program: 'counter' }).results.flatMap((result) =>
       result.orders.map((order) => [order.join(''), result.words]),
     )
     expect(new Map(listed).size).toBe(20)
@@ -87,24 +88,24 @@ describe('K8: a shared counter', () => {
     const lost = Array.from(
       { length: 600 },
       (_, seed) => simulate(threadsProtocol, { ...scenario, seed }).outcome,
-    ).filter((one) => one === 'counter is 1')
+    ).filter((item) => item === 'counter is 1')
     expect(lost.length / 600).toBeCloseTo(0.75, 1)
   })
 })
 
 describe('K8: dining philosophers', () => {
   test('five philosophers who all take the left fork first reach a circular wait, and the narration reports it', () => {
-    const found = explored(publicScenario('threads-philosophers'), 'NoDeadlock')
+    const found = modelCheck(publicScenario('threads-philosophers'), 'NoDeadlock')
     expect(found).toMatchObject({ outcome: 'violated', depth: 10 })
-    const way = read(found.counterexample)
-    expect(simulate(threadsProtocol, way).threads.map(({ waitsFor }) => waitsFor)).toEqual([
+    const counterexampleScenario = read(found.counterexample)
+    expect(simulate(threadsProtocol, counterexampleScenario).threads.map(({ waitsFor }) => waitsFor)).toEqual([
       ['P2'],
       ['P3'],
       ['P4'],
       ['P5'],
       ['P1'],
     ])
-    const last = recorded(threadsProtocol, way).steps.at(-1)
+    const last = recorded(threadsProtocol, counterexampleScenario).steps.at(-1)
     expect(last.input.closesRing).toBe(true)
     expect(narrateStepAsText(last, threadsProtocol)).toMatchInlineSnapshot(
       `"Thread P5 requests fork 1 and blocks, because P1 holds it. Deadlock: each thread waits for another’s fork."`,
@@ -116,7 +117,7 @@ describe('K8: dining philosophers', () => {
   })
 
   test('polite philosophers, who put their fork back, have infinitely many interleavings', () => {
-    expect(allOf({ program: 'philosophers', variant: 'polite', threads: 2 })).toMatchObject({
+    expect(allInterleavings({ program: 'philosophers', variant: 'polite', threads: 2 })).toMatchObject({
       count: undefined,
       results: [{ words: 'all have eaten' }],
     })
@@ -139,14 +140,14 @@ const PAIRS = [
 test.each(PAIRS)(
   'K8, %s: the variant %s violates %s, and the variant %s is correct in every interleaving',
   (...[program, wrong, property, right, count]) => {
-    const { counterexample } = explored(scenarioOf({ program, variant: wrong, threads: count }), property)
+    const { counterexample } = modelCheck(scenarioOf({ program, variant: wrong, threads: count }), property)
     expect(simulate(threadsProtocol, read(counterexample)).properties[property]).toBe('violated')
-    expect(explored(scenarioOf({ program, variant: right, threads: count })).outcome).toBe('holds')
+    expect(modelCheck(scenarioOf({ program, variant: right, threads: count })).outcome).toBe('holds')
   },
 )
 
 test('the correct variants satisfy every property, for any size and any seed', () => {
-  const law = fc.property(
+  const invariant = fc.property(
     fc.constantFrom(...PAIRS),
     fc.nat(6),
     fc.integer({ min: 1, max: 5 }),
@@ -160,7 +161,7 @@ test('the correct variants satisfy every property, for any size and any seed', (
       expect(new Set(Object.values(properties))).toEqual(new Set(['holds']))
     },
   )
-  fc.assert(law, { seed: 17, numRuns: 60 })
+  fc.assert(invariant, { seed: 17, numRuns: 60 })
 })
 
 test('a run terminates, whichever line is disabled', () => {
@@ -168,7 +169,7 @@ test('a run terminates, whichever line is disabled', () => {
     for (const variant of Object.keys(variants)) {
       const scenario = scenarioOf({ program, variant, threads: THREAD_PROGRAMS[program].threads.min })
       const lines = threadsProtocol.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
-      for (const { line } of threadsProtocol.format.mutations.filter((bend) => lines.includes(bend.line)))
+      for (const { line } of threadsProtocol.format.mutations.filter((mutation) => lines.includes(mutation.line)))
         expect(new ScenarioRun(threadsProtocol, { ...scenario, without: [line] }).toEnd(20_000), line).toBe(true)
     }
 })
@@ -215,7 +216,7 @@ test.each([
   [{}, running('C'), 'actions[0].node'],
   [{}, { network: { loss: 0.1 } }, 'network.loss'],
 ])('%j %j is rejected at the right path', (config, more, path) => {
-  const lines = refusal(documentOf({ program: 'counter', ...config }, more))
+  const lines = validationErrors(documentOf({ program: 'counter', ...config }, more))
   expect(lines.map((line) => line.split(':')[0])).toEqual([path])
   expect(lines[0]).toMatchSnapshot()
 })
@@ -228,7 +229,7 @@ test('a philosopher who yielded to a neighbor is not in a livelock if that neigh
 
 test('K8: every interleaving that loses an update contains a race', () => {
   const race = threadsProtocol.suite.properties.findIndex(({ name }) => name === 'NoRace')
-  for (const order of allOf({ program: 'counter' }).results[1].orders)
+  for (const order of allInterleavings({ program: 'counter' }).results[1].orders)
     expect(
       recorded(threadsProtocol, scenarioOf({ program: 'counter' }, running(order))).steps.some(
         ({ verdicts }) => !verdicts[race].holds,

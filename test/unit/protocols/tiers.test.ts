@@ -4,7 +4,7 @@ import { DATA_CENTER_NETWORK, startTiersLoadTest } from '../../../src/experiment
 import { createTiersConfig } from '../../../src/protocols/tiers/config.ts'
 import { tiersProtocol } from '../../../src/protocols/tiers/protocol.ts'
 import { runExperiment } from '../../support/experiments.ts'
-import { refusal } from '../../support/scenarios.ts'
+import { validationErrors } from '../../support/scenarios.ts'
 import { tiersDocument, tiersScenario } from '../../support/tiers.ts'
 
 const run = (...parts) => simulate(tiersProtocol, tiersScenario(...parts))
@@ -16,14 +16,14 @@ const measured = async (values) => (await runExperiment('tiers/requests', { requ
 
 describe('K4, Dean and Barroso 2013', { timeout: 0 }, () => {
   function expectSlowShare(fanOut, slow, share, requests) {
-    const crowd = startTiersLoadTest({
+    const loadTest = startTiersLoadTest({
       config: createTiersConfig({ fanOut, shards: fanOut, slow, keys: 1 }),
       network: DATA_CENTER_NETWORK,
       seed: 1,
       requests,
     })
-    while (crowd.next());
-    const tally = crowd.tally()
+    while (loadTest.next());
+    const tally = loadTest.tally()
     expect(tally.hits).toBe(fanOut * requests)
     expect(Math.abs(tally.slow / requests - share)).toBeLessThan(3 * Math.sqrt((share * (1 - share)) / requests))
   }
@@ -100,5 +100,5 @@ test.each([
   [{}, [crash('1c')], 'actions[0].node'],
   [{}, [{ ...stall, node: 'db' }], 'actions[0].node'],
 ])('the config %j with the actions %j is rejected at %s', (config, actions, path) => {
-  expect(refusal(tiersDocument(config, actions))).toEqual([expect.stringContaining(path)])
+  expect(validationErrors(tiersDocument(config, actions))).toEqual([expect.stringContaining(path)])
 })

@@ -3,10 +3,10 @@ import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { claimChecksPass, factsOfFrame, valueAtResultPath } from '../../../src/engine/run/claim.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { locateKeySteps, parseClaim, shortenClaim } from '../../../src/scene/beats.ts'
-import { publicNames, publicScenario, recorded, recordedChord } from '../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, recorded, recordedChord } from '../../support/scenarios.ts'
 
 describe('the key steps of a scenario', () => {
-  const withBeats = publicNames.filter((name) => publicScenario(name).beats !== undefined)
+  const withKeySteps = publicScenarioNames.filter((name) => publicScenario(name).beats !== undefined)
 
   const expectTrueKeySteps = (name: string) => {
     const scenario = publicScenario(name)
@@ -28,9 +28,9 @@ describe('the key steps of a scenario', () => {
   const isLong = (name: string) => /^stack-|200-agents/.test(name)
   const title = 'of %s are 5 to 10, in order, each with a true claim'
 
-  test.each(withBeats.filter((name) => !isLong(name)))(title, expectTrueKeySteps)
+  test.each(withKeySteps.filter((name) => !isLong(name)))(title, expectTrueKeySteps)
 
-  test.each(withBeats.filter(isLong))(title, { tags: ['slow'] }, expectTrueKeySteps)
+  test.each(withKeySteps.filter(isLong))(title, { tags: ['slow'] }, expectTrueKeySteps)
 
   test('a key step whose event does not occur is omitted', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))

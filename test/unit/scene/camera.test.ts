@@ -49,7 +49,7 @@ describe('clipping a curve to the screen', () => {
           }),
         )
         for (const at of inside) {
-          const away = Math.min(...onPart.map((one) => Math.hypot(one.x - at.x, one.y - at.y)))
+          const away = Math.min(...onPart.map((item) => Math.hypot(item.x - at.x, item.y - at.y)))
           expect(away).toBeLessThanOrEqual(gap + 1e-6)
         }
       }),

@@ -4,7 +4,7 @@ import { narrateStep } from '../../../src/engine/record/narrate.ts'
 import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
 import { frameCaption, openingCaption } from '../../../src/scene/caption.ts'
 import { frameFocus } from '../../../src/scene/focus.ts'
-import { publicNames, publicScenario, recordedChord } from '../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, recordedChord } from '../../support/scenarios.ts'
 
 describe('the sentence before the first step', () => {
   const title = 'A title'
@@ -19,7 +19,7 @@ describe('the sentence before the first step', () => {
     expect(openingCaption({ title, summary: 'a'.repeat(200) })).toBe(title)
   })
 
-  test.each(publicNames)('contains the whole summary of %s', (name) => {
+  test.each(publicScenarioNames)('contains the whole summary of %s', (name) => {
     const scenario = publicScenario(name)
     expect(openingCaption(scenario)).toBe(scenario.summary || scenario.title)
   })
@@ -27,8 +27,8 @@ describe('the sentence before the first step', () => {
 
 describe('while the user is predicting the next step', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
-  const captionAt = (cursor: number, foretells: boolean) =>
-    sentenceToText(frameCaption(recording.frame(cursor, foretells), chordProtocol as never, ''))
+  const captionAt = (cursor: number, revealsFuture: boolean) =>
+    sentenceToText(frameCaption(recording.frame(cursor, revealsFuture), chordProtocol as never, ''))
 
   test('the narration ends with a question about the next step', () => {
     const narration = (step: number) => sentenceToText(narrateStep(recording.step(step), chordProtocol))

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { parseCondition } from '../../../src/scene/predict/condition.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
-import { publicNames, publicScenario } from '../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames } from '../../support/scenarios.ts'
 
 test.each([
   ['if x ∈ (n, succ)', { keyword: 'if', text: 'x ∈ (n, succ)' }],
@@ -15,7 +15,7 @@ test.each([
 
 test('the lines of the listings keep the keywords that quiz questions depend on', () => {
   const found = {}
-  for (const scenario of publicNames.map(publicScenario)) {
+  for (const scenario of publicScenarioNames.map(publicScenario)) {
     const listing = getLoadedProtocol(scenario.lab).listing(scenario)
     for (const { id, text } of listing.flatMap(({ lines }) => lines)) {
       const keyword = parseCondition(removeAccents(text))?.keyword

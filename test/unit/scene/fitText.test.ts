@@ -9,10 +9,10 @@ describe('fitting text into a box', () => {
     'مفتاح طويل جدا',
     '很长的名字很长的名字',
   ])('%s is truncated to the box and ends in an ellipsis', (text) => {
-    const cut = fitText(text, 90, 15)
-    expect(cut).toMatch(/.…$/)
-    expect(text.startsWith(cut.slice(0, -1))).toBe(true)
-    expect(estimateTextWidth(cut, 15)).toBeLessThanOrEqual(90)
+    const truncated = fitText(text, 90, 15)
+    expect(truncated).toMatch(/.…$/)
+    expect(text.startsWith(truncated.slice(0, -1))).toBe(true)
+    expect(estimateTextWidth(truncated, 15)).toBeLessThanOrEqual(90)
   })
 
   it('keeps text that fits, and never splits a character', () => {

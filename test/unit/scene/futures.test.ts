@@ -10,21 +10,22 @@ import {
 } from '../../../src/scene/futures.ts'
 
 const properties = [{ name: 'Fresh', label: 'Gets are fresh' }]
-const future = (milestones, broken = []) => ({
+const orderResult = (milestones, broken = []) => ({
   order: [],
   finds: [],
   milestones: milestones.map((id) => markMilestone(id)),
   broken,
 })
-const moment = { moved: 3, others: 0, total: 6 }
-const told = (futures, of = moment) => sentenceToText(summarizeOutcomes(of, groupByOutcome(futures, properties)))
+const reordering = { moved: 3, others: 0, total: 6 }
+const summaryOf = (results, of = reordering) =>
+  sentenceToText(summarizeOutcomes(of, groupByOutcome(results, properties)))
 
 test('outcomes differ by the milestones that only some orders reach, regardless of order or repetition', () => {
   const outcomes = groupByOutcome(
     [
-      future(['put done', 'get returns old'], ['Fresh']),
-      future(['put done', 'get returns new']),
-      future(['get returns new', 'put done', 'put done']),
+      orderResult(['put done', 'get returns old'], ['Fresh']),
+      orderResult(['put done', 'get returns new']),
+      orderResult(['get returns new', 'put done', 'put done']),
     ],
     properties,
   )
@@ -37,34 +38,38 @@ test('outcomes differ by the milestones that only some orders reach, regardless 
 })
 
 test('a hidden property does not distinguish outcomes', () => {
-  expect(groupByOutcome([future(['done'], ['Fresh']), future(['done'])], properties, ['Fresh'])).toHaveLength(1)
+  expect(groupByOutcome([orderResult(['done'], ['Fresh']), orderResult(['done'])], properties, ['Fresh'])).toHaveLength(
+    1,
+  )
 })
 
 test('the summary gives the number of orders per outcome, or says that all orders give the same result', () => {
-  expect(told([future(['new']), future(['new']), future(['old'], ['Fresh'])])).toMatchInlineSnapshot(
+  expect(
+    summaryOf([orderResult(['new']), orderResult(['new']), orderResult(['old'], ['Fresh'])]),
+  ).toMatchInlineSnapshot(
     `"Three messages are in flight. The result is “new” in 2 of the 6 delivery orders, and “old” in the other 1."`,
   )
-  expect(told([future([]), future([], ['Fresh'])])).toMatchInlineSnapshot(
+  expect(summaryOf([orderResult([]), orderResult([], ['Fresh'])])).toMatchInlineSnapshot(
     `"Three messages are in flight. In 1 of the 6 delivery orders, “Gets are fresh” is violated."`,
   )
-  expect(told([future(['a']), future(['b']), future(['c'])])).toMatchInlineSnapshot(
+  expect(summaryOf([orderResult(['a']), orderResult(['b']), orderResult(['c'])])).toMatchInlineSnapshot(
     `"Three messages are in flight. The 6 delivery orders give three different results."`,
   )
-  expect(told([future(['done'])], { moved: 2, others: 5, total: 2 })).toMatchInlineSnapshot(
+  expect(summaryOf([orderResult(['done'])], { moved: 2, others: 5, total: 2 })).toMatchInlineSnapshot(
     `"Two of the 7 messages in flight are reordered. Both delivery orders give the same result."`,
   )
 })
 
 test('the heading of an outcome names its own events, or else the event that it ends with', () => {
-  const headings = (futures) => {
-    const outcomes = groupByOutcome(futures, properties)
+  const headings = (results) => {
+    const outcomes = groupByOutcome(results, properties)
     return outcomes.map((outcome) => formatOutcomeHeading(outcome, outcomes))
   }
-  expect(headings([future(['put', 'new']), future(['put', 'old'], ['Fresh'])])).toEqual(['new', 'old'])
-  expect(headings([future(['put', 'new']), future(['put', 'new'])])).toEqual(['new'])
+  expect(headings([orderResult(['put', 'new']), orderResult(['put', 'old'], ['Fresh'])])).toEqual(['new', 'old'])
+  expect(headings([orderResult(['put', 'new']), orderResult(['put', 'new'])])).toEqual(['new'])
   expect([
-    ...headings([future([]), future([], ['Fresh'])]),
-    ...headings([future([]), future(['old'])]),
+    ...headings([orderResult([]), orderResult([], ['Fresh'])]),
+    ...headings([orderResult([]), orderResult(['old'])]),
     formatOrderCount(1, 6),
     formatOrderCount(6, 6),
   ]).toMatchInlineSnapshot(`

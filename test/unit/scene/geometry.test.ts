@@ -13,9 +13,9 @@ const share = fc.double({ min: 0, max: 1, noNaN: true })
 describe('quadratic and cubic curves', () => {
   test('a curve starts and ends at its endpoints', () => {
     fc.assert(
-      fc.property(curve, (one) => {
-        expect(distance(pointOnCurve(one, 0), one.from)).toBeLessThan(1e-6)
-        expect(distance(pointOnCurve(one, 1), one.to)).toBeLessThan(1e-6)
+      fc.property(curve, (item) => {
+        expect(distance(pointOnCurve(item, 0), item.from)).toBeLessThan(1e-6)
+        expect(distance(pointOnCurve(item, 1), item.to)).toBeLessThan(1e-6)
       }),
     )
   })

@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest'
 import { type HistoryInterval, type IntervalShape, layOutIntervals } from '../../../src/scene/intervals.ts'
 
 const SIZE = { available: 300, rowHeight: 40 } as const
-const one = (id: number, lane: string, from: number, to: number, room = 20): HistoryInterval => ({
+const interval = (id: number, lane: string, from: number, to: number, labelWidth = 20): HistoryInterval => ({
   id,
   lane,
   from,
   to,
-  labelWidth: room,
+  labelWidth,
 })
 
 /** Intervals whose endpoints are all at different steps, as is true of operations. */
@@ -17,9 +17,9 @@ const intervals = fc.uniqueArray(fc.integer({ min: 1, max: 400 }), { minLength: 
     ...Array.from({ length: steps.length >> 1 }, (_, i) =>
       fc
         .tuple(fc.constantFrom('a', 'b', 'c'), fc.integer({ min: 0, max: 120 }), fc.boolean())
-        .map(([lane, room, open]) => {
+        .map(([lane, labelWidth, open]) => {
           const [from, to] = [steps[2 * i] as number, steps[2 * i + 1] as number]
-          return one(i, lane, Math.min(from, to), open ? Infinity : Math.max(from, to), room)
+          return interval(i, lane, Math.min(from, to), open ? Infinity : Math.max(from, to), labelWidth)
         }),
     ),
   ),
@@ -63,7 +63,7 @@ describe('the layout of intervals', () => {
 
   test('overlapping intervals in one lane get separate rows', () => {
     const { marks, lanes, height } = layOutIntervals(
-      [one(1, 'a', 1, 5), one(2, 'a', 3, 8), one(3, 'a', 9, 10), one(4, 'b', 2, 4)],
+      [interval(1, 'a', 1, 5), interval(2, 'a', 3, 8), interval(3, 'a', 9, 10), interval(4, 'b', 2, 4)],
       ['a', 'b'],
       SIZE,
     )
@@ -76,20 +76,20 @@ describe('the layout of intervals', () => {
   })
 
   test('the layout fills the available width, and grows if a label needs more', () => {
-    expect(layOutIntervals([one(1, 'a', 1, 5)], ['a'], SIZE).marks.get(1)).toMatchObject({ x1: 10, x2: 290 })
-    const words = layOutIntervals([one(1, 'a', 1, 5, 400)], ['a'], SIZE)
+    expect(layOutIntervals([interval(1, 'a', 1, 5)], ['a'], SIZE).marks.get(1)).toMatchObject({ x1: 10, x2: 290 })
+    const words = layOutIntervals([interval(1, 'a', 1, 5, 400)], ['a'], SIZE)
     expect(words.width).toBeGreaterThan(400)
   })
 
   test('labels that do not fit side by side are placed in separate rows, within the available width', () => {
-    const { width, marks } = layOutIntervals([one(1, 'a', 1, 5, 200), one(2, 'a', 6, 9, 200)], ['a'], SIZE)
+    const { width, marks } = layOutIntervals([interval(1, 'a', 1, 5, 200), interval(2, 'a', 6, 9, 200)], ['a'], SIZE)
     expect(width).toBe(SIZE.available)
     expect(marks.get(1)).toMatchObject({ x1: 10, words: 10, y: 0 })
     expect(marks.get(2)).toMatchObject({ x2: 290, words: 100, y: 40 })
   })
 
   test('a step between two endpoints is placed between them, and a step outside all intervals is at the edge', () => {
-    const { x, marks, width } = layOutIntervals([one(1, 'a', 10, 20), one(2, 'a', 30, 40)], ['a'], SIZE)
+    const { x, marks, width } = layOutIntervals([interval(1, 'a', 10, 20), interval(2, 'a', 30, 40)], ['a'], SIZE)
     const end = marks.get(1)?.x2 ?? 0
     const next = marks.get(2)?.x1 ?? 0
     expect(x(20)).toBe(end)
@@ -98,7 +98,7 @@ describe('the layout of intervals', () => {
   })
 
   test('an unfinished interval ends after all other intervals', () => {
-    const { x, marks } = layOutIntervals([one(1, 'a', 1, Infinity), one(2, 'b', 2, 3)], ['a', 'b'], SIZE)
+    const { x, marks } = layOutIntervals([interval(1, 'a', 1, Infinity), interval(2, 'b', 2, 3)], ['a', 'b'], SIZE)
     expect(marks.get(1)?.x2).toBeGreaterThan(marks.get(2)?.x2 ?? 0)
     expect(x(3)).toBe(marks.get(2)?.x2)
     expect(x(9)).toBeGreaterThan(x(3))

@@ -5,7 +5,7 @@ import type { AnyProtocol } from '../../../src/protocols/registry.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { frameCaption } from '../../../src/scene/caption.ts'
 import { visibleMessages } from '../../../src/scene/messages.ts'
-import { publicScenario, recorded, shortNames } from '../../support/scenarios.ts'
+import { publicScenario, recorded, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
 interface Recorded {
@@ -42,12 +42,12 @@ function checkTones(name: string) {
     const named = new Set(sentence.flatMap((part) => part.node ?? []))
     const isQuoted = ({ record }) => quoted.has(protocol.label(record.message))
     const shown = visibleMessages(frame)
-    const sent = shown.filter((one) => one.look.sentNow && isQuoted(one))
+    const sent = shown.filter((item) => item.look.sentNow && isQuoted(item))
     quotedMessages += sent.length
     const pale = sent.filter(({ look }) => look.tone !== 'told' && look.tone !== 'lost')
     // If the narration quotes a sent message, messages that it does not mention must not be highlighted.
     const unnamed = shown.filter(
-      (one) => sent.length > 0 && one.look.tone === 'told' && !isQuoted(one) && !named.has(one.record.to),
+      (item) => sent.length > 0 && item.look.tone === 'told' && !isQuoted(item) && !named.has(item.record.to),
     )
     for (const { record } of [...pale, ...unnamed])
       mistakes.push(`step ${cursor}, message ${record.id}: ${sentenceToText(sentence)}`)
@@ -59,7 +59,7 @@ function checkTones(name: string) {
 
 describe('the highlighted message', () => {
   // The ring of 4,096 nodes is skipped, because the small rings cover the same lookup steps.
-  const names = shortNames.filter((name) => name !== 'chord-4096-nodes')
+  const names = shortScenarioNames.filter((name) => name !== 'chord-4096-nodes')
   testScenarios(names, 'is the one that the sentence names, at every step of %s', (name) => {
     expect(checkTones(name).mistakes).toEqual([])
   })

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { type MilestoneLabelSpace, milestonesInWindow, placeMilestones } from '../../../src/scene/milestones.ts'
 import { createStepAxis } from '../../../src/scene/stepAxis.ts'
 
-const room = (width: number): MilestoneLabelSpace => ({
+const labelSpace = (width: number): MilestoneLabelSpace => ({
   left: -8,
   right: width + 30,
   gap: 8,
@@ -12,7 +12,7 @@ const room = (width: number): MilestoneLabelSpace => ({
 })
 
 /** Milestones at increasing steps, with labels of random length. */
-const story = fc
+const randomMilestones = fc
   .uniqueArray(fc.record({ step: fc.integer({ min: 0, max: 100 }), length: fc.integer({ min: 1, max: 30 }) }), {
     selector: ({ step }) => step,
     maxLength: 60,
@@ -22,7 +22,7 @@ const story = fc
 const widths = fc.integer({ min: 60, max: 1400 })
 
 function labelsOf(milestones: readonly { step: number; label: string }[], width: number) {
-  return placeMilestones(milestones, createStepAxis({ first: 0, last: 100 }, width), room(width)).flatMap(
+  return placeMilestones(milestones, createStepAxis({ first: 0, last: 100 }, width), labelSpace(width)).flatMap(
     ({ labelX, labelWidth, x }) => (labelX === undefined ? [] : [{ left: labelX, right: labelX + labelWidth, x }]),
   )
 }
@@ -30,7 +30,7 @@ function labelsOf(milestones: readonly { step: number; label: string }[], width:
 describe('the labels of milestones', () => {
   test('never overlap', () => {
     fc.assert(
-      fc.property(story, widths, (milestones, width) => {
+      fc.property(randomMilestones, widths, (milestones, width) => {
         const labels = labelsOf(milestones, width)
         labels.slice(1).forEach((label, i) => {
           expect(label.left).toBeGreaterThanOrEqual((labels[i]?.right ?? 0) + 8 - 1e-9)
@@ -41,7 +41,7 @@ describe('the labels of milestones', () => {
 
   test('stay within the available space', () => {
     fc.assert(
-      fc.property(story, widths, (milestones, width) => {
+      fc.property(randomMilestones, widths, (milestones, width) => {
         for (const { left, right } of labelsOf(milestones, width)) {
           expect(left).toBeGreaterThanOrEqual(-8 - 1e-9)
           expect(right).toBeLessThanOrEqual(width + 30 + 1e-9)
@@ -52,7 +52,7 @@ describe('the labels of milestones', () => {
 
   test('are placed under their dots', () => {
     fc.assert(
-      fc.property(story, widths, (milestones, width) => {
+      fc.property(randomMilestones, widths, (milestones, width) => {
         for (const { left, right, x } of labelsOf(milestones, width)) {
           expect(left).toBeLessThanOrEqual(x)
           expect(right).toBeGreaterThanOrEqual(x)
@@ -81,7 +81,7 @@ describe('the labels of milestones', () => {
 
   test('keep the last label if not all of them fit', () => {
     const crowd = Array.from({ length: 20 }, (_, i) => ({ step: 80 + i, label: `milestone ${i}` }))
-    const placed = placeMilestones(crowd, createStepAxis({ first: 0, last: 100 }, 500), room(500))
+    const placed = placeMilestones(crowd, createStepAxis({ first: 0, last: 100 }, 500), labelSpace(500))
     expect(placed.at(-1)).toMatchObject({ step: 99, text: 'milestone 19' })
     expect(placed.at(-1)?.labelX).toBeDefined()
   })
@@ -90,8 +90,8 @@ describe('the labels of milestones', () => {
 describe('the dots of milestones', () => {
   test('keep a minimum distance unless both have labels', () => {
     fc.assert(
-      fc.property(story, widths, (milestones, width) => {
-        const dots = placeMilestones(milestones, createStepAxis({ first: 0, last: 100 }, width), room(width))
+      fc.property(randomMilestones, widths, (milestones, width) => {
+        const dots = placeMilestones(milestones, createStepAxis({ first: 0, last: 100 }, width), labelSpace(width))
         dots.slice(1).forEach((dot, i) => {
           const before = dots[i]
           if (before === undefined || (before.labelX !== undefined && dot.labelX !== undefined)) return

@@ -122,8 +122,8 @@ describe('the node at a point', () => {
         const zoomed = zoomRingLayout(layout, seen)
         const at = ringPointOf(zoomed, id, 3)
         const away = (other: number) => {
-          const place = ringPointOf(zoomed, other)
-          return Math.hypot(place.x - at.x, place.y - at.y)
+          const position = ringPointOf(zoomed, other)
+          return Math.hypot(position.x - at.x, position.y - at.y)
         }
         const nearest = Math.min(...sorted.map(away))
         const found = findNearestRingNode(zoomed, sorted, at, 14)
@@ -157,9 +157,9 @@ describe('node labels', () => {
     fc.assert(
       fc.property(ids, fc.double({ min: 1, max: 60, noNaN: true }), (sorted, k) => {
         const zoomed = zoomRingLayout(layout, { k, x: 0, y: 0 })
-        const hasRoom = selectRingLabels(zoomed, sorted)
-        expect(hasRoom(0)).toBe(true)
-        const labels = sorted.flatMap((id, i) => (hasRoom(i) ? [{ id, at: ringLabelPosition(zoomed, id, 8) }] : []))
+        const showsLabel = selectRingLabels(zoomed, sorted)
+        expect(showsLabel(0)).toBe(true)
+        const labels = sorted.flatMap((id, i) => (showsLabel(i) ? [{ id, at: ringLabelPosition(zoomed, id, 8) }] : []))
         for (const [i, label] of labels.entries()) {
           const next = labels[(i + 1) % labels.length] as (typeof labels)[number]
           if (next === label) continue
@@ -174,8 +174,8 @@ describe('node labels', () => {
   test('do not change while the ring is panned', () => {
     const sorted = Array.from({ length: 500 }, (_, i) => (i * 7919 * 7919) % size).sort((a, b) => a - b)
     const shown = [0, -900].map((x) => {
-      const hasRoom = selectRingLabels(zoomRingLayout(layout, { k: 12, x, y: x / 2 }), sorted)
-      return sorted.map((_, i) => hasRoom(i))
+      const showsLabel = selectRingLabels(zoomRingLayout(layout, { k: 12, x, y: x / 2 }), sorted)
+      return sorted.map((_, i) => showsLabel(i))
     })
     expect(shown[0]).toEqual(shown[1])
     expect(shown[0]).toContain(true)

@@ -17,7 +17,7 @@ import { findViolationRanges } from '../../../src/scene/violations.ts'
 import { chordScenario, type Document, publicText, read, recorded, recordedChord } from '../../support/scenarios.ts'
 
 const LANES = [15, 20, 32, 35, 44, 50, 58]
-const ROOM = { lanes: 7, hideIdle: false }
+const LANE_SPACE = { lanes: 7, hideIdle: false }
 const BAND = { top: 18, bottom: 106 }
 const MEMBERS = { laneState: () => 'member' as const }
 
@@ -74,7 +74,7 @@ describe('collapsing lanes', () => {
   const window = { first: 0, last: join.length }
 
   test('keeps all lanes if there is enough space', () => {
-    const shown = foldLanes(undefined, LANES, join, window, 8, ROOM)
+    const shown = foldLanes(undefined, LANES, join, window, 8, LANE_SPACE)
     expect(shown).toEqual({ addresses: LANES, folded: 0, foldedAreIdle: true })
   })
 
@@ -83,31 +83,31 @@ describe('collapsing lanes', () => {
     const run = record('chord-join-50', { do: 'drop', message: id, at_step: 3 })
     const all = dhtTimelineLanes(run, run.length)
     const whole = { first: 0, last: run.length }
-    const { addresses } = foldLanes(undefined, all, run, whole, 4, { ...ROOM, hideIdle: true })
+    const { addresses } = foldLanes(undefined, all, run, whole, 4, { ...LANE_SPACE, hideIdle: true })
     const { messages } = layOut(run, 0, run.length, [...addresses] as number[])
     expect(messages.filter(({ lost }) => lost)).toMatchObject([{ id }])
   })
 
   test('collapses idle nodes first', () => {
     const all = [4, 8, ...LANES]
-    const shown = foldLanes(undefined, all, join, window, 8, ROOM)
+    const shown = foldLanes(undefined, all, join, window, 8, LANE_SPACE)
     expect(shown).toEqual({ addresses: LANES, folded: 2, foldedAreIdle: true })
   })
 
   test('keeps the nodes that are active nearest to the cursor, in their original order', () => {
-    const shown = foldLanes(undefined, LANES, join, window, 14, { ...ROOM, lanes: 3 })
+    const shown = foldLanes(undefined, LANES, join, window, 14, { ...LANE_SPACE, lanes: 3 })
     expect(shown).toEqual({ addresses: [44, 50, 58], folded: 4, foldedAreIdle: false })
   })
 
   test('keeps the same lanes as long as they show the current steps', () => {
-    const room = { ...ROOM, lanes: 4 }
-    let shown = foldLanes(undefined, LANES, join, window, 0, room)
+    const space = { ...LANE_SPACE, lanes: 4 }
+    let shown = foldLanes(undefined, LANES, join, window, 0, space)
     let changes = 0
     for (let cursor = 1; cursor <= join.length; cursor++) {
-      const next = foldLanes(shown, LANES, join, window, cursor, room)
+      const next = foldLanes(shown, LANES, join, window, cursor, space)
       const present = join.step(cursor)?.node
       expect(next.addresses).toContain(present)
-      expect(foldLanes(next, LANES, join, window, cursor, room)).toBe(next)
+      expect(foldLanes(next, LANES, join, window, cursor, space)).toBe(next)
       if (next !== shown) changes++
       shown = next
     }
@@ -115,11 +115,11 @@ describe('collapsing lanes', () => {
   })
 
   test('keeps the same lanes throughout if only a few nodes have relevant events', () => {
-    const room = { lanes: 3, hideIdle: false, telling: new Set([44, 58]) }
-    const first = foldLanes(undefined, LANES, join, window, 0, room)
+    const space = { lanes: 3, hideIdle: false, telling: new Set([44, 58]) }
+    const first = foldLanes(undefined, LANES, join, window, 0, space)
     expect(first.addresses).toEqual(expect.arrayContaining([44, 58]))
     for (let cursor = 1; cursor <= join.length; cursor++)
-      expect(foldLanes(first, LANES, join, window, cursor, room)).toBe(first)
+      expect(foldLanes(first, LANES, join, window, cursor, space)).toBe(first)
   })
 
   test('hides idle nodes if there is little height', () => {

@@ -8,10 +8,10 @@ const walk = fc.tuple(trace, fc.array(fc.double({ min: 0, max: 1, noNaN: true })
 describe('the window of steps', () => {
   test('always shows the cursor, lies within the trace and is never too long', () => {
     fc.assert(
-      fc.property(walk, ([length, places]) => {
+      fc.property(walk, ([length, fractions]) => {
         let window = stepWindowForCursor(undefined, 0, length)
-        for (const place of places) {
-          const cursor = Math.round(place * length)
+        for (const fraction of fractions) {
+          const cursor = Math.round(fraction * length)
           window = stepWindowForCursor(window, cursor, length)
           expect(window.first).toBeGreaterThanOrEqual(0)
           expect(window.first).toBeLessThanOrEqual(cursor)
@@ -25,10 +25,10 @@ describe('the window of steps', () => {
 
   test('is reused if the cursor has not moved', () => {
     fc.assert(
-      fc.property(walk, ([length, places]) => {
+      fc.property(walk, ([length, fractions]) => {
         let window = stepWindowForCursor(undefined, 0, length)
-        for (const place of places) {
-          const cursor = Math.round(place * length)
+        for (const fraction of fractions) {
+          const cursor = Math.round(fraction * length)
           window = stepWindowForCursor(window, cursor, length)
           expect(stepWindowForCursor(window, cursor, length)).toBe(window)
         }
@@ -38,13 +38,13 @@ describe('the window of steps', () => {
 
   test('shifts only rarely while stepping through a long trace', () => {
     let window = stepWindowForCursor(undefined, 0, 2000)
-    let turns = 0
+    let shifts = 0
     for (let cursor = 1; cursor <= 2000; cursor++) {
       const next = stepWindowForCursor(window, cursor, 2000)
-      if (next !== window) turns++
+      if (next !== window) shifts++
       window = next
     }
-    expect(turns).toBeLessThan(2000 / (MAX_WINDOW_STEPS / 2))
+    expect(shifts).toBeLessThan(2000 / (MAX_WINDOW_STEPS / 2))
   })
 
   test('does not shift again when stepping back and forth at its edge', () => {

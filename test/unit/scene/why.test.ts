@@ -7,7 +7,7 @@ import { splitAtGlossaryTerms } from '../../../src/scene/terms.ts'
 import { traceCauses } from '../../../src/scene/why/story.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
-function asking(name: string, horizon?: number) {
+function causalContextOf(name: string, horizon?: number) {
   const scenario = publicScenario(name)
   const names = getLoadedProtocol(scenario.lab)
   const recording = recorded(names, scenario)
@@ -20,14 +20,14 @@ function asking(name: string, horizon?: number) {
 
 test('node 44 adopts node 50 only because of its own stabilize request and the notify that node 58 received', () => {
   expect(
-    asking('chord-join-50')
+    causalContextOf('chord-join-50')
       .why(15)
       .map(({ step }) => step),
   ).toEqual([15, 14, 11, 13])
 })
 
 test('MPI gets the next offer because of Hadoop’s allocation', () => {
-  const { recording, why } = asking('mesos-two-frameworks')
+  const { recording, why } = causalContextOf('mesos-two-frameworks')
   const [, cause] = why(26)
   expect(recording.step(cause.step)).toMatchObject({ index: 18, from: 'Hadoop', input: { kind: 'accept' } })
   expect(sentenceToText(cause.sentence)).toMatchInlineSnapshot(
@@ -37,7 +37,7 @@ test('MPI gets the next offer because of Hadoop’s allocation', () => {
 
 test('a stale get names the late write, unless the user may still have to predict its arrival', () => {
   const missed = (horizon?: number) =>
-    asking('quorum-stale-read', horizon)
+    causalContextOf('quorum-stale-read', horizon)
       .why(34)
       .filter(({ kind }) => kind === 'missed')
   const links = missed()
@@ -50,14 +50,14 @@ test('a stale get names the late write, unless the user may still have to predic
 })
 
 test('a lost update is traced back to the read', () => {
-  const { recording, why } = asking('threads-counter')
+  const { recording, why } = causalContextOf('threads-counter')
   const read = why(16).at(-1)
   expect(recording.step(read.step)).toMatchObject({ index: 8, node: 'B', input: { before: 0, value: 0 } })
   expect(sentenceToText(read.sentence)).toMatchInlineSnapshot(`"Thread B reads 0 from the shared variable “counter”."`)
 })
 
 test('a read is traced back to another thread’s write, although the memory’s reply is a background event', () => {
-  const { recording, why } = asking('threads-counter-lock')
+  const { recording, why } = causalContextOf('threads-counter-lock')
   const [, cause] = why(22)
   expect(recording.step(cause.step)).toMatchObject({ index: 15, node: 'A', input: { before: 0, value: 1 } })
   expect(sentenceToText(cause.sentence)).toMatchInlineSnapshot(
@@ -74,7 +74,7 @@ test.each([
   'tiers-hedged',
   'threads-buffer',
 ])('%s: causes precede their effects, their text is well formed, and tracing them changes no state', (name) => {
-  const { recording, why } = asking(name)
+  const { recording, why } = causalContextOf(name)
   const steps = recording.steps.filter((step) => !isRoutineStep(step)).slice(0, 25)
   const states = () => JSON.stringify(steps.map(({ before, after, input }) => [before, after, input]))
   const before = states()
@@ -84,7 +84,7 @@ test.each([
   expect(
     links
       .map(({ relation, counterfactual = [] }) => relation + sentenceToText(counterfactual))
-      .filter((words) => /undefined|NaN|null|\[object /.test(words)),
+      .filter((text) => /undefined|NaN|null|\[object /.test(text)),
   ).toEqual([])
   expect(states()).toBe(before)
 })

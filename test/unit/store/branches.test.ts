@@ -4,7 +4,7 @@ import { BranchTree } from '../../../src/store/branches.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const trunk = () => BranchTree.of(getLoadedProtocol('chord'), publicScenario('chord-join-50'))
-const byHand = (tree: BranchTree, id: number) =>
+const userActions = (tree: BranchTree, id: number) =>
   tree.branch(id).scenario.actions.filter(({ at_step }) => at_step !== undefined)
 
 describe('branches', () => {
@@ -16,8 +16,8 @@ describe('branches', () => {
       .addBranch({ parent: 0, action: first })
       .addBranch({ parent: 1, action: later })
       .addBranch({ parent: 2, action: between })
-    expect(byHand(tree, 2)).toEqual([first, later])
-    expect(byHand(tree, 3)).toEqual([first, between])
+    expect(userActions(tree, 2)).toEqual([first, later])
+    expect(userActions(tree, 3)).toEqual([first, between])
   })
 
   test('a second user action at the same step replaces the first', () => {

@@ -18,7 +18,7 @@ afterAll(() => vi.unstubAllGlobals())
 
 const opened = () => useSession.getState().opened
 const notice = () => useNotices.getState().notices.at(-1)?.title
-const words = () => [opened()?.scenario.title, opened()?.scenario.summary]
+const titleAndSummary = () => [opened()?.scenario.title, opened()?.scenario.summary]
 const marks = () => opened()?.recording.milestones.map(({ id }) => id)
 const actionsOnMessages = () => opened()?.scenario.actions.filter(({ message }) => message !== undefined)
 /** Returns the text for a parameter of the open scenario, such as `W = 3`. */
@@ -38,13 +38,13 @@ async function openBuiltIn(name) {
 
 test('an edited run describes the change, and restoring the original values restores the built-in scenario', async () => {
   const original = await openBuiltIn('quorum-stale-read')
-  const [before, beforeMarks] = [words(), marks()]
+  const [before, beforeMarks] = [titleAndSummary(), marks()]
   setW(3)
-  for (const text of words()) {
+  for (const text of titleAndSummary()) {
     expect(text).toContain(parameterText('W'))
     expect(text).toContain(original.title)
   }
-  expect(words()).toMatchInlineSnapshot(`
+  expect(titleAndSummary()).toMatchInlineSnapshot(`
     [
       "W = 3 in “A stale read with W + R ≤ N”",
       "This is “A stale read with W + R ≤ N”, but with W = 3 instead of 1.",
@@ -54,7 +54,7 @@ test('an edited run describes the change, and restoring the original values rest
   expect(opened()?.scenario.expect).toEqual([])
   setW(1)
   await recorded()
-  expect([words(), marks()]).toEqual([before, beforeMarks])
+  expect([titleAndSummary(), marks()]).toEqual([before, beforeMarks])
   expect(opened()).toMatchObject({ source: { builtIn: 'quorum-stale-read' }, scenario: original })
 })
 
@@ -107,9 +107,9 @@ test('an edited scenario that is reopened from a link remembers its original', a
   const edited = opened()?.scenario
   await useSession.getState().open(JSON.parse(JSON.stringify(edited)), { builtIn: undefined })
   setW(4)
-  expect(words()[0]).toContain(parameterText('W'))
-  expect(words()[0]).toContain(original.title)
-  expect(words()[0]).toMatchInlineSnapshot(`"W = 4 in “A stale read with W + R ≤ N”"`)
+  expect(titleAndSummary()[0]).toContain(parameterText('W'))
+  expect(titleAndSummary()[0]).toContain(original.title)
+  expect(titleAndSummary()[0]).toMatchInlineSnapshot(`"W = 4 in “A stale read with W + R ≤ N”"`)
   setW(1)
   expect(opened()?.source).toEqual({ builtIn: 'quorum-stale-read' })
 })
@@ -121,16 +121,16 @@ test('a scenario with user actions does not revert to the built-in scenario', as
   setW(2)
   setW(1)
   expect(opened()?.source).toEqual({ builtIn: undefined })
-  expect(words()[0]).toContain(original.title)
-  expect(words()[0]).not.toBe(original.title)
-  expect(words()[0]).toMatchInlineSnapshot(`"“A stale read with W + R ≤ N” with your actions"`)
+  expect(titleAndSummary()[0]).toContain(original.title)
+  expect(titleAndSummary()[0]).not.toBe(original.title)
+  expect(titleAndSummary()[0]).toMatchInlineSnapshot(`"“A stale read with W + R ≤ N” with your actions"`)
 })
 
 test('editing the user’s own scenario keeps its title, but clears its outdated summary', async () => {
   const original = await openBuiltIn('quorum-stale-read')
   await useSession.getState().open({ ...original, title: 'Tuesday' }, { builtIn: undefined })
   setW(3)
-  expect(words()).toEqual(['Tuesday', ''])
+  expect(titleAndSummary()).toEqual(['Tuesday', ''])
 })
 
 /** Performs each action after the run has ended. */

@@ -31,15 +31,15 @@ test('wherever a node is dropped, exactly the previewed keys move', async () => 
   const before = holders(chordResult(opened.scenario))
   let moves = 0
   for (const id of [4, 32])
-    for (let place = 0; place < 64; place += 3) {
-      if (ground.ids.includes(place)) continue
+    for (let position = 0; position < 64; position += 3) {
+      if (ground.ids.includes(position)) continue
       moves++
-      const foretold = new Map([...before].map(([key, holder]) => [key, holder === id ? place : holder]))
-      for (const { key, to } of findKeyOwnerChanges(ground, id, place)) foretold.set(key, to)
+      const expectedHolders = new Map([...before].map(([key, holder]) => [key, holder === id ? position : holder]))
+      for (const { key, to } of findKeyOwnerChanges(ground, id, position)) expectedHolders.set(key, to)
       expect(
-        holders(chordResult(branchOf(opened, createNodeMoveActions(ground, id, place)))),
-        `${id} to ${place}`,
-      ).toEqual(foretold)
+        holders(chordResult(branchOf(opened, createNodeMoveActions(ground, id, position)))),
+        `${id} to ${position}`,
+      ).toEqual(expectedHolders)
     }
   expect(moves).toBe(42)
 })
@@ -51,23 +51,23 @@ test.each(['quorum-cap-stock', 'quorum-stale-read'])(
     const { inFlight } = opened.frame
     expect(inFlight.length).toBeGreaterThan(2)
     const original = recorded(opened.protocol, opened.scenario)
-    const told = { earlier: new Set(), later: new Set(), atOnce: new Set() }
-    for (const held of inFlight)
-      for (const { id } of inFlight.filter((one) => one !== held)) {
+    const phrasesByOutcome = { earlier: new Set(), later: new Set(), atOnce: new Set() }
+    for (const dragged of inFlight)
+      for (const { id } of inFlight.filter((item) => item !== dragged)) {
         const isFirst = (run: typeof original) =>
-          Number(run.message(held.id)?.endStep) < Number(run.message(id)?.endStep)
-        const { description, actions } = previewMessageDrop(opened, held, id)
+          Number(run.message(dragged.id)?.endStep) < Number(run.message(id)?.endStep)
+        const { description, actions } = previewMessageDrop(opened, dragged, id)
         expect(isFirst(recorded(opened.protocol, branchOf(opened, actions)))).toBe(!isFirst(original))
-        told[isFirst(original) ? 'later' : 'earlier'].add(changeIn(description))
+        phrasesByOutcome[isFirst(original) ? 'later' : 'earlier'].add(changeIn(description))
         const predicting = { ...opened, frame: opened.recording.frame(1, false) }
-        const predicted = previewMessageDrop(predicting, held, id)
-        expect(predicted.actions).toEqual([{ do: 'deliver', message: held.id }])
-        told.atOnce.add(changeIn(predicted.description))
+        const predicted = previewMessageDrop(predicting, dragged, id)
+        expect(predicted.actions).toEqual([{ do: 'deliver', message: dragged.id }])
+        phrasesByOutcome.atOnce.add(changeIn(predicted.description))
       }
     // Each outcome has exactly one phrase, and the phrases differ.
-    expect(Object.values(told).map(({ size }) => size)).toEqual([1, 1, 1])
-    expect(new Set(Object.values(told).flatMap((phrases) => [...phrases])).size).toBe(3)
-    expect(told).toMatchSnapshot()
+    expect(Object.values(phrasesByOutcome).map(({ size }) => size)).toEqual([1, 1, 1])
+    expect(new Set(Object.values(phrasesByOutcome).flatMap((phrases) => [...phrases])).size).toBe(3)
+    expect(phrasesByOutcome).toMatchSnapshot()
   },
 )
 

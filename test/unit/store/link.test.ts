@@ -50,8 +50,8 @@ function base64Url(bytes: Uint8Array): string {
 
 describe('a link to a built-in scenario', () => {
   test('is short and readable', () => {
-    const place = { source: { builtIn: 'chord-join-50' }, scenario: join50, tree: treeOf(join50, []) }
-    expect(formatLink({ ...place, branch: 0, cursor: 8 })).toBe('/chord/chord-join-50/8')
+    const target = { source: { builtIn: 'chord-join-50' }, scenario: join50, tree: treeOf(join50, []) }
+    expect(formatLink({ ...target, branch: 0, cursor: 8 })).toBe('/chord/chord-join-50/8')
   })
 
   test.each([
@@ -221,8 +221,8 @@ describe('size limits', () => {
     expect(problemOf(path).lines[0]).toMatchInlineSnapshot(
       `"The link has 201 branches (alternative runs), but the limit is 200."`,
     )
-    const place = { source: own, scenario: join50, tree: treeOf(join50, origins), branch: 0, cursor: 0 }
-    expect(formatLink(place)).toBeUndefined()
+    const target = { source: own, scenario: join50, tree: treeOf(join50, origins), branch: 0, cursor: 0 }
+    expect(formatLink(target)).toBeUndefined()
   })
 })
 
@@ -251,31 +251,31 @@ describe('the branches of a link', () => {
     },
   )
 
-  const placeWith = (branches: readonly unknown[]) => {
+  const targetWith = (branches: readonly unknown[]) => {
     const result = parseLink(`/chord/chord-join-50/3/${compressForUrl({ v: 2, branches, current: 0 })}`)
     if (!result.ok) throw new Error('the link was not read')
     return resolveLink(result.link, join50, 'chord-join-50')
   }
 
   test('are validated against their scenario', async () => {
-    expect(await placeWith([crash(58, 5)])).toMatchObject({ hasUnmatchedActions: false })
-    expect(await placeWith([crash(99, 5)])).toMatchObject({
+    expect(await targetWith([crash(58, 5)])).toMatchObject({ hasUnmatchedActions: false })
+    expect(await targetWith([crash(99, 5)])).toMatchObject({
       kind: 'invalid',
       lines: [expect.stringMatching(/^actions\[3\]\.node: .*\b0\b.*\b63.*99/), expect.any(String)],
     })
     const unknown = { parent: 0, action: { do: 'explode', at_step: 1 } }
-    expect(await placeWith([unknown])).toMatchObject({ kind: 'invalid' })
+    expect(await targetWith([unknown])).toMatchObject({ kind: 'invalid' })
   })
 
   test('fork at the last step if the run has become shorter', async () => {
-    const place = await placeWith([crash(58, 5000)])
-    if ('kind' in place) throw new Error(place.title)
-    expect(place.tree.origins[0]?.action.at_step).toBe(16)
-    expect(place.hasUnmatchedActions).toBe(true)
+    const target = await targetWith([crash(58, 5000)])
+    if ('kind' in target) throw new Error(target.title)
+    expect(target.tree.origins[0]?.action.at_step).toBe(16)
+    expect(target.hasUnmatchedActions).toBe(true)
   })
 
   test('build on a scenario whose user actions are moved to their events, or are reported as unmatched', async () => {
-    const withDeed = (at_step: number, at_event: string) => {
+    const withUserAction = (at_step: number, at_event: string) => {
       const actions = [...join50.actions, { do: 'crash', node: 4, at_step, at_event }]
       const result = parseLink('/chord/chord-join-50/3')
       if (!result.ok) throw new Error('the link was not read')
@@ -283,12 +283,12 @@ describe('the branches of a link', () => {
     }
     // The event was step 5 when the link was created, and is step 1 in the current run.
     const event = eventName(traceScenario(getLoadedProtocol('chord'), join50, 1), 1) as string
-    const moved = await withDeed(5, event)
+    const moved = await withUserAction(5, event)
     if ('kind' in moved) throw new Error(moved.title)
     expect(moved.scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 1, at_event: event })
     expect(moved.tree.branch(0).scenario).toBe(moved.scenario)
     expect(moved.hasUnmatchedActions).toBe(false)
-    expect(await withDeed(5, 'notify 9>9')).toMatchObject({ hasUnmatchedActions: true })
+    expect(await withUserAction(5, 'notify 9>9')).toMatchObject({ hasUnmatchedActions: true })
   })
 
   test('from the first release keep their event and message in a user’s job, although each map task now takes one more step', async () => {
@@ -303,10 +303,10 @@ describe('the branches of a link', () => {
     const path = `/mapreduce/~${compressForUrl({ v: 1, scenario: toScenarioDocument(own) })}/${later[0]}/${compressForUrl({ v: 1, branches, current: 0 })}`
     const result = parseLink(path)
     if (!result.ok) throw new Error('the link was not read')
-    const place = await resolveLink(result.link, own, undefined)
-    if ('kind' in place) throw new Error(place.title)
-    expect(place.event).toBe(hashEventName(eventName(run, later[0] + 1) as string))
-    expect(place.tree.origins[0]?.action).toMatchObject({ message: rose.id, at_step: rose.sentStep })
+    const target = await resolveLink(result.link, own, undefined)
+    if ('kind' in target) throw new Error(target.title)
+    expect(target.event).toBe(hashEventName(eventName(run, later[0] + 1) as string))
+    expect(target.tree.origins[0]?.action).toMatchObject({ message: rose.id, at_step: rose.sentStep })
   })
 
   test('get the default values for their actions, as a file does', async () => {
@@ -318,9 +318,9 @@ describe('the branches of a link', () => {
     })}`
     const result = parseLink(path)
     if (!result.ok) throw new Error('the link was not read')
-    const place = await resolveLink(result.link, scenario, 'quorum-put-k14')
-    if ('kind' in place) throw new Error(place.title)
-    expect(place.tree.origins[0]?.action).toMatchObject({ do: 'refuse', count: 1 })
+    const target = await resolveLink(result.link, scenario, 'quorum-put-k14')
+    if ('kind' in target) throw new Error(target.title)
+    expect(target.tree.origins[0]?.action).toMatchObject({ do: 'refuse', count: 1 })
   })
 })
 

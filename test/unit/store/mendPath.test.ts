@@ -11,7 +11,7 @@ const links = [
   ['a page with values', '/quorum/explore/n=5&w=2&r=2&p=0.01&lost=0&show=stale'],
 ] as const
 
-const harms: readonly (readonly [string, (path: string) => string])[] = [
+const corruptions: readonly (readonly [string, (path: string) => string])[] = [
   ['nothing', (path) => path],
   ...['.', ')', ').', ',', ';', '"', '”', '»', '>', ' ', '%20', '/', '//'].map(
     (end) => [`${end} at the end`, (path: string) => path + end] as const,
@@ -31,7 +31,7 @@ test('a link to a step survives the formatting characters that chat apps put aro
 })
 
 describe.each(links)('a link to %s', (_, path) => {
-  test.each(harms)('survives %s', (_harm, harm) => {
-    expect(repairLinkPath(harm(path))).toBe(path)
+  test.each(corruptions)('survives %s', (_name, corrupt) => {
+    expect(repairLinkPath(corrupt(path))).toBe(path)
   })
 })

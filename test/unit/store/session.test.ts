@@ -229,9 +229,9 @@ test('a ring that is too large for the page is rejected before it is built, and 
 test('a delivery order becomes a branch with one step per message, and has the predicted outcome', async () => {
   const quorumRun = publicScenario('quorum-new-then-old')
   await session().open(quorumRun, { builtIn: 'quorum-new-then-old' }, { cursor: 12 })
-  const futures = new DeliveryOrderSearch(opened().protocol, quorumRun, 12)
-  for (let future = futures.next(); future !== undefined; future = futures.next()) {
-    const { order, milestones } = future
+  const simulation = new DeliveryOrderSearch(opened().protocol, quorumRun, 12)
+  for (let orderResult = simulation.next(); orderResult !== undefined; orderResult = simulation.next()) {
+    const { order, milestones } = orderResult
     session().addBranch(branchOriginForOrder(opened(), order))
     const { recording, cursor, branch, tree } = opened()
     expect([cursor, branch]).toEqual([12, tree.branches.length - 1])

@@ -139,17 +139,17 @@ describe('the scrubber', () => {
 
   test('follows the pointer, and does not jump when the thumb is grabbed', () => {
     const { container } = render(<Timeline lab={lab} />)
-    const grip = container.querySelector('[data-scrubber]') as HTMLElement
+    const handle = container.querySelector('[data-scrubber]') as HTMLElement
     const x = (step: number) => (1064 / 16) * step
     // When paused with a message in flight, the thumb is halfway to the next step.
-    fireEvent.pointerDown(grip, { button: 0, clientX: x(8.5) })
+    fireEvent.pointerDown(handle, { button: 0, clientX: x(8.5) })
     expect(cursor()).toBe(8)
-    fireEvent.pointerMove(grip, { clientX: x(10.5) })
+    fireEvent.pointerMove(handle, { clientX: x(10.5) })
     expect(cursor()).toBe(10)
-    fireEvent.pointerUp(grip)
-    fireEvent.pointerMove(grip, { clientX: x(2) })
+    fireEvent.pointerUp(handle)
+    fireEvent.pointerMove(handle, { clientX: x(2) })
     expect(cursor()).toBe(10)
-    fireEvent.pointerDown(grip, { button: 0, clientX: x(4) })
+    fireEvent.pointerDown(handle, { button: 0, clientX: x(4) })
     expect(cursor()).toBe(4)
   })
 })

@@ -76,23 +76,23 @@ export function LookupDesignSection({
           <QueryLegendIcon kind="key" />. Bars show each node’s share of all queries.
         </p>
         <div className={styles.figures}>
-          {LOOKUP_DESIGNS.map((one) => (
+          {LOOKUP_DESIGNS.map((item) => (
             <section
-              key={one}
-              className={`${styles.design} ${one === design ? styles.selected : ''}`}
-              aria-label={LOOKUP_DESIGN_TITLES[one]}
+              key={item}
+              className={`${styles.design} ${item === design ? styles.selected : ''}`}
+              aria-label={LOOKUP_DESIGN_TITLES[item]}
             >
               <h2>
                 <button
                   type="button"
-                  aria-pressed={one === design}
-                  data-design={one}
-                  onClick={() => onPlace({ ...place, design: one })}
+                  aria-pressed={item === design}
+                  data-design={item}
+                  onClick={() => onPlace({ ...place, design: item })}
                 >
-                  {LOOKUP_DESIGN_TITLES[one]}
+                  {LOOKUP_DESIGN_TITLES[item]}
                 </button>
               </h2>
-              <LookupDesignFigure measured={pairs[one]?.now} label={describeFigure(one, 2 ** power, trouble)} />
+              <LookupDesignFigure measured={pairs[item]?.now} label={describeFigure(item, 2 ** power, trouble)} />
             </section>
           ))}
         </div>

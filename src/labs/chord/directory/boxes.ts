@@ -88,7 +88,7 @@ function chooseGridAndCell(
   const best = sorted[0] as Grid
   const good = sorted.filter((grid) => gridPenalty(grid) <= gridPenalty(best) + TOLERANCE)
   for (const cell of CELL_SIZES) {
-    const grid = good.find((one) => capacity(one, cell) >= maxKeys)
+    const grid = good.find((item) => capacity(item, cell) >= maxKeys)
     if (grid !== undefined) return { grid, cell }
   }
   return { grid: best, cell: shrinkCellToFit(best, maxKeys) }

@@ -72,7 +72,7 @@ export function pickRandomMembershipChange(
   const possible = Array.from(
     { length: DIRECTORY_RING_SIZE },
     (_, id): RingMembershipChange => ({ do: verb, id }),
-  ).filter((one) => canApplyMembershipChange(nodes, one))
+  ).filter((item) => canApplyMembershipChange(nodes, item))
   if (possible.length === 0) return undefined
   // The choice differs from step to step, but repeating a step gives the same choice.
   const random = new RandomStream(seed + cursor * 7919, 'choices')

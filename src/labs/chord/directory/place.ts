@@ -176,9 +176,9 @@ function parseQueriesSection([power, design, state = 'none', ...more]: readonly 
     faults.push(
       `The ring size in the link must be from 2^${NODE_COUNT_EXPONENTS.min} to 2^${NODE_COUNT_EXPONENTS.max} nodes.`,
     )
-  const parsedDesign = LOOKUP_DESIGNS.find((one) => one === design)
+  const parsedDesign = LOOKUP_DESIGNS.find((candidate) => candidate === design)
   if (parsedDesign === undefined) faults.push(`The design in the link must be one of: ${LOOKUP_DESIGNS.join(', ')}.`)
-  const trouble = FAULTS.find((one) => one === state)
+  const trouble = FAULTS.find((fault) => fault === state)
   if (trouble === undefined || more.length > 0)
     faults.push('The end of the link is not valid. Check that you copied the whole link.')
   return {

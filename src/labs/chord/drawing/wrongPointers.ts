@@ -33,6 +33,6 @@ export function withWrongSuccessorArrows(shapes: ChordRingShapes, frame: Frame<u
       : [pointer('old', id, correct), pointer('wrong', id, successor)]
   })
   const isReplaced = ({ kind, from }: RingPointerArrow) =>
-    kind === 'successor' && wrong.some((one) => one.from === from)
-  return { ...shapes, pointers: [...shapes.pointers.filter((one) => !isReplaced(one)), ...wrong] }
+    kind === 'successor' && wrong.some((item) => item.from === from)
+  return { ...shapes, pointers: [...shapes.pointers.filter((pointer) => !isReplaced(pointer)), ...wrong] }
 }

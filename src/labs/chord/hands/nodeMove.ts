@@ -21,7 +21,7 @@ const LIST = new Intl.ListFormat('en-GB')
  */
 export function createNodeMoveActions({ ids, statuses }: RingSnapshot, id: DhtId, newId: DhtId): ScenarioAction[] {
   const members = ids.filter((_, i) => statuses[i] === 'member')
-  const before = members.findLast((one) => one < newId) ?? members.at(-1) ?? id
+  const before = members.findLast((member) => member < newId) ?? members.at(-1) ?? id
   return [
     { do: 'join', node: newId, via: before },
     { do: 'stabilize', node: newId },
@@ -37,7 +37,7 @@ export function createNodeMoveActions({ ids, statuses }: RingSnapshot, id: DhtId
 export function findKeyOwnerChanges(snapshot: RingSnapshot, id: DhtId, newId: DhtId): KeyMove[] {
   const { ids, statuses } = snapshot
   const before = ids.filter((_, i) => statuses[i] === 'member' || statuses[i] === 'joining')
-  const after = sortIdsAscending(before.map((one) => (one === id ? newId : one)))
+  const after = sortIdsAscending(before.map((item) => (item === id ? newId : item)))
   return sortIdsAscending(listStoredRingKeys(snapshot))
     .map((key) => ({ key, from: findKeyOwner(key, before) as DhtId, to: findKeyOwner(key, after) as DhtId }))
     .filter(({ from, to }) => to !== (from === id ? newId : from))

@@ -84,7 +84,7 @@ function assignSlots(
     if (owners.includes(id)) continue
     const free = preferredSlots(id).filter((slot) => !ids.includes(owners[slot] as DhtId))
     const slot =
-      free.find((one) => one === lastSlot.get(id)) ?? free.find((one) => owners[one] === undefined) ?? free[0]
+      free.find((item) => item === lastSlot.get(id)) ?? free.find((item) => owners[item] === undefined) ?? free[0]
     if (slot !== undefined) owners[slot] = id
   }
   return owners

@@ -56,8 +56,8 @@ export function findLookupComparison(frame: Frame<unknown>, config: ChordConfig)
     return request.key === key && request.from === from
   })
   const routingOf = ({ description }: UserOperation) => (description as ChordOperation).routing ?? config.routing
-  const others = same.filter((one) => one !== event)
-  const other = others.findLast((one) => routingOf(one) !== routingOf(event)) ?? others.at(-1)
+  const others = same.filter((item) => item !== event)
+  const other = others.findLast((other) => routingOf(other) !== routingOf(event)) ?? others.at(-1)
   if (other === undefined && (event.description as ChordOperation).routing === undefined) return undefined
   const both = [...(other === undefined ? [] : [other]), event]
   const lookups = both
@@ -101,7 +101,7 @@ const MAX_CAUSE_DEPTH = 64
 /** Returns the wrong result of the lookup that the last step belongs to. Later, unrelated steps do not show it. */
 export function findCurrentWrongLookup(frame: Frame<unknown>): WrongLookupResult | undefined {
   const id = findCausingOperation(frame, frame.last)
-  const operation = frame.operations.find((one) => one.id === id)
+  const operation = frame.operations.find((operation) => operation.id === id)
   return operation && findWrongLookupResult(frame, operation)
 }
 
@@ -117,7 +117,7 @@ function findCausingOperation(frame: Frame<unknown>, last: Step<unknown> | undef
     const { kind, node, time_us, input, causedBy } = step
     // A command with a key starts an operation. A maintenance command does not.
     if (kind === 'command' && 'key' in (input as ChordCommand))
-      return frame.operations.findLast((one) => one.node === node && one.invoked_us === time_us)?.id
+      return frame.operations.findLast((operation) => operation.node === node && operation.invoked_us === time_us)?.id
     const query = queryOf(step)
     if (query !== undefined) return query.operation
     step = causedBy === null ? undefined : frame.recording.step(causedBy)
@@ -168,7 +168,7 @@ function pathSoFar(frame: Frame<unknown>, { id, node }: UserOperation): readonly
 
 function waitingAt(frame: Frame<unknown>, address: DhtId): readonly ChordQuery[] {
   const { waiting } = frame.state(address) as ChordState
-  return waiting === undefined ? [] : Object.values(waiting).flatMap((one) => (one.for === 'hop' ? [one.query] : []))
+  return waiting === undefined ? [] : Object.values(waiting).flatMap((item) => (item.for === 'hop' ? [item.query] : []))
 }
 
 /**

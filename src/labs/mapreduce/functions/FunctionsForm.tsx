@@ -65,9 +65,9 @@ export function JobFunctionsForm({ onDone }: { onDone(): void }) {
     forget()
     edit(job)
   }
-  const ready = EXAMPLE_JOBS.find((one) => isSameDraft(exampleJobFunctions(one, inputKind), draft))
+  const ready = EXAMPLE_JOBS.find((job) => isSameDraft(exampleJobFunctions(job, inputKind), draft))
   const choose = (id: string) => {
-    const chosen = EXAMPLE_JOBS.find((one) => one.id === id)
+    const chosen = EXAMPLE_JOBS.find((job) => job.id === id)
     if (chosen === undefined) update(() => ({ draft: replaced ?? draft }))
     else
       update(() => ({

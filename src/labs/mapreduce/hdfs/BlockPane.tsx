@@ -31,12 +31,12 @@ export function HdfsBlockPane() {
   const blocks = viewModel.files.flatMap((file) => file.blocks)
   const datanodesStoring = (id: unknown) =>
     viewModel.racks.flatMap(({ datanodes }) =>
-      datanodes.filter((one) => one.blocks.some((block) => block.id === id)).map(({ name }) => name),
+      datanodes.filter((datanode) => datanode.blocks.some((block) => block.id === id)).map(({ name }) => name),
     )
   const id = [chosen, viewModel.block, viewModel.lacking[0]?.block].find(
-    (one) => blocks.some((block) => block.id === one) || datanodesStoring(one).length > 0,
+    (item) => blocks.some((block) => block.id === item) || datanodesStoring(item).length > 0,
   )
-  const block = blocks.find((one) => one.id === id)
+  const block = blocks.find((block) => block.id === id)
   if (chosen !== undefined && world.status(chosen) !== undefined) {
     return (
       <NodeInspector

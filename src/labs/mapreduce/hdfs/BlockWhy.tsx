@@ -24,9 +24,9 @@ export function PlacementExplanation({
   picture: HdfsViewModel
   namenode: NamenodeState
 }) {
-  const move = namenode.balancing?.moves.find((one) => one.block === block && one.phase === 'copying')
+  const move = namenode.balancing?.moves.find((move) => move.block === block && move.phase === 'copying')
   if (move !== undefined) return <TargetReason to={move.to}>{formatBlockMoveReason(move)}.</TargetReason>
-  const lack = picture.lacking.find((one) => one.block === block)
+  const lack = picture.lacking.find((item) => item.block === block)
   if (lack === undefined) return null
   if (lack.copy === null) {
     return (

@@ -36,7 +36,9 @@ export function HdfsStage({ opened }: { opened: OpenRun }) {
   const blocks = useMemo(
     () => [
       ...new Set(
-        viewModel.racks.flatMap(({ datanodes }) => datanodes.flatMap((one) => one.blocks.map(({ id }) => id))),
+        viewModel.racks.flatMap(({ datanodes }) =>
+          datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)),
+        ),
       ),
     ],
     [viewModel],

@@ -59,7 +59,7 @@ export function FollowWordPane() {
       {word !== undefined && !isMissing && (
         <ul className={styles.way}>
           {summarizeWordByPhase(word, events, shape).map(({ kind, count, label, detail }) => (
-            <li key={kind} data-stage={kind} data-now={now.some((one) => one === kind) || undefined}>
+            <li key={kind} data-stage={kind} data-now={now.some((item) => item === kind) || undefined}>
               <b>{count?.toLocaleString('en') ?? '–'}</b>
               <span>{label}</span>
               <em>{detail}</em>

@@ -100,7 +100,7 @@ function findReadingSplit(data: string, ranges: readonly InputSplitRange[], inde
   const next = firstRecordOffset(offset, data, offset)
   if (next <= offset + length && next < data.length) return undefined
   const begin = findLineStart(data, offset)
-  const owner = ranges.findIndex((one) => one.file === file && begin <= one.offset + one.length)
+  const owner = ranges.findIndex((range) => range.file === file && begin <= range.offset + range.length)
   return owner < index ? owner : undefined
 }
 

@@ -18,8 +18,8 @@ export function describeWordEvent(
   const own = formatPairCounts(word, values)
   const before = events.filter(({ step }) => step <= event.step)
   const parts = new Map(
-    before.flatMap((one) =>
-      one.kind === 'shuffle' ? [[one.map, `${formatFirstValues(one.values)} from map task ${one.map}`]] : [],
+    before.flatMap((item) =>
+      item.kind === 'shuffle' ? [[item.map, `${formatFirstValues(item.values)} from map task ${item.map}`]] : [],
     ),
   )
   const sum = formatTruncatedList([...parts.values()], 4)
@@ -31,7 +31,7 @@ export function describeWordEvent(
         ? say`Map task ${map ?? ''} on worker ${nodeSegment(address)} combines its pairs for this key into ${changeSegment(own)}, for reducer ${reducer ?? ''}.`
         : say`Map task ${map ?? ''} on worker ${nodeSegment(address)} writes ${changeSegment(own)} to its local disk, for reducer ${reducer ?? ''}.`
     case 'shuffle': {
-      const source = before.findLast((one) => one.kind === 'combine' && one.map === map)?.address
+      const source = before.findLast((item) => item.kind === 'combine' && item.map === map)?.address
       const from =
         source === undefined || source === address ? say`the same worker` : say`worker ${nodeSegment(source)}`
       return say`Reducer ${reducer ?? ''} on worker ${nodeSegment(address)} fetches ${changeSegment(own)} from map task ${map ?? ''} on ${from}.`

@@ -46,7 +46,10 @@ export function WordCountResults({
   const ordered = useMemo(() => sortRankedWords(words, order), [words, order])
   const rows = useMemo(() => filterRankedWords(ordered, search), [ordered, search])
   const chosen = useMemo(
-    () => words.find((one) => one.word === word) ?? words.find((one) => one.word === word?.toLowerCase()) ?? words[0],
+    () =>
+      words.find((candidate) => candidate.word === word) ??
+      words.find((candidate) => candidate.word === word?.toLowerCase()) ??
+      words[0],
     [words, word],
   )
   const { found, share } = useWordSearch(counted, chosen?.word, mode)

@@ -42,7 +42,7 @@ export function SplitOccurrenceStrip({
   const availableWidth = useElementSize(row)?.width ?? 0
   const width = Math.max(LEAST, (availableWidth - 2) / splits.length - GAP)
   const hits = found?.splits[split]?.hits ?? []
-  const splitsWithWord = found?.splits.filter((one) => one.count > 0).length
+  const splitsWithWord = found?.splits.filter((split) => split.count > 0).length
   const { offset = 0, line } = hits[hit] ?? {}
   // Converts a byte offset in the text into an x coordinate within its split.
   const xInSplit = ({ offset: begin, length }: WordCountSplit, place: number) =>

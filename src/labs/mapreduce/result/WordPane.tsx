@@ -98,7 +98,7 @@ function Spellings({
   const { forms, all } = useMemo(() => {
     const [plain, ...more] = normalizeWords(word)
     const counted =
-      more.length === 0 ? words.plain.find((one) => one.word === (mode === 'plain' ? word : plain)) : undefined
+      more.length === 0 ? words.plain.find((item) => item.word === (mode === 'plain' ? word : plain)) : undefined
     const forms = (counted?.forms ?? []).map(([place, times]) => [words.asTheyStand[place]?.word, times] as const)
     if (mode === 'plain') return { forms, all: count }
     return { forms: forms.filter(([form]) => form !== word), all: (counted?.count ?? count) - count }

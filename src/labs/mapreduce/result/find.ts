@@ -93,7 +93,7 @@ export function createChunkSearcher({
     let found = known.get(text)
     if (found === undefined) {
       const words = normalizeWords(text)
-      found = [words.length, words.filter((one) => one === word).length]
+      found = [words.length, words.filter((candidate) => candidate === word).length]
       known.set(text, found)
     }
     return found

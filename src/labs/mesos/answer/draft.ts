@@ -107,7 +107,7 @@ export function previewTaskPlacement(
     stranded: unplaced
       .filter(([, one]) => findAgentsThatFit(one, before).length > 0 && findAgentsThatFit(one, after).length === 0)
       .map(([one]) => one),
-    others: findAgentsThatFit(task, before).filter((one) => one !== agent),
+    others: findAgentsThatFit(task, before).filter((item) => item !== agent),
   }
 }
 

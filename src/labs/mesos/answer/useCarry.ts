@@ -66,5 +66,5 @@ export function useTaskDrag(
 
 function agentAt({ clientX, clientY }: PointerEvent): string | undefined {
   const under = document.elementsFromPoint(clientX, clientY)
-  return under.map((one) => (one as HTMLElement).dataset.agent).find((agent) => agent !== undefined)
+  return under.map((item) => (item as HTMLElement).dataset.agent).find((agent) => agent !== undefined)
 }

@@ -88,7 +88,7 @@ export function buildAgentShapes(
     const known = master.agents[name]
     const entry = known?.state === 'active' ? known : undefined
     const isFresh = (task: AllocatedTask) =>
-      before[name]?.tasks.some((one) => isSameAttempt(one, task) && one.state === task.state) !== true
+      before[name]?.tasks.some((candidate) => isSameAttempt(candidate, task) && candidate.state === task.state) !== true
     const isUp = world.status(name) === 'up'
     const earlierExecutors = findFocusedChange(focus, name, 'executors')?.before ?? state.executors
     const executors = isUp ? buildExecutorShapes(state, earlierExecutors as AgentState['executors'], identities) : []

@@ -218,7 +218,7 @@ function getEndpoints(
     const middle = x + width / 2
     return { master: { x: inside(middle), y: master.y + master.height }, other: { x: middle, y } }
   }
-  const agent = agents.find((one) => one.name === name)
+  const agent = agents.find((agent) => agent.name === name)
   if (agent === undefined) return undefined
   const { frame, port } = agent
   const x = Math.max(frame.x, Math.min(frame.x + frame.width, port.x + offset))

@@ -30,7 +30,9 @@ export function getSchedulerGanttScale(
   const last_us = Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
   const machines = outcomes[0]?.machines.length ?? 1
   const maxQueueLength = Math.max(
-    ...outcomes.flatMap((one) => getSchedulerEventTimes([one]).map((at_us) => getSchedulerSnapshot(one, at_us).waits)),
+    ...outcomes.flatMap((outcome) =>
+      getSchedulerEventTimes([outcome]).map((at_us) => getSchedulerSnapshot(outcome, at_us).waits),
+    ),
   )
   const availableHeight = height - TOP - 6
   return {

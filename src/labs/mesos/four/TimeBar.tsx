@@ -32,7 +32,7 @@ export function SchedulersTimeline({
   const tasks = outcomes[0]?.tasks ?? []
   /** The runs may split the same work into different numbers of tasks, so list each distinct count. */
   const count = (predicate: (task: ScheduledTaskRun) => boolean, separator: string) =>
-    [...new Set(outcomes.map((one) => one.tasks.filter(predicate).length))].join(separator)
+    [...new Set(outcomes.map((outcome) => outcome.tasks.filter(predicate).length))].join(separator)
   const work_s = tasks.reduce((sum, { from_us, to_us }) => sum + to_us - from_us, 0) / 1e6
   return (
     <section className={styles.bar} aria-label="Timeline" data-aside>

@@ -86,7 +86,7 @@ function Shares({
   focus: FrameFocus
   identities: ReadonlyMap<string, FrameworkStyle>
 }) {
-  const byName = (all: readonly FrameworkShare[]) => new Map(all.map((one) => [one.framework, one]))
+  const byName = (all: readonly FrameworkShare[]) => new Map(all.map((item) => [item.framework, item]))
   const now = byName(rankFrameworks(master))
   const before = byName(getPreviousFrameworkRanking(master, focus))
   const names = Object.keys(master.frameworks).filter((name) => now.has(name) && identities.has(name))

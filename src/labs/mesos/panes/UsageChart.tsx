@@ -101,7 +101,7 @@ function buildAreas(
     .y0(([low]) => y(low))
     .y1(([, high]) => y(high))
     .curve(curveStepAfter)
-  return series.map((one) => ({ name: one.key, path: shape(one) ?? '' }))
+  return series.map((item) => ({ name: item.key, path: shape(item) ?? '' }))
 }
 
 /** Keeps only the last point in each pixel column, because a long run has more points than pixels. */

@@ -8,10 +8,10 @@ export type OfferDecisionRow = AllocationCandidate & { readonly isRole: boolean 
  */
 export function buildOfferDecisionRows(rankings: readonly FrameworkShare[]): OfferDecisionRow[] {
   const roles = new Set<string>()
-  const rows = rankings.flatMap((one): OfferDecisionRow[] => {
-    const first = one.roles.filter((role) => !roles.has(role.name))
+  const rows = rankings.flatMap((ranking): OfferDecisionRow[] => {
+    const first = ranking.roles.filter((role) => !roles.has(role.name))
     for (const role of first) roles.add(role.name)
-    return [...first.map((role) => ({ ...role, isRole: true })), { ...one, name: one.framework, isRole: false }]
+    return [...first.map((role) => ({ ...role, isRole: true })), { ...ranking, name: ranking.framework, isRole: false }]
   })
   return roles.size > 1 ? rows : rows.filter(({ isRole }) => !isRole)
 }

@@ -40,7 +40,7 @@ export function RemedyPicker({
       <p className={styles.unit}>Average agents for Hadoop, next minute</p>
       <ul className={styles.list}>
         {[undefined, ...STARVATION_REMEDIES].map((remedy) => {
-          const done = applied.find((one) => one.remedy === remedy)
+          const done = applied.find((item) => item.remedy === remedy)
           if (done !== undefined)
             return (
               <li key={done.remedy} data-remedy={done.remedy} data-applied>

@@ -53,7 +53,7 @@ export async function simulateSharing(
         for (const at_s of [first_s, first_s + 1]) rows[at_s]?.offers.set(agent, info.framework)
     }
   }
-  return rows.map((row, at_s) => toSnapshot(row, HADOOP_TASK_COUNT - starts.filter((one) => one <= at_s).length))
+  return rows.map((row, at_s) => toSnapshot(row, HADOOP_TASK_COUNT - starts.filter((start) => start <= at_s).length))
 }
 
 interface Row {

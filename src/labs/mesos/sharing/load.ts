@@ -63,7 +63,7 @@ export function createSharingScenario(applied: readonly AppliedRemedy[]): Scenar
       framework: { name, role: name.toLowerCase(), suppresses: false, refuse_s: 5 },
     })),
     ...createNotebookTasks(),
-    ...applied.flatMap(({ remedy, at_s }) => getRemedyActions(remedy).map((one) => ({ ...one, at_ms: at_s * 1000 }))),
+    ...applied.flatMap(({ remedy, at_s }) => getRemedyActions(remedy).map((item) => ({ ...item, at_ms: at_s * 1000 }))),
   ]
   const scenario = mesosExperimentScenario(
     {

@@ -20,7 +20,7 @@ export const DEFAULT_SHARING_URL_STATE: SharingUrlState = { now_s: 180, tried: '
 /** A remedy can be applied only after all frameworks have joined. */
 export const EARLIEST_REMEDY_s = Math.max(...SHARING_EVENTS.map(({ at_s }) => at_s)) + 1
 
-const remedyOf = (word: string) => STARVATION_REMEDIES.find((one) => one === word)
+const remedyOf = (word: string) => STARVATION_REMEDIES.find((remedy) => remedy === word)
 const isTime = (text: string) => /^\d{1,3}$/.test(text) && Number(text) <= SHARING_END_s
 
 /** Parses an untrusted URL path such as `200/quota/refuse@180`. Invalid parts are ignored. */

@@ -27,7 +27,7 @@ function compute(applied: readonly AppliedRemedy[], isWanted: () => boolean): Pr
   const shouldContinue = async () => {
     // Yield to keep the page responsive.
     await new Promise((resume) => setTimeout(resume, 0))
-    if (wanted.some((one) => one())) return true
+    if (wanted.some((item) => item())) return true
     pendingRuns.delete(key)
     return false
   }
@@ -86,7 +86,7 @@ export function useRemedyForecasts(
     let isCanceled = false
     const compute = async () => {
       for (const remedy of new Set([...(tried ? [tried] : []), ...STARVATION_REMEDIES])) {
-        if (applied.some((one) => one.remedy === remedy)) continue
+        if (applied.some((item) => item.remedy === remedy)) continue
         const history = await loadSharingHistory([...applied, { remedy, at_s: now_s }], () => !isCanceled)
         if (isCanceled) return
         setForecasts((old) => ({

@@ -87,7 +87,7 @@ function createSpreadFunction(sorted: readonly DhtId[], gap: number, size: numbe
     positions = old.map((position, i) => position + 0.45 * (lack(i - 1) - lack(i)))
   }
   return (id) => {
-    const i = sorted.findLastIndex((one) => one <= id)
+    const i = sorted.findLastIndex((item) => item <= id)
     const part = (id - around(sorted, i)) / (around(sorted, i + 1) - around(sorted, i))
     return around(positions, i) + part * (around(positions, i + 1) - around(positions, i))
   }

@@ -44,7 +44,7 @@ export function layOutOverlayHops({ request }: OverlayViewModel, layout: Overlay
       .find(
         (point) =>
           distance(point, pointOnTravelPath(path, 1)) > HOP_BADGE_RADIUS + 6 &&
-          taken.every((one) => distance(one.at, point) > one.radius + HOP_BADGE_RADIUS),
+          taken.every((item) => distance(item.at, point) > item.radius + HOP_BADGE_RADIUS),
       )
     if (at) taken.push({ at, radius: HOP_BADGE_RADIUS })
     return { number, path: travelPathToSvg(path), at }
@@ -91,7 +91,7 @@ export function layOutOverlayMessages(
     .filter(
       ({ mark }, i) =>
         labelCandidates.length <= MAX_LABELED_MESSAGES ||
-        labelCandidates.findIndex((one) => one.mark.label === mark.label) === i,
+        labelCandidates.findIndex((candidate) => candidate.mark.label === mark.label) === i,
     )
     .slice(0, MAX_LABELED_MESSAGES)
   const half = Math.max(0, ...labelled.map(({ width }) => width / 2))
@@ -112,10 +112,10 @@ export function layOutOverlayMessages(
     neverCovers: true,
   })
   return shown
-    .map((one) => {
-      const found = places[labelled.indexOf(one)]
-      const place = found?.small === false ? found : placeDot(one.way(one.isAside ? 1 : 0), hops)
-      return { ...one.mark, ...place, curve: scalePath(place.curve, zoom), width: one.width * zoom }
+    .map((item) => {
+      const found = places[labelled.indexOf(item)]
+      const place = found?.small === false ? found : placeDot(item.way(item.isAside ? 1 : 0), hops)
+      return { ...item.mark, ...place, curve: scalePath(place.curve, zoom), width: item.width * zoom }
     })
     .reverse()
 }

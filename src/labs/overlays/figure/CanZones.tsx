@@ -34,8 +34,8 @@ export function CanZones({
   const beside = neighbours ? getCanNeighborIds(frame.state(focusedNode) as CanState) : []
   const drawn = (zones: readonly CanZone[]) =>
     outlines(zones.filter((zone) => isZoneInSlice(zone, slice)).map((zone) => ({ box: projectCanZone(square, zone) })))
-  const zonesInFlight = (frame.messagesInFlight() as OverlayMessage[]).flatMap((one) =>
-    one.kind === 'zone' ? one.zone : [],
+  const zonesInFlight = (frame.messagesInFlight() as OverlayMessage[]).flatMap((item) =>
+    item.kind === 'zone' ? item.zone : [],
   )
   const given = drawn(zonesInFlight)
   const gained = drawn(subtractZones(getCanZones(after), getCanZones(before)))

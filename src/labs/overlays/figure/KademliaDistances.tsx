@@ -63,20 +63,25 @@ export function KademliaDistances({
           XOR
         </OverlayLabel>
       )}
-      {candidates.map((one) => {
-        const y = tree.leaves.get(one.id)?.y
+      {candidates.map((candidate) => {
+        const y = tree.leaves.get(candidate.id)?.y
         return (
           y !== undefined && (
-            <g key={one.id} data-candidate={one.id}>
-              {row(one.id, y, 'difference')}
+            <g key={candidate.id} data-candidate={candidate.id}>
+              {row(candidate.id, y, 'difference')}
               {distanceWidth > 0 && (
-                <OverlayLabel x={right - statusWidth} y={y} anchor="end" tone={best.includes(one) ? 'strong' : 'faint'}>
-                  {xorDistance(one.id, key)}
+                <OverlayLabel
+                  x={right - statusWidth}
+                  y={y}
+                  anchor="end"
+                  tone={best.includes(candidate) ? 'strong' : 'faint'}
+                >
+                  {xorDistance(candidate.id, key)}
                 </OverlayLabel>
               )}
               {statusWidth > 0 && (
-                <OverlayLabel x={right - statusWidth + 9} y={y} tone={TONES[one.status]}>
-                  {one.id === origin ? 'origin' : CANDIDATE_STATUS_LABELS[one.status]}
+                <OverlayLabel x={right - statusWidth + 9} y={y} tone={TONES[candidate.status]}>
+                  {candidate.id === origin ? 'origin' : CANDIDATE_STATUS_LABELS[candidate.status]}
                 </OverlayLabel>
               )}
             </g>

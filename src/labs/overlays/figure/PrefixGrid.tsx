@@ -108,7 +108,7 @@ function Row({
             >
               {pickFittingOverlayLabel(
                 cell.width - 2,
-                ...labels.map((one) => (isDead ? `✕ ${one}` : one)),
+                ...labels.map((label) => (isDead ? `✕ ${label}` : label)),
                 isDead ? '✕' : (labels.at(-1) ?? ''),
               )}
             </OverlayLabel>

@@ -54,7 +54,7 @@ export function PrefixRing({
         const at = spotOf(first + part / 2, 32)
         const isFree =
           (target === undefined || distance(at, target) > 20) &&
-          [...marks.values()].every((one) => one.width < 34 || distance(one.at, at) > one.width / 2 + 14)
+          [...marks.values()].every((item) => item.width < 34 || distance(item.at, at) > item.width / 2 + 14)
         return (
           isFree && (
             <OverlayLabel

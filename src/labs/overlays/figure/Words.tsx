@@ -28,4 +28,5 @@ export function OverlayLabel({
 
 /** Returns the first alternative that fits in `maxWidth`, or the last alternative if none fits. */
 export const pickFittingOverlayLabel = (maxWidth: number, ...alternatives: string[]): string =>
-  alternatives.find((one) => estimateTextWidth(one, OVERLAY_FONT_SIZE) <= maxWidth) ?? (alternatives.at(-1) as string)
+  alternatives.find((alternative) => estimateTextWidth(alternative, OVERLAY_FONT_SIZE) <= maxWidth) ??
+  (alternatives.at(-1) as string)

@@ -38,7 +38,7 @@ export function OverlayInspector() {
   const [was, is] = [describeOverlayPosition(focusedNode, before), describeOverlayPosition(focusedNode, after)]
   const [old, now] = [listOverlayRoutingEntries(before), listOverlayRoutingEntries(after)]
   const nodesOf = (entries: readonly OverlayRoutingEntry[], id: string) =>
-    entries.find((one) => one.id === id)?.nodes ?? []
+    entries.find((entry) => entry.id === id)?.nodes ?? []
   const rows = [...new Map([...now, ...old].map(({ id, label }) => [id, label]))].filter(
     ([id]) => isSelected || nodesOf(old, id).join() !== nodesOf(now, id).join(),
   )

@@ -71,7 +71,7 @@ export function buildPrefixTableModel({ frame, rules, focusedNode, before, after
       cell(
         'leaves',
         [id],
-        old.filter((one) => one === id),
+        old.filter((item) => item === id),
         () => [`${id}`],
       ),
     )

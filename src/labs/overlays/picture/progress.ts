@@ -40,15 +40,15 @@ export function buildOverlayProgressTable(
   if (rules.overlay === 'can')
     return {
       titles: ['Node', 'Distance', 'Next hop'],
-      rows: hops.map((one) => [one.id, formatCanDistance(getRemainingCanDistance(one, task)), one.forwarded?.to ?? '']),
+      rows: hops.map((hop) => [hop.id, formatCanDistance(getRemainingCanDistance(hop, task)), hop.forwarded?.to ?? '']),
     }
   return {
     titles: ['Node', 'Shared digits', 'Reason', 'Next hop'],
-    rows: hops.map((one) => [
-      one.id,
-      sharedPrefixLength(one.id, task.key, rules),
-      getPrefixRoutingReason(one, task).label,
-      one.forwarded?.to ?? '',
+    rows: hops.map((hop) => [
+      hop.id,
+      sharedPrefixLength(hop.id, task.key, rules),
+      getPrefixRoutingReason(hop, task).label,
+      hop.forwarded?.to ?? '',
     ]),
   }
 }

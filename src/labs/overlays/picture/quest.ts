@@ -125,11 +125,13 @@ function findKademliaLookup({ recording, cursor }: Frame<OverlayPeer>): OverlayR
     // A finished lookup is removed from the node's state. Rebuild it from the previous state and the final reply or
     // timeout.
     const ended = step.before?.waiting?.find(
-      (one) => !step.after?.waiting?.some(({ request }) => request === one.request),
+      (item) => !step.after?.waiting?.some(({ request }) => request === item.request),
     )
     const candidates = search.candidates.map(
-      (one): KademliaCandidate =>
-        running || one.id !== ended?.to ? one : { ...one, status: step.kind === 'timer' ? 'silent' : 'answered' },
+      (candidate): KademliaCandidate =>
+        running || candidate.id !== ended?.to
+          ? candidate
+          : { ...candidate, status: step.kind === 'timer' ? 'silent' : 'answered' },
     )
     return { task: search.errand, origin: step.node as DhtId, hops: [], candidates }
   }

@@ -54,7 +54,7 @@ export function layOutPastMessages(
 ): PastMessageShape[] {
   const showsText =
     layout.spacing >= MIN_SPACING_FOR_LABELS * layout.zoom && layout.clientGap >= MIN_LENGTH_FOR_LABELS * layout.zoom
-  const records = [put, get].flatMap((one) => (one === undefined ? [] : messagesOfQuorumOperation(frame, one.id)))
+  const records = [put, get].flatMap((item) => (item === undefined ? [] : messagesOfQuorumOperation(frame, item.id)))
   const replies = repliesTo(records, frame)
   // A client's put and get use the same paths, which have space for the labels of only one operation.
   const isOver = put !== undefined && put.status !== 'pending' && put.client === get?.client

@@ -106,7 +106,7 @@ export const QUORUM_METRICS = [
 export type QuorumMetricId = (typeof QUORUM_METRICS)[number]['id']
 
 export function quorumMetricById(id: QuorumMetricId): QuorumMetric {
-  return QUORUM_METRICS.find((one) => one.id === id) ?? QUORUM_METRICS[0]
+  return QUORUM_METRICS.find((metric) => metric.id === id) ?? QUORUM_METRICS[0]
 }
 
 /**

@@ -40,21 +40,21 @@ function Histories({ opened }: { opened: OpenRun }) {
       </section>
     )
   }
-  const key = keys.find((one) => one === chosen) ?? displayedOperationsAt(frame).key ?? (keys[0] as string)
+  const key = keys.find((key) => key === chosen) ?? displayedOperationsAt(frame).key ?? (keys[0] as string)
   const isViolated = (one: string) => keyVerdictAt(recording, one, cursor).linearizable === false
   return (
     <section className={styles.pane} aria-label="History">
       {keys.length > 1 && (
         <div className={styles.keys} role="group" aria-label="Keys">
-          {listedKeys(keys, key, isViolated).map((one) => (
+          {listedKeys(keys, key, isViolated).map((item) => (
             <button
-              key={one}
+              key={item}
               type="button"
-              aria-pressed={one === key}
-              onClick={() => setChosen(one === chosen ? undefined : one)}
+              aria-pressed={item === key}
+              onClick={() => setChosen(item === chosen ? undefined : item)}
             >
-              <InvariantStatusIcon state={invariantStatusOf(keyVerdictAt(recording, one, cursor))} />
-              {truncateLabel(one, 12)}
+              <InvariantStatusIcon state={invariantStatusOf(keyVerdictAt(recording, item, cursor))} />
+              {truncateLabel(item, 12)}
             </button>
           ))}
         </div>

@@ -173,9 +173,9 @@ function KeyHistoryView({ history }: { history: CheckedKeyHistory }) {
       <ul className={styles.list}>
         {operations
           .filter(({ id }) => listed.has(id))
-          .map((one) => (
-            <li key={one.id} data-line={one.source.line}>
-              {describeUserOperation(one)}
+          .map((operation) => (
+            <li key={operation.id} data-line={operation.source.line}>
+              {describeUserOperation(operation)}
             </li>
           ))}
       </ul>

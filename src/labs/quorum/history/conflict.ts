@@ -63,7 +63,7 @@ export function findLinearizabilityConflict(
     clusters.push(cluster)
   }
   const nil = clusters.find(({ put }) => put === undefined)
-  const others = clusters.filter((one) => one !== nil)
+  const others = clusters.filter((cluster) => cluster !== nil)
   // NIL precedes every other value, so any operation on another value that returns before a get of NIL is a conflict.
   if (nil !== undefined) {
     const before = firstToReturn(others.map(({ first }) => first))

@@ -47,7 +47,7 @@ export function decodeHistoryUrlState(rest: string): UserHistory | string | unde
   }
   const unpacked = decompressFromUrl(rest.replace(/^(?:~|%7E)/i, ''), 4 * MAX_LENGTH.characters)
   const { v, name, text, initial } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
-  const isValid = v === 1 && [name, text, initial].every((one) => typeof one === 'string')
+  const isValid = v === 1 && [name, text, initial].every((item) => typeof item === 'string')
   return isValid
     ? ({ name, text, initial } as UserHistory)
     : 'The link is incomplete or damaged. Copy it again, or ask for the original file.'

@@ -69,11 +69,11 @@ function checkKey(
 ): KeyLinearizabilityVerdict {
   const ids = new Map(operations.map(({ source, id }) => [source, id]))
   const { verdict, witness } = checkRegisterHistory([...ids.keys()], initial, MAX_SEARCH_STATES)
-  const found = witness.map((one) => ids.get(one) as number)
+  const found = witness.map((item) => ids.get(item) as number)
   if (verdict === false) {
     // The violation occurs at the last response. Puts are ignored, because they may return later.
     const answers = witness.filter(({ given }) => given.do !== 'put')
-    const since = Math.max(...answers.map((one) => one.return ?? one.call))
+    const since = Math.max(...answers.map((answer) => answer.return ?? answer.call))
     return { linearizable: false, violation: found, since }
   }
   // A history in which no operation had an effect is trivially linearizable.
@@ -131,8 +131,12 @@ export function explainKeyViolation({ operations, verdict }: CheckedKeyHistory):
   if (verdict.linearizable !== false) return ''
   const reason = explainHistoryViolation(verdict.violation, operations)
   const ids = new Set(verdict.violation)
-  const seen = new Set(operations.flatMap((one) => (ids.has(one.id) && one.verb === 'get' ? [one.value] : [])))
-  const failed = operations.find((one) => one.source.isVoid && one.verb === 'put' && seen.has(one.value))
+  const seen = new Set(
+    operations.flatMap((operation) => (ids.has(operation.id) && operation.verb === 'get' ? [operation.value] : [])),
+  )
+  const failed = operations.find(
+    (operation) => operation.source.isVoid && operation.verb === 'put' && seen.has(operation.value),
+  )
   return failed === undefined
     ? reason
     : `${reason} The operation “${failed.asked}” on line ${failed.source.line} does not count, because it failed.`
@@ -155,7 +159,7 @@ export function userHistoryShapes(
   layout: IntervalLayout,
   verdict: KeyLinearizabilityVerdict,
 ): KeyHistoryShapes {
-  const byId = new Map(drawn.map((one) => [one.id, one]))
+  const byId = new Map(drawn.map((item) => [item.id, item]))
   const shapes = keyHistoryShapes(drawn, layout, verdict, END, (one) =>
     describeUserOperation(one as UserHistoryOperation),
   )

@@ -43,7 +43,9 @@ export function explainHistoryViolation(
   const set = new Set(violation)
   return explainConflictingOperations(
     // An operation that did not return ok may take effect at any later time.
-    operations.filter(({ id }) => set.has(id)).map((one) => (one.ok ? one : { ...one, end: Infinity })),
+    operations
+      .filter(({ id }) => set.has(id))
+      .map((operation) => (operation.ok ? operation : { ...operation, end: Infinity })),
   )
 }
 

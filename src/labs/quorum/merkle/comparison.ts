@@ -49,7 +49,7 @@ export function merkleComparisonAt(
   const { last } = frame
   const [before, after] = [comparisonsOf(last?.before), comparisonsOf(last?.after)]
   // Several comparisons can be active at once. A step belongs to the comparison that it changed.
-  const changed = after.findLast((one) => !before.includes(one))
+  const changed = after.findLast((item) => !before.includes(item))
   const name = changed === undefined ? selected : (last?.node as QuorumNodeName)
   const mine = changed ?? comparisonsOf(name && frame.state(name)).at(-1)
   return name === undefined || mine === undefined ? undefined : buildComparisonView(frame, name, mine, storeBoth)
@@ -66,7 +66,7 @@ function buildComparisonView(
   storeBoth: StoredByBoth,
 ): MerkleComparisonView {
   const theirs = comparisonsOf(frame.state(mine.with)).find(
-    (one) => one.by === mine.by && one.round === mine.round && one.with === name,
+    (item) => item.by === mine.by && item.round === mine.round && item.with === name,
   )
   const sides = theirs === undefined ? [mine] : [mine, theirs]
   const latest = sides.reduce((a, b) => (b.spent.messages > a.spent.messages ? b : a))
@@ -92,7 +92,7 @@ function buildComparisonView(
     // A replica knows the number of keys only when the comparison is done. Until then, count the keys in the frame.
     keys: Math.max(...sides.map(({ keys }) => keys), done ? 0 : keys.length),
     outcome(path) {
-      const found = sides.map(({ compared }) => compared[path]).find((one) => one !== undefined)
+      const found = sides.map(({ compared }) => compared[path]).find((item) => item !== undefined)
       if (found !== undefined) return found
       return sides.some(({ asked }) => asked.includes(path)) ? 'asked' : 'unseen'
     },

@@ -151,9 +151,9 @@ function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame
   const listed = state.operations.slice(-MAX_LISTED_ITEMS).reverse()
   return (
     <>
-      {listed.map((one) => (
-        <InspectorField key={one.id} title={`${one.do}(${truncateLabel(one.key, 7)})`} name={`operation ${one.id}`}>
-          <OperationOutcome one={one} frame={frame} />
+      {listed.map((item) => (
+        <InspectorField key={item.id} title={`${item.do}(${truncateLabel(item.key, 7)})`} name={`operation ${item.id}`}>
+          <OperationOutcome one={item} frame={frame} />
         </InspectorField>
       ))}
       {listed.length === 0 && (

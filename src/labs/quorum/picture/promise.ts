@@ -71,7 +71,7 @@ export function quorumOverlapOutcome(
   const evaluation = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
   if (get === undefined || evaluation === undefined || evaluation.newest === null) return undefined
   const { newest } = evaluation
-  const put = operations.find((one) => isPut(one) && isSamePut(getPutVersion(one), newest))
+  const put = operations.find((operation) => isPut(operation) && isSamePut(getPutVersion(operation), newest))
   if (put === undefined) return undefined
   const { acks } = put.result as QuorumPutResult
   const { value } = put.description as QuorumRequest & { do: 'put' }

@@ -114,7 +114,7 @@ function clientStateOf(
   { id, node }: UserOperation,
 ): QuorumPutState | QuorumGetState | undefined {
   const state = frame.state(node) as QuorumState | undefined
-  return state?.role === 'client' ? state.operations.find((one) => one.id === id) : undefined
+  return state?.role === 'client' ? state.operations.find((operation) => operation.id === id) : undefined
 }
 
 function toDisplayedPut(frame: Frame<unknown>, operation: UserOperation): DisplayedPut {

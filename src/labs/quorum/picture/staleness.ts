@@ -51,14 +51,14 @@ export function findMissedPut(
   if (get === undefined || operation === undefined) return undefined
   if (evaluation === undefined || evaluation.fresh) return undefined
   const { newest } = evaluation
-  const put = frame.operations.find((one) => {
-    const request = one.description as QuorumRequest
+  const put = frame.operations.find((operation) => {
+    const request = operation.description as QuorumRequest
     return (
       request.do === 'put' &&
       request.key === get.key &&
       newest !== null &&
-      hasReturnedOk(one) &&
-      compareVersions(getPutVersion(one), newest) === 0
+      hasReturnedOk(operation) &&
+      compareVersions(getPutVersion(operation), newest) === 0
     )
   })
   if (put === undefined) return undefined

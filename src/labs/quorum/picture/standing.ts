@@ -63,7 +63,7 @@ function hadReceivedWriteBy(step: number, frame: Frame<unknown>, { id }: MissedP
 /** Returns the step in which the last response used by a get arrived. */
 function returnStep(frame: Frame<unknown>, { id, answers }: DisplayedGet): number {
   const ends = messagesOfQuorumOperation(frame, id).flatMap(({ from, message, endStep }) =>
-    kindOf(message) === 'answer' && answers.some((one) => one.from === from) ? [endStep] : [],
+    kindOf(message) === 'answer' && answers.some((answer) => answer.from === from) ? [endStep] : [],
   )
   return Math.max(...ends)
 }

@@ -77,7 +77,7 @@ function axisEnd(samples: readonly EmpiricalDistribution[], fraction: number): n
   const least = 1.1 * Math.max(...samples.map((sample) => sample.percentile(fraction)))
   if (!(least > 0)) return 0
   const power = 10 ** Math.floor(Math.log10(least))
-  return (ROUND_MANTISSAS.find((one) => one * power >= least) ?? 10) * power
+  return (ROUND_MANTISSAS.find((mantissa) => mantissa * power >= least) ?? 10) * power
 }
 
 /**

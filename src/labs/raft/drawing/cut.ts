@@ -32,7 +32,7 @@ export function layOutRaftPartition(
     side: String(groups.indexOf(firsts[i] as number) + 1),
   }))
   const turns = sides.filter(({ side }, i) => i > 0 && side !== sides[i - 1]?.side)
-  const between = turns.filter((one) => sides.find(({ row }) => row === one.row) === one)
+  const between = turns.filter((turn) => sides.find(({ row }) => row === turn.row) === turn)
   const isPlain = turns.length === groups.length - 1 && between.length === turns.length
   return { lines: between.map(({ row }) => top + row * rowHeight), sides: isPlain ? [] : sides }
 }

@@ -97,12 +97,12 @@ export function layOutRaftMessages(
       ({ at, width }) => Math.abs(x - at.x) > width / 2 + 8 || Math.abs(y - at.y) > MESSAGE_CAPSULE_SIZE.height / 2 + 8,
     )
   return shown
-    .map((one) => {
-      const own = capsules.find(({ id }) => id === one.id)
+    .map((item) => {
+      const own = capsules.find(({ id }) => id === item.id)
       return {
-        ...one,
+        ...item,
         small: own === undefined,
-        rest: own?.rest ?? [0.5, 0.7, 0.3, 0.85].find((t) => isOpen(pointOnCurve(one.curve, t))) ?? 0.1,
+        rest: own?.rest ?? [0.5, 0.7, 0.3, 0.85].find((t) => isOpen(pointOnCurve(item.curve, t))) ?? 0.1,
       }
     })
     .reverse()

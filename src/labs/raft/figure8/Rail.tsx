@@ -38,7 +38,7 @@ function CommitCheck({ run, part }: { run: Figure8Run; part: Figure8Part }) {
   const notes = getCommitCheckNotes(run, part)
   const lines = raftProtocol
     .listing(run.scenario)
-    .flatMap((one) => one.lines)
+    .flatMap((item) => item.lines)
     .filter(({ id }) => COMMIT_RULE_LINES.includes(id))
   return (
     <CalculatorSection title={`The leader’s commit check in panel (${part})`}>

@@ -65,7 +65,7 @@ export function findFigure8PartEnd({ steps }: Recording<RaftState>, part: Figure
   const first = steps.findIndex(({ milestone }) => milestone?.id === `(${part})`)
   const next = steps.findIndex(
     ({ milestone, kind }, i) =>
-      i > first && (kind === 'crash' || FIGURE8_PARTS.some((one) => milestone?.id === `(${one})`)),
+      i > first && (kind === 'crash' || FIGURE8_PARTS.some((part) => milestone?.id === `(${part})`)),
   )
   return next < 0 ? steps.length : next
 }

@@ -19,7 +19,7 @@ export function RaftStatePane() {
   if (picture === undefined) return null
   const { frame, servers, config } = picture
   const name = selected ?? (config.servers[0] as string)
-  const server = servers.find((one) => one.name === name)
+  const server = servers.find((server) => server.name === name)
   const focus = frameFocus(frame)
   const step = focus.lastStep
   const now = frame.state(name)
@@ -39,7 +39,7 @@ export function RaftStatePane() {
   const members = (s: RaftServerState) => formatRaftMembers(latestConfiguration(s, config.servers))
   // The "members" row is omitted as long as every server has always been a member.
   const hasOtherMembers = config.members !== undefined || server?.log.some(({ command }) => command.do === 'configure')
-  const followers = Object.keys(server?.s.nextIndex ?? {}).filter((one) => one !== name)
+  const followers = Object.keys(server?.s.nextIndex ?? {}).filter((item) => item !== name)
   return (
     <div className={styles.state}>
       <NodeInspector
@@ -63,9 +63,9 @@ export function RaftStatePane() {
             {followers.length > 0 ? (
               (['nextIndex', 'matchIndex'] as const).map((key) => (
                 <InspectorField key={key} title={key} name={key} wraps>
-                  {followers.map((one) => (
-                    <span key={one} className={styles.follower}>
-                      <small>{one}</small> {shown((s) => s[key][one])}
+                  {followers.map((follower) => (
+                    <span key={follower} className={styles.follower}>
+                      <small>{follower}</small> {shown((s) => s[key][follower])}
                     </span>
                   ))}
                 </InspectorField>

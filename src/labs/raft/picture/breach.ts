@@ -21,7 +21,7 @@ type ViolationDescriber = (
 
 const DESCRIBERS_BY_PROPERTY: Readonly<Record<string, ViolationDescriber>> = {
   ElectionSafety(name, s, otherName, other) {
-    const term = s.past.ledTerms.find((one) => other.past.ledTerms.includes(one))
+    const term = s.past.ledTerms.find((term) => other.past.ledTerms.includes(term))
     return name !== otherName && term !== undefined && `${name} and ${otherName} both won term ${term}`
   },
   LeaderAppendOnly: (name, s) => s.past.rewroteAsLeader && `${name} deleted log entries while it was the leader`,
@@ -62,7 +62,7 @@ export function describeRaftViolation(property: string, shown: Frame<unknown>): 
     return read && `client ${read.client} ${read.answer}, which is impossible if the requests run one at a time`
   }
   const servers = raftServersOf(frame)
-  return servers.flatMap((one) =>
-    servers.flatMap((other) => DESCRIBERS_BY_PROPERTY[property]?.(...one, ...other) || []),
+  return servers.flatMap((server) =>
+    servers.flatMap((other) => DESCRIBERS_BY_PROPERTY[property]?.(...server, ...other) || []),
   )[0]
 }

@@ -38,7 +38,7 @@ export const formatRaftMembers = ({ members, old }: RaftConfiguration): string =
   `${old ? `${old.join(' ')} and ` : ''}${members.join(' ')}`
 
 export const formatRaftStateMachine = ({ machine }: RaftServerState): string =>
-  machine.values.map((one) => one.join('=')).join(', ') || 'empty'
+  machine.values.map((value) => value.join('=')).join(', ') || 'empty'
 
 /**
  * Describes a server's progress toward a majority: the votes for a candidate, or the replicas of a leader's last entry.
@@ -56,7 +56,7 @@ export function describeRaftMajority(
   const last = log.at(-1)
   if (!isUp || s.role !== 'leader' || last === undefined) return undefined
   const holds = (name: string) =>
-    servers.some((one) => one.name === name && isSameLogEntry(last, one.log[log.length - 1]))
+    servers.some((server) => server.name === name && isSameLogEntry(last, server.log[log.length - 1]))
   return { count: formatMajorityTally(configuration, holds, ', '), of: `have entry ${log.length}` }
 }
 

@@ -31,7 +31,7 @@ function connectorPath(
   offsetX: number,
 ): Point[] {
   const machine = stackMachineOfNode(node, config)
-  const nodeBox = row.nodeBoxes.find((one) => one.node === node)
+  const nodeBox = row.nodeBoxes.find((box) => box.node === node)
   const box = machine ? stackCellRect(layout, row.layer, machine) : layout.masterPlacement === 'above' && nodeBox
   if (box) {
     const x = stackRectCenterX(box) + offsetX
@@ -93,7 +93,8 @@ function findCapsulePosition(
   )
     .filter(
       (at) =>
-        Math.abs(at - middle) <= reach && obstacles.every((one) => Math.abs(one.x - at) > (one.width + width) / 2 + 6),
+        Math.abs(at - middle) <= reach &&
+        obstacles.every((obstacle) => Math.abs(obstacle.x - at) > (obstacle.width + width) / 2 + 6),
     )
     .sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle))
   return x === undefined ? undefined : { x, y: start.y, width }

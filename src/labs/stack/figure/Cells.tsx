@@ -122,7 +122,7 @@ export function StackWordCountsCell({
   machine: { name, isUp, words, before, inherited },
   picture: { request },
 }: StackCellProps) {
-  const word = [...words.keys()].find((one) => !before.words.has(one)) ?? request?.word
+  const word = [...words.keys()].find((item) => !before.words.has(item)) ?? request?.word
   if (word === undefined) return null
   const count = words.get(word)
   const height = Math.min(cell.height, cell.height > 50 ? 30 : 20)
@@ -134,7 +134,7 @@ export function StackWordCountsCell({
     if (request?.responders.includes(name)) return 'read'
     return inherited.words.includes(word) ? 'again' : 'held'
   }
-  const others = [...words.keys()].filter((one) => one !== word)
+  const others = [...words.keys()].filter((item) => item !== word)
   const lists = [3, 2, 1, 0].map((maxCount) =>
     maxCount === 0 ? '…' : others.slice(0, maxCount).join(', ') + (others.length > maxCount ? ' …' : ''),
   )
@@ -158,7 +158,7 @@ export function StackWordCountsCell({
       )}
       {cell.height >= 33 && (
         <text x={stackRectCenterX(cell)} y={box.y - (cell.height > 50 ? 9 : 4)} textAnchor="middle">
-          {lists.find((one) => estimateTextWidth(one, 13) <= cell.width)}
+          {lists.find((list) => estimateTextWidth(list, 13) <= cell.width)}
         </text>
       )}
     </>

@@ -106,7 +106,7 @@ function BlockReadArrow({ picture, plan, extent }: Props) {
   if (!machine?.isUp || currentTask?.block === undefined || plan.masterPlacement !== 'beside') return null
   const inRow = (layer: StackLayer) => ({ picture, machine, extent, cell: stackCellRect(plan, layer, machine.name) })
   const block = blockTileRects(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]
-  const task = taskTileRects(inRow('mapreduce'))[machine.tasks.findLastIndex((one) => one.task === currentTask.task)]
+  const task = taskTileRects(inRow('mapreduce'))[machine.tasks.findLastIndex((task) => task.task === currentTask.task)]
   if (block === undefined || task === undefined) return null
   const { cell } = inRow('mesos')
   const [from, through, to] = [block, cell, task].map(stackRectCenterX)

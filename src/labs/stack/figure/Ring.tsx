@@ -31,7 +31,7 @@ export function StackChordCell({ cell, machine: { name, isUp, ring, before }, pi
 export function StackSuccessorArrows({ picture: { machines }, plan }: { picture: StackViewModel; plan: StackLayout }) {
   const top = plan.rows.chord.y
   return machines.map(({ name, isUp, ring, before }, i) => {
-    const k = machines.findIndex((one) => stackRingId(one.name) === ring.successor)
+    const k = machines.findIndex((machine) => stackRingId(machine.name) === ring.successor)
     const next = machines[k]
     if (!isUp || next === undefined) return null
     const [a, b] = [ellipseIn(stackCellRect(plan, 'chord', name)), ellipseIn(stackCellRect(plan, 'chord', next.name))]

@@ -35,7 +35,7 @@ export function StackTile({
   const label =
     height < 12
       ? undefined
-      : wordings.find((one) => estimateTextWidth(one, 13) <= width - (one === wordings.at(-1) ? 0 : 4))
+      : wordings.find((wording) => estimateTextWidth(wording, 13) <= width - (wording === wordings.at(-1) ? 0 : 4))
   const size = label && height > 26 && estimateTextWidth(label, 15) < width - 6 ? 15 : 13
   const cornerSize = Math.min(width, height) / 3.5
   return (

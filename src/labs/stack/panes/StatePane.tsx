@@ -44,10 +44,10 @@ export function StackStatePane() {
       below={!machine && <p>{describeLayerStatuses({ ...model, currentTask: undefined })[layer].join(', ')}.</p>}
     >
       {machine &&
-        STACK_LAYERS.filter((one) => stackNodeOnMachine(one, machine.name) === node).map((one) => {
-          const [before, after] = [describeStackCell(one, machine.before), describeStackCell(one, machine)]
+        STACK_LAYERS.filter((layer) => stackNodeOnMachine(layer, machine.name) === node).map((layer) => {
+          const [before, after] = [describeStackCell(layer, machine.before), describeStackCell(layer, machine)]
           return (
-            <InspectorField key={one} title={FIELDS[one][0]} name={FIELDS[one][1]} wraps>
+            <InspectorField key={layer} title={FIELDS[layer][0]} name={FIELDS[layer][1]} wraps>
               {before === after || before.length + after.length > 26 ? (
                 after
               ) : (

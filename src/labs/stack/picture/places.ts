@@ -38,7 +38,7 @@ export function clientsOfStackLayer(layer: StackLayer, { parts }: StackConfig): 
 }
 
 export const stackMachineOfNode = (node: Address | null | undefined, config: StackConfig): string | undefined =>
-  stackMachineNames(config).find((name) => nodesOnMachine(name).some((one) => one === node))
+  stackMachineNames(config).find((name) => nodesOnMachine(name).some((item) => item === node))
 
 export const stackNodeOnMachine = (layer: StackLayer, machine: string): Address =>
   layer === 'chord'

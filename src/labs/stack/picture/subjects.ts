@@ -43,12 +43,12 @@ export function currentStackTask(frame: Frame<unknown>, config: StackConfig): St
   const id =
     launch?.framework === HADOOP_FRAMEWORK
       ? launch.task
-      : (slot ?? Object.keys(now).find((one) => now[one] !== old[one]))
+      : (slot ?? Object.keys(now).find((item) => now[item] !== old[item]))
   if (id === undefined || machine === undefined || Object(last?.input).kind === 'lost' || last?.kind === 'lost')
     return undefined
   const { master, namenode } = mapReduceClusterIn(frame)
   const task = taskOfAttemptId(id)
-  const split = master.job?.maps.find((one) => one.id === task)?.split
+  const split = master.job?.maps.find((map) => map.id === task)?.split
   return {
     task,
     machine,

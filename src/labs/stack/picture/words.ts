@@ -43,7 +43,7 @@ export function describeLayerStatuses(model: StackViewModel): Readonly<Record<St
   } = mapReduceClusterIn(frame)
   const live = machines.filter(({ isUp }) => isUp)
   const copies = live.flatMap(({ blocks }) => blocks)
-  const rooms = live.flatMap((one) => one.mesosTasks)
+  const rooms = live.flatMap((item) => item.mesosTasks)
   const { n, w, r } = config.parts.quorum
   return {
     mapreduce: job

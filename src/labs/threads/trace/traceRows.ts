@@ -33,7 +33,7 @@ export function threadTraceRows(model: ThreadsViewModel, count: number): ThreadT
   const skipped = Math.max(0, turns.length - count)
   return turns.slice(skipped).map(({ step, name, line }, i) => {
     const end = Math.min(cursor, lastStepOfLine(recording, step))
-    const notes = steps.slice(step - 1, end).flatMap((one) => (one.node === name ? one.notes : []))
+    const notes = steps.slice(step - 1, end).flatMap((step) => (step.node === name ? step.notes : []))
     const { cells } = recording.stateAt(SHARED_MEMORY_ADDRESS, end) as SharedMemoryState
     return {
       number: skipped + i + 1,

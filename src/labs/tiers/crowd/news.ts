@@ -15,9 +15,9 @@ export function* runLoadTestsInSlices(
   slice_ms: number,
 ): Generator<LoadTestProgress, undefined> {
   const running = loadTests.map(startTiersLoadTest)
-  const tallies = () => running.map((one) => one.tally())
+  const tallies = () => running.map((item) => item.tally())
   let lastReportTime = performance.now()
-  while (running.filter((one) => one.next()).length > 0) {
+  while (running.filter((item) => item.next()).length > 0) {
     if (performance.now() - lastReportTime < slice_ms) continue
     yield { state: 'playing', tallies: tallies() }
     lastReportTime = performance.now()

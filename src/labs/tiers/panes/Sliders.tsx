@@ -59,7 +59,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
       {settings.map(({ name, letter, words, stops, text }) => {
         const value = run.config[name]
         const values = [...new Set([...stops, value])]
-          .filter((one) => one >= (minimums[name] ?? 0))
+          .filter((item) => item >= (minimums[name] ?? 0))
           .sort((a, b) => a - b)
         return (
           <ParameterSlider

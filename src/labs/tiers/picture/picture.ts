@@ -58,20 +58,20 @@ export function buildTiersViewModel(frame: Frame<TiersState>, config: TiersConfi
 function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start_us: number): ShardReplyWait[] {
   const kindOf = ({ message }: MessageRecord) => (message as TiersMessage).kind
   const shardOf = ({ message, to }: MessageRecord): number => Object(message).shard ?? Number.parseInt(String(to), 10)
-  const reply = sent.find((one) => kindOf(one) === 'page' || kindOf(one) === 'ok')
+  const reply = sent.find((item) => kindOf(item) === 'page' || kindOf(item) === 'ok')
   const bySender = groupByKey(sent, ({ from }) => from)
   const requests = sent.filter(
-    (one) => frame.state(one.from)?.role === 'web' && ['ask', 'put', 'find'].includes(kindOf(one)),
+    (item) => frame.state(item.from)?.role === 'web' && ['ask', 'put', 'find'].includes(kindOf(item)),
   )
   return requests.map((request) => {
     const shard = shardOf(request)
     const sentByTarget = bySender.get(request.to) ?? []
     const answer = sentByTarget.find(
-      (one) =>
-        one.to === request.from &&
-        shardOf(one) === shard &&
-        one.lost === undefined &&
-        one.endStep <= (reply?.sentStep ?? frame.cursor),
+      (item) =>
+        item.to === request.from &&
+        shardOf(item) === shard &&
+        item.lost === undefined &&
+        item.endStep <= (reply?.sentStep ?? frame.cursor),
     )
     const end_us = (answer && frame.recording.step(answer.endStep)?.time_us) ?? reply?.sentAt_us ?? frame.now_us
     return {

@@ -41,8 +41,8 @@ export function tiersStateFields(state: TiersState, { cacheSize }: TiersConfig):
       return [{ id: 'passed', label: 'forwarded', value: state.turn }]
     case 'web': {
       const open = state.open.map(
-        (one) =>
-          `${one.do}(${one.key}) needs ${one.missing.length} more ${one.missing.length === 1 ? 'reply' : 'replies'}`,
+        (item) =>
+          `${item.do}(${item.key}) needs ${item.missing.length} more ${item.missing.length === 1 ? 'reply' : 'replies'}`,
       )
       return [{ id: 'open', label: 'pending', value: open.join(', ') || 'none' }]
     }

@@ -20,7 +20,7 @@ export const MAX_HOURLY_PRICE_ct = 20
 
 /** Parses a preset's name, or 24 or 12 numbers separated by dots. */
 function parseLoad(text: string): LoadProfile | undefined {
-  const name = typedKeys(LOAD_PRESETS).find((one) => one === text)
+  const name = typedKeys(LOAD_PRESETS).find((item) => item === text)
   if (name !== undefined) return LOAD_PRESETS[name]
   if (!/^\d{1,3}(\.\d{1,3}){11,23}$/.test(text)) return undefined
   const load = text.split('.').map(Number)

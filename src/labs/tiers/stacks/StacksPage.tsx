@@ -33,7 +33,9 @@ export function SoftwareStacksPage({ urlState, saveUrlState }: LabPageProps) {
       tools={
         <>
           <div className={styles.actions}>
-            <Button onClick={() => setRemoved(isRemoved ? without.filter((one) => one !== part) : [...without, part])}>
+            <Button
+              onClick={() => setRemoved(isRemoved ? without.filter((item) => item !== part) : [...without, part])}
+            >
               {isRemoved ? 'Restore component' : 'Remove component'}
             </Button>
             {part.labLink && (
@@ -44,7 +46,7 @@ export function SoftwareStacksPage({ urlState, saveUrlState }: LabPageProps) {
             <a className={`${buttons.button} ${styles.way}`} href="#/stack/stack-word-count/0">
               Run a whole stack
             </a>
-            {without.some((one) => one !== part) && (
+            {without.some((item) => item !== part) && (
               <Button weight="quiet" onClick={() => setRemoved([])}>
                 Reset
               </Button>
@@ -60,7 +62,7 @@ export function SoftwareStacksPage({ urlState, saveUrlState }: LabPageProps) {
           </CalculatorSection>
           <CalculatorSection title="Components that depend on it">
             <p>
-              {formatComponentNames(BIG_DATA_COMPONENTS.filter((one) => componentDependsOn(one, part))) ||
+              {formatComponentNames(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(component, part))) ||
                 'None; applications use it directly'}
               .
             </p>

@@ -49,7 +49,7 @@ export const softwareStacksKeySteps: LabPageKeySteps = {
   async facts(rest) {
     const { part, without } = stackSelectionFromUrl(rest)
     return {
-      base: ids(BIG_DATA_COMPONENTS.filter((one) => componentDependsOn(part, one))),
+      base: ids(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(part, component))),
       counterparts: ids(equivalentComponents(part)),
       stopped: ids(stoppedComponents(without)),
     }

@@ -30,7 +30,7 @@ export function componentGridArea({ id, stack, layer }: BigDataComponent): Compo
     row: rows.indexOf(first),
     column: first.indexOf(id),
     high: own.length,
-    wide: first.filter((one) => one === id).length,
+    wide: first.filter((item) => item === id).length,
     rows: rows.length,
     columns: first.length,
   }

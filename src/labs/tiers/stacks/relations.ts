@@ -13,7 +13,9 @@ export const componentDependencies = ({ needs = [] }: BigDataComponent): readonl
 export function isComponentWorking(part: BigDataComponent, without: readonly BigDataComponent[]): boolean {
   return (
     !without.includes(part) &&
-    componentDependencies(part).every((alternatives) => alternatives.some((one) => isComponentWorking(one, without)))
+    componentDependencies(part).every((alternatives) =>
+      alternatives.some((alternative) => isComponentWorking(alternative, without)),
+    )
   )
 }
 
@@ -21,7 +23,7 @@ export function isComponentWorking(part: BigDataComponent, without: readonly Big
 export function componentDependsOn(part: BigDataComponent, base: BigDataComponent): boolean {
   return componentDependencies(part)
     .flat()
-    .some((one) => one === base || componentDependsOn(one, base))
+    .some((item) => item === base || componentDependsOn(item, base))
 }
 
 /**

@@ -38,7 +38,7 @@ export function softwareStacksHeadline({ part, without }: StackComponentSelectio
     return `Without ${summarize(without.filter(isInSameStack))}, *${summarize(lost) || 'no other component'}* ${lost.length > 1 ? 'stop' : 'stops'} working.`
   }
   const missing = componentDependencies(part).filter(
-    (alternatives) => !alternatives.some((one) => isComponentWorking(one, without)),
+    (alternatives) => !alternatives.some((alternative) => isComponentWorking(alternative, without)),
   )
   return missing.length > 0
     ? `*${part.name}* stops working, because it needs ${formatComponentDependencies(missing)}.`

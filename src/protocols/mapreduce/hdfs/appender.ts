@@ -147,7 +147,7 @@ export function onRecordAppendTimeout(append: FileAppend, settings: MapReduceSet
     append.tries++
     return append.tries < MAX_TRIES ? requestPrimary(append, settings, ctx) : giveUp(append, ctx)
   }
-  const silent = phase === 'push' ? replicas.find((one) => !pushed.includes(one)) : replicas[0]
+  const silent = phase === 'push' ? replicas.find((replica) => !pushed.includes(replica)) : replicas[0]
   ctx.explain?.({
     says: say`${nodeAsSubject(ctx.self)} times out waiting for ${nodeAsObject(phase === 'locate' ? NAMENODE : (silent as string))}`,
   })

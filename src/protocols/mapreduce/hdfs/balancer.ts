@@ -191,7 +191,7 @@ const infoOf = (n: NamenodeState, { file, block }: BlockMove) => n.files[file]?.
  */
 export function completeBlockMove(n: NamenodeState, block: BlockId, from: Address, ctx: MapReduceContext): boolean {
   const b = n.balancing
-  const move = b?.moves.find((one) => one.block === block && one.to === from && one.phase === 'copying')
+  const move = b?.moves.find((move) => move.block === block && move.to === from && move.phase === 'copying')
   if (b === undefined || move === undefined) return false
   const info = infoOf(n, move)
   const others = info?.replicas.filter((name) => name !== move.from) ?? []

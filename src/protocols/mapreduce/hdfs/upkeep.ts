@@ -161,7 +161,7 @@ export function onReplicaReceived(
   recordReplicas(n, from, new Set([block]))
   if (completeBlockMove(n, block, from, ctx)) return
   updateUnderReplicatedBlocks(n, settings)
-  const lack = n.lacking?.find((one) => one.block === block)
+  const lack = n.lacking?.find((item) => item.block === block)
   const says = say`The ${nodeSegment(ctx.self)} records ${changeSegment(`the new replica of ${block} on ${from}`)}`
   if (n.lacking?.length === 0)
     ctx.announce?.({

@@ -101,7 +101,7 @@ function recoverableBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
 
 /** Deleting an open file ends its lease, so that its writer cannot complete it. Returns whether the file was open. */
 export function deleteOpenFile(n: NamenodeState, file: string): boolean {
-  const writer = Object.keys(n.open).find((one) => isUserWriter(one) && n.open[one]?.file === file)
+  const writer = Object.keys(n.open).find((item) => isUserWriter(item) && n.open[item]?.file === file)
   if (writer === undefined) return false
   delete n.open[writer]
   n.revokedLeases ??= {}

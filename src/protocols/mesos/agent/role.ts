@@ -31,7 +31,7 @@ export const mesosAgentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCom
     if (command.do === 'start') {
       beginSession(a, ctx)
     } else if (command.do === 'finish') {
-      const task = a.tasks.find((one) => one.framework === command.framework && one.task === command.task)
+      const task = a.tasks.find((task) => task.framework === command.framework && task.task === command.task)
       if (task !== undefined) finishTask(a, task, ctx)
     }
   },
@@ -65,7 +65,7 @@ export const mesosAgentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCom
       return a.registered ? sendReport(a, ctx) : register(a, ctx)
     }
     if (timer.kind !== 'taskEnds') return
-    const task = a.tasks.find((one) => isSameAttempt(one, timer))
+    const task = a.tasks.find((task) => isSameAttempt(task, timer))
     if (task !== undefined) finishTask(a, task, ctx)
   },
 
@@ -227,7 +227,7 @@ function endTask(a: AgentState, task: AgentTask, state: TerminalTaskState, ctx: 
   if (task.timer !== null) ctx.cancelTimer(task.timer)
   ctx.reply(task.operation, { state })
   const attempt = attemptOf(task)
-  a.tasks = a.tasks.filter((one) => !isSameAttempt(one, attempt))
+  a.tasks = a.tasks.filter((task) => !isSameAttempt(task, attempt))
   a.updates.push({ ...attempt, state, sent: 1 })
   sendStatusUpdate(a, { ...attempt, state }, ctx)
 }
@@ -237,7 +237,7 @@ function sendStatusUpdate(a: AgentState, update: TaskStatusUpdate, ctx: MesosCon
 }
 
 function onAcknowledged(a: AgentState, update: TaskStatusUpdate, session: number, ctx: MesosContext): void {
-  if (session === a.session) a.updates = a.updates.filter((one) => !isSameAttempt(one, update))
+  if (session === a.session) a.updates = a.updates.filter((candidate) => !isSameAttempt(candidate, update))
   ctx.announce?.({
     line: 'report.send',
     says: say`Agent ${nodeSegment(ctx.self)} learns that ${nodeSegment(update.framework)} received the status update for ${formatMesosTask(update.task)} (${update.state}), so the agent need not resend it`,
@@ -247,7 +247,7 @@ function onAcknowledged(a: AgentState, update: TaskStatusUpdate, session: number
 
 /** Stops the executor of a removed framework and kills its tasks. */
 function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext): void {
-  const tasks = a.tasks.filter((one) => one.framework === framework)
+  const tasks = a.tasks.filter((task) => task.framework === framework)
   delete a.executors[framework]
   for (const task of tasks) endTask(a, task, 'killed', ctx)
   ctx.announce?.({

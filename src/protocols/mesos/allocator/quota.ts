@@ -28,7 +28,7 @@ export function remainingQuotaLimit({ limit }: RoleQuota, consumed: Resources): 
 
 /** Returns the smallest amount among the arguments, for each resource kind that `first` has. */
 export function minResources(first: Resources, ...others: readonly Resources[]): Resources {
-  const smallest = (kind: ResourceKind) => Math.min(...[first, ...others].map((one) => resourceAmount(one, kind)))
+  const smallest = (kind: ResourceKind) => Math.min(...[first, ...others].map((item) => resourceAmount(item, kind)))
   return Object.fromEntries(resourceKindsOf(first).map((kind) => [kind, smallest(kind)])) as unknown as Resources
 }
 

@@ -162,14 +162,15 @@ function firstGrant(
   part: AgentResources,
 ): AllocationGrant {
   const standings = sorter.shares()
-  const index = standings.findIndex((one) => one.framework === framework)
+  const index = standings.findIndex((standing) => standing.framework === framework)
   const isFull = (one: string) => {
     const { name, allocated } = sorter.topLevelRoleOf(one)
     return !isOfferable(minResources(part, remainingQuotaLimit(quotaOfRole(quotas, name), allocated)))
   }
-  const passed = standings.slice(0, index).map((one) => ({
-    framework: one.framework,
-    because: skipReason(one.framework, part) ?? (isFull(one.framework) ? ('quota' as const) : ('kept' as const)),
+  const passed = standings.slice(0, index).map((standing) => ({
+    framework: standing.framework,
+    because:
+      skipReason(standing.framework, part) ?? (isFull(standing.framework) ? ('quota' as const) : ('kept' as const)),
   }))
   const next = standings[index + 1]
   const precedence = next && sorter.precedence(framework, next.framework)

@@ -10,5 +10,5 @@ export function sendOfferReply(f: FrameworkState, answer: OfferReply, ctx: Mesos
 /** Returns a deep copy, because a message must not share objects with a node's state. */
 export const copyOfferReply = (answer: OfferReply): OfferReply =>
   answer.kind === 'accept'
-    ? { ...answer, offers: [...answer.offers], launches: answer.launches.map((one) => ({ ...one })) }
+    ? { ...answer, offers: [...answer.offers], launches: answer.launches.map((launch) => ({ ...launch })) }
     : { ...answer, offers: [...answer.offers], agents: answer.agents && [...answer.agents] }

@@ -15,8 +15,8 @@ export function acceptOffersManually(
   ctx: MesosContext,
 ): void {
   if (f.offers.length === 0) return explainNoOpenOffer(ctx)
-  const sent = launches.flatMap((one) =>
-    prepareTask(f, one) ? [markTaskLaunched(f, one.task, one.agent, offerOf(f, one.agent), ctx)] : [],
+  const sent = launches.flatMap((launch) =>
+    prepareTask(f, launch) ? [markTaskLaunched(f, launch.task, launch.agent, offerOf(f, launch.agent), ctx)] : [],
   )
   const offers = f.offers.map(({ id }) => id)
   sendOfferReply(f, { kind: 'accept', offers, launches: sent, refuse_us: refuse_us ?? f.refuse_us }, ctx)

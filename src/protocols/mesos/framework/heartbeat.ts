@@ -52,7 +52,7 @@ export function onMasterHeartbeat(
 const copyOffer = ({ offer, parts, tasks, again }: OfferPayload): OfferPayload => ({
   offer,
   again,
-  tasks: tasks?.map((one) => ({ ...one })),
+  tasks: tasks?.map((task) => ({ ...task })),
   parts: parts.map((part) => ({ ...part })),
 })
 

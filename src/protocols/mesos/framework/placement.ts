@@ -93,7 +93,7 @@ class RemainingOffer {
    * agent.
    */
   take(task: FrameworkTask, which: 'preferred' | 'any'): string | undefined {
-    const agent = which === 'preferred' ? task.prefers.find((one) => this.#fits(task, one)) : this.#next(task)
+    const agent = which === 'preferred' ? task.prefers.find((prefer) => this.#fits(task, prefer)) : this.#next(task)
     if (agent === undefined) return undefined
     const left = subtractResources(this.#left.get(agent) as Resources, task)
     if (left.cpus > 0 && left.mem_gb > 0) this.#left.set(agent, left)

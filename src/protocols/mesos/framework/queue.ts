@@ -17,7 +17,7 @@ export function markTaskLaunched(
   task.agent = agent
   task.offer = offer
   task.attempt++
-  f.queue = f.queue.filter((one) => one !== name)
+  f.queue = f.queue.filter((item) => item !== name)
   const { job, attempt, duration_us } = task
   return { framework: String(ctx.self), task: name, job, attempt, agent, ...copyResources(task), duration_us }
 }

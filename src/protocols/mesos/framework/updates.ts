@@ -57,7 +57,7 @@ function applyStatusUpdate(
   }
   if (update.state !== 'lost') {
     task.state = update.state
-    f.queue = f.queue.filter((one) => one !== name)
+    f.queue = f.queue.filter((item) => item !== name)
     ctx.explain?.({
       line: 'update.state',
       value: update.state,

@@ -161,7 +161,7 @@ function resendLostLaunches(
 ): boolean {
   let hasRepeated = false
   for (const task of (m.agents[agent] as AgentEntry).tasks) {
-    const isKnown = message.tasks.some((one) => isSameAttempt(one, task))
+    const isKnown = message.tasks.some((candidate) => isSameAttempt(candidate, task))
     if (task.state !== 'staging') continue
     if (isKnown) {
       task.state = 'running'
@@ -202,7 +202,7 @@ export function onMasterStatusUpdate(
     })
     return
   }
-  const allocatedTask = entry.tasks.find((one) => isSameAttempt(one, update))
+  const allocatedTask = entry.tasks.find((task) => isSameAttempt(task, update))
   const { framework, task, state } = update
   const isFrameworkGone = isFrameworkRemoved(m, framework)
   // The master itself acknowledges updates for a removed framework. A framework that has yet to re-register gets the

@@ -190,7 +190,7 @@ function explainOffer(
 ): void {
   if (ctx.announce === undefined) return
   const module = ALLOCATION_MODULES[m.allocator]
-  const own = standings.find((one) => one.framework === framework) as FrameworkShare
+  const own = standings.find((standing) => standing.framework === framework) as FrameworkShare
   const all = formatResources(sumResources(parts))
   if (isFirst) {
     ctx.explain?.({ line: 'allocate.pick', value: `${framework}, ${module.formatSortKey(own.figure)}` })
@@ -222,7 +222,7 @@ function describePrecedence(module: AllocationModule, precedence: SorterPreceden
 /** Explains why higher-ranked frameworks were skipped: ", because MPI does not want offers". */
 function describeSkipped(passed: readonly SkippedFramework[]): string {
   const of = (because: SkippedFramework['because']) =>
-    passed.filter((one) => one.because === because).map(({ framework }) => framework)
+    passed.filter((item) => item.because === because).map(({ framework }) => framework)
   const [suppressed, filtered, atLimit, blockedByQuota] = [of('suppressed'), of('filtered'), of('quota'), of('kept')]
   const wants = suppressed.length === 1 ? 'does not want offers' : 'do not want offers'
   const has = filtered.length === 1 ? 'has declined the free resources' : 'have declined the free resources'

@@ -234,7 +234,7 @@ export function onOfferDeclined(
 
 /** Rescinds an offer that the framework has not answered in time (NSDI 2011, section 3.2.3). */
 export function onOfferTimeout(m: MesosMasterState, id: number, ctx: MesosContext): void {
-  const offer = m.offers.find((one) => one.id === id)
+  const offer = m.offers.find((offer) => offer.id === id)
   if (offer === undefined) return
   const { framework } = offer
   const parts = offer.parts.map((part) => ({ ...part }))

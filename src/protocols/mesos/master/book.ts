@@ -88,7 +88,7 @@ export function recordTaskAllocation(m: MesosMasterState, agent: string, task: A
 /** Moves the resources of a task that has ended from allocated to free. */
 export function freeTaskResources(m: MesosMasterState, agent: string, task: AllocatedTask): void {
   const entry = m.agents[agent] as AgentEntry
-  entry.tasks = entry.tasks.filter((one) => !isSameAttempt(one, task))
+  entry.tasks = entry.tasks.filter((candidate) => !isSameAttempt(candidate, task))
   entry.allocated = subtractResources(entry.allocated, task)
   entry.free = addResources(entry.free, task)
   const framework = m.frameworks[task.framework]

@@ -10,9 +10,9 @@ import { activeAgents, totalClusterResources } from './book.ts'
  */
 export function describeEqualShares(m: MesosMasterState, framework: string): string | undefined {
   const shares = rankFrameworks(m)
-  const own = shares.find((one) => one.framework === framework)
+  const own = shares.find((share) => share.framework === framework)
   if (m.allocator !== 'drf' || own === undefined || own.dominant === 0) return undefined
-  const equals = shares.filter((one) => one !== own && Math.abs(one.dominant - own.dominant) < 1e-9)
+  const equals = shares.filter((share) => share !== own && Math.abs(share.dominant - own.dominant) < 1e-9)
   const [other] = equals
   if (other === undefined || equals.length > 1) return undefined
   return `, whose dominant share (${formatResourceShare(own.dominant)}, ${RESOURCE_LABELS[own.resource]}) now equals ${other.framework}’s (${RESOURCE_LABELS[other.resource]})`
@@ -30,12 +30,12 @@ export function describeExcessShare(
 ): string | undefined {
   if (m.allocator !== 'drf' || launched.length < 2) return undefined
   const shares = rankFrameworks(m)
-  const own = shares.find((one) => one.framework === framework)?.dominant ?? 0
+  const own = shares.find((share) => share.framework === framework)?.dominant ?? 0
   const open = sumResources(activeAgents(m).map(([, { free, offered }]) => addResources(free, offered)))
   const behind = shares.find(
-    (one) =>
-      m.frameworks[one.framework]?.suppressed === false &&
-      dominantShare(addResources(one.allocated, open), totalClusterResources(m)).dominant < own,
+    (share) =>
+      m.frameworks[share.framework]?.suppressed === false &&
+      dominantShare(addResources(share.allocated, open), totalClusterResources(m)).dominant < own,
   )
   return behind === undefined ? undefined : ', more than its fair share, as DRF does not limit an offer’s size'
 }

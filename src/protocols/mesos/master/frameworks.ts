@@ -60,7 +60,7 @@ export function registerFramework(
     })
     return
   }
-  for (const offer of m.offers.filter((one) => one.framework === framework)) withdrawOffer(m, offer, ctx)
+  for (const offer of m.offers.filter((offer) => offer.framework === framework)) withdrawOffer(m, offer, ctx)
   if (known !== undefined) cancelFailoverTimer(known, ctx)
   const held = activeAgents(m).flatMap(([, { tasks }]) => tasks.filter((task) => task.framework === framework))
   m.frameworks[framework] = {
@@ -158,7 +158,7 @@ export function sendFrameworkHeartbeats(m: MesosMasterState, ctx: MesosContext):
         offer: id,
         again,
         parts: parts.map((part) => ({ ...part })),
-        tasks: tasks?.map((one) => ({ ...one })),
+        tasks: tasks?.map((task) => ({ ...task })),
       })),
     })
   }
@@ -226,7 +226,7 @@ export function onFrameworkAlive(
       says: say`${masterAsSubject(ctx.self)} finds that no agent is running ${nodeSegment(framework)}’s ${formatShortList(lost.map(({ task }) => task))}`,
       sends: say`tells ${nodeSegment(framework)} that ${lost.length === 1 ? 'the task was' : 'the tasks were'} ${changeSegment('lost')}`,
     })
-  for (const { agent, task, attempt } of message.tasks.filter((one) => hasMissedRunningUpdate(m, one))) {
+  for (const { agent, task, attempt } of message.tasks.filter((task) => hasMissedRunningUpdate(m, task))) {
     const update = { framework, task, attempt, state: 'running' } as const
     ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
   }
@@ -261,7 +261,7 @@ export function isTaskAccountedFor(m: MesosMasterState, task: ExpectedTask): boo
 
 /** Returns whether the task is running but its framework has not received that status update. */
 export function hasMissedRunningUpdate(m: MesosMasterState, task: ExpectedTask): boolean {
-  const booked = m.agents[task.agent]?.tasks.find((one) => isSameAttempt(one, task))
+  const booked = m.agents[task.agent]?.tasks.find((candidate) => isSameAttempt(candidate, task))
   return !task.runs && booked?.state === 'running'
 }
 
@@ -279,7 +279,7 @@ export function removeFramework(m: MesosMasterState, framework: string, why: Sen
   entry.silent = 0
   entry.filters = {}
   m.registry.frameworks[framework] = 'removed'
-  for (const offer of m.offers.filter((one) => one.framework === framework)) withdrawOffer(m, offer, ctx)
+  for (const offer of m.offers.filter((offer) => offer.framework === framework)) withdrawOffer(m, offer, ctx)
   ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: false })
   const hosts = activeAgents(m).filter(([, { executors }]) => executors.includes(framework))
   for (const [agent] of hosts) ctx.send(agent, { kind: 'shutdownFramework', framework })

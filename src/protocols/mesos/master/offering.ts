@@ -29,7 +29,7 @@ export function sendResourceOffer(
   const copies = () => parts.map((part) => ({ ...part }))
   const again = areOffersFutile(m)
   m.offers.push({ id, framework, operation, parts: copies(), timer, tasks, again })
-  const placements = tasks?.map((one) => ({ ...one }))
+  const placements = tasks?.map((task) => ({ ...task }))
   ctx.send(framework, { kind: 'offer', offer: id, parts: copies(), tasks: placements, again })
   return id
 }

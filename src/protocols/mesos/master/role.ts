@@ -162,7 +162,7 @@ function setQuota(m: MesosMasterState, role: string, quota: RoleQuota, ctx: Meso
   ctx.explain?.({
     says: say`${masterAsSubject(ctx.self)} gives role ${role} ${changeSegment(formatQuota(quota))} for future allocations`,
   })
-  for (const offer of m.offers.filter((one) => members.some(([name]) => name === one.framework)))
+  for (const offer of m.offers.filter((offer) => members.some(([name]) => name === offer.framework)))
     if (exceedsLimit(sumResources(members.flatMap(([, { allocated, offered }]) => [allocated, offered]))))
       rescindOffer(m, offer, ctx)
   onClusterChanged(m, ctx)

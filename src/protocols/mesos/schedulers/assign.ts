@@ -48,7 +48,7 @@ export function assignPlannedTasks(m: MesosMasterState, scheduler: GlobalSchedul
     assignment.parts.push({ agent, ...copyResources(one) })
     assignment.tasks.push({ task: one.name, agent })
   }
-  scheduler.waiting = scheduler.waiting.filter((one) => left.has(one))
+  scheduler.waiting = scheduler.waiting.filter((item) => left.has(item))
   for (const [framework, { parts, tasks }] of assigned) {
     sendResourceOffer(m, framework, mergeByAgent(parts), ctx, tasks)
     ctx.explain?.({ line: 'allocate.pick', value: formatLaunches(tasks) })

@@ -28,13 +28,13 @@ export function onGlobalTasksSubmitted(
     return
   }
   const own = new Map(
-    scheduler.waiting.filter((one) => one.framework === framework).map((one) => [one.name, one.decided]),
+    scheduler.waiting.filter((item) => item.framework === framework).map((item) => [item.name, item.decided]),
   )
   const assigned = assignedTo(m, framework)
   const listed = tasks.filter(({ name }) => !assigned.has(name))
   const fresh = listed.filter(({ name }) => !own.has(name))
   scheduler.waiting = [
-    ...scheduler.waiting.filter((one) => one.framework !== framework),
+    ...scheduler.waiting.filter((item) => item.framework !== framework),
     ...listed.map((task) => ({
       ...task,
       prefers: [...task.prefers],

@@ -105,7 +105,7 @@ export function simulateTaskOrder(order: readonly PlannedTask[], agents: readonl
   let [now_us, makespan_us, waits_us] = [0, 0, 0]
   while (left.length > 0) {
     left = left.filter((task) => {
-      const agent = task.arrives_us <= now_us ? free.findIndex((one) => resourcesFit(task, one)) : -1
+      const agent = task.arrives_us <= now_us ? free.findIndex((item) => resourcesFit(task, item)) : -1
       if (agent < 0) return true
       free[agent] = subtractResources(free[agent] as Resources, task)
       const end_us = now_us + task.duration_us

@@ -32,9 +32,9 @@ export const canForwarder: QueryForwarder<CanState> = {
  */
 function splitZone(n: CanState, { origin, request }: OverlayQuery, ctx: OverlayContext): void {
   const point = getCanPoint(origin, n.rules)
-  const whole = n.zones.find((one) => zoneContains(one, point)) as CanZone
+  const whole = n.zones.find((zone) => zoneContains(zone, point)) as CanZone
   const [zone, ...kept] =
-    n.zones.length === 1 ? splitZoneAroundPoint(whole, point) : [whole, ...n.zones.filter((one) => one !== whole)]
+    n.zones.length === 1 ? splitZoneAroundPoint(whole, point) : [whole, ...n.zones.filter((zone) => zone !== whole)]
   const otherNeighbors = n.neighbours.filter(({ id }) => id !== origin)
   setCanZones(n, kept, [
     ...otherNeighbors,

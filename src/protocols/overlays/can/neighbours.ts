@@ -48,7 +48,7 @@ export function removeReplacedNeighbors(n: CanState, dead: readonly DhtId[], zon
   if (dead.length > 0)
     setCanNeighbors(
       n,
-      n.neighbours.filter((one) => !(dead.includes(one.id) && anyZonesOverlap(one.zones, zones))),
+      n.neighbours.filter((neighbour) => !(dead.includes(neighbour.id) && anyZonesOverlap(neighbour.zones, zones))),
     )
 }
 
@@ -56,7 +56,7 @@ export function removeReplacedNeighbors(n: CanState, dead: readonly DhtId[], zon
 export function mergeNeighborView(n: CanState, from: DhtId, view: CanNodeView, ctx: OverlayContext): boolean {
   const known = n.neighbours.find(({ id }) => id === from)
   const latest = known !== undefined && known.version > view.version ? known : { id: from, ...view }
-  setCanNeighbors(n, [...n.neighbours.filter((one) => one !== known), latest])
+  setCanNeighbors(n, [...n.neighbours.filter((neighbour) => neighbour !== known), latest])
   const kept = resolveZoneConflict({ id: ownDhtId(ctx), zones: n.zones }, latest)
   if (!areZonesEqual(kept, n.zones)) {
     const previousNeighbors = getCanNeighborIds(n)

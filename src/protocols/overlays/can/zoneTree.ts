@@ -25,7 +25,7 @@ export class CanZoneTree {
   getOrCreateSubtree(zone: CanZone): CanZoneTree {
     const half = zone.code[this.zone.code.length]
     if (half === undefined) return this
-    if (this.#halves.length === 0) this.#halves = splitZoneInHalf(this.zone).map((one) => new CanZoneTree(one))
+    if (this.#halves.length === 0) this.#halves = splitZoneInHalf(this.zone).map((item) => new CanZoneTree(item))
     return (this.#halves[Number(half)] as CanZoneTree).getOrCreateSubtree(zone)
   }
 

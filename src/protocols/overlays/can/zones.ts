@@ -110,7 +110,7 @@ export function addAndMergeZone(zones: readonly CanZone[], zone: CanZone): CanZo
   return sibling === undefined
     ? [...zones, zone]
     : addAndMergeZone(
-        zones.filter((one) => one !== sibling),
+        zones.filter((zone) => zone !== sibling),
         zoneFromCode(parent, zone.low.length),
       )
 }

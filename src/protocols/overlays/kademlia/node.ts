@@ -181,8 +181,8 @@ function findActiveLookup(n: KademliaState, waiting: PendingOverlayRequest | und
  */
 function shareKeys(n: KademliaState, newcomer: DhtId, ctx: OverlayContext): void {
   const self = ownDhtId(ctx)
-  const shared = getPeerKeys(n).filter((one) => {
-    const nearest = closestByXor([self, ...findClosestContacts(n, self, one)], one, n.rules.k)
+  const shared = getPeerKeys(n).filter((item) => {
+    const nearest = closestByXor([self, ...findClosestContacts(n, self, item)], item, n.rules.k)
     return nearest.includes(newcomer) && nearest.find((id) => id !== newcomer) === self
   })
   for (const one of shared) ctx.send(newcomer, { kind: 'store', key: one, item: n.keys[one] as OverlayStoredValue })

@@ -40,7 +40,7 @@ export const isMaintenanceLookup = ({ errand }: KademliaLookup): boolean =>
   errand.do === 'refresh' || errand.do === 'republish'
 
 export const findKademliaLookup = (n: KademliaState, number: number): KademliaLookup | undefined =>
-  n.underWay?.find((one) => one.number === number)
+  n.underWay?.find((item) => item.number === number)
 
 const idsOf = (candidates: readonly KademliaCandidate[]): DhtId[] => candidates.map(({ id }) => id)
 
@@ -74,7 +74,7 @@ export function startKademliaLookup(
 function addCandidates(lookup: KademliaLookup, ids: readonly DhtId[], via: DhtId): KademliaLookup {
   const { candidates, errand } = lookup
   const fresh = ids
-    .filter((id) => !candidates.some((one) => one.id === id))
+    .filter((id) => !candidates.some((candidate) => candidate.id === id))
     .map((id): KademliaCandidate => ({ id, via, status: 'heard' }))
   if (fresh.length === 0) return lookup
   return {
@@ -90,12 +90,14 @@ function withCandidateStatus(
 ): KademliaLookup {
   return {
     ...lookup,
-    candidates: lookup.candidates.map((one) => (ids.includes(one.id) ? { ...one, status } : one)),
+    candidates: lookup.candidates.map((candidate) =>
+      ids.includes(candidate.id) ? { ...candidate, status } : candidate,
+    ),
   }
 }
 
 function replaceLookup(n: KademliaState, number: number, ...lookup: KademliaLookup[]): undefined {
-  n.underWay = Object.freeze([...(n.underWay ?? EMPTY_LIST).filter((one) => one.number !== number), ...lookup])
+  n.underWay = Object.freeze([...(n.underWay ?? EMPTY_LIST).filter((item) => item.number !== number), ...lookup])
 }
 
 function advance(n: KademliaState, lookup: KademliaLookup, ctx: OverlayContext): KademliaLookup | undefined {
@@ -136,7 +138,7 @@ export function handleKademliaFindReply(
   if (message.kind === 'value') {
     const read = message.value
     n.waiting = Object.freeze(
-      n.waiting?.map((one) => (one.for === 'find' && one.search === lookup.number ? { ...one, read } : one)),
+      n.waiting?.map((item) => (item.for === 'find' && item.search === lookup.number ? { ...item, read } : item)),
     )
     return finishLookup(n, lookup, from, read, ctx)
   }
@@ -215,7 +217,7 @@ export function handleKademliaStoreResult(
 ): KademliaLookup | undefined {
   const { errand, number } = lookup
   const stored = [...(lookup.stored ?? EMPTY_LIST), ...holders]
-  if (n.waiting?.some((one) => one.for === 'store' && one.search === number))
+  if (n.waiting?.some((item) => item.for === 'store' && item.search === number))
     return replaceLookup(n, number, { ...lookup, stored })
   // Delete the local replica once k closer nodes have the key. In the paper, such a replica expires instead.
   const isSurplus = stored.length === n.rules.k && !stored.includes(ownDhtId(ctx))
@@ -264,6 +266,6 @@ function describeOutcome(task: OverlayTask, { owner, value }: DhtLookupResult, c
 /** Returns the chain of referrals from the searching node to a candidate. Each hop in it is one round trip. */
 function getReferralPath(id: DhtId, lookup: KademliaLookup, self: DhtId): DhtId[] {
   if (id === self) return [self]
-  const { via } = lookup.candidates.find((one) => one.id === id) as KademliaCandidate
+  const { via } = lookup.candidates.find((candidate) => candidate.id === id) as KademliaCandidate
   return [...getReferralPath(via, lookup, self), id]
 }

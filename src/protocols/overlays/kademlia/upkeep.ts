@@ -34,7 +34,7 @@ export function startKademliaRepair(n: KademliaState, extraContacts: readonly Dh
   const contacts = [...new Set([...n.buckets.flat(), ...extraContacts])]
   n.upkeep = Object.freeze([
     { do: 'findSelf' },
-    ...getPeerKeys(n).map((one): KademliaMaintenanceTask => ({ do: 'republish', key: one })),
+    ...getPeerKeys(n).map((item): KademliaMaintenanceTask => ({ do: 'republish', key: item })),
   ])
   ctx.explain?.({
     line: 'repair.probe',

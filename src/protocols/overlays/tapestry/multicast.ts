@@ -86,7 +86,7 @@ export function handleTapestryMulticastTimeout(
 }
 
 function finishIfAcknowledged(n: TapestryState, newcomer: DhtId, ctx: OverlayContext): void {
-  if (n.waiting?.some((one) => one.for === 'multicast' && one.newcomer === newcomer)) return
+  if (n.waiting?.some((item) => item.for === 'multicast' && item.newcomer === newcomer)) return
   const { parent, reached } = findMulticast(n, newcomer) as TapestryMulticast
   replaceMulticast(n, newcomer)
   if (parent !== null) {
@@ -102,8 +102,8 @@ function finishIfAcknowledged(n: TapestryState, newcomer: DhtId, ctx: OverlayCon
 }
 
 const findMulticast = (n: TapestryState, newcomer: DhtId): TapestryMulticast | undefined =>
-  n.underWay?.find((one) => one.newcomer === newcomer)
+  n.underWay?.find((item) => item.newcomer === newcomer)
 
 function replaceMulticast(n: TapestryState, newcomer: DhtId, ...state: TapestryMulticast[]): void {
-  n.underWay = Object.freeze([...(n.underWay ?? EMPTY_LIST).filter((one) => one.newcomer !== newcomer), ...state])
+  n.underWay = Object.freeze([...(n.underWay ?? EMPTY_LIST).filter((item) => item.newcomer !== newcomer), ...state])
 }

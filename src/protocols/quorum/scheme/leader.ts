@@ -151,7 +151,7 @@ function serveRequest(
   }
   commitEntry(n, order, entry, k, ctx)
   if (quorum.n === 1) return
-  const isFirst = order.entries.every((one) => one.forwarded)
+  const isFirst = order.entries.every((entry) => entry.forwarded)
   order.entries.push(entry)
   if (isFirst) ctx.setTimer({ do: 'forward', key: k }, quorum.forward_us, 'foreground')
 }
@@ -197,7 +197,8 @@ function forwardAll(n: QuorumReplicaState, k: string, quorum: QuorumSettings, ct
   ctx.explain?.({
     says: say`Replica ${nodeSegment(ctx.self)} starts to replicate the writes that it acknowledged as the leader`,
   })
-  for (const entry of order.entries.filter((one) => !one.forwarded)) forwardToFollowers(order, entry, k, followers, ctx)
+  for (const entry of order.entries.filter((entry) => !entry.forwarded))
+    forwardToFollowers(order, entry, k, followers, ctx)
 }
 
 /** `follower.forward(k, v, t, i)`: stores a put from the leader of the current term or a later term. */
@@ -276,7 +277,7 @@ function handleStored(
       says: say`The leader ${nodeSegment(ctx.self)} learns that follower ${nodeSegment(from)} also stored the value ${formatReplicaValue(entry.copy)}. The write is already complete`,
     })
   }
-  if (entry.acks.length === quorum.n) order.entries = order.entries.filter((one) => one !== entry)
+  if (entry.acks.length === quorum.n) order.entries = order.entries.filter((candidate) => candidate !== entry)
 }
 
 /** Completes the failover and serves the requests that were queued during it. */

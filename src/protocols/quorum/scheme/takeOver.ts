@@ -39,7 +39,7 @@ export function startLeaderFailover(
   adoptLeaderTerm(order, k, term, self, quorum)
   // Ignore a request that was meant for another replica.
   if (getTermLeader(k, order.term, quorum) !== self) return false
-  const isKnown = order.waiting.some((one) => one.request.operation === operation)
+  const isKnown = order.waiting.some((item) => item.request.operation === operation)
   const own = put === undefined ? {} : { put: { value: put.value, version: { ...put.version } } }
   if (!isKnown) order.waiting.push({ from, request: { operation, key: k, term, ...own } })
   if (!isNew) {

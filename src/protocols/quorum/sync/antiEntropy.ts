@@ -64,7 +64,7 @@ export function handleMerkleHashes(
 ): void {
   // Do not restart a comparison that is already known, or that a later one between the same two replicas has replaced.
   const isKnown = n.comparisons.some(
-    (one) => belongsToComparison(one, message, from) || isLaterComparison(one, message, from),
+    (comparison) => belongsToComparison(comparison, message, from) || isLaterComparison(comparison, message, from),
   )
   if (message.level === 0 && !isKnown) beginMerkleComparison(n, from, message, message.spent, quorum, ctx)
   const comparison = acceptComparisonMessage(n, message, from, ctx)

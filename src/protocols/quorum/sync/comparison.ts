@@ -24,7 +24,7 @@ export function beginMerkleComparison(
 ): MerkleComparison {
   const shared = getSharedKeyValues(n, ctx.self as QuorumNodeName, other, quorum)
   const replaced = findOpenComparison(n, other, by)
-  const open = n.comparisons.filter((one) => !one.done && one !== replaced)
+  const open = n.comparisons.filter((comparison) => !comparison.done && comparison !== replaced)
   const comparison: MerkleComparison = {
     with: other,
     by,
@@ -55,7 +55,7 @@ export function findOpenComparison(
   other: QuorumNodeName,
   by: QuorumNodeName,
 ): MerkleComparison | undefined {
-  return n.comparisons.find((one) => !one.done && one.by === by && one.with === other)
+  return n.comparisons.find((comparison) => !comparison.done && comparison.by === by && comparison.with === other)
 }
 
 /** Returns a replica's values for the keys that both replicas are responsible for. */
@@ -105,7 +105,7 @@ export function acceptComparisonMessage(
   from: QuorumNodeName,
   ctx: AntiEntropyContext,
 ): MerkleComparison | undefined {
-  const found = n.comparisons.find((one) => belongsToComparison(one, message, from))
+  const found = n.comparisons.find((comparison) => belongsToComparison(comparison, message, from))
   if (found === undefined || found.done || !isExpectedLevel(found, message)) {
     ctx.explain?.({
       says: say`Replica ${nodeSegment(ctx.self)} ignores a duplicate or outdated anti-entropy message from ${nodeSegment(from)}`,

@@ -8,8 +8,8 @@ import { CounterexampleSearch } from '../../../../src/store/explore/search.ts'
 import { raftScenario } from '../../../support/raft.ts'
 import { chordScenario, publicScenario } from '../../../support/scenarios.ts'
 
-const questionOf = (scenario, asked = {}, step = 0) =>
-  createModelCheckQuery(getLoadedProtocol(scenario.lab), scenario, step, asked)
+const questionOf = (scenario, options = {}, step = 0) =>
+  createModelCheckQuery(getLoadedProtocol(scenario.lab), scenario, step, options)
 const writeBack = publicScenario('quorum-write-back')
 const twoServers = raftScenario({ servers: ['S1', 'S2'] })
 
@@ -37,8 +37,8 @@ describe('a search that stops early', () => {
   })
 
   test('cannot be continued on the page once its memory is used up', () => {
-    const asked = { scenario: writeBack, step: 0, property: 'Linearizable', bounds: { memory: 0.2 } }
-    const search = new CounterexampleSearch(getLoadedProtocol('quorum'), asked)
+    const options = { scenario: writeBack, step: 0, property: 'Linearizable', bounds: { memory: 0.2 } }
+    const search = new CounterexampleSearch(getLoadedProtocol('quorum'), options)
     const { states } = search.runFor(Number.POSITIVE_INFINITY)
     search.raiseBounds()
     expect(search.runFor(Number.POSITIVE_INFINITY)).toMatchObject({
@@ -51,12 +51,12 @@ describe('a search that stops early', () => {
 
 test('a search can pause between the transitions of one state, and reaches the same result', () => {
   const question = () => questionOf(chordScenario([]))
-  const explorer = new ModelChecker(question())
+  const checker = new ModelChecker(question())
   let pauses = 0
-  while (explorer.search(() => true).outcome === 'unfinished') pauses++
-  expect(explorer.search()).toEqual(new ModelChecker(question()).search())
+  while (checker.search(() => true).outcome === 'unfinished') pauses++
+  expect(checker.search()).toEqual(new ModelChecker(question()).search())
   // The only state has a transition for each of the 8 nodes.
-  expect(explorer.progress.states).toBe(1)
+  expect(checker.progress.states).toBe(1)
   expect(pauses).toBeGreaterThanOrEqual(8)
 })
 

@@ -3,7 +3,7 @@ import { runModelCheck } from '../../../../src/engine/explore/check.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { publicScenario, shortNames } from '../../../support/scenarios.ts'
+import { publicScenario, shortScenarioNames } from '../../../support/scenarios.ts'
 
 const BOUNDS = { states: 30, losses: 1, duplicates: 1, crashes: 1, rounds: 1 }
 
@@ -46,7 +46,7 @@ test.each(Object.entries(VIOLATIONS))('the counterexamples of %s replay on the e
   }
 })
 
-const others = shortNames.filter(
+const others = shortScenarioNames.filter(
   (name) => !(name in VIOLATIONS) && (publicScenario(name).config.nodes?.count ?? 0) <= 100,
 )
 

@@ -6,27 +6,27 @@ import { relay, relayScenario } from '../../../support/relay.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 /** Returns the outcome of every delivery order. */
-function all(futures) {
+function collectOutcomes(whatIf) {
   const found = []
-  for (let one = futures.next(); one !== undefined; one = futures.next()) found.push(one)
+  for (let one = whatIf.next(); one !== undefined; one = whatIf.next()) found.push(one)
   return found
 }
 
 test('four messages have 24 delivery orders, and in half of them no replica that answers the get has the put', () => {
-  const futures = new DeliveryOrderSearch(quorumProtocol, publicScenario('quorum-new-then-old'), 12)
-  const found = all(futures)
-  expect([futures.messages.length, futures.others, futures.total]).toEqual([4, 0, 24])
+  const whatIf = new DeliveryOrderSearch(quorumProtocol, publicScenario('quorum-new-then-old'), 12)
+  const found = collectOutcomes(whatIf)
+  expect([whatIf.messages.length, whatIf.others, whatIf.total]).toEqual([4, 0, 24])
   const old = found.filter(({ milestones }) => milestones.some(({ id }) => id === 'getOk()'))
   expect([found.length, old.length]).toEqual([24, 12])
   // Bob's read arrives before or after the put, so it finds either no value or the new value.
-  const read = futures.messages.find(({ kind }) => kind === 'read')
-  const finds = (future) => future.finds[future.order.indexOf(read.id)]
+  const read = whatIf.messages.find(({ kind }) => kind === 'read')
+  const finds = (outcome) => outcome.finds[outcome.order.indexOf(read.id)]
   expect(new Set(old.map(finds))).toMatchInlineSnapshot(`
     Set {
       "Replica N3 has no value for key x",
     }
   `)
-  expect(new Set(found.filter((one) => !old.includes(one)).map(finds))).toMatchInlineSnapshot(`
+  expect(new Set(found.filter((item) => !old.includes(item)).map(finds))).toMatchInlineSnapshot(`
     Set {
       "Replica N3 reads the value 1 for key x",
     }
@@ -45,15 +45,15 @@ test('with too many messages, only the earliest are reordered, and the rest are 
     hops: 0,
     at_ms: 0,
   }))
-  const futures = new DeliveryOrderSearch(relay, relayScenario(actions), actions.length)
-  expect(futures.messages.map(({ label }) => label)).toEqual(['a', 'b', 'c', 'd', 'e'])
-  expect([futures.messages.length, futures.others, futures.total]).toEqual([MAX_REORDERED_MESSAGES, 2, 120])
-  expect(futures.next().milestones).toHaveLength(7)
+  const whatIf = new DeliveryOrderSearch(relay, relayScenario(actions), actions.length)
+  expect(whatIf.messages.map(({ label }) => label)).toEqual(['a', 'b', 'c', 'd', 'e'])
+  expect([whatIf.messages.length, whatIf.others, whatIf.total]).toEqual([MAX_REORDERED_MESSAGES, 2, 120])
+  expect(whatIf.next().milestones).toHaveLength(7)
 })
 
 test('heartbeats are not reordered if enough other messages are in flight', () => {
-  const futures = new DeliveryOrderSearch(mapReduceProtocol, publicScenario('mapreduce-hello-world'), 25)
-  expect(futures.messages.map(({ kind }) => kind)).toEqual(['ping', 'pong', 'heartbeat'])
+  const whatIf = new DeliveryOrderSearch(mapReduceProtocol, publicScenario('mapreduce-hello-world'), 25)
+  expect(whatIf.messages.map(({ kind }) => kind)).toEqual(['ping', 'pong', 'heartbeat'])
   const busy = new DeliveryOrderSearch(mapReduceProtocol, publicScenario('mapreduce-text-file'), 147)
   expect(busy.messages.some(({ kind }) => kind === 'heartbeat' || kind === 'pong')).toBe(false)
 })

@@ -20,7 +20,7 @@ describe('the quorum experiments', () => {
     const experiment = await loadExperiment('quorum/pbs')
     if (experiment === undefined) throw new Error('there is no such experiment')
     const { parameters } = await runExperiment('quorum/pbs', { fit, trials: 10 })
-    expect(findPublishedValues(experiment, parameters, figure).map((one) => one.value)).toEqual([value])
+    expect(findPublishedValues(experiment, parameters, figure).map((item) => item.value)).toEqual([value])
     expect(findPublishedValues(experiment, { ...parameters, n: 5 }, figure)).toEqual([])
   })
 

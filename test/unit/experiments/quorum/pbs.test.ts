@@ -18,7 +18,7 @@ const margin = (trials: number) => 4 * Math.sqrt(0.25 / trials)
 const rates = (W: number, A: number, R: number, S: number) => ({ rateW: W, rateA: A, rateR: R, rateS: S })
 const expectNear = (figure: number | undefined, value: number, by: number) =>
   expect(Math.abs((figure as number) - value), `${figure} for ${value}`).toBeLessThan(by)
-const unwatched = async () => {}
+const ignoreProgress = async () => {}
 
 describe('PBS: WARS with exponential legs (Bailis et al. 2012, section 4): P(fresh) at t = 0', () => {
   test.each([
@@ -116,7 +116,7 @@ describe('PBS: one sample for the whole curve', () => {
   test('equals a separate simulation for each t, trial by trial', async () => {
     const [n, w, r, trials, seed] = [5, 2, 2, 3000, 11]
     const delays = warsDelaysForFit('DISK', { W: 1, A: 1, R: 1, S: 1 })
-    const { freshAfter_ms } = await simulateWars({ n, w, r, ...delays }, trials, seed, unwatched)
+    const { freshAfter_ms } = await simulateWars({ n, w, r, ...delays }, trials, seed, ignoreProgress)
     const { W, A, R, S } = delays.legs
     const [drawW, drawA, drawR, drawS] = [W, A, R, S].map(delaySampler) as [
       ReturnType<typeof delaySampler>,
@@ -125,17 +125,17 @@ describe('PBS: one sample for the whole curve', () => {
       ReturnType<typeof delaySampler>,
     ]
     for (const t_ms of [0, 0.5, 3, 20]) {
-      const dice = new RandomStream(seed, 'latency')
+      const random = new RandomStream(seed, 'latency')
       let fresh = 0
       for (let trial = 0; trial < trials; trial++) {
         const writes = Array.from({ length: n }, () => {
-          const written = drawW(dice)
-          return { written, acked: written + drawA(dice) }
+          const written = drawW(random)
+          return { written, acked: written + drawA(random) }
         })
         const put = writes.map(({ acked }) => acked).sort((a, b) => a - b)[w - 1] as number
         const reads = writes.map(({ written }) => {
-          const asked = put + t_ms + drawR(dice)
-          return { hasIt: written <= asked, answered: asked + drawS(dice) }
+          const asked = put + t_ms + drawR(random)
+          return { hasIt: written <= asked, answered: asked + drawS(random) }
         })
         const first = reads.sort((a, b) => a.answered - b.answered).slice(0, r)
         if (first.some(({ hasIt }) => hasIt)) fresh++

@@ -15,7 +15,7 @@ describe.each(names)('%s', (name) => {
 
   test('every chart shows series from the result, and every series appears in a chart', async () => {
     const { series, reference } = await runExperiment(name, FEW)
-    const points = [...series, ...reference].map((one) => one.name)
+    const points = [...series, ...reference].map((item) => item.name)
     const shown = (await experiment()).charts.flatMap(({ shows }) => shows)
     expect(new Set(points).size).toBe(points.length)
     expect([...shown].sort()).toEqual([...points].sort())

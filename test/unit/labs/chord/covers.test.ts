@@ -11,23 +11,23 @@ import { MESSAGE_CAPSULE_SIZE } from '../../../../src/scene/capsules.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
 import { distance, pointOnCurve } from '../../../../src/scene/geometry.ts'
 import { RING_BAND_WIDTH, type RingLayout } from '../../../../src/scene/ring.ts'
-import { publicNames, publicScenario, recordedChord } from '../../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, recordedChord } from '../../../support/scenarios.ts'
 
 /** The stage sizes for windows of 1366 x 768 and 1280 x 720. */
 const STAGE = { width: 966, height: 456 }
 const SMALL_STAGE = { width: 880, height: 408 }
-const COLUMN = 32 + 204
+const CARDS_RIGHT_EDGE = 32 + 204
 /** The stage size and zoom in presenter mode without the code, at 1920 x 1080 and 1280 x 720. */
-const PROJECTED = [
+const PRESENTER_STAGES = [
   { width: 1871, height: 781, zoom: 2.078 },
   { width: 1279, height: 512, zoom: 1.385 },
 ]
-const CARD = 204
+const CARD_WIDTH = 204
 /** The stage in presenter mode at 1920 x 1080, with the code beside the figure. */
 const WITH_CODE = { width: 1229, height: 781, zoom: 1.45 }
 const LAYERS = { keys: true, ownership: true, pointers: false, route: true, fingers: false } as const
 
-const names = publicNames.filter((name) => /^chord-(?!4096|half|64)/.test(name))
+const names = publicScenarioNames.filter((name) => /^chord-(?!4096|half|64)/.test(name))
 
 describe.each(names)('%s', (name) => {
   const scenario = publicScenario(name)
@@ -69,7 +69,7 @@ describe.each(names)('%s', (name) => {
   )
 
   /** Returns the leftmost and rightmost x of all nodes and pointers, for each step. */
-  const reaches = (layout: RingLayout) =>
+  const horizontalExtents = (layout: RingLayout) =>
     Array.from({ length: recording.length + 1 }, (_, cursor) => {
       const frame = recording.frame(cursor)
       const { pointers, nodes } = layOutChordRing(frame, frameFocus(frame), layout, undefined, {
@@ -84,23 +84,26 @@ describe.each(names)('%s', (name) => {
     })
 
   test('the cards cover no pointer or node', () => {
-    for (const [cursor, { left }] of reaches(layoutOf(STAGE)).entries())
-      expect(left, `step ${cursor}`).toBeGreaterThan(COLUMN)
+    for (const [cursor, { left }] of horizontalExtents(layoutOf(STAGE)).entries())
+      expect(left, `step ${cursor}`).toBeGreaterThan(CARDS_RIGHT_EDGE)
   })
 
-  test.each(PROJECTED)('in presenter mode, the cards on both sides cover no pointer or node, at $width px', (stage) => {
-    const layout = layOutRingWithCards(stage, 2 ** (scenario.config as ChordConfig).bits, stage.zoom, true)
-    for (const [cursor, { left, right }] of reaches(layout).entries()) {
-      expect(left, `step ${cursor}`).toBeGreaterThan(32 + CARD * stage.zoom)
-      expect(right, `step ${cursor}`).toBeLessThan(stage.width - 64 - CARD * stage.zoom)
-    }
-  })
+  test.each(PRESENTER_STAGES)(
+    'in presenter mode, the cards on both sides cover no pointer or node, at $width px',
+    (stage) => {
+      const layout = layOutRingWithCards(stage, 2 ** (scenario.config as ChordConfig).bits, stage.zoom, true)
+      for (const [cursor, { left, right }] of horizontalExtents(layout).entries()) {
+        expect(left, `step ${cursor}`).toBeGreaterThan(32 + CARD_WIDTH * stage.zoom)
+        expect(right, `step ${cursor}`).toBeLessThan(stage.width - 64 - CARD_WIDTH * stage.zoom)
+      }
+    },
+  )
 })
 
 test('in presenter mode, a shortened message label drops its arguments but keeps its name', () => {
   const recording = recordedChord(publicScenario('chord-fingers-80'))
   const frame = recording.frame(13)
-  for (const stage of PROJECTED) {
+  for (const stage of PRESENTER_STAGES) {
     const layout = layOutRingWithCards(stage, 128, stage.zoom, true)
     const { messages } = layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS)
     expect(messages).toHaveLength(1)
@@ -111,7 +114,7 @@ test('in presenter mode, a shortened message label drops its arguments but keeps
 })
 
 test('in presenter mode, the ring fills the height between two columns of cards, unless the code is shown', () => {
-  for (const stage of PROJECTED) {
+  for (const stage of PRESENTER_STAGES) {
     expect(hasTwoCardColumns(stage, stage.zoom, true)).toBe(true)
     expect(hasTwoCardColumns(stage, stage.zoom, false)).toBe(false)
     const { centre, radius } = layOutRingWithCards(stage, 64, stage.zoom, true)

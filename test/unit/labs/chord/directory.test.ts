@@ -141,9 +141,9 @@ describe('the layout of the keys', () => {
     for (const key of keys) {
       const angle = before.get(key) as number
       const own = key * (360 / 64)
-      const room = ((((findKeyOwner(key, LECTURE_NODES) as number) - key + 64) % 64) * 360) / 64
+      const angleToOwner = ((((findKeyOwner(key, LECTURE_NODES) as number) - key + 64) % 64) * 360) / 64
       expect(angle).toBeGreaterThanOrEqual(own - 1e-9)
-      expect(angle).toBeLessThanOrEqual(own + room + 1e-9)
+      expect(angle).toBeLessThanOrEqual(own + angleToOwner + 1e-9)
     }
     for (const gone of LECTURE_NODES) {
       const after = angleOf(LECTURE_NODES.filter((id) => id !== gone))
@@ -159,8 +159,8 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
     measureLookupSystem({ design, nodes, trouble }, { progress: () => {}, cancelled: () => false })
 
   test('a central directory has one entry per node, takes two steps, handles every query, and is a single point of failure', async () => {
-    const well = await now('directory', 256)
-    expect(well).toMatchObject({
+    const healthy = await now('directory', 256)
+    expect(healthy).toMatchObject({
       entries: { mean: 256 },
       steps: { mean: 2, max: 2 },
       load: { max: 1 },
@@ -214,9 +214,9 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
   })
 
   test('correctness is decoupled from efficiency: wrong fingers cost more steps, but the answers stay correct', async () => {
-    const [well, wrecked] = await Promise.all([now('fingers', 1024), now('fingers', 1024, 'wrecked')])
+    const [healthy, wrecked] = await Promise.all([now('fingers', 1024), now('fingers', 1024, 'wrecked')])
     expect(wrecked.right).toBe(1)
-    expect(wrecked.steps.mean).toBeGreaterThan(1.5 * well.steps.mean)
+    expect(wrecked.steps.mean).toBeGreaterThan(1.5 * healthy.steps.mean)
   })
 
   test.each([
@@ -274,13 +274,14 @@ test('with nodes 31 and 32 adjacent in the ring of slide 10, the labels of the m
   const layout = layOutHashRing({ width: 640, height: 600 })
   const beads = layOutHashRingKeys(moved, nodes)
   const depths = placeHashRingKeyLabels(beads, layout, () => true)
-  const places = beads.flatMap(({ key, angle }) => {
+  const positions = beads.flatMap(({ key, angle }) => {
     const depth = depths.get(key)
     if (depth === undefined) return []
     const [radius, turn] = [hashRingKeyRadius(layout) - depth, (angle * Math.PI) / 180]
     return [{ key, x: radius * Math.sin(turn), y: -radius * Math.cos(turn) }]
   })
-  expect(places.map(({ key }) => key).sort((a, b) => a - b)).toEqual(moved)
-  for (const a of places)
-    for (const b of places) if (a.key < b.key) expect(Math.abs(a.x - b.x) >= 17 || Math.abs(a.y - b.y) >= 13).toBe(true)
+  expect(positions.map(({ key }) => key).sort((a, b) => a - b)).toEqual(moved)
+  for (const a of positions)
+    for (const b of positions)
+      if (a.key < b.key) expect(Math.abs(a.x - b.x) >= 17 || Math.abs(a.y - b.y) >= 13).toBe(true)
 })

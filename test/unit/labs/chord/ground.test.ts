@@ -27,11 +27,11 @@ function recordingOf(name: string) {
   recorder.advance(Number.POSITIVE_INFINITY)
   const size = 2 ** (scenario.config as { bits: number }).bits
   const layout = { centre: { x: 600, y: 290 }, radius: 230, size, zoom: 1 }
-  const ground = (step: number) => {
+  const backgroundAt = (step: number) => {
     const frame = recorder.recording.frame(step)
     return buildRingSnapshot(frame, frameFocus(frame))
   }
-  return { recording: recorder.recording, layout, ground }
+  return { recording: recorder.recording, layout, ground: backgroundAt }
 }
 
 describe('a ring of 4,096 nodes', () => {
@@ -126,9 +126,9 @@ test('the start of a finger is drawn differently from a key', () => {
 })
 
 describe('the figure shows the subject of a claim', () => {
-  const marksOf = (name: string, step: number, foretells = true) => {
+  const marksOf = (name: string, step: number, revealsFuture = true) => {
     const { recording, layout } = recordingOf(name)
-    const frame = recording.frame(step, foretells)
+    const frame = recording.frame(step, revealsFuture)
     return layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS)
   }
 

@@ -9,7 +9,7 @@ import { surveyRing } from '../../../../src/protocols/chord/survey.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
 import { usePlayer } from '../../../../src/store/player.ts'
 import { useSession } from '../../../../src/store/session.ts'
-import { publicNames, publicScenario, read, recordedChord } from '../../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, read, recordedChord } from '../../../support/scenarios.ts'
 
 const opened = () => useSession.getState().opened
 const recorded = () => vi.waitUntil(() => opened().recording.complete && !opened().isRecording, { timeout: 20_000 })
@@ -47,18 +47,21 @@ describe('the node list', () => {
     `)
   })
 
-  test.each(publicNames.filter((name) => /^chord-(?!challenge)/.test(name)))('gives a stable ring in %s', (name) => {
-    const recording = recordedChord(
-      read(toScenarioDocument(createStableRingScenario(publicScenario(name), [1, 8, 14, 42]))),
-    )
-    const start = recording.frame(0)
-    expect([recording.length, start.addresses, nodesWithWrongPointers(surveyRing(start))]).toEqual([
-      0,
-      [1, 8, 14, 42],
-      [],
-    ])
-    expect(start.state(8).fingers.slice(0, 6)).toEqual([14, 14, 14, 42, 42, 42])
-  })
+  test.each(publicScenarioNames.filter((name) => /^chord-(?!challenge)/.test(name)))(
+    'gives a stable ring in %s',
+    (name) => {
+      const recording = recordedChord(
+        read(toScenarioDocument(createStableRingScenario(publicScenario(name), [1, 8, 14, 42]))),
+      )
+      const start = recording.frame(0)
+      expect([recording.length, start.addresses, nodesWithWrongPointers(surveyRing(start))]).toEqual([
+        0,
+        [1, 8, 14, 42],
+        [],
+      ])
+      expect(start.state(8).fingers.slice(0, 6)).toEqual([14, 14, 14, 42, 42, 42])
+    },
+  )
 
   test('stored keys do not prevent m from shrinking to fit the nodes', () => {
     const ring = createStableRingScenario(publicScenario('chord-join-50'), [0, 1, 3])

@@ -7,10 +7,10 @@ import {
 } from '../../../../src/labs/chord/picture/cards.ts'
 import { getRingNodeStatuses } from '../../../../src/labs/chord/picture/ground.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
-import { publicNames, publicScenario, recordedChord } from '../../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, recordedChord } from '../../../support/scenarios.ts'
 
 // The ring of 4,096 nodes and the ring in which half of the nodes fail have too many steps to check each one.
-const names = publicNames.filter((name) => /^chord-(?!4096|half)/.test(name))
+const names = publicScenarioNames.filter((name) => /^chord-(?!4096|half)/.test(name))
 
 describe.each(names)('%s', (name) => {
   const scenario = publicScenario(name)
@@ -20,8 +20,8 @@ describe.each(names)('%s', (name) => {
   test('exactly the nodes that join are shown as joining', () => {
     const joiners = scenario.actions.filter(({ do: verb }) => verb === 'join').map(({ node }) => node)
     const shownAsJoining = frames.flatMap((frame) =>
-      [...getRingNodeStatuses(frame, frame.addresses as number[])].flatMap(([id, standing]) =>
-        standing === 'joining' ? id : [],
+      [...getRingNodeStatuses(frame, frame.addresses as number[])].flatMap(([id, status]) =>
+        status === 'joining' ? id : [],
       ),
     )
     expect(new Set(shownAsJoining)).toEqual(new Set(joiners))
@@ -30,13 +30,13 @@ describe.each(names)('%s', (name) => {
   test.each([
     ['in a column', SLOTS_IN_COLUMN],
     ['around the ring', slotsAroundRing(2 ** (scenario.config as ChordConfig).bits)],
-  ])('a node’s card does not move while the node is involved in consecutive events, %s', (_, placesFor) => {
+  ])('a node’s card does not move while the node is involved in consecutive events, %s', (_, positionsFor) => {
     const moved = []
     let stays = 0
     for (let cursor = recording.stopAfter(0); recording.stopAfter(cursor) > cursor; ) {
       const next = recording.stopAfter(cursor)
-      const before = assignNodeCardSlots(recording.frame(cursor), undefined, placesFor)
-      const after = assignNodeCardSlots(recording.frame(next), undefined, placesFor)
+      const before = assignNodeCardSlots(recording.frame(cursor), undefined, positionsFor)
+      const after = assignNodeCardSlots(recording.frame(next), undefined, positionsFor)
       // Positions are assigned afresh every LOOKED_BACK stops.
       const staying =
         recording.timelinePositionOf(next) % MAX_CARD_LOOKBACK_STEPS === 0
@@ -54,10 +54,10 @@ describe.each(names)('%s', (name) => {
 
 test('a card keeps its position while other nodes are shown briefly', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
-  const places = [17, 25].map((step) =>
+  const positions = [17, 25].map((step) =>
     assignNodeCardSlots(recording.frame(step), undefined, slotsAroundRing(64)).indexOf(8),
   )
-  expect(places).toEqual([3, 3])
+  expect(positions).toEqual([3, 3])
 })
 
 test('around the ring, each card is placed near its node', () => {
@@ -71,12 +71,12 @@ test.each([
 ])('throughout %s, a node’s card returns to the same position', (name, expected) => {
   const scenario = publicScenario(name)
   const recording = recordedChord(scenario)
-  const placesFor = slotsAroundRing(2 ** (scenario.config as ChordConfig).bits)
-  const places = new Map<number, Set<number>>()
+  const positionsFor = slotsAroundRing(2 ** (scenario.config as ChordConfig).bits)
+  const positions = new Map<number, Set<number>>()
   for (const { index } of recording.steps)
-    for (const [place, id] of assignNodeCardSlots(recording.frame(index), undefined, placesFor).entries())
-      if (id !== undefined) places.set(id, (places.get(id) ?? new Set()).add(place))
-  const found = Object.fromEntries([...places].map(([id, some]) => [id, [...some]]))
+    for (const [position, id] of assignNodeCardSlots(recording.frame(index), undefined, positionsFor).entries())
+      if (id !== undefined) positions.set(id, (positions.get(id) ?? new Set()).add(position))
+  const found = Object.fromEntries([...positions].map(([id, some]) => [id, [...some]]))
   expect(found).toMatchObject(expected)
   expect(Object.values(found).filter((some) => some.length > 1)).toEqual([])
 })
@@ -89,8 +89,8 @@ test('a member that finds its predecessor dead is not shown as joining', () => {
 
 test('node 50 is shown as joining until its new predecessor has notified it', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
-  const standings = recording.steps.map(({ index }) => getRingNodeStatuses(recording.frame(index), [50]).get(50))
-  expect(standings[0]).toBe('joining')
-  expect(standings.at(-1)).toBe('member')
-  expect(standings.indexOf('member')).toBe(standings.lastIndexOf('joining') + 1)
+  const statuses = recording.steps.map(({ index }) => getRingNodeStatuses(recording.frame(index), [50]).get(50))
+  expect(statuses[0]).toBe('joining')
+  expect(statuses.at(-1)).toBe('member')
+  expect(statuses.indexOf('member')).toBe(statuses.lastIndexOf('joining') + 1)
 })

@@ -20,14 +20,14 @@ import {
   formatParameterSetting,
   formatProgressAnnouncement,
 } from '../../../../src/labs/experiments/words.ts'
-import { COIN_VALUES, coin, coinResult } from '../../../support/coin.ts'
+import { COIN_VALUES, coinExperiment, coinResult } from '../../../support/coin.ts'
 
-const other = { ...coin, name: 'chord/other' }
-const all = [coin, other]
+const other = { ...coinExperiment, name: 'chord/other' }
+const all = [coinExperiment, other]
 
 const entry = (number: number, more: Partial<ExperimentRunEntry> = {}): ExperimentRunEntry => ({
   number,
-  experiment: coin.name,
+  experiment: coinExperiment.name,
   values: COIN_VALUES,
   sweep: undefined,
   results: [coinResult(COIN_VALUES)],
@@ -36,7 +36,7 @@ const entry = (number: number, more: Partial<ExperimentRunEntry> = {}): Experime
 
 describe('the URL state of an experiment', () => {
   test('contains the experiment’s name and every value', () => {
-    expect(formatExperimentUrl(coin, COIN_VALUES)).toBe('coin/tosses=10&side=heads&fairCoin=true&seed=1')
+    expect(formatExperimentUrl(coinExperiment, COIN_VALUES)).toBe('coin/tosses=10&side=heads&fairCoin=true&seed=1')
   })
 
   test('survives a round trip for any values', () => {
@@ -70,7 +70,10 @@ describe('the URL state of an experiment', () => {
   test('a few arbitrary texts parse to values that can be run', () => expectRunnableValues(5))
 
   test('an empty state gives the first experiment with its default values, without an error', () => {
-    expect(parseExperimentUrl('', all)).toEqual({ experiment: coin, values: defaultParameterValues(coin) })
+    expect(parseExperimentUrl('', all)).toEqual({
+      experiment: coinExperiment,
+      values: defaultParameterValues(coinExperiment),
+    })
   })
 
   test('an invalid value is reported and replaced by its default, and the other values are kept', () => {
@@ -87,7 +90,7 @@ describe('the URL state of an experiment', () => {
 
   test('an unknown experiment is reported with the list of available experiments', () => {
     const { experiment, error } = parseExperimentUrl('dice/sides=6', all)
-    expect(experiment).toBe(coin)
+    expect(experiment).toBe(coinExperiment)
     expect(error).toEqual({
       title: expect.stringContaining('dice'),
       lines: [expect.stringContaining('coin, other')],
@@ -105,16 +108,16 @@ describe('the URL state of an experiment', () => {
 
 describe('the charts of a result', () => {
   test('show the series and references that the chart names', () => {
-    const [picture] = buildExperimentCharts(coin, entry(1), [])
-    expect(picture?.curves.map(({ name, shape, tone }) => [name, shape, tone])).toEqual([
+    const [chart] = buildExperimentCharts(coinExperiment, entry(1), [])
+    expect(chart?.curves.map(({ name, shape, tone }) => [name, shape, tone])).toEqual([
       ['heads', 'bars', 'now'],
       ['half', 'line', 'reference'],
     ])
   })
 
   test('show earlier runs as pale lines, labeled with their numbers', () => {
-    const [picture] = buildExperimentCharts(coin, entry(3), [entry(1), entry(2)])
-    const pale = picture?.curves.filter((curve) => curve.pale)
+    const [chart] = buildExperimentCharts(coinExperiment, entry(3), [entry(1), entry(2)])
+    const pale = chart?.curves.filter((curve) => curve.pale)
     expect(pale?.map(({ name, shape }) => [name, shape])).toEqual([
       [formatExperimentRunTitle(entry(1)), 'line'],
       [formatExperimentRunTitle(entry(2)), 'line'],
@@ -122,9 +125,9 @@ describe('the charts of a result', () => {
   })
 
   test('of a sweep have the full axis from the start, and label published curves separately', () => {
-    const [picture] = buildExperimentCharts(coin, entry(1, { sweep: 0, results: [] }), [])
-    expect(picture?.x).toMatchObject({ from: 2, to: 8 })
-    expect(picture?.curves.map(({ name, points }) => [name, points.length])).toEqual([
+    const [chart] = buildExperimentCharts(coinExperiment, entry(1, { sweep: 0, results: [] }), [])
+    expect(chart?.x).toMatchObject({ from: 2, to: 8 })
+    expect(chart?.curves.map(({ name, points }) => [name, points.length])).toEqual([
       ['heads', 0],
       ['heads, Bernoulli 1713', 3],
     ])
@@ -132,11 +135,11 @@ describe('the charts of a result', () => {
 })
 
 describe('a published value', () => {
-  const at = (values: object) => findPublishedValues(coin, { ...COIN_VALUES, ...values }, 'mean')
+  const at = (values: object) => findPublishedValues(coinExperiment, { ...COIN_VALUES, ...values }, 'mean')
 
   test('is shown beside a metric if a reference curve has a point at that parameter value', () => {
     expect(at({ tosses: 4 })).toEqual([{ value: 2.5, name: 'heads', source: 'Bernoulli 1713, part IV', differs: [] }])
-    expect([at({ tosses: 5 }), findPublishedValues(coin, COIN_VALUES, 'variance')]).toEqual([[], []])
+    expect([at({ tosses: 5 }), findPublishedValues(coinExperiment, COIN_VALUES, 'variance')]).toEqual([[], []])
   })
 
   test('lists the parameters in which the run differs, ignoring the seed', () => {
@@ -144,12 +147,12 @@ describe('a published value', () => {
   })
 
   test('belongs only to its own metric if a sweep has several', () => {
-    const [sweep] = coin.sweeps as readonly [ParameterSweep]
+    const [sweep] = coinExperiment.sweeps as readonly [ParameterSweep]
     const figures = [
       { ...sweep.figures[0], referenceIndex: 0 },
       { figure: 'longest', name: 'longest row' },
     ]
-    const two = { ...coin, sweeps: [{ ...sweep, figures }] }
+    const two = { ...coinExperiment, sweeps: [{ ...sweep, figures }] }
     expect(findPublishedValues(two, { ...COIN_VALUES, tosses: 4 }, 'longest')).toEqual([])
     expect(findPublishedValues(two, { ...COIN_VALUES, tosses: 4 }, 'mean')).toHaveLength(1)
   })
@@ -157,7 +160,7 @@ describe('a published value', () => {
   test('is shown once, even if a sweep also draws it', () => {
     const source = 'Bernoulli 1713, part IV'
     const published = [{ figure: 'mean', value: 2.5, source, when: {} }]
-    expect(findPublishedValues({ ...coin, published }, { ...COIN_VALUES, tosses: 4 }, 'mean')).toHaveLength(1)
+    expect(findPublishedValues({ ...coinExperiment, published }, { ...COIN_VALUES, tosses: 4 }, 'mean')).toHaveLength(1)
   })
 
   test('is compared with the measurement as a signed percentage', () => {
@@ -191,15 +194,17 @@ describe('formatting', () => {
 
   test('of a result names the values that distinguish it', () => {
     const more = entry(2, { values: { ...COIN_VALUES, tosses: 500 } })
-    const standard = describeRunParameters(coin, entry(1), [entry(1)])
+    const standard = describeRunParameters(coinExperiment, entry(1), [entry(1)])
     expect(standard).toMatchInlineSnapshot(`"default values"`)
-    expect(describeRunParameters(coin, entry(1), [entry(1), more])).toBe(formatParameterSetting('tosses', COIN_VALUES))
-    expect(describeRunParameters(coin, { ...more, sweep: 0 }, [entry(1), more])).toBe(standard)
+    expect(describeRunParameters(coinExperiment, entry(1), [entry(1), more])).toBe(
+      formatParameterSetting('tosses', COIN_VALUES),
+    )
+    expect(describeRunParameters(coinExperiment, { ...more, sweep: 0 }, [entry(1), more])).toBe(standard)
   })
 
   test('of each kind of validation error', () => {
     const faults = [
-      ...validateParameters(coin, { tosses: 0, side: 'edge', fairCoin: 2 }).faults,
+      ...validateParameters(coinExperiment, { tosses: 0, side: 'edge', fairCoin: 2 }).faults,
       aboveLimitError('trials', '500 with 3 replicas', 900),
       aboveParameterError('stabilizeMin_s', 45, 'stabilizeMax_s', 60),
       unmetRequirementError('leaves', 'an even number', 3),

@@ -17,7 +17,7 @@ import {
 } from '../../../../src/labs/experiments/words.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
 import { describeChart } from '../../../../src/ui/chart/picture.ts'
-import { COIN_VALUES, coin, coinResult } from '../../../support/coin.ts'
+import { COIN_VALUES, coinExperiment, coinResult } from '../../../support/coin.ts'
 import { experimentPage as ui } from '../../locators/experiments.ts'
 
 /** The jobs that were started, as a worker would receive them. */
@@ -34,29 +34,32 @@ vi.mock('../../../../src/experiments/inWorker.ts', () => ({
   },
 }))
 
-const other = { ...coin, name: 'chord/other', title: 'Another one', sweeps: [], charts: [] }
+const other = { ...coinExperiment, name: 'chord/other', title: 'Another one', sweeps: [], charts: [] }
 const keep = vi.fn()
 
 /** Renders the page with a URL state that it can read and write. */
 function Page({ address }: { address: string }) {
   const [rest, setRest] = useState(address)
   keep.mockImplementation(setRest)
-  return <ExperimentWorkbench experiments={[coin, other]} urlState={rest} saveUrlState={keep} />
+  return <ExperimentWorkbench experiments={[coinExperiment, other]} urlState={rest} saveUrlState={keep} />
 }
-const open = (address = '') => render(<Page address={address} />)
+const open = (urlState = '') => render(<Page address={urlState} />)
 const lastJob = () => jobs.at(-1) as (typeof jobs)[number]
 const { work } = ui
 const runTitle = (number: number) => formatExperimentRunTitle({ number, sweep: undefined })
 const descriptionOf = (field: HTMLElement) =>
   document.getElementById(field.getAttribute('aria-describedby')).textContent
 const progress = () => screen.getByRole('progressbar').value
-const say = (...reports: readonly ExperimentJobReport[]) => act(() => reports.forEach(lastJob().report))
+const sendReports = (...reports: readonly ExperimentJobReport[]) => act(() => reports.forEach(lastJob().report))
 /** Completes the most recently started job. */
 const finish = () =>
-  say(...lastJob().job.points.map((values): ExperimentJobReport => ({ kind: 'result', result: coinResult(values) })), {
-    kind: 'done',
-  })
-const shownChart = () => buildExperimentCharts(coin, useExperimentRuns.getState().entries.at(-1), [])[0]
+  sendReports(
+    ...lastJob().job.points.map((values): ExperimentJobReport => ({ kind: 'result', result: coinResult(values) })),
+    {
+      kind: 'done',
+    },
+  )
+const shownChart = () => buildExperimentCharts(coinExperiment, useExperimentRuns.getState().entries.at(-1), [])[0]
 const shownChartDescription = () => describeChart(shownChart())
 const user = userEvent.setup()
 
@@ -71,7 +74,9 @@ beforeEach(() => {
 describe('the form', () => {
   test('has a field for each parameter, with its description and bounds', () => {
     open()
-    expect(ui.field('tosses')).toHaveAccessibleDescription(`Tosses. ${formatParameterBounds(coin.parameters[0])}`)
+    expect(ui.field('tosses')).toHaveAccessibleDescription(
+      `Tosses. ${formatParameterBounds(coinExperiment.parameters[0])}`,
+    )
     expect(descriptionOf(ui.field('tosses'))).toMatchInlineSnapshot(`"Tosses. 1 to 1,000"`)
     expect(ui.field('side')).toHaveValue('heads')
     expect(ui.field('fairCoin')).toBeChecked()
@@ -83,11 +88,11 @@ describe('the form', () => {
     await user.clear(ui.field('tosses'))
     await user.type(ui.field('tosses'), '5000')
     expect(ui.field('tosses')).toHaveAccessibleDescription(
-      formatParameterError(validateParameters(coin, { tosses: 5000 }).faults[0]),
+      formatParameterError(validateParameters(coinExperiment, { tosses: 5000 }).faults[0]),
     )
     expect(ui.field('tosses')).toBeInvalid()
     expect(ui.run()).toBeDisabled()
-    expect(ui.runSweep(coin.sweeps[0].title)).toBeDisabled()
+    expect(ui.runSweep(coinExperiment.sweeps[0].title)).toBeDisabled()
     await user.type(ui.field('tosses'), '{Enter}')
     expect(jobs).toEqual([])
     await user.click(ui.resetValues())
@@ -105,7 +110,7 @@ describe('the form', () => {
     open('coin/tosses=0')
     expect(ui.field('tosses')).toHaveValue('10')
     const [{ title, lines }] = useNotices.getState().notices
-    expect({ title, lines }).toEqual(parseExperimentUrl('coin/tosses=0', [coin]).error)
+    expect({ title, lines }).toEqual(parseExperimentUrl('coin/tosses=0', [coinExperiment]).error)
     expect([title, ...lines]).toMatchInlineSnapshot(`
       [
         "This link has invalid parameter values",
@@ -130,7 +135,7 @@ describe('an experiment without results', () => {
     finish()
     await user.click(ui.experiment(other))
     finish()
-    await user.click(ui.experiment(coin))
+    await user.click(ui.experiment(coinExperiment))
     expect(started()).toEqual([
       ['chord/coin', false],
       ['chord/other', false],
@@ -147,7 +152,7 @@ describe('an experiment without results', () => {
       ['chord/other', true],
       ['chord/other', false],
     ])
-    await user.click(ui.experiment(coin))
+    await user.click(ui.experiment(coinExperiment))
     expect(jobs).toHaveLength(3)
   })
 })
@@ -161,7 +166,7 @@ describe('a run', () => {
       points: [{ tosses: 4, side: 'heads', fairCoin: true, seed: 1 }],
       folder: document.baseURI,
     })
-    say({ kind: 'progress', share: 0.6 })
+    sendReports({ kind: 'progress', share: 0.6 })
     expect(progress()).toBe(0.6)
     expect(work()).toHaveTextContent('60')
     expect(screen.getByText(formatProgressAnnouncement(useExperimentRuns.getState().work))).toHaveAttribute(
@@ -185,7 +190,7 @@ describe('a run', () => {
   test('that fails shows the reason', async () => {
     open()
     await user.click(ui.run())
-    say({ kind: 'failed', why: 'no coin' })
+    sendReports({ kind: 'failed', why: 'no coin' })
     expect(work()).toHaveTextContent('no coin')
     expect(ui.run()).toBeEnabled()
   })
@@ -222,10 +227,10 @@ describe('a run', () => {
 describe('a sweep', () => {
   test('runs every point, shows the points as they arrive, and keeps them when it is canceled', async () => {
     open()
-    await user.click(ui.runSweep(coin.sweeps[0].title))
+    await user.click(ui.runSweep(coinExperiment.sweeps[0].title))
     expect(lastJob().job.points.map(({ tosses }) => tosses)).toEqual([2, 4, 8])
     const values = lastJob().job.points[0] ?? {}
-    say({ kind: 'result', result: coinResult(values) })
+    sendReports({ kind: 'result', result: coinResult(values) })
     await user.click(ui.cancel())
     const chart = screen.getByRole('img', { name: /^Heads against tosses/ })
     expect(shownChart().curves[0].points).toEqual([[2, 1]])
@@ -267,7 +272,7 @@ describe('a running experiment', () => {
     finish()
     await user.click(ui.experiment(other))
     await user.click(ui.run())
-    await user.click(ui.experiment(coin))
+    await user.click(ui.experiment(coinExperiment))
     await user.click(ui.clearResults())
     expect([lastJob().ended, work().dataset.work]).toEqual([false, 'running'])
     finish()
@@ -281,7 +286,7 @@ describe('a running experiment', () => {
     finish()
     await user.click(ui.run())
     const old = lastJob()
-    say({ kind: 'progress', share: 0.2 })
+    sendReports({ kind: 'progress', share: 0.2 })
     await user.click(ui.clearResults())
     expect(old.ended).toBe(true)
     await user.click(ui.run())

@@ -10,7 +10,7 @@ import { layOutNodeChips } from '../../../../src/labs/mapreduce/drawing/strip.ts
 import { layOutTileGrid, type TaskTileState } from '../../../../src/labs/mapreduce/drawing/tiles.ts'
 import { pointOnCurve } from '../../../../src/scene/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalOf, drawingAt, markOf, run, runOf } from './support.ts'
+import { arrivalStep, jobLayoutAt, milestoneStep, recordJob, runOf } from './support.ts'
 
 const SIZES = [
   { width: 1008, height: 564 },
@@ -150,7 +150,7 @@ describe('messages on the figure', () => {
       const recorded = runOf(name)
       for (let cursor = 0; cursor <= recorded.recording.length; cursor += 3) {
         const frame = recorded.recording.frame(cursor)
-        const { messages, layout } = drawingAt(recorded, cursor)
+        const { messages, layout } = jobLayoutAt(recorded, cursor)
         expect(messages.map(({ id }) => id).sort((a, b) => a - b)).toEqual(
           [...frame.inFlight, ...frame.lostNow].map(({ id }) => id).sort((a, b) => a - b),
         )
@@ -168,9 +168,9 @@ describe('messages on the figure', () => {
 
   test('when tasks are drawn as tiles, each message in flight is also on the stage', () => {
     const scenario = publicScenario('mapreduce-word-count')
-    const many = run({ ...scenario, config: { ...(scenario.config as object), split_bytes: 3, reducers: 9 } })
+    const many = recordJob({ ...scenario, config: { ...(scenario.config as object), split_bytes: 3, reducers: 9 } })
     for (let cursor = 0; cursor <= many.recording.length; cursor += 5) {
-      const { messages, layout, tiles } = drawingAt(many, cursor)
+      const { messages, layout, tiles } = jobLayoutAt(many, cursor)
       expect(tiles).toBeDefined()
       for (const { curve, rest, label } of messages) {
         const at = pointOnCurve(curve, rest)
@@ -182,23 +182,23 @@ describe('messages on the figure', () => {
 
   test('the narrated message is drawn on top, and the next message to arrive also has a label', () => {
     const recorded = runOf('mapreduce-word-count')
-    const cursor = arrivalOf(recorded, 'piece') - 1
-    const { messages } = drawingAt(recorded, cursor)
+    const cursor = arrivalStep(recorded, 'piece') - 1
+    const { messages } = jobLayoutAt(recorded, cursor)
     expect(messages.at(-1)).toMatchObject({ tone: 'told', small: false })
     expect(messages.filter(({ tone }) => tone === 'next')).toMatchObject([{ label: '("be", 2)', small: false }])
   })
 
   test('heartbeats are drawn as dots', () => {
     const recorded = runOf('mapreduce-word-count')
-    const { messages } = drawingAt(recorded, arrivalOf(recorded, 'ping'))
+    const { messages } = jobLayoutAt(recorded, arrivalStep(recorded, 'ping'))
     expect(messages.length).toBeGreaterThan(4)
     expect(messages.filter(({ tone }) => tone !== 'next').every(({ small }) => small === true)).toBe(true)
   })
 
   test('capsules of one step do not cover one another', () => {
     const recorded = runOf('mapreduce-word-count')
-    const cursor = arrivalOf(recorded, 'blocks')
-    const { messages } = drawingAt(recorded, cursor)
+    const cursor = arrivalStep(recorded, 'blocks')
+    const { messages } = jobLayoutAt(recorded, cursor)
     const boxes = messages.map(({ curve, rest, width }): FigureRect => {
       const at = pointOnCurve(curve, rest)
       return { x: at.x - width / 2, y: at.y - 14, width, height: 28 }
@@ -211,8 +211,8 @@ describe('messages on the figure', () => {
 
   test('shuffled data travels along the line from its map task’s row to the reducer', () => {
     const recorded = runOf('mapreduce-word-count')
-    const arrival = arrivalOf(recorded, 'piece')
-    const { messages, shuffle } = drawingAt(recorded, arrival - 1)
+    const arrival = arrivalStep(recorded, 'piece')
+    const { messages, shuffle } = jobLayoutAt(recorded, arrival - 1)
     const capsule = messages.find(({ arrives }) => arrives)
     const line = shuffle.find(({ map, reducer }) => map === 1 && reducer === 0)
     expect(capsule?.curve.from).toEqual(line?.curve.from)
@@ -229,10 +229,10 @@ describe('the phase that a narrow stage shows', () => {
 
   test('follows the event, and does not change for heartbeats', () => {
     expect(partAt(0)).toBe('map')
-    expect(partAt(arrivalOf(recorded, 'write'))).toBe('map')
-    expect(partAt(arrivalOf(recorded, 'ping'))).toBe('map')
-    expect(partAt(arrivalOf(recorded, 'piece'))).toBe('shuffle')
-    expect(partAt(markOf(recorded, 'shuffleDone()'))).toBe('shuffle')
+    expect(partAt(arrivalStep(recorded, 'write'))).toBe('map')
+    expect(partAt(arrivalStep(recorded, 'ping'))).toBe('map')
+    expect(partAt(arrivalStep(recorded, 'piece'))).toBe('shuffle')
+    expect(partAt(milestoneStep(recorded, 'shuffleDone()'))).toBe('shuffle')
     expect(partAt(recorded.recording.length)).toBe('output')
   })
 })
@@ -261,7 +261,7 @@ describe('messages between the nodes and the columns', () => {
       { width: 848, height: 440 },
     ]) {
       for (let cursor = 0; cursor <= wordCount.recording.length; cursor++) {
-        const { messages, titles } = drawingAt(wordCount, cursor, size)
+        const { messages, titles } = jobLayoutAt(wordCount, cursor, size)
         for (const { curve, rest, width, small, label } of messages) {
           const { x, y } = pointOnCurve(curve, rest)
           const height = small ? 11 : 28
@@ -274,7 +274,7 @@ describe('messages between the nodes and the columns', () => {
   })
 
   test('while the input is written, its replicas have their own column title instead of a job phase', () => {
-    const [writing, done] = [30, wordCount.recording.length].map((cursor) => drawingAt(wordCount, cursor))
+    const [writing, done] = [30, wordCount.recording.length].map((cursor) => jobLayoutAt(wordCount, cursor))
     const { split, map, reduce, output } = writing.layout.columns
     expect(writing.titles.map(({ band }) => band.x)).toEqual([split.x, map.x, reduce.x, output.x])
     expect(done.titles).toHaveLength(6)

@@ -24,20 +24,20 @@ import type { PixelRect } from '../../../../src/scene/geometry.ts'
 import { pointOnTravelPath } from '../../../../src/scene/way.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalOf, markOf, type Recorded, run, runOf, stepWhere } from './support.ts'
+import { arrivalStep, milestoneStep, type RecordedJob, recordJob, runOf, stepWhere } from './support.ts'
 
 const silent = runOf('mapreduce-hdfs-silent')
 /** The step in which the namenode orders re-replication of the blocks on the two dead datanodes. */
 let ordered: number
 beforeAll(() => {
-  ordered = markOf(silent, 'markDead(w1, w3)')
+  ordered = milestoneStep(silent, 'markDead(w1, w3)')
 })
 
-const pictureAt = ({ recording, config }: Recorded, cursor: number) =>
+const viewModelAt = ({ recording, config }: RecordedJob, cursor: number) =>
   buildHdfsViewModel(recording.frame(cursor) as Frame<unknown>, config)
 
-function drawingAt(recorded: Recorded, cursor: number, size = { width: 1008, height: 564 }): HdfsFrameLayout {
-  const picture = pictureAt(recorded, cursor)
+function drawingAt(recorded: RecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFrameLayout {
+  const picture = viewModelAt(recorded, cursor)
   const layers = { heartbeats: true, daemons: false }
   const layout = layOutHdfs(size, 1, picture.racks)
   return layOutHdfsFrame(recorded.recording.frame(cursor) as Frame<unknown>, picture, layout, layers, picture.block)
@@ -53,32 +53,32 @@ for (const name of ['silent', 'rebalance', 'append'])
     const recorded = runOf(`mapreduce-hdfs-${name}`)
     const { recording, config } = recorded
     const seating = reserveBlockSlots(recording, config)
-    const places = new Map<string, string>()
+    const positions = new Map<string, string>()
     for (let cursor = 0; cursor <= recording.length; cursor++) {
       const { viewModel, layout, layers } = drawingAt(recorded, cursor)
       const { map, datanodes } = layOutHdfsFrame(recording.frame(cursor), viewModel, layout, layers, undefined, seating)
       const marks = [
         ...map.files.flatMap(({ blocks }) => blocks.map(({ block, x, y }) => [block.id, `${x} ${y}`])),
-        ...datanodes.flatMap((one) =>
-          one.blockShapes.map(({ id, x, y }) => [`${id} ${one.viewModel.name}`, `${x} ${y}`]),
+        ...datanodes.flatMap((datanode) =>
+          datanode.blockShapes.map(({ id, x, y }) => [`${id} ${datanode.viewModel.name}`, `${x} ${y}`]),
         ),
       ]
-      for (const [block, at] of marks) if (!places.has(block)) places.set(block, at)
-      expect(marks.filter(([block, at]) => places.get(block) !== at)).toEqual([])
+      for (const [block, at] of marks) if (!positions.has(block)) positions.set(block, at)
+      expect(marks.filter(([block, at]) => positions.get(block) !== at)).toEqual([])
       expect(new Set(marks.map(([, at]) => at)).size).toBe(marks.length)
     }
-    expect(places.size).toBeGreaterThan(6)
+    expect(positions.size).toBeGreaterThan(6)
   })
 
 describe('the view model of HDFS', () => {
-  const standings = (cursor: number, datanode: string) =>
-    pictureAt(silent, cursor)
+  const blockStatuses = (cursor: number, datanode: string) =>
+    viewModelAt(silent, cursor)
       .racks.flatMap(({ datanodes }) => datanodes)
       .find(({ name }) => name === datanode)
       ?.blocks.map(({ id, status }) => `${id} ${status}`)
 
   test('a block lists its live replicas, its replicas on dead datanodes, and the replica being copied', () => {
-    const { files, lacking, block } = pictureAt(silent, ordered)
+    const { files, lacking, block } = viewModelAt(silent, ordered)
     expect(files[0]?.blocks[0]?.locations.map(({ datanode, status }) => `${datanode} ${status}`)).toEqual([
       'w1 dead',
       'w3 dead',
@@ -94,36 +94,36 @@ describe('the view model of HDFS', () => {
   })
 
   test('a disk keeps a replica that the namenode no longer counts until the namenode orders its deletion', () => {
-    expect(standings(ordered, 'w1')).toEqual(['blk_1 lost', 'blk_3 lost'])
-    expect(standings(ordered, 'w5')).toEqual(['blk_3 stored', 'blk_1 coming'])
-    const deleted = arrivalOf(silent, 'deleted')
-    expect(standings(deleted, 'w5')).toContain('blk_3 garbage')
-    expect(standings(silent.recording.length, 'w5')).not.toContain('blk_3 garbage')
+    expect(blockStatuses(ordered, 'w1')).toEqual(['blk_1 lost', 'blk_3 lost'])
+    expect(blockStatuses(ordered, 'w5')).toEqual(['blk_3 stored', 'blk_1 coming'])
+    const deleted = arrivalStep(silent, 'deleted')
+    expect(blockStatuses(deleted, 'w5')).toContain('blk_3 garbage')
+    expect(blockStatuses(silent.recording.length, 'w5')).not.toContain('blk_3 garbage')
   })
 
   test('a datanode is shown as silent from its first missed heartbeat', () => {
     const silence = (cursor: number) =>
-      pictureAt(silent, cursor).racks.flatMap(({ datanodes }) => datanodes.map(({ silent_s }) => silent_s))
-    const fallen = markOf(silent, 'w1 and w3 fall silent')
+      viewModelAt(silent, cursor).racks.flatMap(({ datanodes }) => datanodes.map(({ silent_s }) => silent_s))
+    const fallen = milestoneStep(silent, 'w1 and w3 fall silent')
     expect(silence(fallen)).toEqual([0, 0, 0, 0, 0, 0])
-    const standing = pictureAt(silent, fallen).racks.flatMap(({ datanodes }) => datanodes)
+    const standing = viewModelAt(silent, fallen).racks.flatMap(({ datanodes }) => datanodes)
     expect(standing.flatMap(({ name, isUp }) => (isUp ? [] : [name]))).toEqual(['w1', 'w3'])
     expect(silence(ordered)).toEqual([9, 0, 9, 0, 0, 0])
-    expect(describeHdfsNode('w1', silent.recording.frame(ordered), pictureAt(silent, ordered))).toMatchInlineSnapshot(
+    expect(describeHdfsNode('w1', silent.recording.frame(ordered), viewModelAt(silent, ordered))).toMatchInlineSnapshot(
       `"2 blocks; no heartbeat for 9 s"`,
     )
   })
 
   test('the data that a user has read is shown', () => {
     const written = runOf('mapreduce-hdfs-write')
-    const { lastRequest } = pictureAt(written, written.recording.length)
+    const { lastRequest } = viewModelAt(written, written.recording.length)
     expect(lastRequest).toMatchObject({ file: 'book.txt', isOver: true, text: 'book.tx 0000048\nbook.tx 0000064\n' })
     expect(lastRequest.words).toMatchInlineSnapshot(`"has read book.txt"`)
   })
 
   test('a finished append is shown at the client', () => {
     const appended = runOf('mapreduce-hdfs-append')
-    const { lastRequest } = pictureAt(
+    const { lastRequest } = viewModelAt(
       appended,
       stepWhere(appended, ({ milestone }) => milestone?.kind === 'recordAppended'),
     )
@@ -134,7 +134,7 @@ describe('the view model of HDFS', () => {
   test('the reasons for a replica’s placement match the namenode’s, and computing them changes no state', () => {
     const namenode = silent.recording.frame(ordered).state(NAMENODE) as NamenodeState
     const before = namenode.nextDatanode
-    const [first, , third] = pictureAt(silent, ordered).lacking.map((lack) =>
+    const [first, , third] = viewModelAt(silent, ordered).lacking.map((lack) =>
       evaluatePlacementCandidates(namenode, lack),
     )
     const statuses = (reasons) => Object.fromEntries(reasons.map(({ datanode, status }) => [datanode, status]))
@@ -196,7 +196,7 @@ describe('the layout of HDFS', () => {
     test(`with ${datanodes} datanodes in ${racks} racks, no cards overlap at any stage size`, () => {
       const spread = withRackCount({ ...config, workers: datanodes }, racks)
       expect(new Set(workerConfigsOf(spread).map(({ rack }) => rack)).size).toBe(racks)
-      const recorded = run({ ...silent.scenario, config: spread, actions: [] })
+      const recorded = recordJob({ ...silent.scenario, config: spread, actions: [] })
       for (const size of [
         { width: 1008, height: 564 },
         { width: 664, height: 335 },
@@ -216,7 +216,7 @@ describe('the layout of HDFS', () => {
   }
 
   test('capsules of simultaneous copies cover neither each other nor the namenode', () => {
-    for (const cursor of [ordered, arrivalOf(silent, 'copy') + 2]) {
+    for (const cursor of [ordered, arrivalStep(silent, 'copy') + 2]) {
       const { messages, layout } = drawingAt(silent, cursor)
       const boxes = messages
         .filter(({ small }) => !small)
@@ -239,14 +239,14 @@ describe('the layout of HDFS', () => {
   })
 
   test('free slots are shown only for a disk whose size is known', () => {
-    const freeAtEnd = (recorded: Recorded) =>
+    const freeAtEnd = (recorded: RecordedJob) =>
       drawingAt(recorded, recorded.recording.length).datanodes.map(({ free }) => free.length)
     expect(freeAtEnd(silent)).toEqual([0, 0, 0, 0, 0, 0])
     expect(freeAtEnd(runOf('mapreduce-hdfs-rebalance'))).toEqual([5, 5, 5, 5, 6])
   })
 
   test('data is distinguished from control messages, and heartbeats can be hidden', () => {
-    const sent = drawingAt(silent, arrivalOf(silent, 'copy'))
+    const sent = drawingAt(silent, arrivalStep(silent, 'copy'))
     expect(sent.messages.filter(({ isData }) => isData).map(({ label }) => label)).toEqual([
       expect.stringContaining('blk_1'),
     ])
@@ -261,7 +261,7 @@ describe('the layout of HDFS', () => {
   }, () => {
     const blocksOf = (bytes: number) => {
       const actions = [{ do: 'write', client: 'client', file: 'a.txt', bytes }]
-      const recorded = run({ ...publicScenario('mapreduce-hdfs-silent'), actions })
+      const recorded = recordJob({ ...publicScenario('mapreduce-hdfs-silent'), actions })
       return drawingAt(recorded, recorded.recording.length).map.files[0]
     }
     expect(blocksOf(128)?.blocks[0]).toMatchObject({ label: 'blk_1', copies: [{}, {}, {}] })
@@ -279,7 +279,7 @@ describe('the layout of HDFS', () => {
     const svg = renderToStaticMarkup(
       createElement(thumbnail.Drawing, { frame, config: silent.config, width: 300, height: 150 }),
     )
-    const blocks = pictureAt(silent, ordered).racks.flatMap(({ datanodes }) =>
+    const blocks = viewModelAt(silent, ordered).racks.flatMap(({ datanodes }) =>
       datanodes.flatMap((datanode) => datanode.blocks),
     )
     expect(svg.match(/rx="6"/g)).toHaveLength(8)

@@ -11,16 +11,16 @@ import { buildPhaseDetails } from '../../../../src/labs/mapreduce/picture/detail
 import { currentJobPhase } from '../../../../src/labs/mapreduce/picture/phase.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/picture/reduces.ts'
 import { mapReduceLanes, mapReduceTaskBars } from '../../../../src/labs/mapreduce/timeline/bars.ts'
-import { pictureAt, type Recorded, runOf } from './support.ts'
+import { jobViewModelAt, type RecordedJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
-const keyStepsOf = ({ recording, scenario }: Recorded) => resolveKeySteps(recording, scenario.beats, true)
+const keyStepsOf = ({ recording, scenario }: RecordedJob) => resolveKeySteps(recording, scenario.beats, true)
 const GROUP_BY_KEY = 5
 
 describe('word count in key steps', () => {
   test('the highlighted heading goes through the phases in order', () => {
     const phases = keyStepsOf(wordCount).map((step) =>
-      currentJobPhase(pictureAt(wordCount, step), wordCount.recording.step(step)),
+      currentJobPhase(jobViewModelAt(wordCount, step), wordCount.recording.step(step)),
     )
     expect(phases).toEqual(['input', 'map', 'combine', 'combine', 'shuffle', 'shuffle', 'reduce', 'output'])
   })
@@ -30,7 +30,7 @@ describe('word count in key steps', () => {
     ['1366 x 768', { width: 966, height: 444 }, 1, false],
     ['a projector', { width: 1872, height: 740 }, 2.08, true],
   ])('on %s, every pair and every key → [values] is shown whole', (_, size, zoom, presenting) => {
-    const { maps, reduces } = pictureAt(wordCount, keyStepsOf(wordCount)[GROUP_BY_KEY])
+    const { maps, reduces } = jobViewModelAt(wordCount, keyStepsOf(wordCount)[GROUP_BY_KEY])
     const shape = { maps: 4, reducers: 3, keys: [6, 5, 2], hasBackups: false }
     const layout = layOutJob(size, zoom, shape, 'map', { presenting, hasNodes: false })
     const combined = maps.flatMap((map) =>
@@ -55,14 +55,14 @@ describe('word count in key steps', () => {
 
   test('the sidebar lists the data that the step’s reducer has from each map task', () => {
     const step = keyStepsOf(wordCount)[GROUP_BY_KEY]
-    const { rows } = buildPhaseDetails(pictureAt(wordCount, step), 'shuffle', wordCount.recording.step(step))
+    const { rows } = buildPhaseDetails(jobViewModelAt(wordCount, step), 'shuffle', wordCount.recording.step(step))
     expect(rows.slice(0, 3).map(({ text }) => text)).toEqual(['("a", 3) ("is", 2)', '("be", 2)', '("be", 2) ("it", 2)'])
   })
 
   test('the crash scenario counts the same text, with the same result', () => {
     const [plain, crash] = [wordCount, runOf('mapreduce-worker-crash')].map((recorded) => ({
       input: recorded.config.input,
-      outputs: pictureAt(recorded, recorded.recording.length).outputs,
+      outputs: jobViewModelAt(recorded, recorded.recording.length).outputs,
     }))
     expect(crash).toEqual(plain)
   })
@@ -78,7 +78,7 @@ test.each(['word-count', 'pairs', 'pairs-combined', 'hello-world', 'block-bounda
     )
     expect(quoted).not.toEqual([])
     for (const { step, key, values } of quoted) {
-      const rows = pictureAt(recorded, step).reduces.flatMap((reduce) => reduce.rows)
+      const rows = jobViewModelAt(recorded, step).reduces.flatMap((reduce) => reduce.rows)
       expect(valuesInReduceOrder(rows.find(({ word }) => word === key)).join(', ')).toBe(values)
     }
   },
@@ -92,7 +92,7 @@ test('a long key and a long list are truncated to the width of the box', () => {
 })
 
 describe('HDFS', () => {
-  const atEnd = ({ recording, config }: Recorded) => buildHdfsViewModel(recording.frame(recording.length), config)
+  const atEnd = ({ recording, config }: RecordedJob) => buildHdfsViewModel(recording.frame(recording.length), config)
 
   test('its timeline shows messages, with lanes for the client and the namenode', () => {
     const { recording } = runOf('mapreduce-hdfs-write')

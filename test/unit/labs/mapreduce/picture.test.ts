@@ -7,7 +7,7 @@ import { formatReducerLetterRange } from '../../../../src/protocols/mapreduce/pa
 import { MAPREDUCE_MASTER } from '../../../../src/protocols/mapreduce/state.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalOf, markOf, pictureAt, run, runOf } from './support.ts'
+import { arrivalStep, jobViewModelAt, milestoneStep, recordJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
 const failing = runOf('mapreduce-worker-fails')
@@ -17,7 +17,7 @@ const LETTER_RANGES = [0, 1, 2].map((reducer) => formatReducerLetterRange(reduce
 
 describe('the view model of a job', () => {
   test('before the job starts, it shows the splits with their text, and the planned tasks', () => {
-    const { splits, maps, reduces, outputs } = pictureAt(wordCount, 0)
+    const { splits, maps, reduces, outputs } = jobViewModelAt(wordCount, 0)
     expect(splits.map(({ text, hosts }) => ({ text, hosts }))).toEqual([
       { text: 'a rose is\na rose is\na rose', hosts: [] },
       { text: 'to be or\nnot to be', hosts: [] },
@@ -32,15 +32,15 @@ describe('the view model of a job', () => {
   test('a split shows the lines that its map task reads, including a line that crosses its end', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const config = { ...(scenario.config as object), input: { text: 'naïve thé 漢\nà\n' }, split_bytes: 8 }
-    const { splits } = pictureAt(run({ ...scenario, config }), 0)
+    const { splits } = jobViewModelAt(recordJob({ ...scenario, config }), 0)
     expect(splits.map(({ text }) => text)).toEqual(['naïve thé 漢', 'à', ''])
   })
 
   test('a split is shown as lost if all the workers that store it are down', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const crashes = ['w1', 'w2', 'w3', 'w4', 'w5', 'w6'].map((node) => ({ do: 'crash', node, at_step: 120 }))
-    const crashed = run({ ...scenario, actions: [...scenario.actions, ...crashes] })
-    const splits = [0, 120, 126].map((step) => pictureAt(crashed, step).splits[0])
+    const crashed = recordJob({ ...scenario, actions: [...scenario.actions, ...crashes] })
+    const splits = [0, 120, 126].map((step) => jobViewModelAt(crashed, step).splits[0])
     expect(splits).toMatchObject([
       { hosts: [], lostHosts: [] },
       { hosts: ['w1', 'w2'] },
@@ -59,8 +59,8 @@ describe('the view model of a job', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const input = { text: 'one line that goes on and on\nanother\n' }
     const config = { ...(scenario.config as object), input, split_bytes: 10 }
-    const recorded = run({ ...scenario, config })
-    const { maps } = pictureAt(recorded, markOf(recorded, 'mapsDone()'))
+    const recorded = recordJob({ ...scenario, config })
+    const { maps } = jobViewModelAt(recorded, milestoneStep(recorded, 'mapsDone()'))
     expect(maps.map(({ pairs, lineOf }) => [pairs, lineOf])).toEqual([
       [7, undefined],
       [0, 0],
@@ -73,7 +73,7 @@ describe('the view model of a job', () => {
     const keysWith = (text: string, reducers = 3) => {
       const scenario = publicScenario('mapreduce-word-count')
       const config = { ...(scenario.config as object), input: { text }, reducers }
-      return pictureAt(run({ ...scenario, config }), 0).reduces.map(({ keys }) => keys)
+      return jobViewModelAt(recordJob({ ...scenario, config }), 0).reduces.map(({ keys }) => keys)
     }
     expect(keysWith('It was café')).toEqual(LETTER_RANGES)
     expect(keysWith('It was 42')).toEqual([expect.stringContaining('a–i'), ...LETTER_RANGES.slice(1)])
@@ -82,17 +82,17 @@ describe('the view model of a job', () => {
   })
 
   test('while the input is written, it shows each block’s pipeline and the stored replicas', () => {
-    const first = arrivalOf(wordCount, 'write')
-    const [pipeline] = pictureAt(wordCount, first - 1).pipelines
+    const first = arrivalStep(wordCount, 'write')
+    const [pipeline] = jobViewModelAt(wordCount, first - 1).pipelines
     expect(pipeline?.replicas.map(({ stored }) => stored)).toEqual([false, false])
-    expect(pictureAt(wordCount, first).pipelines[0]?.replicas.map(({ stored }) => stored)).toEqual([true, false])
-    const written = pictureAt(wordCount, markOf(wordCount, 'inputWritten()'))
+    expect(jobViewModelAt(wordCount, first).pipelines[0]?.replicas.map(({ stored }) => stored)).toEqual([true, false])
+    const written = jobViewModelAt(wordCount, milestoneStep(wordCount, 'inputWritten()'))
     expect(written.pipelines.map(({ split }) => split)).toEqual([0, 1, 2, 3])
     expect(written.splits.every(({ hosts }) => hosts.length === 2)).toBe(true)
   })
 
   test('R3: it shows the combined output of each map task, including empty partitions', () => {
-    const { maps } = pictureAt(wordCount, markOf(wordCount, 'mapsDone()'))
+    const { maps } = jobViewModelAt(wordCount, milestoneStep(wordCount, 'mapsDone()'))
     expect(maps.map(({ partitions }) => partitions?.map(({ pairs }) => pairs))).toEqual([
       [
         [
@@ -135,20 +135,20 @@ describe('the view model of a job', () => {
   })
 
   test('values are marked as new at their reducer when they arrive', () => {
-    const arrival = arrivalOf(wordCount, 'piece', ({ map, reducer }) => map === 3 && reducer === 'r2.0')
-    const after = pictureAt(wordCount, arrival).reduces[2]
+    const arrival = arrivalStep(wordCount, 'piece', ({ map, reducer }) => map === 3 && reducer === 'r2.0')
+    const after = jobViewModelAt(wordCount, arrival).reduces[2]
     expect(after?.rows).toEqual([
       { word: 'rose', values: [3], fresh: [1], sum: undefined },
       { word: 'to', values: [2], fresh: [], sum: undefined },
     ])
     // The previous step only sent a message, so this frame shows the arrival.
-    const sent = arrivalOf(wordCount, 'fetch', ({ map, reducer }) => map === 0 && reducer === 'r2.0')
-    const rose = pictureAt(wordCount, sent).reduces[2]?.rows.find(({ word }) => word === 'rose')
+    const sent = arrivalStep(wordCount, 'fetch', ({ map, reducer }) => map === 0 && reducer === 'r2.0')
+    const rose = jobViewModelAt(wordCount, sent).reduces[2]?.rows.find(({ word }) => word === 'rose')
     expect(rose?.values).toEqual([])
   })
 
   test('a reducer lists a word as soon as a map task has emitted it, before the values arrive', () => {
-    const { reduces } = pictureAt(wordCount, markOf(wordCount, 'mapsDone()'))
+    const { reduces } = jobViewModelAt(wordCount, milestoneStep(wordCount, 'mapsDone()'))
     expect(reduces[2]?.rows.map(({ word, values }) => [word, values])).toEqual([
       ['rose', []],
       ['to', []],
@@ -156,7 +156,7 @@ describe('the view model of a job', () => {
   })
 
   test('R5: at the end, every reducer has its keys in order with their sums, and its output file matches', () => {
-    const { reduces, outputs } = pictureAt(wordCount, wordCount.recording.length)
+    const { reduces, outputs } = jobViewModelAt(wordCount, wordCount.recording.length)
     expect(reduces.map(({ rows }) => rows.map(({ word, sum }) => [word, sum]))).toEqual(
       outputs.map(({ pairs }) => pairs),
     )
@@ -170,22 +170,22 @@ describe('the view model of a job', () => {
   })
 
   test('each partition has a status: empty, requested, pending or fetched', () => {
-    const asked = arrivalOf(wordCount, 'assignReduce', ({ task }) => task === 2)
-    expect(pictureAt(wordCount, asked).reduces[2]?.pieces).toEqual(['asked', 'coming', 'none', 'coming'])
-    const { reduces } = pictureAt(wordCount, wordCount.recording.length)
+    const asked = arrivalStep(wordCount, 'assignReduce', ({ task }) => task === 2)
+    expect(jobViewModelAt(wordCount, asked).reduces[2]?.pieces).toEqual(['asked', 'coming', 'none', 'coming'])
+    const { reduces } = jobViewModelAt(wordCount, wordCount.recording.length)
     expect(reduces[2]?.pieces).toEqual(['here', 'here', 'none', 'here'])
   })
 
   test('R4: a map task whose worker fails is lost, and is rerun on another worker', () => {
-    const crash = markOf(failing, 'w3 crashes')
-    expect(pictureAt(failing, crash).maps[2]).toMatchObject({
+    const crash = milestoneStep(failing, 'w3 crashes')
+    expect(jobViewModelAt(failing, crash).maps[2]).toMatchObject({
       worker: 'w3',
       down: true,
       partitions: undefined,
     })
-    const known = pictureAt(failing, markOf(failing, 'workerFailed(w3)')).maps[2]
+    const known = jobViewModelAt(failing, milestoneStep(failing, 'workerFailed(w3)')).maps[2]
     expect(known).toMatchObject({ standing: 'running', lost: ['w3'], again: true, worker: 'w4' })
-    expect(pictureAt(failing, failing.recording.length).maps[2]).toMatchObject({
+    expect(jobViewModelAt(failing, failing.recording.length).maps[2]).toMatchObject({
       standing: 'done',
       lost: ['w3'],
       worker: 'w4',
@@ -193,12 +193,12 @@ describe('the view model of a job', () => {
   })
 
   test('a backup task is shown beside the slow attempt, and replaces it when the backup wins (section 3.6)', () => {
-    expect(pictureAt(slow, markOf(slow, 'backupTask(m3)')).maps[3]).toMatchObject({
+    expect(jobViewModelAt(slow, milestoneStep(slow, 'backupTask(m3)')).maps[3]).toMatchObject({
       worker: 'w4',
       backup: 'w5',
       byBackup: false,
     })
-    expect(pictureAt(slow, slow.recording.length).maps[3]).toMatchObject({
+    expect(jobViewModelAt(slow, slow.recording.length).maps[3]).toMatchObject({
       worker: 'w5',
       backup: undefined,
       byBackup: true,
@@ -208,8 +208,8 @@ describe('the view model of a job', () => {
   test('an output file without a live replica is shown as lost', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const crashes = ['w1', 'w2'].map((node) => ({ do: 'crash', node, at_ms: 20_000 }))
-    const both = run({ ...scenario, actions: [...scenario.actions, ...crashes] })
-    const { outputs } = pictureAt(both, both.recording.length)
+    const both = recordJob({ ...scenario, actions: [...scenario.actions, ...crashes] })
+    const { outputs } = jobViewModelAt(both, both.recording.length)
     // part-r-00000 was stored only on w1 and w2.
     expect(outputs.map(({ status }) => status)).toEqual(['gone', 'stored', 'stored'])
   })
@@ -245,7 +245,7 @@ describe('the status of a worker', () => {
   const tasksIn = ({ text }) => numbersIn(text)
 
   test('names the running attempts, or else the last finished attempt', () => {
-    const crash = markOf(failing, 'w3 crashes')
+    const crash = milestoneStep(failing, 'w3 crashes')
     const workers = [at(failing, 0, 'w1'), at(failing, crash, 'w1'), at(failing, crash, 'w2')]
     expect(workers.map(tasksIn)).toEqual([[], [0], [1]])
     expect(workers.map(({ text }) => text)).toMatchInlineSnapshot(`
@@ -258,7 +258,9 @@ describe('the status of a worker', () => {
   })
 
   test('says "crashed" at first, and "marked dead" after the master has noticed', () => {
-    const [crashed, noticed] = ['w3 crashes', 'workerFailed(w3)'].map((id) => at(failing, markOf(failing, id), 'w3'))
+    const [crashed, noticed] = ['w3 crashes', 'workerFailed(w3)'].map((id) =>
+      at(failing, milestoneStep(failing, id), 'w3'),
+    )
     expect([crashed.status, noticed.status]).toEqual(['failed', 'failed'])
     expect(noticed.text).not.toBe(crashed.text)
     expect([crashed.text, noticed.text]).toMatchInlineSnapshot(`
@@ -271,7 +273,7 @@ describe('the status of a worker', () => {
   })
 
   test('distinguishes a backup task from the original attempt, and marks a slow worker', () => {
-    const backup = arrivalOf(slow, 'assignMap', ({ attempt }) => attempt === 1)
+    const backup = arrivalStep(slow, 'assignMap', ({ attempt }) => attempt === 1)
     const workers = [at(slow, backup, 'w5'), at(slow, backup, 'w4')]
     expect(workers.map(tasksIn)).toEqual([[3], [3]])
     expect(workers.map(({ text }) => text)).toMatchInlineSnapshot(`

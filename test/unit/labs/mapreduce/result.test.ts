@@ -28,7 +28,7 @@ const sourceOf = (data: Uint8Array) => ({
 })
 
 /** Wraps a worker function with delays, so that results arrive out of order. */
-function slowly<T, R>(work: (task: T) => R, pauses: readonly number[], firstTurn: number) {
+function withDelays<T, R>(work: (task: T) => R, pauses: readonly number[], firstTurn: number) {
   let turn = firstTurn
   return async (task: T) => {
     for (let i = pauses[turn++ % pauses.length] ?? 0; i > 0; i--) await Promise.resolve()
@@ -57,10 +57,10 @@ describe('counting a text in pieces on several workers', () => {
             const forms = text.split(/\s+/).filter(Boolean)
             const expected = mode === 'plain' ? forms.flatMap(normalizeWords) : forms
             const how = { splitBytes: data.length + 1, splits: 1 }
-            const threads = Array.from({ length: count }, (_, i) => slowly(createInlineWordCounter(how), pauses, i))
+            const threads = Array.from({ length: count }, (_, i) => withDelays(createInlineWordCounter(how), pauses, i))
             const table = await countWordsInChunks(sourceOf(data), threads, undefined, pieceBytes)
-            const standing = table?.top(Number.POSITIVE_INFINITY) ?? []
-            const counted = mode === 'plain' ? mergeSpellings(standing) : rankExactWords(standing)
+            const rawCounts = table?.top(Number.POSITIVE_INFINITY) ?? []
+            const counted = mode === 'plain' ? mergeSpellings(rawCounts) : rankExactWords(rawCounts)
             expect(counted.flatMap(({ word, count }): string[] => Array(count).fill(word)).sort()).toEqual(
               expected.sort(),
             )
@@ -70,7 +70,7 @@ describe('counting a text in pieces on several workers', () => {
             const wanted = { word: counted[0]?.word ?? 'none', mode, borders, size: data.length, countsAll }
             const readers = Array.from({ length: count }, (_, i) => {
               const find = createChunkSearcher(wanted)
-              return slowly(
+              return withDelays(
                 (task: Parameters<Parameters<typeof searchTextForWord>[1][0]>[0]) => ({
                   ...task,
                   ...find(task.piece),
@@ -135,7 +135,7 @@ describe('words without case and punctuation', () => {
 })
 
 describe('the words of a text', () => {
-  const standing = [
+  const rawCounts = [
     ['the', 5],
     ['rose', 3],
     ['Rose,', 2],
@@ -144,7 +144,7 @@ describe('the words of a text', () => {
   ] as const
 
   test('forms that differ in case or punctuation count as one word, with a count for each form', () => {
-    expect(mergeSpellings(standing).slice(0, 2)).toEqual([
+    expect(mergeSpellings(rawCounts).slice(0, 2)).toEqual([
       {
         word: 'rose',
         count: 7,
@@ -208,8 +208,8 @@ describe('the words of a text', () => {
 describe('the URL of a counted text', () => {
   test('contains the input of a job, and reopens it', () => {
     const scenario = publicScenario('mapreduce-word-count')
-    const brought = parseWordCountInput(urlSegmentForJob(scenario))
-    expect(brought).toMatchObject({
+    const opened = parseWordCountInput(urlSegmentForJob(scenario))
+    expect(opened).toMatchObject({
       kind: 'job',
       name: scenario.title,
       job: { reducers: 3, partitioner: 'firstLetter' },
@@ -228,7 +228,7 @@ describe('the URL of a counted text', () => {
     })
   })
 
-  test.each(['kept-9', '~x', '~', 'nothing'])('%s gives an error message', (place) => {
-    expect(parseWordCountInput(place)).toMatch(/\.$/)
+  test.each(['kept-9', '~x', '~', 'nothing'])('%s gives an error message', (urlState) => {
+    expect(parseWordCountInput(urlState)).toMatch(/\.$/)
   })
 })

@@ -23,7 +23,7 @@ import { readSplitRecords } from '../../../../src/protocols/mapreduce/records.ts
 import { inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { run, runOf } from './support.ts'
+import { recordJob, runOf } from './support.ts'
 
 const filesOf = ({ config, files }: Scenario) => jobInputFiles(config as MapReduceConfig, files).map(({ data }) => data)
 
@@ -106,7 +106,7 @@ describe('the user’s own text', () => {
   test('runs on a suitable cluster if no scenario is open', () => {
     const scenario = createScenarioFromText('words.txt', 'some words and some more words', undefined)
     expect(accepted(scenario)).toEqual([])
-    const { recording } = run(scenario)
+    const { recording } = recordJob(scenario)
     expect(recording.frame(recording.length).verdicts.every(({ holds }) => holds)).toBe(true)
   })
 
@@ -179,11 +179,16 @@ describe('text in the figure', () => {
 
   test('never exceeds the given width or number of lines', () => {
     fc.assert(
-      fc.property(fc.string(), fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 5 }), (text, wide, most) => {
-        const lines = wrapToColumns(text, wide, most)
-        expect(lines.length).toBeLessThanOrEqual(most)
-        for (const line of lines) expect(line.length).toBeLessThanOrEqual(wide)
-      }),
+      fc.property(
+        fc.string(),
+        fc.integer({ min: 1, max: 30 }),
+        fc.integer({ min: 1, max: 5 }),
+        (text, wide, maxLines) => {
+          const lines = wrapToColumns(text, wide, maxLines)
+          expect(lines.length).toBeLessThanOrEqual(maxLines)
+          for (const line of lines) expect(line.length).toBeLessThanOrEqual(wide)
+        },
+      ),
     )
   })
 

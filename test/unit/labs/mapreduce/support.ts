@@ -13,25 +13,25 @@ import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
-export interface Recorded {
+export interface RecordedJob {
   readonly scenario: Scenario
   readonly config: MapReduceConfig
   readonly recording: Recording<MapReduceState>
 }
 
-const recorded = new Map<string, Recorded>()
+const recorded = new Map<string, RecordedJob>()
 
 /** Returns a built-in scenario. Its run is recorded when a test first needs the recording. */
-export function runOf(name: string): Recorded {
+export function runOf(name: string): RecordedJob {
   let found = recorded.get(name)
   if (found === undefined) {
     const scenario = publicScenario(name)
-    let recording: Recorded['recording'] | undefined
+    let recording: RecordedJob['recording'] | undefined
     found = {
       scenario,
       config: scenario.config as MapReduceConfig,
       get recording() {
-        recording ??= run(scenario).recording
+        recording ??= recordJob(scenario).recording
         return recording
       },
     }
@@ -40,21 +40,21 @@ export function runOf(name: string): Recorded {
   return found
 }
 
-export function run(scenario: Scenario): Recorded {
+export function recordJob(scenario: Scenario): RecordedJob {
   const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const recording = recorder.recording as Recording<MapReduceState>
   return { scenario, config: scenario.config as MapReduceConfig, recording }
 }
 
-export function pictureAt({ recording, config }: Recorded, cursor: number): JobViewModel {
+export function jobViewModelAt({ recording, config }: RecordedJob, cursor: number): JobViewModel {
   const frame = recording.frame(cursor) as Frame<unknown>
   return buildJobViewModel(frame, frameFocus(frame), config, true)
 }
 
 /** Returns the layout of a frame on a stage of the given size. */
-export function drawingAt(
-  { recording, config }: Recorded,
+export function jobLayoutAt(
+  { recording, config }: RecordedJob,
   cursor: number,
   size = { width: 1008, height: 564 },
   part: JobSection = 'map',
@@ -67,24 +67,24 @@ export function drawingAt(
 }
 
 /** Returns the first step that matches. Throws if there is none. */
-export function stepWhere({ recording }: Recorded, fits: (step: Step<MapReduceState>) => boolean): number {
-  const step = recording.steps.find(fits)
+export function stepWhere({ recording }: RecordedJob, matches: (step: Step<MapReduceState>) => boolean): number {
+  const step = recording.steps.find(matches)
   if (step === undefined) throw new Error('There is no such step')
   return step.index
 }
 
 /** Returns the first step at which a matching message of this kind arrives. */
-export function arrivalOf<K extends MapReduceMessage['kind']>(
-  recorded: Recorded,
+export function arrivalStep<K extends MapReduceMessage['kind']>(
+  recorded: RecordedJob,
   kind: K,
-  fits: (message: Extract<MapReduceMessage, { kind: K }>) => boolean = () => true,
+  matches: (message: Extract<MapReduceMessage, { kind: K }>) => boolean = () => true,
 ): number {
   return stepWhere(recorded, (step) => {
     const message = step.input as MapReduceMessage
-    return step.kind === 'message' && message.kind === kind && fits(message as never)
+    return step.kind === 'message' && message.kind === kind && matches(message as never)
   })
 }
 
-export function markOf(recorded: Recorded, id: string): number {
+export function milestoneStep(recorded: RecordedJob, id: string): number {
   return stepWhere(recorded, (step) => step.milestone?.id === id)
 }

@@ -3,9 +3,9 @@ import type { Recording } from '../../../../src/engine/record/recording.ts'
 import { mapReduceLanes, mapReduceTaskBars } from '../../../../src/labs/mapreduce/timeline/bars.ts'
 import { findRecentHeartbeats, heartbeatSvgPath } from '../../../../src/labs/mapreduce/timeline/heartbeats.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalOf, markOf, type Recorded, run, runOf, stepWhere } from './support.ts'
+import { arrivalStep, milestoneStep, type RecordedJob, recordJob, runOf, stepWhere } from './support.ts'
 
-const all = ({ recording }: Recorded) => mapReduceTaskBars(recording as Recording<unknown>, recording.length)
+const all = ({ recording }: RecordedJob) => mapReduceTaskBars(recording as Recording<unknown>, recording.length)
 
 describe('the bars of the timeline', () => {
   const wordCount = runOf('mapreduce-word-count')
@@ -19,7 +19,7 @@ describe('the bars of the timeline', () => {
   test('a bar spans the steps from the start of its task to its end', () => {
     const m1 = all(wordCount).find(({ id }) => id.includes('m1'))
     expect(m1).toMatchObject({ address: 'w2', tone: 'plain' })
-    expect(m1?.from).toBe(arrivalOf(wordCount, 'assignMap', ({ task }) => task === 1))
+    expect(m1?.from).toBe(arrivalStep(wordCount, 'assignMap', ({ task }) => task === 1))
     const ended = stepWhere(wordCount, (step) => step.kind === 'timer' && step.node === 'w2' && step.sent.length > 0)
     expect(m1?.to).toBe(ended)
   })
@@ -59,23 +59,23 @@ describe('the bars of the timeline', () => {
         "Map task 3 backup",
       ]
     `)
-    expect(m3[0]?.to).toBe(arrivalOf(slow, 'kill'))
+    expect(m3[0]?.to).toBe(arrivalStep(slow, 'kill'))
   })
 
   test('a task whose worker crashes is shown as failed, and ends at the crash', () => {
     const scenario = publicScenario('mapreduce-word-count')
-    const crashed = run({
+    const crashed = recordJob({
       ...scenario,
       actions: [...scenario.actions, { do: 'crash', node: 'w1', at_ms: 2000, mark: 'w1 crashes' }],
     })
     const m0 = all(crashed).filter(({ id }) => id.includes('m0'))
-    expect(m0[0]).toMatchObject({ address: 'w1', tone: 'failed', to: markOf(crashed, 'w1 crashes') })
+    expect(m0[0]).toMatchObject({ address: 'w1', tone: 'failed', to: milestoneStep(crashed, 'w1 crashes') })
     expect(m0[1]).toMatchObject({ tone: 'again' })
   })
 
   test('rerunning a map task after the barrier adds a second milestone for the finished map phase', () => {
     const scenario = publicScenario('mapreduce-word-count')
-    const { recording } = run({
+    const { recording } = recordJob({
       ...scenario,
       actions: [...scenario.actions, { do: 'crash', node: 'w2', at_step: 94 }],
     })
@@ -95,7 +95,7 @@ describe('the bars of the timeline', () => {
 
 describe('heartbeats', () => {
   const { config } = runOf('mapreduce-worker-fails')
-  let recording: Recorded['recording']
+  let recording: RecordedJob['recording']
   beforeAll(() => {
     recording = runOf('mapreduce-worker-fails').recording
   })
@@ -108,7 +108,7 @@ describe('heartbeats', () => {
   })
 
   test('each heartbeat is a pong that the master has received', () => {
-    const first = arrivalOf(runOf('mapreduce-worker-fails'), 'pong')
+    const first = arrivalStep(runOf('mapreduce-worker-fails'), 'pong')
     const { node, from, time_us } = recording.step(first) as { node: string; from: string; time_us: number }
     expect(node).toBe('master')
     expect(at(first, from)).toEqual({ beats: [time_us], ago_us: 0 })

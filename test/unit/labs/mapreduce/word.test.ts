@@ -13,20 +13,20 @@ import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/setting
 import { frameFocus } from '../../../../src/scene/focus.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { arrivalOf, pictureAt, type Recorded, run, runOf } from './support.ts'
+import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
-const shapeIn = ({ config }: Recorded) => mapReduceSettingsOf(config).shape
-const trailIn = (recorded: Recorded, word: string) =>
+const shapeIn = ({ config }: RecordedJob) => mapReduceSettingsOf(config).shape
+const trailIn = (recorded: RecordedJob, word: string) =>
   findWordEvents(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
-const journeyIn = (recorded: Recorded, word: string) =>
+const journeyIn = (recorded: RecordedJob, word: string) =>
   summarizeWordByPhase(word, trailIn(recorded, word), shapeIn(recorded))
 const countsOf = (journey) => Object.fromEntries(journey.map(({ kind, count }) => [kind, count]))
 const textsOf = (journey) => journey.map(({ count, words, places }) => `${count} ${words}: ${places}`)
 
 const withConfig = (change: Partial<MapReduceConfig>) => {
   const scenario = publicScenario('mapreduce-word-count')
-  return run({ ...scenario, config: { ...(scenario.config as object), ...change } })
+  return recordJob({ ...scenario, config: { ...(scenario.config as object), ...change } })
 }
 
 describe('the steps that process a word', () => {
@@ -150,10 +150,10 @@ describe('the counts along a word’s path', () => {
 
 describe('a word’s path in the figure', () => {
   const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 4, reducers: 3 }, 'map')
-  const threadAt = (cursor: number, word: string) => layOutWordPath(pictureAt(wordCount, cursor), layout, word)
+  const wordPathAt = (cursor: number, word: string) => layOutWordPath(jobViewModelAt(wordCount, cursor), layout, word)
 
   test('goes from both map tasks to the reducer and its file, with line widths proportional to the counts', () => {
-    const { segments, boxKeys } = threadAt(wordCount.recording.length, 'rose')
+    const { segments, boxKeys } = wordPathAt(wordCount.recording.length, 'rose')
     const widthOf = (wanted: string) => segments.find(({ name }) => name === wanted)?.width ?? 0
     expect(segments.map(({ name }) => name)).toEqual(['map 0', 'map 3', 'shuffle 0', 'shuffle 3', 'output'])
     expect(widthOf('shuffle 0')).toBeCloseTo(3 * widthOf('shuffle 3'))
@@ -164,14 +164,14 @@ describe('a word’s path in the figure', () => {
   })
 
   test('highlights the word’s splits and its reducer before anything runs', () => {
-    const { segments, boxKeys } = threadAt(0, 'rose')
+    const { segments, boxKeys } = wordPathAt(0, 'rose')
     expect(segments).toEqual([])
     expect(boxKeys).toContain('split 3')
     expect(boxKeys).toContain('reduce 2')
   })
 
   test('the pairs of a map task are aligned with their input lines', () => {
-    const { splits, maps } = pictureAt(wordCount, wordCount.recording.length)
+    const { splits, maps } = jobViewModelAt(wordCount, wordCount.recording.length)
     const lines = (words: readonly { y: number }[]) => [...new Set(words.map(({ y }) => y))]
     const pairs = layOutEmittedPairs(maps[0], layout)
     expect(pairs.map(({ text }) => text).slice(0, 4)).toEqual(['("a", 1)', '("rose", 1)', '("is", 1)', '("a", 1)'])
@@ -181,9 +181,9 @@ describe('a word’s path in the figure', () => {
 
 test('a message with many pairs includes the followed word', () => {
   const many = withConfig({ input: { text: 'a b c d e\n'.repeat(3) }, reducers: 1, block_bytes: 10 })
-  const frame = many.recording.frame(arrivalOf(many, 'piece') - 1)
+  const frame = many.recording.frame(arrivalStep(many, 'piece') - 1)
   const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
-  const picture = pictureAt(many, frame.cursor)
+  const picture = jobViewModelAt(many, frame.cursor)
   const followed = { word: 'e', isTold: false }
   const { messages } = layOutJobFrame(frame, frameFocus(frame), picture, layout, undefined, true, followed)
   expect(messages.flatMap(({ words }) => words ?? [])).toContain('e')
@@ -196,7 +196,7 @@ test.each([
 ] as const)('a phone shows the words of the current phase in one line: %s at step %i', (part, cursor, text) => {
   const layout = layOutJob({ width: 360, height: 265 }, 1, { maps: 4, reducers: 3 }, part)
   const box = { x: 12, y: 116, width: 336, height: 27 }
-  const words = layOutTaskTextRow(pictureAt(wordCount, cursor), 0, box, layout)
+  const words = layOutTaskTextRow(jobViewModelAt(wordCount, cursor), 0, box, layout)
   expect(layout.usesTextRows).toBe(true)
   expect(words.map((word) => word.text).join(' ')).toBe(text)
 })
@@ -206,7 +206,7 @@ test('presenter mode shows the emitted pairs in text of at least 27 px', () => {
     presenting: true,
     hasNodes: false,
   })
-  const { maps } = pictureAt(wordCount, wordCount.recording.length)
+  const { maps } = jobViewModelAt(wordCount, wordCount.recording.length)
   expect(layout.fontSizes.mono).toBeGreaterThanOrEqual(27)
   expect(layOutEmittedPairs(maps[0], layout).map(({ text }) => text)).toHaveLength(8)
 })

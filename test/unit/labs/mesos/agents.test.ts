@@ -7,7 +7,7 @@ import { describeAgentCell, describeAgentMap, getAgentCellState } from '../../..
 import { describeAgentExecutors } from '../../../../src/labs/mesos/words.ts'
 import type { AgentState, MesosState } from '../../../../src/protocols/mesos/state.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
-import { drawn, recordedMesos } from './support.ts'
+import { layOutMesosFrame, recordedMesos } from './support.ts'
 
 describe('many agents drawn as squares', () => {
   test('all squares fit in the area, and a point in a square selects its agent', () => {
@@ -44,7 +44,7 @@ describe('many agents drawn as squares', () => {
   })
 
   test('squares replace the bars if the agents’ names do not fit', () => {
-    const { layout, marks } = drawn(run, run.length)
+    const { layout, marks } = layOutMesosFrame(run, run.length)
     expect(layout.map?.names).toHaveLength(300)
     expect(marks.agents).toEqual([])
   })

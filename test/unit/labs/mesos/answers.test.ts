@@ -11,7 +11,7 @@ import { narrateOfferDraft } from '../../../../src/labs/mesos/answer/sentence.ts
 import { findOpenManualOffers } from '../../../../src/labs/mesos/picture/answers.ts'
 import { describeFrameworkStatus } from '../../../../src/labs/mesos/words.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
-import { drawn, publicRun, recordedMesos } from './support.ts'
+import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'
 
 const answersAtEnd = (run) => findOpenManualOffers(run.frame(run.length))
 const mine = (tasks) => recordedMesos(mesosScenario({ frameworks: [{ name: 'Mine', policy: 'manual', tasks }] }))
@@ -57,8 +57,8 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
       stranded: ['task 3'],
       others: ['S1', 'S3'],
     })
-    const words = sentenceToText(narrateOfferDraft(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
-    expect(words).toMatchInlineSnapshot(
+    const text = sentenceToText(narrateOfferDraft(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
+    expect(text).toMatchInlineSnapshot(
       `"You are Mine’s scheduler. If you place task 1 on S2, that agent has no CPU left, and task 3 no longer fits anywhere. You could use S1, S3 instead."`,
     )
     expect(previewTaskPlacement(answer, places, 'task 4', 'S3').isPossible).toBe(false)
@@ -102,7 +102,7 @@ test('a crashed framework shows no offer and does not ask for an answer', () => 
       { do: 'crash', node: 'Mine', at_ms: 2000 },
     ]),
   )
-  const { marks } = drawn(run, run.length)
+  const { marks } = layOutMesosFrame(run, run.length)
   expect(run.frame(run.length).state('Mine').offers).toHaveLength(1)
   expect(marks.tickets).toEqual([])
   expect(marks.frameworks.map(({ status }) => status)).toEqual(['down'])

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { getActiveFrameworkStyles, getFrameworkFill } from '../../../../src/labs/mesos/identity.ts'
 import type { MesosState } from '../../../../src/protocols/mesos/state.ts'
-import { publicNames } from '../../../support/scenarios.ts'
+import { publicScenarioNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { publicRun, recordedMesos } from './support.ts'
 
@@ -14,7 +14,7 @@ function fills(run: ReturnType<typeof recordedMesos>, cursor: number) {
 
 test('a framework looks the same in every built-in scenario', { tags: ['slow'] }, () => {
   const known = new Map<string, string>()
-  for (const scenario of publicNames.filter((one) => one.startsWith('mesos-'))) {
+  for (const scenario of publicScenarioNames.filter((name) => name.startsWith('mesos-'))) {
     const run = publicRun(scenario)
     for (const [name, fill] of fills(run, run.length)) {
       expect(fill, `${name} in ${scenario}`).toBe(known.get(name) ?? fill)

@@ -9,7 +9,7 @@ import { findOpenManualOffers } from '../../../../src/labs/mesos/picture/answers
 import { locateKeySteps } from '../../../../src/scene/beats.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { run } from '../../protocols/mesos/support.ts'
-import { drawn, publicRun, recordedMesos } from './support.ts'
+import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'
 
 /** The stage at 1280x720, the smallest screen on which it must show the whole lesson. */
 const LAPTOP = { width: 848, height: 384 }
@@ -39,10 +39,10 @@ describe('contended DRF (Ghodsi et al., NSDI 2011, section 4.1)', () => {
   test('the stage shows equal dominant shares from the sixth key step to the end', () => {
     const recording = publicRun(name)
     const tables = [...keyStepsOf(name, recording), recording.length].map(
-      (step) => drawn(recording, step, LAPTOP).marks.shareTable,
+      (step) => layOutMesosFrame(recording, step, LAPTOP).marks.shareTable,
     )
     expect(tables.map(({ isEqual }) => isEqual)).toEqual([false, false, false, false, false, true, true, true])
-    const dominantResources = tables.at(-1).rows.map(({ shares }) => shares.filter((one) => one.isDominant))
+    const dominantResources = tables.at(-1).rows.map(({ shares }) => shares.filter((share) => share.isDominant))
     expect(dominantResources).toMatchObject([[{ kind: 'mem_gb', held: 12 }], [{ kind: 'cpus', held: 6 }]])
   })
 })
@@ -55,7 +55,7 @@ test('an executor is drawn from the step in which its agent starts it until the 
     actions: [{ do: 'crash', node: 'S3', at_step: step }],
   })
   const executorsAt = (cursor: number) =>
-    drawn(recording, cursor).marks.agents[2].executors.map(({ framework, isNew }) => [framework, isNew])
+    layOutMesosFrame(recording, cursor).marks.agents[2].executors.map(({ framework, isNew }) => [framework, isNew])
   expect(executorsAt(step - 1)).toEqual([['Hadoop', false]])
   expect(executorsAt(step)).toEqual([
     ['Hadoop', false],
@@ -66,7 +66,7 @@ test('an executor is drawn from the step in which its agent starts it until the 
 
 test('300 tasks sent to 200 agents are counted instead of drawn', { tags: ['slow'] }, () => {
   const recording = publicRun('mesos-200-agents')
-  const marks = keyStepsOf('mesos-200-agents', recording).map((step) => drawn(recording, step).marks)
+  const marks = keyStepsOf('mesos-200-agents', recording).map((step) => layOutMesosFrame(recording, step).marks)
   expect(marks[2].undrawnMessages).toBe(300)
   expect(Math.max(...marks.map(({ messages }) => messages.length))).toBeLessThan(5)
 })

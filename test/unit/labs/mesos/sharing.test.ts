@@ -13,12 +13,12 @@ import {
 } from '../../../../src/labs/mesos/sharing/place.ts'
 import { narrateSharingSnapshot } from '../../../../src/labs/mesos/sharing/words.ts'
 
-const wanted = async () => true
+const alwaysContinue = async () => true
 
 describe('100 agents shared over time (CS162 slide 62)', () => {
   let plain: SharingHistory
   beforeAll(async () => {
-    plain = (await simulateSharing([], wanted)) as SharingHistory
+    plain = (await simulateSharing([], alwaysContinue)) as SharingHistory
   })
 
   test('no agent is used twice, and no agent stays idle for long while tasks wait', () => {
@@ -41,10 +41,10 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
   for (const remedy of STARVATION_REMEDIES) {
     const tags = remedy === 'quota' ? [] : ['slow']
     test(`${remedy} helps from the time it is applied, and changes nothing earlier`, { tags }, async () => {
-      const helped = (await simulateSharing([{ remedy, at_s: 180 }], wanted)) as SharingHistory
-      expect(averageHadoopAgentsNextMinute(helped, 180)).toBeGreaterThan(40)
-      expect(averageHadoopAgentsNextMinute(helped, 180)).toBeLessThan(100)
-      expect(helped.slice(0, 180)).toEqual(plain.slice(0, 180))
+      const withRemedy = (await simulateSharing([{ remedy, at_s: 180 }], alwaysContinue)) as SharingHistory
+      expect(averageHadoopAgentsNextMinute(withRemedy, 180)).toBeGreaterThan(40)
+      expect(averageHadoopAgentsNextMinute(withRemedy, 180)).toBeLessThan(100)
+      expect(withRemedy.slice(0, 180)).toEqual(plain.slice(0, 180))
     })
   }
 

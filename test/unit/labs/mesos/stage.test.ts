@@ -16,9 +16,9 @@ import {
   type MesosState,
 } from '../../../../src/protocols/mesos/state.ts'
 import { pointOnCurve } from '../../../../src/scene/geometry.ts'
-import { publicScenario, shortNames } from '../../../support/scenarios.ts'
+import { publicScenario, shortScenarioNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
-import { drawn, overlap, publicRun, recordedMesos, WIDE } from './support.ts'
+import { layOutMesosFrame, overlap, publicRun, recordedMesos, WIDE_STAGE } from './support.ts'
 
 const lecture = publicRun('mesos-two-frameworks')
 const at = (wanted: string) => lecture.milestones.find(({ id }) => id === wanted)?.step ?? -1
@@ -26,7 +26,7 @@ const messageOf = ({ id }) => lecture.message(id).message
 
 describe('M7 (CS162 slide 60) on the stage', () => {
   test('the first offer lists all resources, and offered resources are dashed in the bars', () => {
-    const { marks } = drawn(lecture, at('offer(Hadoop)'))
+    const { marks } = layOutMesosFrame(lecture, at('offer(Hadoop)'))
     expect(marks.tickets.map(({ framework, rows, more, tone }) => ({ framework, rows, more, tone }))).toEqual([
       {
         framework: 'Hadoop',
@@ -52,7 +52,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
   })
 
   test('MPI is offered the resources that Hadoop’s tasks leave: <6, 4>, <4, 12> and <16, 16>', () => {
-    const { marks } = drawn(lecture, at('offer(MPI)'))
+    const { marks } = layOutMesosFrame(lecture, at('offer(MPI)'))
     expect(marks.tickets[0]?.rows.map(({ agent, cpus, mem_gb }) => [agent, cpus, mem_gb])).toEqual([
       ['S1', 6, 4],
       ['S2', 4, 12],
@@ -96,7 +96,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
   })
 
   test('the bars are to scale for both CPU and memory', () => {
-    const { marks } = drawn(lecture, at('offer(MPI)'))
+    const { marks } = layOutMesosFrame(lecture, at('offer(MPI)'))
     const [cpus, memory] = marks.agents[0]?.bars ?? []
     expect((cpus?.segments[0]?.box.height ?? 0) / (cpus?.box.height ?? 1)).toBeCloseTo(2 / 8)
     expect((memory?.segments[0]?.box.height ?? 0) / (memory?.box.height ?? 1)).toBeCloseTo(4 / 8)
@@ -105,11 +105,11 @@ describe('M7 (CS162 slide 60) on the stage', () => {
   })
 
   test('the step that allocates tasks highlights the new segments and the changed share', () => {
-    const booked = lecture.steps.find(
+    const allocationStep = lecture.steps.find(
       ({ node, messageId }) =>
         node === 'master' && (lecture.message(messageId ?? -1)?.message as { kind?: string })?.kind === 'accept',
     )
-    const { marks } = drawn(lecture, booked?.index ?? -1)
+    const { marks } = layOutMesosFrame(lecture, allocationStep?.index ?? -1)
     expect(marks.rows.map(({ before, words }) => [before, words])).toEqual([
       [formatResourceShare(0), formatResourceShare(0.2)],
       [undefined, formatResourceShare(0)],
@@ -133,7 +133,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
   })
 
   test('before registration, agents and frameworks are shown as joining and nothing is offered', () => {
-    const { marks } = drawn(lecture, 6)
+    const { marks } = layOutMesosFrame(lecture, 6)
     const standings = [...marks.agents, ...marks.frameworks].map(({ status }) => status)
     expect(new Set(standings)).toEqual(new Set(['joining']))
     expect(marks.rows).toEqual([])
@@ -144,7 +144,7 @@ describe('M8 (CS162 slide 61): the blue file', () => {
   test('is on S2 and S3 at every step, including while and after tasks read it', () => {
     const run = publicRun('mesos-blue-file')
     for (let cursor = 0; cursor <= run.length; cursor++) {
-      const files = drawn(run, cursor).marks.agents.map(({ file }) => file)
+      const files = layOutMesosFrame(run, cursor).marks.agents.map(({ file }) => file)
       expect(files, `step ${cursor}`).toEqual([undefined, 'blue file', 'blue file'])
     }
   })
@@ -156,7 +156,7 @@ describe('M8 (CS162 slide 61): the blue file', () => {
         { do: 'removeFramework', framework: 'Hadoop', at_ms: 3000 },
       ]),
     )
-    const files = drawn(run, run.length).marks.agents.map(({ file }) => file)
+    const files = layOutMesosFrame(run, run.length).marks.agents.map(({ file }) => file)
     expect(files.map((file) => file !== undefined)).toEqual([true, false, false])
     expect(files[0]).toMatchInlineSnapshot(`"input"`)
   })
@@ -167,10 +167,12 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
   const launched = run.milestones.find(({ id }) => id === 'accept(Hadoop)')?.step ?? -1
 
   test('a task is labeled with its job in and beside the bar, and the framework counts the tasks per job', () => {
-    const { marks } = drawn(run, launched + 2)
+    const { marks } = layOutMesosFrame(run, launched + 2)
     const [s1] = marks.agents
     expect(s1?.bars[0]?.segments.map(({ label }) => label)).toEqual(['J1·1', 'J1·2'])
-    expect(drawn(run, launched + 12).marks.agents[0].executors.map(({ tasks }) => tasks)).toMatchInlineSnapshot(`
+    expect(
+      layOutMesosFrame(run, launched + 12).marks.agents[0].executors.map(({ tasks }) => tasks),
+    ).toMatchInlineSnapshot(`
       [
         "J1·1, J1·2",
       ]
@@ -180,8 +182,8 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
 
   test('a job name without a number is omitted from the bar, because it is too long', () => {
     const blue = publicRun('mesos-blue-file')
-    const labels = Array.from({ length: blue.length }, (_, i) => drawn(blue, i + 1).marks.agents).flatMap((agents) =>
-      agents.flatMap(({ bars }) => bars.flatMap(({ segments }) => segments)),
+    const labels = Array.from({ length: blue.length }, (_, i) => layOutMesosFrame(blue, i + 1).marks.agents).flatMap(
+      (agents) => agents.flatMap(({ bars }) => bars.flatMap(({ segments }) => segments)),
     )
     expect(new Set(labels.filter(({ kind }) => kind === 'task').map(({ label }) => label))).toEqual(
       new Set(['M1', 'M2', 'H1', 'H2']),
@@ -275,7 +277,7 @@ const heldAt = (run: ReturnType<typeof recordedMesos>, cursor: number) =>
 describe('an offer that waits for the user', () => {
   test('stays visible as a ticket, although it is no longer a message', () => {
     const run = publicRun('mesos-answer-yourself')
-    const { marks } = drawn(run, run.length)
+    const { marks } = layOutMesosFrame(run, run.length)
     expect(marks.tickets.map(({ framework, tone, message }) => [framework, tone, message])).toEqual([
       ['Hadoop', 'open', undefined],
     ])
@@ -286,7 +288,7 @@ describe('an offer that waits for the user', () => {
     const frameworks = [{ name: 'MPI', decision_s: 2, tasks: [{ cpus: 1, mem_gb: 1, duration_s: 1 }] }]
     const run = recordedMesos(mesosScenario({ frameworks, scheduler: 'sharedState' }))
     const thinks = run.steps.findIndex(({ node }, i) => node === 'MPI' && heldAt(run, i + 1))
-    const { marks } = drawn(run, thinks + 1)
+    const { marks } = layOutMesosFrame(run, thinks + 1)
     expect(marks.tickets.map(({ tone, thinks }) => [tone, thinks])).toEqual([['open', true]])
     expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"deciding on an offer"`)
     expect(findOpenManualOffers(run.frame(thinks + 1) as World<MesosState>)).toEqual([])
@@ -305,14 +307,14 @@ test('a crashed agent’s tasks are drawn until the master marks the agent dead'
   const run = recordedMesos(scenario)
   const crashed = run.steps.find(({ after, node }) => node === 'S1' && after === undefined)
   const crashStep = crashed?.index ?? run.steps.find(({ kind }) => kind === 'crash')?.index ?? -1
-  const [s1] = drawn(run, crashStep).marks.agents
+  const [s1] = layOutMesosFrame(run, crashStep).marks.agents
   expect(s1?.status).toBe('down')
   expect(s1?.bars[0]?.segments.map(({ label }) => label)).toEqual(['H1'])
-  expect(drawn(run, run.length).marks.agents[0]?.bars[0]?.segments).toEqual([])
+  expect(layOutMesosFrame(run, run.length).marks.agents[0]?.bars[0]?.segments).toEqual([])
 })
 
 describe('no shapes overlap', () => {
-  const sizes = [WIDE, { width: 848, height: 384 }, { width: 390, height: 420 }, { width: 1230, height: 720 }]
+  const sizes = [WIDE_STAGE, { width: 848, height: 384 }, { width: 390, height: 420 }, { width: 1230, height: 720 }]
   const crowd = {
     agents: { count: 200, cpus: 8, mem_gb: 16 },
     frameworks: Array.from({ length: 20 }, (_, i) => ({ name: `F${i}` })),
@@ -351,20 +353,20 @@ describe('no shapes overlap', () => {
 
   test('on a laptop, each of four agents has space for its capacity and tasks within its column', () => {
     const four = recordedMesos(mesosScenario({ agents: { count: 4, cpus: 4, mem_gb: 8 }, frameworks: [{ name: 'A' }] }))
-    const { layout } = drawn(four, 0)
+    const { layout } = layOutMesosFrame(four, 0)
     const starts = layout.agents.map(({ textArea }) => textArea?.x ?? Number.NaN)
-    const room = layout.agents.slice(1).map(({ frame }, i) => frame.x - (starts[i] as number))
-    expect(Math.min(...room)).toBeGreaterThan(105)
+    const textWidths = layout.agents.slice(1).map(({ frame }, i) => frame.x - (starts[i] as number))
+    expect(Math.min(...textWidths)).toBeGreaterThan(105)
   })
 
-  for (const size of [WIDE, { width: 848, height: 478 }]) {
-    for (const name of shortNames.filter((one) => one.startsWith('mesos-'))) {
+  for (const size of [WIDE_STAGE, { width: 848, height: 478 }]) {
+    for (const name of shortScenarioNames.filter((name) => name.startsWith('mesos-'))) {
       test(`${name} at ${size.width} by ${size.height}: no dot covers the label of a capsule`, () => {
         const run = publicRun(name)
         const covered = []
         let pairs = 0
         for (let cursor = 0; cursor <= run.length; cursor++) {
-          const placed = drawn(run, cursor, size).marks.messages.map(({ curve, rest, width, small }) => {
+          const placed = layOutMesosFrame(run, cursor, size).marks.messages.map(({ curve, rest, width, small }) => {
             const { x, y } = pointOnCurve(curve, rest)
             const [w, h] = small ? [11, 11] : [width, 28]
             return { small, box: { x: x - w / 2, y: y - h / 2, width: w, height: h } }
@@ -381,11 +383,11 @@ describe('no shapes overlap', () => {
     }
   }
 
-  for (const name of shortNames.filter((one) => one.startsWith('mesos-'))) {
+  for (const name of shortScenarioNames.filter((name) => name.startsWith('mesos-'))) {
     test(`${name}: no capsule covers another one`, () => {
       const run = publicRun(name)
       for (let cursor = 0; cursor <= run.length; cursor++) {
-        const boxes = drawn(run, cursor)
+        const boxes = layOutMesosFrame(run, cursor)
           .marks.messages.filter(({ small }) => !small)
           .map(({ curve, rest, width }) => {
             const { x, y } = pointOnCurve(curve, rest)

@@ -15,10 +15,10 @@ export const recordedMesos = (scenario: Scenario) => recorded(mesosProtocol, sce
 /** Records the built-in scenario with this name. */
 export const publicRun = (name: string) => recordedMesos(publicScenario(name))
 
-export const WIDE = { width: 1008, height: 564 }
+export const WIDE_STAGE = { width: 1008, height: 564 }
 
 /** Returns the layout and shapes of a frame on a stage of the given size. */
-export function drawn(recording: Recording<unknown>, cursor: number, size = WIDE, zoom = 1) {
+export function layOutMesosFrame(recording: Recording<unknown>, cursor: number, size = WIDE_STAGE, zoom = 1) {
   const frame = recording.frame(cursor)
   const layout = layOutMesosStage(
     getMesosParticipants(frame as World<MesosState>),

@@ -15,14 +15,14 @@ import { pointOnTravelPath, travelPathToSvg } from '../../../../src/scene/way.ts
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
-const ROOM = { x: 0, y: 0, width: 900, height: 450 }
+const AREA = { x: 0, y: 0, width: 900, height: 450 }
 const LAYERS = { contacts: true, keys: true, route: true, table: false }
 
 const builtIn = (name) => publicScenario(`overlays-${name}`)
-const pictureAt = (name, step) => buildOverlayViewModel(recorded(overlayProtocol, builtIn(name)).frame(step))
+const viewModelAt = (name, step) => buildOverlayViewModel(recorded(overlayProtocol, builtIn(name)).frame(step))
 
 function rowsAt(name, step) {
-  const { request, rules } = pictureAt(name, step)
+  const { request, rules } = viewModelAt(name, step)
   return buildOverlayProgressTable(request, rules).rows
 }
 
@@ -33,7 +33,7 @@ const textsAt = (name, step) => rowsAt(name, step).map((row) => row.join(' ').tr
  * the next node.
  */
 function hopsAt(name, step) {
-  const { hops: stations, errand } = pictureAt(name, step).request
+  const { hops: stations, errand } = viewModelAt(name, step).request
   return rowsAt(name, step).map(([node, digits, , next], i) => [
     node,
     digits,
@@ -101,17 +101,17 @@ describe('the route of a request', () => {
 test('a path around the torus leaves at one edge and re-enters at the opposite edge', () => {
   const box = { x: 0, y: 0, width: 100, height: 100 }
   const from = { x: 90, y: 10 }
-  const way = (to) => routeAroundTorus(box, from, to, (end) => createBowedCurve(from, end, 0))
-  expect(travelPathToSvg(way({ x: 10, y: 10 }))).toBe('M90 10Q95 10 100 10M0 10Q5 10 10 10')
-  expect(way({ x: 50, y: 50 }).pieces).toHaveLength(1)
-  expect(pointOnTravelPath(way({ x: 20, y: 90 }), 0.4)).toEqual({ x: expect.closeTo(2), y: expect.closeTo(2) })
-  expect(pointOnTravelPath(way({ x: 20, y: 90 }), 1)).toEqual({ x: 20, y: 90 })
+  const pathTo = (to) => routeAroundTorus(box, from, to, (end) => createBowedCurve(from, end, 0))
+  expect(travelPathToSvg(pathTo({ x: 10, y: 10 }))).toBe('M90 10Q95 10 100 10M0 10Q5 10 10 10')
+  expect(pathTo({ x: 50, y: 50 }).pieces).toHaveLength(1)
+  expect(pointOnTravelPath(pathTo({ x: 20, y: 90 }), 0.4)).toEqual({ x: expect.closeTo(2), y: expect.closeTo(2) })
+  expect(pointOnTravelPath(pathTo({ x: 20, y: 90 }), 1)).toEqual({ x: 20, y: 90 })
 })
 
 test('in the tree, every key is placed between the nodes with lower and higher identifiers', () => {
   const ids = [4, 8, 18, 21, 23, 62]
   for (let key = 0; key < 64; key++) {
-    const tree = layOutIdTree(ids, 6, ROOM, key)
+    const tree = layOutIdTree(ids, 6, AREA, key)
     expect(ids.map((id) => Math.sign(tree.leaves.get(id).y - tree.key.at.y))).toEqual(
       ids.map((id) => Math.sign(id - key)),
     )
@@ -138,7 +138,7 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
       const recording = recorded(overlayProtocol, overlayScenario(config, actions))
       for (let step = 0; step <= recording.length; step += Math.ceil(recording.length / 12)) {
         const picture = buildOverlayViewModel(recording.frame(step))
-        const { plan, ground } = OVERLAY_FIGURE_COMPOSERS[variant.overlay](picture, ROOM, LAYERS)
+        const { plan, ground } = OVERLAY_FIGURE_COMPOSERS[variant.overlay](picture, AREA, LAYERS)
         const messages = layOutOverlayMessages(picture, plan, layOutOverlayHops(picture, plan), 1)
         expect(renderToStaticMarkup(ground) + messages.map(({ curve }) => travelPathToSvg(curve)).join()).not.toMatch(
           /NaN|Infinity|(width|height)="-/,

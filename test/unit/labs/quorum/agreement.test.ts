@@ -13,11 +13,11 @@ import { getPutVersion } from '../../../../src/protocols/quorum/judgement.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/properties.ts'
 import { quorumMissProbability } from '../../../../src/protocols/quorum/subsets.ts'
 import { coversVersion, isSamePut } from '../../../../src/protocols/quorum/versions.ts'
-import { publicNames, publicScenario, read } from '../../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, read } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
-import { drawnOn, slowUnless } from './drawn.ts'
+import { layOutQuorumFrame, slowUnless } from './drawn.ts'
 
-const upTo = (most) => Array.from({ length: most }, (_, i) => i + 1)
+const upTo = (max) => Array.from({ length: max }, (_, i) => i + 1)
 
 /**
  * Returns variants of a scenario: every W and every R, one replica fewer and one more, and the policies that affect
@@ -30,7 +30,8 @@ const variantsOf = (old) => [
   withQuorumConfig(old, { versions: 'vectorClock' }),
 ]
 
-const verdictOf = (frame, name) => frame.verdicts[quorumProperties.properties.findIndex((one) => one.name === name)]
+const verdictOf = (frame, name) =>
+  frame.verdicts[quorumProperties.properties.findIndex((property) => property.name === name)]
 
 /**
  * Checks each replica's label, and the highlighted overlap of the quorums, against the replica's stored value and
@@ -66,7 +67,7 @@ function returnStep({ recording, operations }, id) {
 function compare(scenario, frame) {
   const { n, w, r } = scenario.config
   const { put, get } = displayedOperationsAt(frame)
-  const marks = drawnOn(scenario, frame)
+  const marks = layOutQuorumFrame(scenario, frame)
   for (const { kind, members, needed } of marks.sets) {
     const [operation, size] = kind === 'write' ? [put, w] : [get, r]
     expect(needed).toBe(size)
@@ -90,19 +91,19 @@ function compare(scenario, frame) {
   const isDrawn = put && judgement.newest && isSamePut(getPutVersion(frame.operations[put.id - 1]), judgement.newest)
   if (isDrawn && marks.sets.length === 2) expect(marks.overlaps.length > 0).toBe(judgement.overlaps)
   const gets = frame.operations.filter(({ description }) => description.do === 'get')
-  const place = gets.findIndex(({ id }) => id === get.id) + 1
+  const position = gets.findIndex(({ id }) => id === get.id) + 1
   const met = quorumOverlapOutcome(frame, { put, get }, kept)
   if (met !== undefined && !kept) expect(met.kind === 'overlap').toBe(judgement.overlaps)
   for (const [name, isRight] of [
     ['SetsOverlap', judgement.overlaps],
     ['FreshReads', judgement.fresh],
   ]) {
-    expect(violatingGets(name, frame).includes(place)).toBe(!isRight)
+    expect(violatingGets(name, frame).includes(position)).toBe(!isRight)
   }
 }
 
 /** The leader and unordered schemes have no quorums. */
-const names = publicNames.filter(
+const names = publicScenarioNames.filter(
   (name) => name.startsWith('quorum-') && publicScenario(name).config.scheme === 'quorum',
 )
 

@@ -10,7 +10,7 @@ import { publicScenario } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
 
 /** Returns the shapes of a frame at the given stage size, computed as on the page. */
-export function drawnOn(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
+export function layOutQuorumFrame(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
   const config = scenario.config as QuorumConfig
   const found = displayedOperationsAt(frame)
   const shown = { ...found, key: found.key ?? initialDisplayedKey(config, scenario.actions) }
@@ -33,10 +33,10 @@ export function drawnOn(scenario: Scenario, frame: Frame<unknown>, width = 1008,
 }
 
 /** Returns a built-in scenario with its complete recording. */
-export function run(name: string) {
+export function recordQuorumRun(name: string) {
   const scenario = publicScenario(name)
   const recording = recordedQuorum(scenario)
-  return { scenario, recording, draw: (cursor: number) => drawnOn(scenario, recording.frame(cursor)) }
+  return { scenario, recording, draw: (cursor: number) => layOutQuorumFrame(scenario, recording.frame(cursor)) }
 }
 
 /** Test options for a sweep over scenarios: only `quickName` runs in `npm test`. */

@@ -174,9 +174,9 @@ describe('a pair of quorums', () => {
 
   test('Q4 (slide 3): the text states the guarantee of the quorum sizes, including lost replicas', () => {
     const systems = [system(3, 2, 2), system(3, 2, 2, 1), system(5, 4, 3, 1), system(3, 1, 1)]
-    const texts = systems.map((one) => describeOverlapGuarantee(one, text('stale', one)))
+    const texts = systems.map((system) => describeOverlapGuarantee(system, text('stale', system)))
     // The share of stale gets is named only if some gets are stale.
-    expect(texts.map((one) => one.match(/[\d.]+%/)?.[0])).toEqual([undefined, '33.3%', undefined, '66.7%'])
+    expect(texts.map((text) => text.match(/[\d.]+%/)?.[0])).toEqual([undefined, '33.3%', undefined, '66.7%'])
     expect(texts).toMatchInlineSnapshot(`
       [
         "W + R > N, so every read quorum overlaps every write quorum in at least 1 replica. A read sees every completed write, unless a replica loses its data.",

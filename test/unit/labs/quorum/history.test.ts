@@ -9,7 +9,7 @@ import { historyOperationsOfKey, keysOfRecording } from '../../../../src/labs/qu
 import { keyVerdictAt } from '../../../../src/labs/quorum/history/verdict.ts'
 import { describeHistoryInterval } from '../../../../src/labs/quorum/history/words.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/properties.ts'
-import { publicNames, publicScenario } from '../../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { get, put, quorumScenario, recordedQuorum } from '../../protocols/quorum/support.ts'
 
 const recordedName = (name: string) => recordedQuorum(publicScenario(name))
@@ -19,7 +19,7 @@ function at(recording: ReturnType<typeof recordedName>, cursor = recording.lengt
   const [key = ''] = keysOfRecording(recording)
   const operations = historyOperationsOfKey(recording, key)
   const verdict = keyVerdictAt(recording, key, cursor)
-  const layout = layOutKeyHistory(operations, 320, (words) => words.length * 8)
+  const layout = layOutKeyHistory(operations, 320, (text) => text.length * 8)
   return {
     operations,
     verdict,
@@ -30,15 +30,15 @@ function at(recording: ReturnType<typeof recordedName>, cursor = recording.lengt
 }
 
 describe('the verdict at a step', () => {
-  const place = quorumProperties.properties.findIndex(({ name }) => name === 'Linearizable')
+  const propertyIndex = quorumProperties.properties.findIndex(({ name }) => name === 'Linearizable')
 
-  test.each(publicNames.filter((name) => name.startsWith('quorum-')))(
+  test.each(publicScenarioNames.filter((name) => name.startsWith('quorum-')))(
     '%s: a key is not linearizable exactly when the property is violated',
     (name) => {
       const recording = recordedName(name)
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const verdicts = keysOfRecording(recording).map((key) => keyVerdictAt(recording, key, cursor).linearizable)
-        const outcome = outcomeOfVerdict(recording.frame(cursor).verdicts[place])
+        const outcome = outcomeOfVerdict(recording.frame(cursor).verdicts[propertyIndex])
         expect(verdicts.includes(false), `step ${cursor}`).toBe(outcome === 'violated')
       }
     },
@@ -84,7 +84,7 @@ describe('the verdict at a step', () => {
     const backward = again.steps.map(({ index }) => index).toReversed()
     expect(backward.map((index) => at(again, index).verdict)).toEqual(forward.toReversed())
     const broken = forward.filter(({ linearizable }) => linearizable === false)
-    expect(new Set(broken.map((one) => JSON.stringify(one))).size).toBe(1)
+    expect(new Set(broken.map((item) => JSON.stringify(item))).size).toBe(1)
   })
 })
 
@@ -126,10 +126,10 @@ describe('the history diagram', () => {
 
   test('intervals keep their positions at every step', () => {
     const recording = recordedName('quorum-put-at-3-get-at-3')
-    const places = recording.steps.map(({ index }) =>
+    const positions = recording.steps.map(({ index }) =>
       at(recording, index).marks.operations.map(({ id, x1, y }) => [id, x1, y]),
     )
-    expect(new Set(places.map((one) => JSON.stringify(one))).size).toBe(1)
+    expect(new Set(positions.map((position) => JSON.stringify(position))).size).toBe(1)
   })
 
   test('the line of a failed put continues to the cursor, because the put may still take effect', () => {

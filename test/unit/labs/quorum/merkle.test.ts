@@ -20,7 +20,7 @@ function comparisons(depth = 3) {
 /** Returns the final state of the first comparison, which found the difference. */
 const first = (depth?: number) => {
   const all = comparisons(depth)
-  const end = all.findIndex((one) => one?.copies !== undefined && one.copies > 0 && one.done)
+  const end = all.findIndex((item) => item?.copies !== undefined && item.copies > 0 && item.done)
   return all[end]
 }
 
@@ -34,7 +34,7 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
       const parent = path === 'r' ? undefined : outcomes.get(path.slice(0, -1))
       expect(outcome !== 'unseen', path).toBe(parent === undefined || parent === 'different')
     }
-    expect([...outcomes.values()].filter((one) => one === 'different')).toHaveLength(4)
+    expect([...outcomes.values()].filter((item) => item === 'different')).toHaveLength(4)
   })
 
   test('the trees mirror each other, with the keys of each leaf between them', () => {
@@ -85,10 +85,14 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
     [390, 420, false, false],
     [1200, 800, true, true],
   ])('on a stage of %i x %i, the trees are inside the stage or omitted', (width, height, presenting, fits) => {
-    const place = positionMerkleTrees(first() as never, { width, height }, 120, { zoom: 1, presenting, asTabs: false })
-    expect(place !== undefined).toBe(fits)
-    if (place === undefined) return
-    expect(place.left + place.width).toBeLessThanOrEqual(width)
-    expect(height - 120 - place.over).toBeGreaterThan(150)
+    const position = positionMerkleTrees(first() as never, { width, height }, 120, {
+      zoom: 1,
+      presenting,
+      asTabs: false,
+    })
+    expect(position !== undefined).toBe(fits)
+    if (position === undefined) return
+    expect(position.left + position.width).toBeLessThanOrEqual(width)
+    expect(height - 120 - position.over).toBeGreaterThan(150)
   })
 })

@@ -7,7 +7,7 @@ import {
   explainKeyViolation,
 } from '../../../../src/labs/quorum/history/ownOperations.ts'
 
-const history = (...records) => records.map((one) => JSON.stringify(one)).join('\n')
+const history = (...records) => records.map((record) => JSON.stringify(record)).join('\n')
 const of = (text, initial = null) => checkHistoriesByKey(readHistory(text).operations, initial)
 
 describe('a history that the user provides', () => {
@@ -62,9 +62,9 @@ describe('a history that the user provides', () => {
 
   test('is stored in the URL, which is validated', async () => {
     const text = '{:process 0, :type :invoke, :f :read, :value nil}'
-    const address = await historyUrlStateForText('é.edn', text)
-    expect(decodeHistoryUrlState(address)).toEqual({ name: 'é.edn', text, initial: '' })
-    const errors = [decodeHistoryUrlState(address.slice(0, -8)), decodeHistoryUrlState('kept-99')]
+    const urlState = await historyUrlStateForText('é.edn', text)
+    expect(decodeHistoryUrlState(urlState)).toEqual({ name: 'é.edn', text, initial: '' })
+    const errors = [decodeHistoryUrlState(urlState.slice(0, -8)), decodeHistoryUrlState('kept-99')]
     expect(errors).toEqual([expect.any(String), expect.any(String)])
     expect(errors[0]).not.toBe(errors[1])
     expect(errors).toMatchInlineSnapshot(`

@@ -45,11 +45,13 @@ describe('the delays of the plots', () => {
     ['constant delays', all(10), false, 'fit=exponential&rateW=0.1'],
     ['no delay at all', all(0), false, 'rateW=1000'],
     ['tails without a mean', all({ kind: 'pareto', xm: 1, alpha: 0.5 }), false, 'rateW=0.001'],
-  ])('%s can be measured in the experiment', (_, legs, exact, words) => {
+  ])('%s can be measured in the experiment', (_, legs, exact, expectedQuery) => {
     const link = stalenessExperimentLink({ n: 5, w: 2, r: 3 }, legs)
     expect(link.exact).toBe(exact)
-    expect(link.href).toContain(`#/quorum/experiments/pbs/n=5&w=2&r=3&${exact || words.startsWith('fit') ? words : ''}`)
-    expect(link.href).toContain(words)
+    expect(link.href).toContain(
+      `#/quorum/experiments/pbs/n=5&w=2&r=3&${exact || expectedQuery.startsWith('fit') ? expectedQuery : ''}`,
+    )
+    expect(link.href).toContain(expectedQuery)
     const given = Object.fromEntries(new URLSearchParams(link.href.replace(/^.*\//, '')))
     expect(validateCliParameters(boundedStalenessExperiment, given)).toHaveProperty('values')
   })
@@ -57,23 +59,23 @@ describe('the delays of the plots', () => {
 
 describe('gets answered within t ms', () => {
   test('constant delays give one vertical step that is the same for every R', async () => {
-    const picture = readLatencyChart(await drawn({ n: 5, w: 3, r: 3, legs: all(10) }))
-    expect(picture.curves).toMatchObject([{ tone: 'now', before: true }])
-    expect(picture.curves[0].name).toMatchInlineSnapshot(`"same for all R"`)
-    const points = picture.curves[0]?.points ?? []
+    const chart = readLatencyChart(await drawn({ n: 5, w: 3, r: 3, legs: all(10) }))
+    expect(chart.curves).toMatchObject([{ tone: 'now', before: true }])
+    expect(chart.curves[0].name).toMatchInlineSnapshot(`"same for all R"`)
+    const points = chart.curves[0]?.points ?? []
     expect(points.filter(([x]) => x < 20).every(([, y]) => y === 0)).toBe(true)
     expect(points.filter(([x]) => x === 20).map(([, y]) => y)).toEqual(expect.arrayContaining([0, 1]))
     expect(points.at(-1)?.[0]).toBeGreaterThan(20)
   })
 
   test('random delays give curves for R = 1, the chosen R and R = N, each slower than the previous one', async () => {
-    const picture = readLatencyChart(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(5)) }))
-    expect(picture.curves.map(({ name, tone }) => [name, tone])).toEqual([
+    const chart = readLatencyChart(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(5)) }))
+    expect(chart.curves.map(({ name, tone }) => [name, tone])).toEqual([
       ['R = 1', 'reference'],
       ['R = 5', 'reference'],
       ['R = 2', 'now'],
     ])
-    const half = picture.curves.map(({ points }) => points.find(([, y]) => y >= 0.5)?.[0] ?? 0)
+    const half = chart.curves.map(({ points }) => points.find(([, y]) => y >= 0.5)?.[0] ?? 0)
     expect(half[0]).toBeLessThan(half[2] as number)
     expect(half[2]).toBeLessThan(half[1] as number)
   })
@@ -92,8 +94,8 @@ test('the labels in the sidebar’s plots do not overlap', async () => {
     { w: 2, r: 4 },
   ]) {
     const curves = await drawn({ n: 5, ...sizes, legs: all(exponential(5)) })
-    for (const picture of [readLatencyChart(curves), readFreshnessChart(curves)]) {
-      const { labels } = layOutChart(picture, { width: 185, height: 80, fontSize: 13, small: true, measure })
+    for (const chart of [readLatencyChart(curves), readFreshnessChart(curves)]) {
+      const { labels } = layOutChart(chart, { width: 185, height: 80, fontSize: 13, small: true, measure })
       for (const [i, a] of labels.entries())
         for (const b of labels.slice(i + 1)) {
           const [first, second] = a.x < b.x ? [a, b] : [b, a]

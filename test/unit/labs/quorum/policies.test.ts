@@ -7,7 +7,7 @@ import {
   leaderOfKeyAt,
 } from '../../../../src/labs/quorum/picture/schemeNotes.ts'
 import { letteredPartitionSides } from '../../../../src/labs/quorum/picture/sides.ts'
-import { drawnOn, run } from './drawn.ts'
+import { layOutQuorumFrame, recordQuorumRun } from './drawn.ts'
 
 const byName = <T extends { readonly name: string }>(marks: readonly T[], name: string): T => {
   const found = marks.find((mark) => mark.name === name)
@@ -17,7 +17,7 @@ const byName = <T extends { readonly name: string }>(marks: readonly T[], name: 
 
 describe('versions and repair', () => {
   test('siblings are listed one below the other, with the label "both" (Dynamo 2007, section 4.4)', () => {
-    const { recording, draw } = run('quorum-siblings')
+    const { recording, draw } = recordQuorumRun('quorum-siblings')
     const both = recording.steps.findLastIndex(({ after }) => JSON.stringify(after ?? '').includes('"siblings"'))
     const frames = Array.from({ length: both + 1 }, (_, cursor) => draw(cursor).replicas)
     const marks = frames.flat()
@@ -37,21 +37,21 @@ describe('versions and repair', () => {
   test.each(['quorum-read-repair', 'quorum-write-back'])(
     '%s: the messages that repair outdated replicas are labeled',
     (name) => {
-      const { recording, draw } = run(name)
+      const { recording, draw } = recordQuorumRun(name)
       const marks = Array.from({ length: recording.length + 1 }, (_, cursor) => draw(cursor))
       const repair = recording.messages.find(({ message }) => message.kind === 'repair')
       const capsule = marks.flatMap(({ messages }) => messages).find(({ id }) => id === repair.id)
-      const way = marks
+      const arrow = marks
         .flatMap(({ pastMessages }) => pastMessages)
         .find(({ repairs, reply, label }) => repairs && reply === 'acked' && label.length > 1)
-      expect([capsule.label, way.label]).toMatchSnapshot()
+      expect([capsule.label, arrow.label]).toMatchSnapshot()
     },
   )
 
   test('the labels of arrows never overlap', () => {
     let pairs = 0
     for (const name of ['quorum-siblings', 'quorum-cap-views', 'quorum-write-back', 'quorum-sloppy']) {
-      const { recording, draw } = run(name)
+      const { recording, draw } = recordQuorumRun(name)
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const words = draw(cursor).pastMessages.filter(({ label }) => label.length > 1)
         for (const [i, a] of words.entries()) {
@@ -70,7 +70,7 @@ describe('versions and repair', () => {
 })
 
 describe('fallback nodes (Dynamo 2007, section 4.6)', () => {
-  const { recording, draw } = run('quorum-sloppy')
+  const { recording, draw } = recordQuorumRun('quorum-sloppy')
 
   test('node d shows a hint for node a until the handoff, and is in the write quorum', () => {
     const tickets = Array.from(
@@ -106,12 +106,12 @@ describe('fallback nodes (Dynamo 2007, section 4.6)', () => {
 })
 
 describe('a network partition (CS162 and CAP)', () => {
-  const { scenario, recording, draw } = run('quorum-cap-stock')
-  const cutFrom = 1 + recording.steps.findIndex(({ kind }) => kind === 'partition')
+  const { scenario, recording, draw } = recordQuorumRun('quorum-cap-stock')
+  const partitionStep = 1 + recording.steps.findIndex(({ kind }) => kind === 'partition')
   const healed = 1 + recording.steps.findIndex(({ kind }) => kind === 'heal')
 
   test('each side has its own part of the stage, with the partition line between them', () => {
-    const { partitionLines, replicas, boxes } = draw(cutFrom)
+    const { partitionLines, replicas, boxes } = draw(partitionStep)
     expect(partitionLines).toHaveLength(1)
     expect([partitionLines[0].left, partitionLines[0].right]).toMatchInlineSnapshot(`
       [
@@ -122,17 +122,17 @@ describe('a network partition (CS162 and CAP)', () => {
     const x = partitionLines[0]?.labelAt.x as number
     const left = [...replicas, ...boxes].filter(({ at }) => at.x < x).map(({ name }) => name)
     expect(left.sort()).toEqual(['N1', 'N2', 'N3', 'alice'])
-    expect(draw(cutFrom - 1).partitionLines).toEqual([])
+    expect(draw(partitionStep - 1).partitionLines).toEqual([])
     expect(draw(healed).partitionLines).toEqual([])
   })
 
   test('for units in stock, bob’s request is rejected; for video views, bob reads a stale count', () => {
     const labels = (name: string) => {
-      const other = run(name)
+      const other = recordQuorumRun(name)
       const end = 1 + other.recording.steps.findIndex(({ kind }) => kind === 'heal')
       return Array.from({ length: end }, (_, cursor) => byName(other.draw(cursor).boxes, 'bob').label)
     }
-    expect(new Set(labels('quorum-cap-stock').slice(cutFrom))).toEqual(new Set([undefined, 'refused']))
+    expect(new Set(labels('quorum-cap-stock').slice(partitionStep))).toEqual(new Set([undefined, 'refused']))
     expect(labels('quorum-cap-views')).toContain('stale')
     expect(labels('quorum-cap-views').at(-1)).toBe('stored')
   })
@@ -154,7 +154,7 @@ describe('a network partition (CS162 and CAP)', () => {
   })
 
   test('a line drawn across the row partitions it, but a very short line or a line beside the row does not', () => {
-    const { layout } = drawnOn(scenario, recording.frame(0))
+    const { layout } = layOutQuorumFrame(scenario, recording.frame(0))
     const x = ((layout.positions.get('N3')?.x ?? 0) + (layout.positions.get('N4')?.x ?? 0)) / 2
     const down = splitNodesByLine({ x, y: 60 }, { x: x + 4, y: 380 }, layout, [])
     expect(down?.map((names) => names.filter((name) => name.startsWith('N')))).toEqual([
@@ -169,7 +169,7 @@ describe('a network partition (CS162 and CAP)', () => {
 
 describe('the ordering of puts (CS162: replication brings its own problems)', () => {
   test('without ordering, N1 applies b before a and differs from the other replicas', () => {
-    const { recording, draw } = run('quorum-order-lost')
+    const { recording, draw } = recordQuorumRun('quorum-order-lost')
     const { replicas } = draw(recording.length)
     expect(
       replicas.map(({ name, note }) => [
@@ -222,7 +222,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
   })
 
   test('N1 leads term 1, and after it crashes N2 leads term 2', () => {
-    const { recording, draw } = run('quorum-leader-lost')
+    const { recording, draw } = recordQuorumRun('quorum-leader-lost')
     const leaders = Array.from({ length: recording.length + 1 }, (_, cursor) =>
       leaderOfKeyAt(recording.frame(cursor), ['N1', 'N2', 'N3'], 'x'),
     )

@@ -10,7 +10,7 @@ import { explainNoStalenessTable, replicationGuaranteeOf } from '../../../../src
 import { createReplicaCountEditor } from '../../../../src/labs/quorum/replicaSlider.ts'
 import { withQuorumSizes, withReplicaCount } from '../../../../src/labs/quorum/sizes.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
-import { publicNames, publicScenario, refusal } from '../../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames, validationErrors } from '../../../support/scenarios.ts'
 
 const configOf = ({ config }: { config: unknown }) => config as QuorumConfig
 
@@ -37,8 +37,8 @@ describe('changing N', () => {
 
   test('actions on individual messages are kept, because the session decides which still apply', () => {
     for (const edited of [withReplicaCount(scenario, 5), withQuorumSizes(scenario, { w: 2 })])
-      expect(edited.actions.map((one) => ({ ...one, mark: undefined }))).toEqual(
-        scenario.actions.map((one) => ({ ...one, mark: undefined })),
+      expect(edited.actions.map((action) => ({ ...action, mark: undefined }))).toEqual(
+        scenario.actions.map((action) => ({ ...action, mark: undefined })),
       )
   })
 
@@ -57,24 +57,27 @@ describe('changing N', () => {
     expect(markedRefusals(withQuorumSizes(overlap, { w: 3 }))).toEqual([])
   })
 
-  test.each(publicNames.filter((name) => name.startsWith('quorum-')))('%s is valid for every N, W and R', (name) => {
-    for (let n = 1; n <= 7; n++) {
-      const moved = withReplicaCount(publicScenario(name), n)
-      expect(refusal(moved)).toEqual([])
-      for (let w = 1; w <= n; w++) expect(refusal(withQuorumSizes(moved, { w, r: n - w + 1 }))).toEqual([])
-    }
-  })
+  test.each(publicScenarioNames.filter((name) => name.startsWith('quorum-')))(
+    '%s is valid for every N, W and R',
+    (name) => {
+      for (let n = 1; n <= 7; n++) {
+        const moved = withReplicaCount(publicScenario(name), n)
+        expect(validationErrors(moved)).toEqual([])
+        for (let w = 1; w <= n; w++) expect(validationErrors(withQuorumSizes(moved, { w, r: n - w + 1 }))).toEqual([])
+      }
+    },
+  )
 })
 
 describe('the slider for N', () => {
   test('returning to the original value restores the scenario', () => {
-    for (const name of publicNames.filter((one) => one.startsWith('quorum-'))) {
+    for (const name of publicScenarioNames.filter((name) => name.startsWith('quorum-'))) {
       const scenario = publicScenario(name)
       const { n } = configOf(scenario)
-      for (const way of [[1, n], [7, n], [1, 7, 2, n], [n]]) {
+      for (const sliderValues of [[1, n], [7, n], [1, 7, 2, n], [n]]) {
         const slide = createReplicaCountEditor()
-        const moved = way.reduce(slide, scenario)
-        expect(moved, `${name} ${way.join(' ')}`).toEqual(scenario)
+        const moved = sliderValues.reduce(slide, scenario)
+        expect(moved, `${name} ${sliderValues.join(' ')}`).toEqual(scenario)
       }
     }
   })
@@ -154,7 +157,7 @@ describe('the text about the quorum sizes', () => {
 
   test('shows probabilities only for the quorum scheme', () => {
     expect(
-      (['quorum', 'leader', 'everyone'] as const).map((one) => explainNoStalenessTable(one) === undefined),
+      (['quorum', 'leader', 'everyone'] as const).map((item) => explainNoStalenessTable(item) === undefined),
     ).toEqual([true, false, false])
   })
 

@@ -14,16 +14,16 @@ import {
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
 import { pointOnCurve } from '../../../../src/scene/geometry.ts'
-import { publicNames, publicScenario } from '../../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { get, put, quorumScenario, recordedQuorum } from '../../protocols/quorum/support.ts'
 import { slowUnless } from './drawn.ts'
 
-const quorumNames = publicNames.filter((name) => name.startsWith('quorum-'))
+const quorumNames = publicScenarioNames.filter((name) => name.startsWith('quorum-'))
 
 const LAYERS = { sets: true, ways: true }
 
 /** Returns the layout and shapes of a frame on a stage of the given size. */
-function drawn(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
+function layOutFrame(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
   const config = scenario.config as QuorumConfig
   const found = displayedOperationsAt(frame)
   const shown = { ...found, key: found.key ?? initialDisplayedKey(config, scenario.actions) }
@@ -44,7 +44,7 @@ const at = (name: string, cursor: number) => {
 describe('the put and the get in the figure', () => {
   test('with W = R = 3, after the second reply, the figure shows the quorums, replica ages and arrows', () => {
     const { scenario, frame } = at('quorum-put-at-3-get-at-3', 28)
-    const { marks, shown } = drawn(scenario, frame)
+    const { marks, shown } = layOutFrame(scenario, frame)
     expect([writeQuorumOf(shown.put), readQuorumOf(shown.get)]).toEqual([
       ['N1', 'N2', 'N3'],
       ['N5', 'N4', 'N3'],
@@ -103,16 +103,16 @@ describe('the put and the get in the figure', () => {
 
   test('the step that changes a replica shows the old and the new value', () => {
     const { scenario, frame } = at('quorum-put-k14', 3)
-    const changed = drawn(scenario, frame).marks.replicas.filter(({ before }) => before !== undefined)
+    const changed = layOutFrame(scenario, frame).marks.replicas.filter(({ before }) => before !== undefined)
     expect(changed.map(({ name, before, value }) => [name, before, value])).toEqual([['N1', 'NIL', 'V14']])
   })
 
   test('a refusal is shown first at the replica and later on its arrow', () => {
     const first = at('quorum-put-k14', 1)
-    const marks = drawn(first.scenario, first.frame).marks
+    const marks = layOutFrame(first.scenario, first.frame).marks
     expect(marks.replicas.filter(({ refuses }) => refuses).map(({ name }) => name)).toEqual(['N3'])
     const last = at('quorum-put-k14', 8)
-    const { pastMessages } = drawn(last.scenario, last.frame).marks
+    const { pastMessages } = layOutFrame(last.scenario, last.frame).marks
     expect(pastMessages.map(({ reply }) => reply)).toEqual(['acked', 'refused', 'acked'])
     expect(pastMessages.map(({ label }) => label)).toMatchInlineSnapshot(`
       [
@@ -128,7 +128,7 @@ describe('the put and the get in the figure', () => {
     const recording = recordedQuorum(own)
     const before = recording.steps.findIndex(({ time_us }) => time_us >= 100_000)
     const labeled = (cursor: number) =>
-      drawn(own, recording.frame(cursor)).marks.pastMessages.filter(({ label }) => label !== '')
+      layOutFrame(own, recording.frame(cursor)).marks.pastMessages.filter(({ label }) => label !== '')
     expect(labeled(before).map(({ reply }) => reply)).toContain('acked')
     expect(new Set(labeled(recording.length).map(({ label }) => label))).toEqual(new Set(['V14']))
   })
@@ -170,7 +170,7 @@ describe('layout', () => {
 
   test('on a phone, a call that does not fit in its box shows only its name', () => {
     const { scenario, frame } = at('quorum-cap-stock', 22)
-    const { marks } = drawn(scenario, frame, 390, 400)
+    const { marks } = layOutFrame(scenario, frame, 390, 400)
     const bob = marks.boxes.find(({ name }) => name === 'bob')
     expect(bob?.width).toBeLessThan(140)
     expect(bob?.call).toBe('get')
@@ -179,7 +179,7 @@ describe('layout', () => {
   test('messages with crossing paths are placed apart, and each keeps its label', () => {
     const { scenario, frame } = at('quorum-order-lost', 3)
     for (const [width, height] of sizes.slice(0, 2)) {
-      const { messages } = drawn(scenario, frame, width, height).marks
+      const { messages } = layOutFrame(scenario, frame, width, height).marks
       expect(messages.map(({ small }) => small)).toEqual(Array(6).fill(false))
       const places = messages.map(({ curve, rest }) => pointOnCurve(curve, rest))
       for (const [i, a] of places.entries())
@@ -196,7 +196,7 @@ describe('layout', () => {
         const recording = recordedQuorum(scenario)
         for (const [width, height] of sizes) {
           for (let cursor = 0; cursor <= recording.length; cursor++) {
-            const { marks, layout } = drawn(scenario, recording.frame(cursor), width, height)
+            const { marks, layout } = layOutFrame(scenario, recording.frame(cursor), width, height)
             const circles = marks.replicas.map(({ at: { x, y }, radius }) => ({ x, y, radius }))
             circles.forEach((a, i) => {
               expect(a.x - a.radius).toBeGreaterThanOrEqual(0)
@@ -206,9 +206,9 @@ describe('layout', () => {
               for (const box of marks.boxes) expect(Math.abs(a.y - box.at.y)).toBeGreaterThan(a.radius + box.height / 2)
             })
             for (const message of marks.messages) {
-              const place = pointOnCurve(message.curve, message.rest)
-              expect(place.y).toBeGreaterThan(0)
-              expect(place.y).toBeLessThan(height)
+              const position = pointOnCurve(message.curve, message.rest)
+              expect(position.y).toBeGreaterThan(0)
+              expect(position.y).toBeLessThan(height)
             }
             expect(layout.positions.size).toBe(marks.replicas.length)
           }
@@ -228,7 +228,7 @@ describe('layout', () => {
       [506, 286],
     ] as const) {
       for (let cursor = 0; cursor <= recording.length; cursor++) {
-        const { marks } = drawn(scenario, recording.frame(cursor), width, height)
+        const { marks } = layOutFrame(scenario, recording.frame(cursor), width, height)
         for (const message of marks.messages.filter(({ small }) => !small)) {
           const { x, y } = pointOnCurve(message.curve, message.rest)
           const lines = [
@@ -252,7 +252,7 @@ describe('layout', () => {
       // Windows of 960 x 700, 1280 x 720 and 1366 x 625 give the shortest stages.
       for (const [width, height] of [...sizes, [600, 246], [850, 270], [950, 217]] as const) {
         for (let cursor = 0; cursor <= recording.length; cursor++) {
-          const { marks } = drawn(scenario, recording.frame(cursor), width, height)
+          const { marks } = layOutFrame(scenario, recording.frame(cursor), width, height)
           for (const { label, labelAt, needed } of marks.sets) {
             labels++
             const half = (label.length * 7.4) / 2
@@ -264,12 +264,12 @@ describe('layout', () => {
               const isClear = Math.abs(x - labelAt.x) >= half + wide / 2 || Math.abs(y - labelAt.y) >= 6 + high / 2
               expect(isClear, `${message.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
             }
-            for (const way of marks.pastMessages.filter((one) => one.label.length > 1)) {
-              const wide = way.label.length * 8.2
-              const start = way.labelAt.x + (way.tone === 'lost' ? 13 : -wide / 2)
+            for (const arrow of marks.pastMessages.filter((message) => message.label.length > 1)) {
+              const wide = arrow.label.length * 8.2
+              const start = arrow.labelAt.x + (arrow.tone === 'lost' ? 13 : -wide / 2)
               const isBeside = start > labelAt.x + right || start + wide < labelAt.x + left
-              const isClear = isBeside || Math.abs(way.labelAt.y - labelAt.y) >= 14
-              expect(isClear, `${way.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
+              const isClear = isBeside || Math.abs(arrow.labelAt.y - labelAt.y) >= 14
+              expect(isClear, `${arrow.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
             }
           }
         }
@@ -281,7 +281,7 @@ describe('layout', () => {
     const scenario = publicScenario(name)
     const recording = recordedQuorum(scenario)
     const places = Array.from({ length: recording.length + 1 }, (_, cursor) => {
-      const { positions, boxes, radius } = drawn(scenario, recording.frame(cursor)).layout
+      const { positions, boxes, radius } = layOutFrame(scenario, recording.frame(cursor)).layout
       return JSON.stringify([...positions, ...boxes, radius])
     })
     expect(new Set(places).size).toBe(1)
@@ -291,7 +291,7 @@ describe('layout', () => {
     const nodes = Array.from({ length: 50 }, (_, i) => `N${i + 1}`)
     const scenario = quorumScenario([put('V14')], { config: { nodes, n: 50, w: 20, r: 20, placement: {} } })
     const recording = recordedQuorum(scenario)
-    const { marks, layout } = drawn(scenario, recording.frame(recording.length))
+    const { marks, layout } = layOutFrame(scenario, recording.frame(recording.length))
     expect(layout.dense).toBe(true)
     expect(new Set(marks.replicas.map(({ at: { y } }) => Math.round(y))).size).toBeGreaterThan(1)
     expect(marks.replicas.filter(({ rings }) => rings.includes('write'))).toHaveLength(20)

@@ -9,7 +9,7 @@ import { explainStaleRead, findMissedPut, summarizeMissedPut } from '../../../..
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/properties.ts'
 import { frameFocus } from '../../../../src/scene/focus.ts'
-import { publicNames, publicScenario } from '../../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { findSteps, recordedQuorum } from '../../protocols/quorum/support.ts'
 
 function at(scenario: Scenario, cursor: number) {
@@ -100,7 +100,7 @@ describe('a stale get', () => {
     expect([returned(step - 1), returned(step)]).toEqual([false, true])
   })
 
-  test.each(publicNames.filter((name) => name.startsWith('quorum-')))(
+  test.each(publicScenarioNames.filter((name) => name.startsWith('quorum-')))(
     '%s: exactly the gets that violate FreshReads are reported as stale',
     (name) => {
       const one = publicScenario(name)
@@ -109,8 +109,8 @@ describe('a stale get', () => {
       let stale = false
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const frame = recording.frame(cursor)
-        const isSaid = findMissedPut(frame, displayedOperationsAt(frame).get) !== undefined
-        stale ||= isSaid
+        const isReported = findMissedPut(frame, displayedOperationsAt(frame).get) !== undefined
+        stale ||= isReported
         expect(outcomeOfVerdict(frame.verdicts[fresh]) === 'violated', `step ${cursor}`).toBe(stale)
       }
     },

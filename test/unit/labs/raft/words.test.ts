@@ -32,16 +32,16 @@ test.each([
 })
 
 test('the summary names a line that is disabled or restored', () => {
-  const whole = publicScenario('raft-request')
-  const bent = { ...whole, without: ['restart.vote'] }
+  const original = publicScenario('raft-request')
+  const mutated = { ...original, without: ['restart.vote'] }
   const { text } = raftProtocol
-    .listing(whole)
+    .listing(original)
     .flatMap(({ lines }) => lines)
     .find(({ id }) => id === 'restart.vote')
   const summaries = [
-    withEditDescription(raftProtocol, { ...bent, seed: 99 }, whole),
-    withEditDescription(raftProtocol, whole, bent),
-  ].map(({ summary }) => summary.replace(whole.title, '<title>'))
+    withEditDescription(raftProtocol, { ...mutated, seed: 99 }, original),
+    withEditDescription(raftProtocol, original, mutated),
+  ].map(({ summary }) => summary.replace(original.title, '<title>'))
   expect(summaries).toEqual([expect.stringContaining(text), expect.stringContaining(text)])
   expect(summaries[0]).toContain('99')
   expect(summaries).toMatchInlineSnapshot(`

@@ -106,8 +106,10 @@ test('the repairs after one crash are not attributed to another crash', { tags: 
       { do: 'crash', node: 'w3' },
     ],
   })
-  const [first, second] = machineOutagesOf(twice).map((one) =>
-    layerCrashEffects(buildStackViewModel(twice.frame(twice.length), scenario.config, one)).map(({ repair }) => repair),
+  const [first, second] = machineOutagesOf(twice).map((item) =>
+    layerCrashEffects(buildStackViewModel(twice.frame(twice.length), scenario.config, item)).map(
+      ({ repair }) => repair,
+    ),
   )
   expect([tasksIn(first[0]), first[2]]).toEqual([['m0', 'm1'], undefined])
   expect([second[0], second[2]]).toEqual([undefined, expect.stringMatching(/\d/)])

@@ -31,12 +31,12 @@ import { BranchTree } from '../../../../src/store/branches.ts'
 import { formatLink, parseLink } from '../../../../src/store/link.ts'
 import type { OpenRun } from '../../../../src/store/opened.ts'
 import { describeStepEvent } from '../../../../src/ui/timeline/words.ts'
-import { publicNames, publicScenario } from '../../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 
 const runs = new Map<string, OpenRun>()
 
 /** Returns a run at its last step. The lenses have processed it incrementally while it grew, as they do on the page. */
-function whole(name: string): OpenRun {
+function completeRun(name: string): OpenRun {
   const known = runs.get(name)
   if (known !== undefined) return known
   const [protocol, scenario] = [getLoadedProtocol('stack'), publicScenario(name)]
@@ -60,7 +60,7 @@ function whole(name: string): OpenRun {
     for (const lens of STACK_LAYER_LENSES) lens.project(opened)
     runs.set(name, opened)
   }
-  return whole(name)
+  return completeRun(name)
 }
 
 const at = (run: OpenRun, cursor: number): OpenRun => ({ ...run, cursor, frame: run.recording.frame(cursor) })
@@ -116,16 +116,16 @@ const DRAW: Readonly<Record<StackLayer, (run: OpenRun) => { readonly messages: r
   }
 
 describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
-  for (const name of publicNames.filter((one) => one.startsWith('stack-')))
+  for (const name of publicScenarioNames.filter((name) => name.startsWith('stack-')))
     test(`each stop and each kind of background event in ${name} has a figure, a narration and a pseudocode line`, {
       tags: name === 'stack-new' ? [] : ['slow'],
     }, () => {
-      const run = lens.project(whole(name))
-      const faults: string[] = []
+      const run = lens.project(completeRun(name))
+      const errors: string[] = []
       // Background events repeat, so one step of each kind between two milestones is enough.
       const distinct = new Map(
         run.recording.steps.map((step) => {
-          const passed = run.recording.milestones.filter((one) => one.step < step.index).length
+          const passed = run.recording.milestones.filter((milestone) => milestone.step < step.index).length
           const kind = [passed, step.kind, Object(step.input).kind, Object(step.input).do].join()
           return [step.isRoutine ? kind : step.index, step]
         }),
@@ -133,15 +133,15 @@ describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
       for (const step of distinct.values()) {
         const shown = at(run, step.index)
         DRAW[lens.id as StackLayer](shown)
-        const [words, line] = [sentenceToText(frameCaption(shown.frame, run.protocol, '')), runningLine(step)]
-        if (/undefined|NaN|\[object/.test(words + describeStepEvent(step, run.protocol))) faults.push(words)
-        if (line !== undefined && findListingLine(run.listing, line) === undefined) faults.push(line)
+        const [caption, line] = [sentenceToText(frameCaption(shown.frame, run.protocol, '')), runningLine(step)]
+        if (/undefined|NaN|\[object/.test(caption + describeStepEvent(step, run.protocol))) errors.push(caption)
+        if (line !== undefined && findListingLine(run.listing, line) === undefined) errors.push(line)
       }
-      expect([...new Set(faults)]).toEqual([])
+      expect([...new Set(errors)]).toEqual([])
     })
 
   test('the layer’s world is its part of the stack’s world, whether it is projected incrementally or at once', () => {
-    const run = whole('stack-machine-dies')
+    const run = completeRun('stack-machine-dies')
     const facts = (world: World<unknown>) => [
       world.now_us,
       world.operations,
@@ -156,7 +156,7 @@ describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
   })
 
   test('stepping stops only at the layer’s own events and at the crash of a machine', () => {
-    const stops = lens.project(whole('stack-machine-dies')).recording.steps.filter(({ isRoutine }) => !isRoutine)
+    const stops = lens.project(completeRun('stack-machine-dies')).recording.steps.filter(({ isRoutine }) => !isRoutine)
     expect(
       stops.filter(({ node, kind }) => node === null || kind === 'crash').map(({ milestone }) => milestone?.id),
     ).toEqual(['crashMachine(w3)'])
@@ -165,7 +165,7 @@ describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
 })
 
 test('a node that receives a word is shown among the replicas of that word', { tags: ['slow'] }, () => {
-  const run = createLayerProjector('quorum')(whole('stack-replica-dies'))
+  const run = createLayerProjector('quorum')(completeRun('stack-replica-dies'))
   const handed = run.recording.steps.filter((step) => !step.isRoutine && runningLine(step) === 'share.keep')
   expect(handed).not.toEqual([])
   for (const { index, node } of handed) {
@@ -177,11 +177,11 @@ test('a node that receives a word is shown among the replicas of that word', { t
 })
 
 test('a link keeps the layer at the start, at an event and in a branch', () => {
-  const run = whole('stack-machine-dies')
+  const run = completeRun('stack-machine-dies')
   const tree = run.tree.addBranch({ parent: 0, action: { do: 'crash', node: 'w1', at_step: 90 } })
-  for (const place of [at(run, 0), run, { ...run, tree, branch: 1 }]) {
-    const { cursor, branch } = place
-    expect(parseLink(formatLink(place, 'hdfs') ?? '')).toMatchObject({
+  for (const target of [at(run, 0), run, { ...run, tree, branch: 1 }]) {
+    const { cursor, branch } = target
+    expect(parseLink(formatLink(target, 'hdfs') ?? '')).toMatchObject({
       link: { cursor, branch, layer: 'hdfs' },
     })
   }

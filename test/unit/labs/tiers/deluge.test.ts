@@ -43,7 +43,7 @@ test('S1: a faster disk postpones that year from 2020 to 2022, and 200 machines 
     rate_mb_s:
       DATA_GROWTH_SLIDER_STOPS.rate_mb_s[DATA_GROWTH_SLIDER_STOPS.rate_mb_s.indexOf(DEFAULT_DATA_GROWTH.rate_mb_s) + 1],
   }
-  expect([DEFAULT_DATA_GROWTH, faster].map((place) => firstYearWithTooFewMachines(place, 'toRead', 1))).toEqual([
+  expect([DEFAULT_DATA_GROWTH, faster].map((settings) => firstYearWithTooFewMachines(settings, 'toRead', 1))).toEqual([
     2020, 2022,
   ])
   expect(dataGrowthHeadline(DEFAULT_DATA_GROWTH)).toMatchInlineSnapshot(
@@ -66,8 +66,8 @@ test('the chart formats years without separators, and sizes with their units', (
 })
 
 test('the URL keeps the values, and reports values that no slider offers', () => {
-  const place = { ...DEFAULT_DATA_GROWTH, data_tb: 0.02, machines: 10_000 }
-  expect(parseDataGrowthUrl(formatDataGrowthUrl(place))).toEqual({ place, faults: [] })
+  const settings = { ...DEFAULT_DATA_GROWTH, data_tb: 0.02, machines: 10_000 }
+  expect(parseDataGrowthUrl(formatDataGrowthUrl(settings))).toEqual({ place: settings, faults: [] })
   const refused = parseDataGrowthUrl('machines=0')
   expect(refused).toEqual({ place: DEFAULT_DATA_GROWTH, faults: [expect.stringContaining('machines')] })
   expect(refused.faults[0]).toMatchInlineSnapshot(`"“0” is not a valid value for “machines”."`)

@@ -33,13 +33,13 @@ test('K1: owning is cheaper than renting exactly above the break-even utilizatio
       expect(billTotal_ct(owning) < billTotal_ct(renting)).toBe(use > breakEven)
     }),
   )
-  const [cheap, dear] = [
+  const [cheap, expensive] = [
     computeCapacityCosts(DEFAULT_OWN_OR_RENT),
     computeCapacityCosts({ ...DEFAULT_OWN_OR_RENT, own_ct: 10 }),
   ]
-  expect([cheap.breakEven, dear.breakEven]).toEqual([0.4, 1])
+  expect([cheap.breakEven, expensive.breakEven]).toEqual([0.4, 1])
   expect(describeBreakEven(cheap)).toMatchInlineSnapshot(`"Owning is cheaper above 40% utilization"`)
-  expect(describeBreakEven(dear)).toMatchInlineSnapshot(`"Owning is never cheaper"`)
+  expect(describeBreakEven(expensive)).toMatchInlineSnapshot(`"Owning is never cheaper"`)
   expect(describeLoadProfile(DEFAULT_OWN_OR_RENT.load, cheap)).toMatchInlineSnapshot(
     `"At 20:00 the load peaks at *100 machines*; the average is 10. If you own enough for the peak, you pay for 10 times as many machine-hours as you use."`,
   )

@@ -2,10 +2,16 @@ import { describe, expect, test } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
 import { initialRingIdentifiers } from '../../../../src/protocols/chord/population.ts'
 import { hashNameToId } from '../../../../src/protocols/dht/naming.ts'
-import { faultPaths } from '../../../support/faultPaths.ts'
-import { chordDocument, chordResult, chordScenario, type Document, refusal } from '../../../support/scenarios.ts'
+import { validationErrorPaths } from '../../../support/faultPaths.ts'
+import {
+  chordDocument,
+  chordResult,
+  chordScenario,
+  type Document,
+  validationErrors,
+} from '../../../support/scenarios.ts'
 
-const refused = (config: Document) => refusal(chordDocument([], { config }))
+const validationErrorsFor = (config: Document) => validationErrors(chordDocument([], { config }))
 
 describe('Chord scenario validation', () => {
   const cases: readonly (readonly [what: string, config: Document, path: string])[] = [
@@ -24,8 +30,8 @@ describe('Chord scenario validation', () => {
   ]
 
   test.each(cases)('rejects %s', (_, config, path) => {
-    expect(faultPaths(chordDocument([], { config }))).toContain(path)
-    expect(refused(config)).toMatchSnapshot()
+    expect(validationErrorPaths(chordDocument([], { config }))).toContain(path)
+    expect(validationErrorsFor(config)).toMatchSnapshot()
   })
 
   test('`state` sets the initial pointers of individual nodes', () => {
@@ -44,10 +50,10 @@ describe('identifiers from SHA-1 (Stoica et al. 2003, section IV-B)', () => {
   })
 
   test('each machine gets one identifier per virtual node', () => {
-    const dice = () => new RandomStream(1, 'workload')
+    const random = () => new RandomStream(1, 'workload')
     const nodes = { count: 10, placement: 'hash' } as const
-    const one = initialRingIdentifiers({ bits: 32, nodes }, dice())
-    const four = initialRingIdentifiers({ bits: 32, nodes, virtualNodes: 4 }, dice())
+    const one = initialRingIdentifiers({ bits: 32, nodes }, random())
+    const four = initialRingIdentifiers({ bits: 32, nodes, virtualNodes: 4 }, random())
     expect([one.length, four.length]).toEqual([10, 40])
     expect(one.every((id) => four.includes(id))).toBe(true)
     expect(four).toContain(hashNameToId('node 3/2', 32))

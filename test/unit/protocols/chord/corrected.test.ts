@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { correctedWalk } from '../../../support/correctedWalk.ts'
+import { runCorrectedChordWalk } from '../../../support/correctedWalk.ts'
 import { chordResult, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const corrected = (actions: Parameters<typeof chordScenario>[0], config = {}) =>
@@ -59,8 +59,8 @@ describe('the corrected protocol (Zave 2017, How to Make Chord Correct)', () => 
         { state },
       ),
     )
-    const told = recording.messages.map(({ from, to, message }) => [from, to, (message as { kind: string }).kind])
-    expect(told.slice(-3)).toEqual([
+    const sent = recording.messages.map(({ from, to, message }) => [from, to, (message as { kind: string }).kind])
+    expect(sent.slice(-3)).toEqual([
       [8, 20, 'notify'],
       [20, 15, 'ping'],
       [15, 20, 'ack'],
@@ -107,7 +107,7 @@ describe('the corrected protocol (Zave 2017, How to Make Chord Correct)', () => 
   })
 
   test('the invariant holds during 1,000 random steps', () => {
-    const { broken, joins, failures } = correctedWalk(1, 1000)
+    const { broken, joins, failures } = runCorrectedChordWalk(1, 1000)
     expect(broken).toBeUndefined()
     expect(Math.min(joins, failures)).toBeGreaterThan(0)
   })
@@ -117,7 +117,7 @@ describe('the corrected protocol (Zave 2017, How to Make Chord Correct)', () => 
     "the invariant holds during 10^5 random maintenance steps, joins and failures within Zave's assumption (part %i)",
     { tags: ['slow'] },
     (seed) => {
-      const { broken, joins, failures } = correctedWalk(seed, 10_000)
+      const { broken, joins, failures } = runCorrectedChordWalk(seed, 10_000)
       expect(broken).toBeUndefined()
       expect([joins > 50, failures > 10]).toEqual([true, true])
     },

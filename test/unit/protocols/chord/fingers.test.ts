@@ -4,12 +4,12 @@ import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
 /** The ring of Stoica et al. 2003, figures 2 to 5, with m = 6. */
-const TON = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56]
-const tonRing = (actions: readonly Document[], config: Document = {}) =>
-  chordScenario(actions, { config: { nodes: TON, routing: 'finger', ...config } })
+const PAPER_NODES = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56]
+const paperRing = (actions: readonly Document[], config: Document = {}) =>
+  chordScenario(actions, { config: { nodes: PAPER_NODES, routing: 'finger', ...config } })
 
 /** By definition, finger[i] is the first node at or after n + 2^i. */
-const tableOf = (n: number, bits: number, nodes: readonly number[]) =>
+const expectedFingers = (n: number, bits: number, nodes: readonly number[]) =>
   Array.from({ length: bits }, (_, i) => findKeyOwner((n + 2 ** i) % 2 ** bits, nodes))
 
 describe('C4 (CS162 slide 29): finger tables, m = 7, nodes 20, 32, 45, 80, 96, 112', () => {
@@ -22,7 +22,7 @@ describe('C4 (CS162 slide 29): finger tables, m = 7, nodes 20, 32, 45, 80, 96, 1
 
   test('a stable ring starts with correct finger tables', () => {
     for (const { id, fingers } of chordResult(chordScenario([], { config })).nodes) {
-      expect(fingers).toEqual(tableOf(id, 7, nodes))
+      expect(fingers).toEqual(expectedFingers(id, 7, nodes))
     }
   })
 
@@ -63,30 +63,30 @@ describe('C4 (CS162 slide 29): finger tables, m = 7, nodes 20, 32, 45, 80, 96, 1
       { config },
     )
     const all = [...nodes, 60].sort((a, b) => a - b)
-    for (const { id, fingers } of chordResult(joined).nodes) expect(fingers).toEqual(tableOf(id, 7, all))
+    for (const { id, fingers } of chordResult(joined).nodes) expect(fingers).toEqual(expectedFingers(id, 7, all))
   })
 })
 
 describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m = 6)', () => {
   test('the fingers of node 8 are 14, 14, 14, 21, 32, 42 (figure 4)', () => {
-    expect(chordResult(tonRing([])).node(8).fingers).toEqual([14, 14, 14, 21, 32, 42])
+    expect(chordResult(paperRing([])).node(8).fingers).toEqual([14, 14, 14, 21, 32, 42])
   })
 
   test.each(['recursive', 'iterative'])(
     'the %s lookup of key 54 goes 8 → 42 → 51 and returns node 56 (figure 4)',
     (mode) => {
-      const { operations } = chordResult(tonRing([{ do: 'lookup', from: 8, key: 54 }], { mode }))
+      const { operations } = chordResult(paperRing([{ do: 'lookup', from: 8, key: 54 }], { mode }))
       expect(operations).toMatchObject([{ owner: 56, path: [8, 42, 51, 56], hops: 3, ok: true }])
     },
   )
 
   test('with successors only, the same lookup visits every node in between (figure 3)', () => {
-    const { operations } = chordResult(tonRing([{ do: 'lookup', from: 8, key: 54 }], { routing: 'successor' }))
+    const { operations } = chordResult(paperRing([{ do: 'lookup', from: 8, key: 54 }], { routing: 'successor' }))
     expect(operations[0]).toMatchObject({ path: [8, 14, 21, 32, 38, 42, 48, 51, 56], hops: 8 })
   })
 
   test('in an iterative lookup, node 8 contacts each node itself', () => {
-    const { messages } = recordedChord(tonRing([{ do: 'lookup', from: 8, key: 54 }], { mode: 'iterative' }))
+    const { messages } = recordedChord(paperRing([{ do: 'lookup', from: 8, key: 54 }], { mode: 'iterative' }))
     expect(messages).toMatchObject([
       { from: 8, to: 42, message: { kind: 'ask' } },
       { from: 42, to: 8, message: { kind: 'next', next: 51 } },
@@ -103,7 +103,7 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
   test('when node 26 joins between nodes 21 and 32, key 24 moves to it and key 30 stays (figure 5)', () => {
     const keys = { 24: 'K24', 30: 'K30' }
     const { node, properties } = chordResult(
-      tonRing(
+      paperRing(
         [
           { do: 'join', node: 26, via: 8 },
           { do: 'stabilize', node: 26 },
@@ -120,22 +120,24 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
   const lookup30 = { do: 'lookup', from: 8, key: 30 }
 
   test('without a successor list, after nodes 14, 21 and 32 crash, the lookup of key 30 returns node 42 instead of node 38 (IV-E.3)', () => {
-    const { operations } = chordResult(tonRing([...failures, lookup30], { variant: 'paper' }))
+    const { operations } = chordResult(paperRing([...failures, lookup30], { variant: 'paper' }))
     expect(operations).toMatchObject([{ owner: 42, ok: false, timeouts: 3 }])
   })
 
   test.each(['recursive', 'iterative'])('with a list of 4 successors, the %s lookup finds node 38', (mode) => {
-    const { operations } = chordResult(tonRing([...failures, lookup30], { variant: 'paper', successors: 4, mode }))
+    const { operations } = chordResult(paperRing([...failures, lookup30], { variant: 'paper', successors: 4, mode }))
     expect(operations).toMatchObject([{ owner: 38, path: [8, 38], ok: true }])
   })
 
   test.each(['successor', 'finger'])('every key is found from every node with %s routing', (routing) => {
     for (const mode of ['recursive', 'iterative']) {
-      const actions = TON.flatMap((from) => Array.from({ length: 64 }, (_, key) => ({ do: 'lookup', from, key })))
-      const { operations } = chordResult(tonRing(actions, { routing, mode }))
+      const actions = PAPER_NODES.flatMap((from) =>
+        Array.from({ length: 64 }, (_, key) => ({ do: 'lookup', from, key })),
+      )
+      const { operations } = chordResult(paperRing(actions, { routing, mode }))
       expect(operations).toHaveLength(640)
       for (const { key, from, owner, path, ok } of operations) {
-        expect([owner, ok, path[0], path.at(-1)]).toEqual([findKeyOwner(key, TON), true, from, owner])
+        expect([owner, ok, path[0], path.at(-1)]).toEqual([findKeyOwner(key, PAPER_NODES), true, from, owner])
       }
     }
   })

@@ -5,7 +5,7 @@ import { chordProperties } from '../../../../src/protocols/chord/properties.ts'
 import { chordResult, chordScenario, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 /** Returns the kind, node and index of the first step that violates a property. */
-function breaks(scenario: Scenario, property: string) {
+function firstViolation(scenario: Scenario, property: string) {
   const recording = recordedChord(scenario)
   const index = chordProperties.properties.findIndex(({ name }) => name === property)
   const step = recording.steps.find(({ verdicts }) => verdicts[index]?.holds === false)
@@ -13,11 +13,11 @@ function breaks(scenario: Scenario, property: string) {
 }
 
 /** Appends actions to a scenario. */
-function continued(scenario: Scenario, ...actions: Scenario['actions']): Scenario {
+function withMoreActions(scenario: Scenario, ...actions: Scenario['actions']): Scenario {
   return { ...scenario, actions: [...scenario.actions, ...actions] }
 }
 
-const SAFE = ['AtLeastOneRing', 'AtMostOneRing', 'OrderedRing', 'ConnectedAppendages', 'OneLiveSuccessor']
+const SAFETY_PROPERTIES = ['AtLeastOneRing', 'AtMostOneRing', 'OrderedRing', 'ConnectedAppendages', 'OneLiveSuccessor']
 
 describe('Zave 2012, figure "AtMostOneRing": an ideal ring of nodes 25 and 60 with r = 2', () => {
   const scenario = publicScenario('chord-broken-two-rings')
@@ -30,8 +30,8 @@ describe('Zave 2012, figure "AtMostOneRing": an ideal ring of nodes 25 and 60 wi
   })
 
   test('the ring splits at step 38, when node 19 is the second node to crash', () => {
-    expect(breaks(scenario, 'AtMostOneRing')).toEqual({ kind: 'crash', node: 19, index: 38 })
-    expect(breaks(scenario, 'AtLeastOneRing')).toBeUndefined()
+    expect(firstViolation(scenario, 'AtMostOneRing')).toEqual({ kind: 'crash', node: 19, index: 38 })
+    expect(firstViolation(scenario, 'AtLeastOneRing')).toBeUndefined()
   })
 
   test('after update(25) and update(60), there are two rings of one node each', () => {
@@ -41,13 +41,13 @@ describe('Zave 2012, figure "AtMostOneRing": an ideal ring of nodes 25 and 60 wi
   })
 
   test('50 more rounds of maintenance do not merge the two rings', () => {
-    const { properties, node } = chordResult(continued(scenario, { do: 'maintain', rounds: 50 }))
+    const { properties, node } = chordResult(withMoreActions(scenario, { do: 'maintain', rounds: 50 }))
     expect([properties.AtMostOneRing, node(25).successor, node(60).successor]).toEqual(['violated', 25, 60])
   })
 
   test('the split is permanent, because a round of maintenance no longer changes any pointer', () => {
     const ringsAfter = (rounds: number) => {
-      const { nodes } = chordResult(continued(scenario, { do: 'maintain', rounds }))
+      const { nodes } = chordResult(withMoreActions(scenario, { do: 'maintain', rounds }))
       return nodes.map(({ id, alive, successor, predecessor }) => ({ id, alive, successor, predecessor }))
     }
     expect(ringsAfter(3)).toEqual(ringsAfter(2))
@@ -56,8 +56,9 @@ describe('Zave 2012, figure "AtMostOneRing": an ideal ring of nodes 25 and 60 wi
   test('the corrected protocol, starting with fewer than r + 1 members, keeps one ring at every step and becomes ideal', () => {
     const corrected = publicScenario('chord-broken-two-rings-corrected')
     expect(corrected.actions).toEqual(scenario.actions)
-    for (const property of SAFE) expect([property, breaks(corrected, property)]).toEqual([property, undefined])
-    const { properties } = chordResult(continued(corrected, { do: 'maintain', rounds: 3 }))
+    for (const property of SAFETY_PROPERTIES)
+      expect([property, firstViolation(corrected, property)]).toEqual([property, undefined])
+    const { properties } = chordResult(withMoreActions(corrected, { do: 'maintain', rounds: 3 }))
     expect(properties.Ideal).toBe('holds')
   })
 })
@@ -72,27 +73,28 @@ describe('Zave 2012, figure "AtLeastOneRing": node 12 creates a ring, and nodes 
   })
 
   test('no ring remains at step 35, when node 6 adopts the dead node 10', () => {
-    const found = breaks(scenario, 'AtLeastOneRing')
+    const found = firstViolation(scenario, 'AtLeastOneRing')
     expect(found).toEqual({ kind: 'message', node: 6, index: 35 })
     const step = recordedChord(scenario).step(found?.index as number)
     expect([step?.input, step?.after?.successor]).toMatchObject([{ kind: 'predecessor', predecessor: 10 }, 10])
   })
 
   test('further maintenance does not restore a ring', () => {
-    const { properties } = chordResult(continued(scenario, { do: 'maintain', rounds: 50 }))
+    const { properties } = chordResult(withMoreActions(scenario, { do: 'maintain', rounds: 50 }))
     expect(properties.AtLeastOneRing).toBe('violated')
   })
 
   test('without the crash of node 10, the ring does not break', () => {
     const actions = scenario.actions.filter((action) => action.do !== 'fail')
-    expect(breaks({ ...scenario, actions }, 'AtLeastOneRing')).toBeUndefined()
+    expect(firstViolation({ ...scenario, actions }, 'AtLeastOneRing')).toBeUndefined()
   })
 
   test('the corrected protocol, starting with fewer than r + 1 members, keeps one ring at every step', () => {
     const corrected = publicScenario('chord-broken-no-ring-corrected')
     expect(corrected.actions).toEqual(scenario.actions)
-    for (const property of SAFE) expect([property, breaks(corrected, property)]).toEqual([property, undefined])
-    const { properties } = chordResult(continued(corrected, { do: 'maintain', rounds: 3 }))
+    for (const property of SAFETY_PROPERTIES)
+      expect([property, firstViolation(corrected, property)]).toEqual([property, undefined])
+    const { properties } = chordResult(withMoreActions(corrected, { do: 'maintain', rounds: 3 }))
     expect(properties.Ideal).toBe('holds')
   })
 })
@@ -106,18 +108,18 @@ describe("Zave's assumption of r + 1 members in the corrected scenarios", () => 
     (name) => {
       const scenario = publicScenario(`chord-broken-${name}-corrected`)
       const { initialVerdicts, steps } = recordedChord(scenario)
-      const standings = [initialVerdicts, ...steps.map(({ verdicts }) => verdicts)].map((verdicts) => {
+      const statuses = [initialVerdicts, ...steps.map(({ verdicts }) => verdicts)].map((verdicts) => {
         const verdict = verdicts[index] as PropertyVerdict
         if (verdict.outside !== undefined) return 'outside'
         return verdict.holds ? 'holds' : isPropertyViolated(property, verdict, scenario.config) ? 'broken' : 'pending'
       })
-      expect(standings).toContain('outside')
+      expect(statuses).toContain('outside')
       const reasons = [initialVerdicts, ...steps.map(({ verdicts }) => verdicts)].flatMap(
         (verdicts) => verdicts[index]?.outside ?? [],
       )
       expect([...new Set(reasons)]).toMatchSnapshot()
-      expect(standings.at(-1)).toBe('pending')
-      expect(standings).not.toContain('broken')
+      expect(statuses.at(-1)).toBe('pending')
+      expect(statuses).not.toContain('broken')
     },
   )
 

@@ -5,11 +5,11 @@ import { findKeyOwner, inHalfOpenInterval, inOpenInterval } from '../../../../sr
 const SIZE = 16
 
 /** Returns the identifiers from `a` (exclusive) clockwise to `b` (inclusive). */
-function walk(a: number, b: number): number[] {
-  const met: number[] = []
+function walkClockwise(a: number, b: number): number[] {
+  const visited: number[] = []
   for (let at = (a + 1) % SIZE; ; at = (at + 1) % SIZE) {
-    met.push(at)
-    if (at === b) return met
+    visited.push(at)
+    if (at === b) return visited
   }
 }
 
@@ -19,13 +19,13 @@ const triples = circle.flatMap((x) => circle.flatMap((a) => circle.map((b) => [x
 describe('intervals of the identifier circle', () => {
   test(`(a, b) contains the identifiers clockwise from a to b without both ends, for all ${SIZE}³ triples`, () => {
     for (const [x, a, b] of triples) {
-      expect(inOpenInterval(x, a, b), `${x} in (${a}, ${b})`).toBe(walk(a, b).slice(0, -1).includes(x))
+      expect(inOpenInterval(x, a, b), `${x} in (${a}, ${b})`).toBe(walkClockwise(a, b).slice(0, -1).includes(x))
     }
   })
 
   test(`(a, b] contains the identifiers clockwise after a up to and including b, for all ${SIZE}³ triples`, () => {
     for (const [x, a, b] of triples) {
-      expect(inHalfOpenInterval(x, a, b), `${x} in (${a}, ${b}]`).toBe(walk(a, b).includes(x))
+      expect(inHalfOpenInterval(x, a, b), `${x} in (${a}, ${b}]`).toBe(walkClockwise(a, b).includes(x))
     }
   })
 
@@ -46,7 +46,7 @@ describe('the owner of a key (D2, CS162 slide 9)', () => {
       fc.property(rings, (nodes) => {
         const sorted = [...nodes].sort((a, b) => a - b)
         for (const key of circle) {
-          const first = [key, ...walk(key, (key + SIZE - 1) % SIZE)].find((at) => nodes.includes(at))
+          const first = [key, ...walkClockwise(key, (key + SIZE - 1) % SIZE)].find((at) => nodes.includes(at))
           expect(findKeyOwner(key, sorted)).toBe(first)
         }
       }),

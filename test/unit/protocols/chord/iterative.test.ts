@@ -102,7 +102,7 @@ describe('a path that is truncated after 1,024 nodes', () => {
     // Every third node is dead, so the node before each of them is contacted twice.
     const nodes = Array.from({ length: 2000 }, (_, i) => 2 * i)
     const dead = nodes.filter((_, i) => i % 3 === 2)
-    const way = (mode: string) => {
+    const lookupIn = (mode: string) => {
       const config = { bits: 12, nodes, successors: 2, routing: 'successor', variant: 'paper', mode }
       const fail = dead.map((node) => ({ do: 'fail', node, at_ms: 0 }))
       const { operations } = chordResult(
@@ -110,8 +110,8 @@ describe('a path that is truncated after 1,024 nodes', () => {
       )
       return operations[0]
     }
-    const iterative = way('iterative')
+    const iterative = lookupIn('iterative')
     expect([iterative?.owner, iterative?.hops, iterative?.path.length]).toEqual([3992, 1331, 1024 + 1])
-    expect(iterative).toEqual(way('recursive'))
+    expect(iterative).toEqual(lookupIn('recursive'))
   })
 })

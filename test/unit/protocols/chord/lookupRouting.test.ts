@@ -69,7 +69,7 @@ describe('C4 (CS162 slide 29): looking up key 42 from node 80, with fingers and 
 
   test('the listing contains every line that a successor-only lookup runs', () => {
     const lines = chordListing(chordSettingsOf(scenario), chordFeaturesUsedBy(scenario.actions)).flatMap(
-      (one) => one.lines,
+      (item) => item.lines,
     )
     const run = recording.steps.flatMap(({ notes }) => notes.flatMap(({ line }) => (line ? [line] : [])))
     expect(run).toContain('lookup.successor')
@@ -95,15 +95,15 @@ test('the narration of an iterative lookup with fingers explains how each node c
       config: { bits: 7, nodes: [20, 32, 45, 80, 96, 112], routing: 'finger', mode: 'iterative' },
     }),
   )
-  const says = recording.steps.map((step) => narrateStepAsText(step, chordProtocol))
+  const narration = recording.steps.map((step) => narrateStepAsText(step, chordProtocol))
   expect(recording.messages.slice(0, 2)).toMatchObject([
     { from: 80, to: 20, message: { kind: 'ask' } },
     { from: 20, to: 80, message: { kind: 'next', next: 32 } },
   ])
-  expect(says[0]).toMatchInlineSnapshot(
+  expect(narration[0]).toMatchInlineSnapshot(
     `"Node 80 finds that its closest preceding node for key 42 is node 20 (finger 6). It asks node 20 for the next hop."`,
   )
-  expect(says[1]).toMatchInlineSnapshot(
+  expect(narration[1]).toMatchInlineSnapshot(
     `"Node 20 finds that its closest preceding node for key 42 is node 32 (its successor). It replies to node 80 with next = 32."`,
   )
   expect(recording.step(2)?.notes.some(({ line }) => line === 'closest.if')).toBe(true)

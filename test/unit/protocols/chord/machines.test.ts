@@ -23,7 +23,7 @@ describe('virtual nodes (Stoica et al. 2003, section VI-A): the machine of each 
       const ids = chordResult(scenario).nodes.map(({ id }) => id)
       expect([...machines.keys()].sort((a, b) => a - b)).toEqual(ids)
       for (let machine = 0; machine < 6; machine++) {
-        expect([...machines.values()].filter((one) => one === machine)).toHaveLength(5)
+        expect([...machines.values()].filter((item) => item === machine)).toHaveLength(5)
       }
     },
   )

@@ -59,7 +59,7 @@ function violated(ring: World<ChordState>): Record<string, readonly (number | st
 }
 
 /** Returns the nodes or keys that violate one property, or undefined if it holds. */
-const where = (name: string, ring: World<ChordState>) => violated(ring)[name]
+const violationSites = (name: string, ring: World<ChordState>) => violated(ring)[name]
 
 describe('properties of manually built rings (Zave 2017; Liben-Nowell et al. 2002)', () => {
   test('an ideal ring violates no property', () => {
@@ -75,17 +75,17 @@ describe('properties of manually built rings (Zave 2017; Liben-Nowell et al. 200
 
   test('with two rings, AtMostOneRing reports the nodes of the second ring, and each ring skips the other', () => {
     const two = world({ 4: [32, 32], 32: [4, 4], 20: [58, 58], 58: [20, 20] })
-    expect(where('AtMostOneRing', two)).toEqual([20, 58])
-    expect(where('ValidSuccessorList', two)).toEqual([4, 20, 32, 58])
-    expect(where('AtLeastOneRing', two)).toBeUndefined()
-    expect(where('Ideal', two)).toEqual([4, 20, 32, 58])
+    expect(violationSites('AtMostOneRing', two)).toEqual([20, 58])
+    expect(violationSites('ValidSuccessorList', two)).toEqual([4, 20, 32, 58])
+    expect(violationSites('AtLeastOneRing', two)).toBeUndefined()
+    expect(violationSites('Ideal', two)).toEqual([4, 20, 32, 58])
   })
 
   test('OrderedRing (Zave 2017) is violated by the interleaved rings 10↔30 and 20↔40, whose pointers skip members', () => {
     const interleaved = world({ 10: [30, 30], 30: [10, 10], 20: [40, 40], 40: [20, 20] })
-    expect(where('OrderedRing', interleaved)).toEqual([10, 20, 30, 40])
+    expect(violationSites('OrderedRing', interleaved)).toEqual([10, 20, 30, 40])
     // The property is about three distinct nodes, so a one-node ring does not skip any node.
-    expect(where('OrderedRing', world({ 10: [10, 10], 20: [20, 20] }))).toBeUndefined()
+    expect(violationSites('OrderedRing', world({ 10: [10, 10], 20: [20, 20] }))).toBeUndefined()
   })
 
   test('all properties are undecided without a live node, and EveryKeyFound is undecided without keys', () => {
@@ -99,23 +99,23 @@ describe('properties of manually built rings (Zave 2017; Liben-Nowell et al. 200
     expect(withoutKeys?.isUndecided).toBe(true)
     expect(withoutKeys?.outside).toMatchInlineSnapshot(`"no keys stored"`)
     // A key that exists only on crashed nodes counts as lost.
-    expect(where('EveryKeyFound', world({ 4: [4, 4, [2]] }, [4]))).toEqual([2])
+    expect(violationSites('EveryKeyFound', world({ 4: [4, 4, [2]] }, [4]))).toEqual([2])
   })
 
   test('in a ring that passes zero twice, OrderedRing reports the nodes that point past another node', () => {
     const disordered = world({ 4: [32, 20], 32: [20, 4], 20: [58, 32], 58: [4, 20] })
-    expect(where('OrderedRing', disordered)).toEqual([4, 20, 32])
-    expect(where('AtMostOneRing', disordered)).toBeUndefined()
-    expect(where('ValidSuccessorList', disordered)).toEqual([4, 20, 32])
-    expect(where('SuccessorsCorrect', disordered)).toEqual([4, 20, 32])
+    expect(violationSites('OrderedRing', disordered)).toEqual([4, 20, 32])
+    expect(violationSites('AtMostOneRing', disordered)).toBeUndefined()
+    expect(violationSites('ValidSuccessorList', disordered)).toEqual([4, 20, 32])
+    expect(violationSites('SuccessorsCorrect', disordered)).toEqual([4, 20, 32])
   })
 
   test('when a dead successor breaks the only ring, AtLeastOneRing and ConnectedAppendages report the remaining nodes', () => {
     const broken = world({ 4: [20, 32], 20: [32, 4], 32: [4, 20] }, [32])
-    expect(where('AtLeastOneRing', broken)).toEqual([4, 20])
-    expect(where('ConnectedAppendages', broken)).toEqual([4, 20])
-    expect(where('SuccessorsCorrect', broken)).toEqual([20])
-    expect(where('PredecessorsCorrect', broken)).toEqual([4])
+    expect(violationSites('AtLeastOneRing', broken)).toEqual([4, 20])
+    expect(violationSites('ConnectedAppendages', broken)).toEqual([4, 20])
+    expect(violationSites('SuccessorsCorrect', broken)).toEqual([20])
+    expect(violationSites('PredecessorsCorrect', broken)).toEqual([4])
   })
 
   test('an appendage that leads to the ring violates no invariant, but the ring is not ideal', () => {
@@ -129,24 +129,24 @@ describe('properties of manually built rings (Zave 2017; Liben-Nowell et al. 200
 
   test('ConnectedAppendages reports all nodes of an appendage that does not lead to the ring', () => {
     const lost = world({ 4: [20, 20], 20: [4, 4], 25: [30, null], 22: [25, null], 30: [40, null], 40: [4, 20] }, [40])
-    expect(where('ConnectedAppendages', lost)).toEqual([22, 25, 30])
-    expect(where('AtLeastOneRing', lost)).toBeUndefined()
+    expect(violationSites('ConnectedAppendages', lost)).toEqual([22, 25, 30])
+    expect(violationSites('AtLeastOneRing', lost)).toBeUndefined()
   })
 
   test('a joining node without a successor does not count as a disconnected appendage', () => {
     const asking = world({ 4: [20, 20], 20: [4, 4], 25: [null, null] })
-    expect(where('ConnectedAppendages', asking)).toBeUndefined()
-    expect(where('Ideal', asking)?.toSorted()).toEqual([20, 25, 4])
+    expect(violationSites('ConnectedAppendages', asking)).toBeUndefined()
+    expect(violationSites('Ideal', asking)?.toSorted()).toEqual([20, 25, 4])
   })
 
   test('a successor that does not exist is treated as dead', () => {
-    expect(where('AtLeastOneRing', world({ 4: [9, null] }))).toEqual([4])
+    expect(violationSites('AtLeastOneRing', world({ 4: [9, null] }))).toEqual([4])
   })
 
   test('ValidSuccessorList reports the nodes that skip a member', () => {
     // The pointer 32 → 4 skips node 58, 4 → 58 skips nodes 20 and 32, and 58 → 20 skips node 4.
     const skipping = world({ 4: [58, 58], 58: [20, 20], 20: [32, 4], 32: [4, 20] })
-    expect(where('ValidSuccessorList', skipping)).toEqual([4, 32, 58])
+    expect(violationSites('ValidSuccessorList', skipping)).toEqual([4, 32, 58])
   })
 
   test('EveryKeyFound reports a key that is stored on the wrong node', () => {
@@ -160,14 +160,14 @@ describe('properties of manually built rings (Zave 2017; Liben-Nowell et al. 200
 
   test('a key on an appendage is found only if its owner in the ring stores it', () => {
     const nodes = { 4: [20, 20], 20: [4, 4] } as const
-    expect(where('EveryKeyFound', world({ ...nodes, 15: [20, null, [10]] }))).toEqual([10])
-    expect(where('EveryKeyFound', world({ ...nodes, 20: [4, 4, [10]], 15: [20, null] }))).toBeUndefined()
+    expect(violationSites('EveryKeyFound', world({ ...nodes, 15: [20, null, [10]] }))).toEqual([10])
+    expect(violationSites('EveryKeyFound', world({ ...nodes, 20: [4, 4, [10]], 15: [20, null] }))).toBeUndefined()
   })
 
   test('a key that only a dead node stores is not found, but a key with a live replica is', () => {
     const nodes = (keys: readonly number[]) => world({ 4: [20, 20], 20: [4, 4, keys], 15: [20, 4, [10]] }, [15])
-    expect(where('EveryKeyFound', nodes([]))).toEqual([10])
-    expect(where('EveryKeyFound', nodes([10]))).toBeUndefined()
+    expect(violationSites('EveryKeyFound', nodes([]))).toEqual([10])
+    expect(violationSites('EveryKeyFound', nodes([10]))).toBeUndefined()
   })
 
   test('a wrong predecessor violates only PredecessorsCorrect and Ideal', () => {
@@ -431,13 +431,13 @@ describe('joins, leaves and crashes', () => {
   })
 
   test('only join and create add a node', () => {
-    const byHand = [
+    const userActions = [
       { do: 'lookup', from: 50, key: 1, at_step: 0 },
       { do: 'stabilize', node: 51, at_step: 0 },
       { do: 'leave', node: 52, at_step: 0 },
       { do: 'recover', node: 53, at_step: 0 },
     ]
-    expect(chordResult(chordScenario(byHand))).toMatchObject({ steps: 0, nodes: { length: 8 } })
+    expect(chordResult(chordScenario(userActions))).toMatchObject({ steps: 0, nodes: { length: 8 } })
   })
 
   test('a get from any node returns the latest put from any other node', () => {
@@ -498,17 +498,17 @@ describe('successor lists (slide 30; Zave 2012 and 2017)', () => {
 
   test('OneLiveSuccessor reports a node whose list has no live entry', () => {
     const ring = withLists({ 4: [20, 32], 20: [32, 50], 32: [50, 4], 50: [4, 20] }, [20, 32])
-    expect(where('OneLiveSuccessor', ring)).toEqual([4])
-    expect(where('AtLeastOneRing', ring)).toEqual([4, 50])
+    expect(violationSites('OneLiveSuccessor', ring)).toEqual([4])
+    expect(violationSites('AtLeastOneRing', ring)).toEqual([4, 50])
   })
 
   test("ValidSuccessorList forbids a list to skip a live node that is in its predecessor's list", () => {
     // The list of node 4 contains nodes 20 and 32, but the list of node 20 skips node 32.
     const skipping = withLists({ 4: [20, 32], 20: [50, 4], 32: [50, 4], 50: [4, 20] })
-    expect(where('ValidSuccessorList', skipping)).toEqual([20])
+    expect(violationSites('ValidSuccessorList', skipping)).toEqual([20])
     // Node 32 is joining and is not in the list of node 4 yet, so there is no violation.
     const joining = withLists({ 4: [20, 50], 20: [50, 4], 32: [50, 4], 50: [4, 20] })
-    expect(where('ValidSuccessorList', joining)).toBeUndefined()
+    expect(violationSites('ValidSuccessorList', joining)).toBeUndefined()
   })
 
   test('the principals are the members that no list skips, also across identifier 0', () => {

@@ -8,7 +8,7 @@ const withLists = (actions: readonly Document[], config: Document = {}) =>
   chordScenario(actions, { config: { successors: 3, ...config } })
 
 /** Returns the `count` nodes that follow `id` in the ring. */
-function next(id: number, count: number, nodes: readonly number[]): number[] {
+function nextNodes(id: number, count: number, nodes: readonly number[]): number[] {
   const at = nodes.indexOf(id)
   return Array.from({ length: count }, (_, j) => nodes[(at + 1 + j) % nodes.length] as number)
 }
@@ -19,7 +19,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
       id: number
       successors: number[]
     }[]) {
-      expect(successors).toEqual(next(id, 3, LECTURE_NODES))
+      expect(successors).toEqual(nextNodes(id, 3, LECTURE_NODES))
     }
   })
 

@@ -11,7 +11,7 @@ const lectureNode = chordNodeRole(chordSettingsOf(chordScenario([])))
 type Sent = [to: number, message: ChordMessage]
 
 /** Creates a node whose handlers can be called in isolation. */
-function on(self: number, state: Partial<ChordState>) {
+function isolatedNode(self: number, state: Partial<ChordState>) {
   const n: ChordState = { ...emptyChordState(), ...state }
   const sent: Sent[] = []
   const notes: StepNote[] = []
@@ -31,15 +31,15 @@ function on(self: number, state: Partial<ChordState>) {
     explain: (note) => void notes.push(note),
     announce: (note) => void notes.push(note),
   }
-  const seen = () => ({ succ: n.successor, pred: n.predecessor, keys: n.keys, sent, replies, stopped, notes })
+  const observe = () => ({ succ: n.successor, pred: n.predecessor, keys: n.keys, sent, replies, stopped, notes })
   return {
     message(message: ChordMessage, from = 99) {
       lectureNode.onMessage(n, message, from, ctx)
-      return seen()
+      return observe()
     },
     command(command: ChordCommand) {
       lectureNode.onCommand(n, command, ctx)
-      return seen()
+      return observe()
     },
   }
 }
@@ -49,17 +49,21 @@ const outcomes = (notes: readonly StepNote[]) =>
 
 describe('C2 (CS162 slide 14): n.stabilize()', () => {
   test('asks the successor for its predecessor', () => {
-    expect(on(44, { successor: 58 }).command({ do: 'stabilize' }).sent).toEqual([[58, { kind: 'askPredecessor' }]])
+    expect(isolatedNode(44, { successor: 58 }).command({ do: 'stabilize' }).sent).toEqual([
+      [58, { kind: 'askPredecessor' }],
+    ])
   })
 
   test('does nothing on a node without a successor', () => {
-    expect(on(44, {}).command({ do: 'stabilize' }).sent).toEqual([])
+    expect(isolatedNode(44, {}).command({ do: 'stabilize' }).sent).toEqual([])
   })
 
   test('the successor replies with its predecessor, or with nil', () => {
     const ask = { kind: 'askPredecessor' } as const
-    expect(on(58, { predecessor: 50 }).message(ask, 44).sent).toEqual([[44, { kind: 'predecessor', predecessor: 50 }]])
-    expect(on(58, {}).message(ask, 44).sent).toEqual([[44, { kind: 'predecessor', predecessor: null }]])
+    expect(isolatedNode(58, { predecessor: 50 }).message(ask, 44).sent).toEqual([
+      [44, { kind: 'predecessor', predecessor: 50 }],
+    ])
+    expect(isolatedNode(58, {}).message(ask, 44).sent).toEqual([[44, { kind: 'predecessor', predecessor: null }]])
   })
 
   // if (x ∈ (n, succ)) succ = x; succ.notify(n)
@@ -77,16 +81,19 @@ describe('C2 (CS162 slide 14): n.stabilize()', () => {
     [4, 4, 4, 4, 'alone, x is n itself'],
   ]
 
-  test.each(table)('n = %i, succ = %i, x = %s: succ becomes %i (%s)', (n, succ, x, then) => {
-    const after = on(n, { successor: succ, predecessor: 1 }).message({ kind: 'predecessor', predecessor: x }, succ)
-    expect(after.succ).toBe(then)
-    expect(after.sent).toEqual([[then, { kind: 'notify', node: n }]])
-    expect(outcomes(after.notes)).toEqual([[`${x ?? 'nil'} ∈ (${n}, ${succ})`, then !== succ]])
+  test.each(table)('n = %i, succ = %i, x = %s: succ becomes %i (%s)', (n, succ, x, expected) => {
+    const after = isolatedNode(n, { successor: succ, predecessor: 1 }).message(
+      { kind: 'predecessor', predecessor: x },
+      succ,
+    )
+    expect(after.succ).toBe(expected)
+    expect(after.sent).toEqual([[expected, { kind: 'notify', node: n }]])
+    expect(outcomes(after.notes)).toEqual([[`${x ?? 'nil'} ∈ (${n}, ${succ})`, expected !== succ]])
     expect(after.pred).toBe(1)
   })
 
   test('a reply changes nothing if the node has left the ring', () => {
-    const after = on(44, {}).message({ kind: 'predecessor', predecessor: 50 }, 58)
+    const after = isolatedNode(44, {}).message({ kind: 'predecessor', predecessor: 50 }, 58)
     expect([after.succ, after.sent]).toEqual([null, []])
   })
 })
@@ -106,26 +113,30 @@ describe('C2 (CS162 slide 14): n.notify(n′)', () => {
     [4, 20, 4, 20, 'n′ is n itself: not inside the open interval'],
   ]
 
-  test.each(table)('n = %i, pred = %s, n′ = %i: pred becomes %i (%s)', (n, pred, candidate, then) => {
-    const after = on(n, { successor: 1, predecessor: pred }).message({ kind: 'notify', node: candidate })
-    expect([after.pred, after.succ]).toEqual([then, 1])
+  test.each(table)('n = %i, pred = %s, n′ = %i: pred becomes %i (%s)', (n, pred, candidate, expected) => {
+    const after = isolatedNode(n, { successor: 1, predecessor: pred }).message({ kind: 'notify', node: candidate })
+    expect([after.pred, after.succ]).toEqual([expected, 1])
     const condition = pred === null ? 'pred = nil' : `${candidate} ∈ (${pred}, ${n})`
-    expect(outcomes(after.notes)).toEqual([[condition, then !== pred]])
+    expect(outcomes(after.notes)).toEqual([[condition, expected !== pred]])
   })
 
   test('a new predecessor receives exactly the keys that it now owns (slide 9)', () => {
     const keys = { 45: 'a', 50: 'b', 51: 'c', 58: 'd', 44: 'e' }
-    const after = on(58, { successor: 4, predecessor: 44, keys }).message({ kind: 'notify', node: 50 })
+    const after = isolatedNode(58, { successor: 4, predecessor: 44, keys }).message({ kind: 'notify', node: 50 })
     expect(after.keys).toEqual({ 51: 'c', 58: 'd' })
     expect(after.sent).toEqual([[50, { kind: 'transfer', keys: { 44: 'e', 45: 'a', 50: 'b' } }]])
   })
 
   test('no message is sent if there are no keys to transfer', () => {
-    expect(on(58, { predecessor: 44, keys: { 55: 'x' } }).message({ kind: 'notify', node: 50 }).sent).toEqual([])
+    expect(isolatedNode(58, { predecessor: 44, keys: { 55: 'x' } }).message({ kind: 'notify', node: 50 }).sent).toEqual(
+      [],
+    )
   })
 
   test('a rejected candidate receives no keys', () => {
-    expect(on(58, { predecessor: 50, keys: { 47: 'x' } }).message({ kind: 'notify', node: 44 })).toMatchObject({
+    expect(
+      isolatedNode(58, { predecessor: 50, keys: { 47: 'x' } }).message({ kind: 'notify', node: 44 }),
+    ).toMatchObject({
       sent: [],
       keys: { 47: 'x' },
     })
@@ -134,7 +145,7 @@ describe('C2 (CS162 slide 14): n.notify(n′)', () => {
 
 describe('key transfer', () => {
   test('received keys are merged with the stored keys', () => {
-    const after = on(50, { keys: { 46: 'old', 50: 'own' } }).message({
+    const after = isolatedNode(50, { keys: { 46: 'old', 50: 'own' } }).message({
       kind: 'transfer',
       keys: { 46: 'new', 48: 'x' },
     })
@@ -142,7 +153,7 @@ describe('key transfer', () => {
   })
 
   test('received keys that now belong to a closer predecessor are forwarded to it', () => {
-    const after = on(52, { predecessor: 50 }).message({ kind: 'transfer', keys: { 46: 'a', 51: 'b' } })
+    const after = isolatedNode(52, { predecessor: 50 }).message({ kind: 'transfer', keys: { 46: 'a', 51: 'b' } })
     expect(after.keys).toEqual({ 51: 'b' })
     expect(after.sent).toEqual([[50, { kind: 'transfer', keys: { 46: 'a' } }]])
   })
@@ -150,7 +161,7 @@ describe('key transfer', () => {
 
 describe('join (CS162 slides 15 and 16)', () => {
   test('the new node clears its pointers and sends join to its contact node', () => {
-    const after = on(50, { successor: 3, predecessor: 4 }).command({ do: 'join', via: 15 })
+    const after = isolatedNode(50, { successor: 3, predecessor: 4 }).command({ do: 'join', via: 15 })
     expect([after.succ, after.pred, after.sent]).toEqual([null, null, [[15, { kind: 'join', node: 50 }]]])
   })
 
@@ -162,15 +173,15 @@ describe('join (CS162 slides 15 and 16)', () => {
   ]
 
   test.each(routes)('at node %i with succ %i, join(50) goes to node %i as %j (%s)', (self, successor, to, message) => {
-    expect(on(self, { successor }).message({ kind: 'join', node: 50 }).sent).toEqual([[to, message]])
+    expect(isolatedNode(self, { successor }).message({ kind: 'join', node: 50 }).sent).toEqual([[to, message]])
   })
 
   test('a node that is not in a ring drops the join request', () => {
-    expect(on(51, {}).message({ kind: 'join', node: 50 }).sent).toEqual([])
+    expect(isolatedNode(51, {}).message({ kind: 'join', node: 50 }).sent).toEqual([])
   })
 
   test("the reply sets the new node's successor", () => {
-    expect(on(50, {}).message({ kind: 'joined', successor: 58 })).toMatchObject({
+    expect(isolatedNode(50, {}).message({ kind: 'joined', successor: 58 })).toMatchObject({
       succ: 58,
       pred: null,
       sent: [],
@@ -179,7 +190,7 @@ describe('join (CS162 slides 15 and 16)', () => {
 })
 
 describe('lookup (CS162 slide 13)', () => {
-  const asked: readonly [
+  const cases: readonly [
     self: number,
     predecessor: number | null,
     successor: number,
@@ -196,10 +207,10 @@ describe('lookup (CS162 slide 13)', () => {
     [20, 20, 20, 5, undefined, 'a ring of one owns everything'],
   ]
 
-  test.each(asked)(
+  test.each(cases)(
     'at node %i with pred %s and succ %i, lookup(%i) goes to %j (%s)',
     (self, predecessor, successor, key, to) => {
-      const after = on(self, { predecessor, successor, keys: { [key]: 'V' } }).command({ do: 'lookup', key })
+      const after = isolatedNode(self, { predecessor, successor, keys: { [key]: 'V' } }).command({ do: 'lookup', key })
       if (to === undefined) {
         expect([after.sent, after.replies]).toEqual([[], [{ owner: self, path: [self], value: 'V' }]])
       } else {
@@ -221,31 +232,31 @@ describe('lookup (CS162 slide 13)', () => {
   const query = { do: 'get', key: 14, origin: 4, operation: 1, path: [4, 8] } as const
 
   test('a node that the query names as the owner replies, regardless of its own predecessor', () => {
-    const after = on(15, { predecessor: 14, successor: 20 }).message({ kind: 'query', query, owner: true })
+    const after = isolatedNode(15, { predecessor: 14, successor: 20 }).message({ kind: 'query', query, owner: true })
     expect(after.sent).toEqual([[4, { kind: 'answer', query: { ...query, path: [4, 8, 15] }, owner: 15, value: null }]])
   })
 
   test('a put is stored on the node where it ends, and a get reads it there', () => {
-    const put = on(15, {}).message({ kind: 'query', query: { ...query, do: 'put', value: 'V' }, owner: true })
+    const put = isolatedNode(15, {}).message({ kind: 'query', query: { ...query, do: 'put', value: 'V' }, owner: true })
     expect([put.keys, put.sent[0]?.[1]]).toMatchObject([{ 14: 'V' }, { kind: 'answer', value: 'V' }])
-    const got = on(15, { keys: { 14: 'V' } }).message({ kind: 'query', query, owner: true })
+    const got = isolatedNode(15, { keys: { 14: 'V' } }).message({ kind: 'query', query, owner: true })
     expect(got.sent[0]?.[1]).toMatchObject({ kind: 'answer', value: 'V' })
   })
 
   test("the reply completes the user's operation", () => {
-    const after = on(4, {}).message({ kind: 'answer', query, owner: 15, value: 'V14' })
+    const after = isolatedNode(4, {}).message({ kind: 'answer', query, owner: 15, value: 'V14' })
     expect(after.replies).toEqual([{ owner: 15, path: [4, 8], value: 'V14' }])
   })
 
   test('a node that is not in a ring does not answer a lookup', () => {
-    const after = on(50, {}).command({ do: 'lookup', key: 14 })
+    const after = isolatedNode(50, {}).command({ do: 'lookup', key: 14 })
     expect([after.sent, after.replies]).toEqual([[], []])
   })
 })
 
 describe('leave and create (ToN 2003, section IV-E.4)', () => {
   test('the leaving node tells both neighbors about each other and transfers its keys to its successor', () => {
-    const after = on(50, { successor: 58, predecessor: 44, keys: { 46: 'V46' } }).command({ do: 'leave' })
+    const after = isolatedNode(50, { successor: 58, predecessor: 44, keys: { 46: 'V46' } }).command({ do: 'leave' })
     const leaving = { kind: 'leaving', node: 50, predecessor: 44, successor: 58 }
     expect(after.sent).toEqual([
       [58, { ...leaving, keys: { 46: 'V46' } }],
@@ -255,8 +266,8 @@ describe('leave and create (ToN 2003, section IV-E.4)', () => {
   })
 
   test('a neighbor that is both predecessor and successor gets one message, and a single node sends none', () => {
-    expect(on(50, { successor: 4, predecessor: 4 }).command({ do: 'leave' }).sent).toHaveLength(1)
-    const alone = on(50, { successor: 50, predecessor: 50 }).command({ do: 'leave' })
+    expect(isolatedNode(50, { successor: 4, predecessor: 4 }).command({ do: 'leave' }).sent).toHaveLength(1)
+    const alone = isolatedNode(50, { successor: 50, predecessor: 50 }).command({ do: 'leave' })
     expect([alone.sent, alone.stopped]).toEqual([[], true])
     expect(alone.notes.some((note) => note.sends !== undefined)).toBe(false)
   })
@@ -264,32 +275,32 @@ describe('leave and create (ToN 2003, section IV-E.4)', () => {
   const leaving = { kind: 'leaving', node: 50, predecessor: 44, successor: 58, keys: {} } as const
 
   test("the successor adopts the leaving node's predecessor and keys", () => {
-    const after = on(58, { successor: 4, predecessor: 50 }).message({ ...leaving, keys: { 46: 'V46' } })
+    const after = isolatedNode(58, { successor: 4, predecessor: 50 }).message({ ...leaving, keys: { 46: 'V46' } })
     expect(after).toMatchObject({ succ: 4, pred: 44, keys: { 46: 'V46' }, sent: [] })
   })
 
   test("the predecessor adopts the leaving node's successor", () => {
-    expect(on(44, { successor: 50, predecessor: 35 }).message(leaving)).toMatchObject({ succ: 58, pred: 35 })
+    expect(isolatedNode(44, { successor: 50, predecessor: 35 }).message(leaving)).toMatchObject({ succ: 58, pred: 35 })
   })
 
   test('in a ring of two, the remaining node points to itself', () => {
     const both = { ...leaving, predecessor: 58, successor: 58 }
-    expect(on(58, { successor: 50, predecessor: 50 }).message(both)).toMatchObject({ succ: 58, pred: 58 })
+    expect(isolatedNode(58, { successor: 50, predecessor: 50 }).message(both)).toMatchObject({ succ: 58, pred: 58 })
   })
 
   test('a node that does not point to the leaving node keeps its pointers and loses no key', () => {
-    const after = on(58, { successor: 4, predecessor: 55 }).message({
+    const after = isolatedNode(58, { successor: 4, predecessor: 55 }).message({
       ...leaving,
       keys: { 46: 'V46', 56: 'V56' },
     })
     expect([after.succ, after.pred, after.keys]).toEqual([4, 55, { 56: 'V56' }])
     expect(after.sent).toEqual([[55, { kind: 'transfer', keys: { 46: 'V46' } }]])
-    const unaware = on(58, { successor: 4 }).message({ ...leaving, keys: { 46: 'V46' } })
+    const unaware = isolatedNode(58, { successor: 4 }).message({ ...leaving, keys: { 46: 'V46' } })
     expect([unaware.keys, unaware.sent]).toEqual([{ 46: 'V46' }, []])
   })
 
   test('create starts a ring of one node', () => {
-    expect(on(50, { predecessor: 4 }).command({ do: 'create' })).toMatchObject({
+    expect(isolatedNode(50, { predecessor: 4 }).command({ do: 'create' })).toMatchObject({
       succ: 50,
       pred: null,
       sent: [],

@@ -6,7 +6,7 @@ import { chordSettingsOf } from '../../../../src/protocols/chord/settings.ts'
 import { simulateDhtLookup } from '../../../../src/protocols/dht/walk.ts'
 import { chordResult, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
-const C4 = [20, 32, 45, 80, 96, 112]
+const SLIDE_29_NODES = [20, 32, 45, 80, 96, 112]
 const worldOf = (actions: readonly Document[], config: Document) => {
   const scenario = chordScenario(actions, { config })
   const recording = recordedChord(scenario)
@@ -19,8 +19,8 @@ describe("computing lookup paths directly with the protocol's routing function",
   test.each(['finger', 'successor'] as const)(
     'with %s routing, every lookup in the C4 ring has the same hop count as in the simulation',
     (routing) => {
-      const config = { bits: 7, nodes: C4, routing }
-      const actions = C4.flatMap((from) => C4.map((key) => ({ do: 'lookup', from, key })))
+      const config = { bits: 7, nodes: SLIDE_29_NODES, routing }
+      const actions = SLIDE_29_NODES.flatMap((from) => SLIDE_29_NODES.map((key) => ({ do: 'lookup', from, key })))
       const { ring, settings } = worldOf([], config)
       const walked = actions.map(({ from, key }) => simulateDhtLookup(ring, from, key, chordRouter(settings)))
       const { operations } = chordResult(chordScenario(actions, { config }))
@@ -43,7 +43,7 @@ describe("computing lookup paths directly with the protocol's routing function",
 
 describe('lookup statistics', () => {
   test('with N = 6, the mean hop count is near ½ N with successors only and lower with fingers', () => {
-    const { world, settings } = worldOf([], { bits: 7, nodes: C4 })
+    const { world, settings } = worldOf([], { bits: 7, nodes: SLIDE_29_NODES })
     const bySuccessors = measureChordLookups(world, settings)
     // The mean is (N − 1) / 2 over all starting nodes, regardless of the size of each owner's range.
     expect(bySuccessors?.meanHops).toBeCloseTo(2.5)

@@ -5,9 +5,9 @@ import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { serializeScenario } from '../../../../src/engine/scenario/parse.ts'
 import { widenIdentifiers, withIdentifierBits } from '../../../../src/protocols/dht/names.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { faultPaths } from '../../../support/faultPaths.ts'
+import { validationErrorPaths } from '../../../support/faultPaths.ts'
 import { accepts } from '../../../support/jsonSchema.ts'
-import { chordDocument, read, refusal } from '../../../support/scenarios.ts'
+import { chordDocument, read, validationErrors } from '../../../support/scenarios.ts'
 
 const sha1 = (name, bits = 8) => createHash('sha1').update(name).digest().readUInt32BE(0) >>> (32 - bits)
 const run = (document) => simulate(getLoadedProtocol(document.lab), read(document))
@@ -15,9 +15,10 @@ const run = (document) => simulate(getLoadedProtocol(document.lab), read(documen
 describe.each([
   ['chord', {}],
   ['overlays', { overlay: 'pastry' }],
-])('names in %s', (lab, own) => {
-  const document = (config, actions = []) => chordDocument(actions, { lab, config: { bits: 8, ...own, ...config } })
-  const sheet = (id = (name) => name, bits = 8) =>
+])('names in %s', (lab, labConfig) => {
+  const document = (config, actions = []) =>
+    chordDocument(actions, { lab, config: { bits: 8, ...labConfig, ...config } })
+  const namedDocument = (id = (name) => name, bits = 8) =>
     document({ bits, nodes: [id('ada'), id('10.0.0.2'), 7], keys: { [id('rose')]: 'red' } }, [
       { do: 'get', from: id('ada'), key: id('rose') },
       { do: 'join', node: id('zoë'), via: id('10.0.0.2') },
@@ -26,8 +27,8 @@ describe.each([
     ])
 
   test('a name hashes to the leading bits of its SHA-1, and the run equals the run with those identifiers (Stoica et al. 2003, section IV-B)', () => {
-    const { names, ...result } = run(sheet())
-    expect(result).toEqual(run(sheet(sha1)))
+    const { names, ...result } = run(namedDocument())
+    expect(result).toEqual(run(namedDocument(sha1)))
     expect(result.operations[0].value).toBe('red')
     expect(names).toEqual(
       ['ada', '10.0.0.2', 'zoë', 'rose'].map((name) => ({
@@ -39,15 +40,15 @@ describe.each([
   })
 
   test('a saved file keeps its names, and the JSON Schema accepts both the original and the saved form', async () => {
-    const saved = JSON.parse(serializeScenario(read(sheet())))
-    expect(read(saved)).toEqual(read(sheet()))
+    const saved = JSON.parse(serializeScenario(read(namedDocument())))
+    expect(read(saved)).toEqual(read(namedDocument()))
     const schema = await scenarioJsonSchema()
-    expect([accepts(schema, sheet()), accepts(schema, saved)]).toEqual([true, true])
+    expect([accepts(schema, namedDocument()), accepts(schema, saved)]).toEqual([true, true])
   })
 
   test('names are hashed again when the number of bits changes', () => {
-    expect(read(withIdentifierBits(read(sheet()), 12))).toEqual(read(sheet(undefined, 12)))
-    expect(read(widenIdentifiers(read(sheet()), 12)).config.nodes).toEqual([
+    expect(read(withIdentifierBits(read(namedDocument()), 12))).toEqual(read(namedDocument(undefined, 12)))
+    expect(read(widenIdentifiers(read(namedDocument()), 12)).config.nodes).toEqual([
       sha1('ada', 12),
       sha1('10.0.0.2', 12),
       7 * 16,
@@ -55,16 +56,16 @@ describe.each([
   })
 
   test('composed and decomposed accents hash to the same identifier', () => {
-    expect(read(sheet((name) => name.normalize('NFD')))).toEqual(read(sheet()))
+    expect(read(namedDocument((name) => name.normalize('NFD')))).toEqual(read(namedDocument()))
   })
 
-  const twin = Array.from({ length: 2000 }, (_, i) => `n${i}`).find((name) => sha1(name) === sha1('ada'))
+  const collidingName = Array.from({ length: 2000 }, (_, i) => `n${i}`).find((name) => sha1(name) === sha1('ada'))
   test.each([
-    ['two nodes on one identifier', { nodes: ['ada', twin] }, [], 'config'],
+    ['two nodes on one identifier', { nodes: ['ada', collidingName] }, [], 'config'],
     [
       'a put over another key',
       { nodes: [1], keys: { ada: 'A' } },
-      [{ do: 'put', from: 1, key: twin, value: 'B' }],
+      [{ do: 'put', from: 1, key: collidingName, value: 'B' }],
       'actions[0]',
     ],
     ['a name over a number', { nodes: [1], keys: { ada: 'A', [sha1('ada')]: 'B' } }, [], 'config'],
@@ -79,16 +80,16 @@ describe.each([
     ],
     ['a saved file with other bits', { nodes: [sha1('ada', 6)], names: { nodes: ['ada'] } }, [], 'config.names'],
   ])('rejects %s', (_, config, actions, path) => {
-    expect(faultPaths(document(config, actions))).toEqual([path])
-    expect(refusal(document(config, actions))).toMatchSnapshot()
+    expect(validationErrorPaths(document(config, actions))).toEqual([path])
+    expect(validationErrors(document(config, actions))).toMatchSnapshot()
   })
 
   test('keys that are only looked up may share an identifier', () => {
     expect(
-      refusal(
+      validationErrors(
         document(
           { nodes: [1] },
-          ['ada', twin].map((key) => ({ do: 'lookup', from: 1, key })),
+          ['ada', collidingName].map((key) => ({ do: 'lookup', from: 1, key })),
         ),
       ),
     ).toEqual([])

@@ -4,7 +4,7 @@ import { run } from '../../../../src/cli/library.ts'
 import { parseIdOrHashName, validateIdOrName } from '../../../../src/labs/overlays/compare/place.ts'
 import { withIdentifierBits } from '../../../../src/protocols/dht/names.ts'
 import { hashNameToId } from '../../../../src/protocols/dht/naming.ts'
-import { faultPaths } from '../../../support/faultPaths.ts'
+import { validationErrorPaths } from '../../../support/faultPaths.ts'
 import { accepts } from '../../../support/jsonSchema.ts'
 import { chordDocument, read } from '../../../support/scenarios.ts'
 
@@ -60,7 +60,7 @@ test.each([
   ['a key that is also given in decimal', { keys: { 16: 'a', '0x10': 'b' } }, 'config.keys.0x10'],
   ['a key in two notations', { keys: { '0x2': 'a', '0b10': 'b' } }, 'config.keys.0b10'],
 ])('a prefixed number is rejected if it is %s', (_, config, path) => {
-  expect(faultPaths(chordDocument([], { config }))).toEqual([path])
+  expect(validationErrorPaths(chordDocument([], { config }))).toEqual([path])
 })
 
 test('an exported file in which "0x2c" was hashed keeps its identifier', () => {

@@ -8,8 +8,8 @@ import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/sta
 import { mapReduceProperties } from '../../../../src/protocols/mapreduce/properties.ts'
 import type { MapReduceContext } from '../../../../src/protocols/mapreduce/settings.ts'
 import type { MapReduceState } from '../../../../src/protocols/mapreduce/state.ts'
-import { type Document, refusal } from '../../../support/scenarios.ts'
-import { hdfs, rest, write } from './hdfsSupport.ts'
+import { type Document, validationErrors } from '../../../support/scenarios.ts'
+import { advanceSeconds, hdfs, write } from './hdfsSupport.ts'
 import {
   errorPaths,
   finalState,
@@ -89,18 +89,18 @@ describe('record append (GFS, SOSP 2003, section 3.3)', () => {
       actions: [write('log', 1), append(bytes)],
     })
     expect(errorPaths(document(64, 17))).toEqual(['actions[1].bytes'])
-    expect(refusal(document(64, 17))).toMatchInlineSnapshot(`
+    expect(validationErrors(document(64, 17))).toMatchInlineSnapshot(`
       [
         "actions[1].bytes: expected a record of at most 16 bytes (a quarter of a block), got 17",
       ]
     `)
-    expect(refusal(document(64, 16))).toEqual([])
+    expect(validationErrors(document(64, 16))).toEqual([])
   })
 
   test('if a replica crashes before it stores the record, the retry leaves a duplicate on the other replicas', () => {
     const recording = record(publicJob('hdfs-append'))
     const parts = Object.values(partsOf(recording, 'blk_2'))
-    expect(parts.filter((one) => JSON.stringify(one) === '[[3,0],[4,16],[4,32]]')).toHaveLength(3)
+    expect(parts.filter((part) => JSON.stringify(part) === '[[3,0],[4,16],[4,32]]')).toHaveLength(3)
     const retried = stepOnLine(
       recording,
       'append.done',
@@ -122,8 +122,8 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
     )
 
   test('a primary keeps its lease for 60 s, and needs a new lease after that', () => {
-    expect(leases(record(appends([append(8), rest(50), append(8)])))).toHaveLength(1)
-    const later = leases(record(appends([append(8), rest(61), append(8)])))
+    expect(leases(record(appends([append(8), advanceSeconds(50), append(8)])))).toHaveLength(1)
+    const later = leases(record(appends([append(8), advanceSeconds(61), append(8)])))
     expect(later.map(({ to, stamp }) => [to, stamp])).toEqual([
       ['d0', 1],
       ['d0', 2],
@@ -219,7 +219,7 @@ describe('a block without a live replica', () => {
       `"The 1st block of log is unavailable: it is stored only on d0, d2 and d3, which are down"`,
     )
     const { stuck: left, properties: after } = resultOf(
-      hdfs([write('log', 10), ...crashes, rest(30), { do: 'recover', node: 'd0' }]),
+      hdfs([write('log', 10), ...crashes, advanceSeconds(30), { do: 'recover', node: 'd0' }]),
     )
     expect([left, after.BlocksReplicated]).toEqual([[], 'holds'])
   })
@@ -228,9 +228,9 @@ describe('a block without a live replica', () => {
 describe('properties of HDFS', () => {
   const outcomes = (recording: Recording<MapReduceState>, cursor: number, text?: string) => {
     const frame = recording.frame(cursor)
-    const operations = frame.operations.map((one) => ({
-      ...one,
-      result: text === undefined || one.result === undefined ? one.result : { ...one.result, text },
+    const operations = frame.operations.map((operation) => ({
+      ...operation,
+      result: text === undefined || operation.result === undefined ? operation.result : { ...operation.result, text },
     }))
     const world: World<MapReduceState> = {
       now_us: frame.now_us,

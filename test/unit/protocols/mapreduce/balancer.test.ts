@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { classifyDatanodesByUsage, planBalancerRound } from '../../../../src/protocols/mapreduce/hdfs/balancer.ts'
 import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
-import { refusal } from '../../../support/scenarios.ts'
+import { validationErrors } from '../../../support/scenarios.ts'
 import { hdfs, NAMES, namenode, rackOf, WORKERS, write } from './hdfsSupport.ts'
 import {
   errorPaths,
@@ -20,7 +20,7 @@ import {
  * Returns a namenode with 100-byte disks. `blocks` gives the number of blocks on each datanode, each with `bytes` bytes
  * and a single replica.
  */
-function filled(blocks: Readonly<Record<string, number>>, bytes = 5): NamenodeState {
+function namenodeWithBlocks(blocks: Readonly<Record<string, number>>, bytes = 5): NamenodeState {
   const n = namenode()
   for (const [name, count] of Object.entries(blocks)) {
     n.files[name] = Array.from({ length: count }, (_, i) => ({ id: `${name}-${i}`, bytes, replicas: [name] }))
@@ -28,20 +28,24 @@ function filled(blocks: Readonly<Record<string, number>>, bytes = 5): NamenodeSt
   return n
 }
 
-const ways = (n: NamenodeState) => [...new Set(planBalancerRound(n, 1).map(({ from, to }) => `${from} to ${to}`))]
+const plannedMoves = (n: NamenodeState) => [
+  ...new Set(planBalancerRound(n, 1).map(({ from, to }) => `${from} to ${to}`)),
+]
 
 describe('the balancer (Hadoop’s Balancer.java)', () => {
   test('a datanode within 10 percentage points of the cluster’s mean usage counts as balanced', () => {
-    const { mean, datanodes } = classifyDatanodesByUsage(filled({ d0: 12, d1: 8, d2: 7, d3: 7, d4: 7, d5: 1 }))
+    const { mean, datanodes } = classifyDatanodesByUsage(
+      namenodeWithBlocks({ d0: 12, d1: 8, d2: 7, d3: 7, d4: 7, d5: 1 }),
+    )
     expect(mean).toBeCloseTo(0.35)
     expect(datanodes.map(({ group }) => group)).toEqual(['over', 'above', 'below', 'below', 'below', 'under'])
   })
 
   test('datanodes are paired within a rack first, then across racks: over to under, over to below, above to under', () => {
-    expect(ways(filled({ d0: 10, d4: 10 }))[0]).toBe('d0 to d1')
+    expect(plannedMoves(namenodeWithBlocks({ d0: 10, d4: 10 }))[0]).toBe('d0 to d1')
     // d0 is over-utilized and first sends to d1, which is below average in the same rack. Then d0 and the above-average
     // datanodes send to d5, which is under-utilized.
-    expect(ways(filled({ d0: 60, d1: 22, d2: 35, d3: 35, d4: 28, d5: 0 }, 1))).toEqual([
+    expect(plannedMoves(namenodeWithBlocks({ d0: 60, d1: 22, d2: 35, d3: 35, d4: 28, d5: 0 }, 1))).toEqual([
       'd0 to d1',
       'd0 to d5',
       'd2 to d5',
@@ -50,9 +54,9 @@ describe('the balancer (Hadoop’s Balancer.java)', () => {
   })
 
   test('in one round, a datanode sends or receives at most 10% of its disk and at most 10 GB', () => {
-    const moves = planBalancerRound(filled({ d0: 20 }), 1)
+    const moves = planBalancerRound(namenodeWithBlocks({ d0: 20 }), 1)
     expect(moves).toHaveLength(2)
-    const large = filled({ d0: 20 }, 5e9)
+    const large = namenodeWithBlocks({ d0: 20 }, 5e9)
     for (const datanode of Object.values(large.datanodes)) Object.assign(datanode, { disk: 1e12 })
     for (const name of NAMES.slice(1)) Object.assign(large.datanodes[name] ?? {}, { disk: 1e11 })
     Object.assign(large.datanodes.d0 ?? {}, { disk: 1.1e11 })
@@ -60,7 +64,7 @@ describe('the balancer (Hadoop’s Balancer.java)', () => {
   })
 
   test('a block never moves to a datanode that already stores it, and never ends up on fewer racks', () => {
-    const n = filled({})
+    const n = namenodeWithBlocks({})
     n.files.log = Array.from({ length: 10 }, (_, i) => ({ id: `blk_${i}`, bytes: 5, replicas: ['d0', 'd2'] }))
     const moves = planBalancerRound(n, 1)
     expect(moves).not.toEqual([])
@@ -135,7 +139,7 @@ describe('the balancer (Hadoop’s Balancer.java)', () => {
     const document = { schema: 'clusterscope/1', lab: 'mapreduce', title: 'a job', config }
     const rebalancing = { ...document, actions: [{ do: 'rebalance' }] }
     expect(errorPaths(rebalancing)).toEqual(['actions[0].do'])
-    expect(refusal(rebalancing)).toMatchInlineSnapshot(`
+    expect(validationErrors(rebalancing)).toMatchInlineSnapshot(`
       [
         "actions[0].do: expected a scenario without config.input (HDFS without a job), got "rebalance"",
       ]

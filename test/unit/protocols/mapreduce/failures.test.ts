@@ -35,8 +35,8 @@ function firstMessage(scenario: Scenario, kind: string, nth = 0) {
 
 describe('fault tolerance (OSDI 2004, section 3.3)', () => {
   test('if a worker crashes during a map task, the task runs on another worker and the counts are correct', () => {
-    const calm = job()
-    const scenario = job({}, [{ do: 'crash', node: 'w1', at_ms: Math.ceil(timeOfLine(calm, 'map.map')) + 100 }])
+    const faultFree = job()
+    const scenario = job({}, [{ do: 'crash', node: 'w1', at_ms: Math.ceil(timeOfLine(faultFree, 'map.map')) + 100 }])
     const result = resultOf(scenario)
     expect(outputPairs(result)).toEqual(COUNTS)
     expect(result.attempts.map(({ task, state }) => [task, state])).toEqual([
@@ -60,11 +60,11 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
       { name: 'f2', text: 'a z' },
       { name: 'f3', text: 'a z' },
     ]
-    const calm = job({ ...config, input: { files }, workers: 4 })
-    const { attempts } = resultOf(calm)
+    const faultFree = job({ ...config, input: { files }, workers: 4 })
+    const { attempts } = resultOf(faultFree)
     const reducing = attempts.filter(({ locality }) => locality === null).map(({ node }) => node)
     const mapper = attempts.find(({ locality, node }) => locality !== null && !reducing.includes(node))?.node
-    const shuffled = milestoneStep(record(calm), 'shuffleDone()').time_us
+    const shuffled = milestoneStep(record(faultFree), 'shuffleDone()').time_us
     const crash = { do: 'crash', node: mapper, at_ms: Math.ceil(shuffled / 1000) + 1 }
     const scenario = job({ ...config, input: { files }, workers: 4, heartbeat_s: 0.5, timeout_s: 1 }, [crash])
     const result = resultOf(scenario)
@@ -75,8 +75,8 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
   test('a finished reduce task does not run again after its worker crashes, because its output is in HDFS', () => {
     const config = { reducers: 2, partitioner: 'firstLetter', heartbeat_s: 0.5, timeout_s: 1, workers: 4 }
     const slow = { costs: { reduce_mb_s: 0.000_01 } }
-    const calm = job({ ...config, ...slow, input: { text: 'a z z z z z z\n' } })
-    const { attempts } = resultOf(calm)
+    const faultFree = job({ ...config, ...slow, input: { text: 'a z z z z z z\n' } })
+    const { attempts } = resultOf(faultFree)
     const r0 = attempts.find(({ task }) => task === 'r0')
     const m0 = attempts.find(({ task }) => task === 'm0')
     expect(r0?.node).not.toBe(attempts.find(({ task }) => task === 'r1')?.node)
@@ -253,7 +253,7 @@ describe('backup tasks (OSDI 2004, section 3.6)', () => {
   test('without backup tasks, the slow worker delays the whole job', () => {
     const scenario = publicJob('slow-worker')
     const alone = { ...scenario, config: { ...(scenario.config as object), speculative: false } }
-    const makespans = [scenario, alone].map((one) => resultOf(one).makespan_us as number)
+    const makespans = [scenario, alone].map((item) => resultOf(item).makespan_us as number)
     expect(makespans[0]).toBeLessThan((makespans[1] as number) - 5_000_000)
     expect(resultOf(alone).attempts.every(({ backup }) => !backup)).toBe(true)
   })

@@ -3,15 +3,15 @@ import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
 import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
 import { scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
-import { refusal } from '../../../support/scenarios.ts'
+import { validationErrors } from '../../../support/scenarios.ts'
 import { errorPaths, job, jobDocument, record, resultOf } from './support.ts'
 
 const refused = (config: Record<string, unknown>, actions: Record<string, unknown>[] = []) =>
-  refusal(jobDocument(config, actions))
+  validationErrors(jobDocument(config, actions))
 
 /** Expects a validation error at `path` whose message contains these numbers. */
 function expectLimit(document, path, numbers) {
-  const error = validateScenario(document, scenarioFormats).faults.find((one) => one.path === path)
+  const error = validateScenario(document, scenarioFormats).faults.find((fault) => fault.path === path)
   expect(numbersIn(error.text)).toEqual(expect.arrayContaining(numbers))
   expect(error.text).toMatchSnapshot()
 }
@@ -64,7 +64,7 @@ describe('scenario validation', () => {
   test('errors in the configuration and in the actions are reported together', () => {
     const document = jobDocument({ reducers: 0 }, [{ do: 'crash', node: 'w9' }])
     expect(errorPaths(document)).toEqual(['config.reducers', 'actions[1].node'])
-    expect(refusal(document)).toMatchInlineSnapshot(`
+    expect(validationErrors(document)).toMatchInlineSnapshot(`
       [
         "config.reducers: expected an integer from 1 to 100, got 0",
         "actions[1].node: expected client, master, namenode or a worker, got "w9"",

@@ -20,8 +20,8 @@ const days = {
   ],
 }
 
-const ready = (id: string, how: MapInputMode) => {
-  const found = EXAMPLE_JOBS.find((one) => one.id === id)
+const exampleJob = (id: string, how: MapInputMode) => {
+  const found = EXAMPLE_JOBS.find((job) => job.id === id)
   if (found === undefined) throw new Error(id)
   return exampleJobFunctions(found, how)
 }
@@ -36,7 +36,7 @@ describe('custom map and reduce functions', () => {
         reducers: 2,
         combiner,
       }
-      const own = resultOf(job({ ...config, job: ready('wordcount', 'words') }))
+      const own = resultOf(job({ ...config, job: exampleJob('wordcount', 'words') }))
       const builtIn = resultOf(job(config))
       expect(own.output).toEqual(builtIn.output)
       expect(own.counters).toEqual(builtIn.counters)
@@ -50,7 +50,7 @@ describe('custom map and reduce functions', () => {
       { name: 'b.txt', text: 'a tulip' },
     ]
     for (const combiner of [true, false]) {
-      const result = resultOf(job({ input: { files }, job: ready('index', 'words'), combiner }))
+      const result = resultOf(job({ input: { files }, job: exampleJob('index', 'words'), combiner }))
       expect(outputPairs(result)).toEqual([
         ['a', '["a.txt","b.txt"]'],
         ['is', '["a.txt"]'],
@@ -61,7 +61,7 @@ describe('custom map and reduce functions', () => {
   })
 
   test('grep finds the matching lines', () => {
-    const result = resultOf(job({ input: { text: 'a rose\nno\nA Rose is\n' }, job: ready('grep', 'words') }))
+    const result = resultOf(job({ input: { text: 'a rose\nno\nA Rose is\n' }, job: exampleJob('grep', 'words') }))
     expect(outputPairs(result)).toEqual([
       ['A Rose is', 1],
       ['a rose', 1],
@@ -69,7 +69,7 @@ describe('custom map and reduce functions', () => {
   })
 
   test('an average that passes on sums and counts is correct with a combiner', () => {
-    const result = resultOf(job({ input: days, job: ready('average', 'pairs'), combiner: true }))
+    const result = resultOf(job({ input: days, job: exampleJob('average', 'pairs'), combiner: true }))
     expect(outputPairs(result)).toEqual([['mon', 200]])
     expect(result.why).toBeNull()
     expect(result.properties.OutputIsDirectCount).toBe('holds')
@@ -90,7 +90,7 @@ describe('custom map and reduce functions', () => {
 
   test('in the built-in scenarios, a mean of means differs from the mean', () => {
     const pairs = publicJob('pairs-combined')
-    const [means] = resultOf({ ...pairs, config: { ...pairs.config, job: ready('means', 'pairs') } }).stuck
+    const [means] = resultOf({ ...pairs, config: { ...pairs.config, job: exampleJob('means', 'pairs') } }).stuck
     expect(numbersIn(means.says)).toContain(4.833)
     const [average] = resultOf(publicJob('average')).stuck
     expect(average.says).toContain('berlin')

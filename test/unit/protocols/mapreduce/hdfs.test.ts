@@ -10,28 +10,28 @@ import {
 import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
 import { reReplicateBlocks, reReplicationPriority } from '../../../../src/protocols/mapreduce/hdfs/upkeep.ts'
 import { type MapReduceContext, mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
-import { type Document, refusal } from '../../../support/scenarios.ts'
-import { hdfs, NAMES, namenode, rackOf, rest, WORKERS, write } from './hdfsSupport.ts'
+import { type Document, validationErrors } from '../../../support/scenarios.ts'
+import { advanceSeconds, hdfs, NAMES, namenode, rackOf, WORKERS, write } from './hdfsSupport.ts'
 import { messagesOf, narrationOf, record, resultOf, stepOnLine, stepWhere } from './support.ts'
 
-const places = (wanted: Partial<ReplicaPlacementRequest>, full?: readonly string[]) =>
+const chosenDatanodes = (wanted: Partial<ReplicaPlacementRequest>, full?: readonly string[]) =>
   chooseReplicaTargets(namenode(full), { source: 'd0', has: [], count: 3, bytes: 1, excluded: [], ...wanted }).map(
     ({ datanode }) => datanode,
   )
 
 describe('placement (Hadoop’s BlockPlacementPolicyDefault and TestReplicationPolicy)', () => {
   test('the first replica is on the writer’s node, the second in another rack, and the third in the rack of the second', () => {
-    expect(places({ count: 1 })).toEqual(['d0'])
-    expect(places({ count: 2 })).toEqual(['d0', 'd2'])
-    expect(places({ count: 3 })).toEqual(['d0', 'd2', 'd3'])
-    const racks = places({ count: 4 }).map(rackOf)
+    expect(chosenDatanodes({ count: 1 })).toEqual(['d0'])
+    expect(chosenDatanodes({ count: 2 })).toEqual(['d0', 'd2'])
+    expect(chosenDatanodes({ count: 3 })).toEqual(['d0', 'd2', 'd3'])
+    const racks = chosenDatanodes({ count: 4 }).map(rackOf)
     expect(racks.filter((rack) => rack === 'r1')).toHaveLength(1)
   })
 
   test('a full datanode is replaced by a neighbor in its rack, and a full rack is skipped', () => {
-    expect(places({}, ['d0'])[0]).toBe('d1')
-    expect(places({}, ['d0', 'd1']).map(rackOf)).not.toContain('r1')
-    expect(places({ count: 6 }, ['d0', 'd1'])).toHaveLength(4)
+    expect(chosenDatanodes({}, ['d0'])[0]).toBe('d1')
+    expect(chosenDatanodes({}, ['d0', 'd1']).map(rackOf)).not.toContain('r1')
+    expect(chosenDatanodes({ count: 6 }, ['d0', 'd1'])).toHaveLength(4)
   })
 
   test.each([
@@ -41,20 +41,20 @@ describe('placement (Hadoop’s BlockPlacementPolicyDefault and TestReplicationP
     ['d0', ['d0', 'd2'], 3, ['r1']],
     ['d2', ['d0', 'd2'], 3, ['r2']],
   ])('re-replication from %s of a block on %j, up to %i replicas, uses the racks %j', (source, has, count, racks) => {
-    const more = places({ source, has, count })
+    const more = chosenDatanodes({ source, has, count })
     expect(more).toHaveLength(count - has.length)
     for (const datanode of more) expect(racks).toContain(rackOf(datanode))
   })
 
   test.each([2, 3, 4, 5, 6])('with %i replicas, a rack holds at most (r − 1) / racks + 2 of them', (count) => {
-    const racks = places({ count }).map(rackOf)
-    const most = Math.floor((count - 1) / 3) + 2
-    for (const rack of racks) expect(racks.filter((other) => other === rack).length).toBeLessThanOrEqual(most)
-    expect(places({ count: 9 })).toHaveLength(6)
+    const racks = chosenDatanodes({ count }).map(rackOf)
+    const maxPerRack = Math.floor((count - 1) / 3) + 2
+    for (const rack of racks) expect(racks.filter((other) => other === rack).length).toBeLessThanOrEqual(maxPerRack)
+    expect(chosenDatanodes({ count: 9 })).toHaveLength(6)
   })
 
   test('a pipeline continues with the nearest remaining datanode', () => {
-    const racks = places({ count: 6 }).map(rackOf)
+    const racks = chosenDatanodes({ count: 6 }).map(rackOf)
     expect(racks.filter((rack, i) => rack !== racks[i - 1])).toEqual(['r1', 'r2', 'r3'])
   })
 
@@ -181,7 +181,7 @@ describe('re-replication (H3; Hadoop’s LowRedundancyBlocks)', () => {
 
   test('surplus replicas are deleted after a recovery, and every block keeps three replicas', () => {
     const files = ['a', 'b', 'c', 'd'].map((file) => write(file, 1000))
-    const scenario = hdfs([...files, { do: 'crash', node: 'd2' }, rest(30), { do: 'recover', node: 'd2' }])
+    const scenario = hdfs([...files, { do: 'crash', node: 'd2' }, advanceSeconds(30), { do: 'recover', node: 'd2' }])
     const recording = record(scenario)
     expect(narrationOf(stepOnLine(recording, 'report.surplus'))).toMatchInlineSnapshot(
       `"The namenode marks datanode d2 alive again. The namenode finds a surplus replica of blk_1 on d2, chosen from several equally suitable datanodes. It tells d2 to delete that replica."`,
@@ -241,7 +241,7 @@ describe('HDFS file operations (H1, H2)', () => {
       config: { workers: 3 },
       actions,
     })
-    expect(refusal(document([{ do: 'submit' }]))).toEqual([expect.stringContaining('config.input')])
-    expect(refusal(document([write('a', 1, 'w9')]))).toEqual([expect.stringContaining('actions[0].client')])
+    expect(validationErrors(document([{ do: 'submit' }]))).toEqual([expect.stringContaining('config.input')])
+    expect(validationErrors(document([write('a', 1, 'w9')]))).toEqual([expect.stringContaining('actions[0].client')])
   })
 })

@@ -18,7 +18,7 @@ export const hdfs = (actions: readonly Document[], config: Document = {}) =>
   })
 
 export const write = (file: string, bytes = 1e6, client = 'client') => ({ do: 'write', client, file, bytes })
-export const rest = (seconds: number) => ({ do: 'advance', seconds })
+export const advanceSeconds = (seconds: number) => ({ do: 'advance', seconds })
 
 /** Returns a namenode without files. The datanodes in `full` have no free space. */
 export function namenode(full: readonly string[] = []): NamenodeState {

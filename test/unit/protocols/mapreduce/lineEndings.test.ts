@@ -90,8 +90,8 @@ describe('a line ends at CR, LF or CRLF', () => {
       await fc.assert(
         fc.asyncProperty(texts, sizes, sizes, async (text, splitBytes, pieceBytes) => {
           const splits = linesBySplit(text, splitBytes)
-          const thread = createInlineWordCounter({ splitBytes, splits: splits.length, words })
-          const table = await countWordsInChunks(sourceOf(text), [thread], undefined, pieceBytes)
+          const worker = createInlineWordCounter({ splitBytes, splits: splits.length, words })
+          const table = await countWordsInChunks(sourceOf(text), [worker], undefined, pieceBytes)
           const distinctWords = splits.flatMap((lines) => [...new Set(lines.join(' ').match(/\S+/g))])
           expect(table?.counters(splits.length, 1)).toMatchObject({
             MAP_INPUT_RECORDS: splits.flat().length,
@@ -111,8 +111,8 @@ describe('a line ends at CR, LF or CRLF', () => {
       size: TEXT.length,
       countsAll: false,
     })
-    const thread = async (task) => ({ ...task, ...find(task.piece) })
-    const found = await searchTextForWord(sourceOf(TEXT), [thread], 1, () => true, pieceBytes)
+    const worker = async (task) => ({ ...task, ...find(task.piece) })
+    const found = await searchTextForWord(sourceOf(TEXT), [worker], 1, () => true, pieceBytes)
     expect(found?.splits[0]?.hits.map(({ line }) => line)).toEqual([1, 3, 7])
   })
 })

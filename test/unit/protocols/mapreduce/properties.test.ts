@@ -106,7 +106,7 @@ describe('the invariants detect corrupted states', () => {
   test('a frame lists the messages in flight from or to a node', () => {
     const sent = appended.messages.find(({ message }) => (message as { kind: string }).kind === 'write')
     const frame = appended.frame(sent?.sentStep ?? 0)
-    const kinds = (node: Address) => frame.messagesInFlight(node).map((one) => (one as { kind: string }).kind)
+    const kinds = (node: Address) => frame.messagesInFlight(node).map((item) => (item as { kind: string }).kind)
     expect(kinds(sent?.to as Address)).toContain('write')
     expect(kinds(sent?.from as Address)).toContain('write')
     expect(kinds('namenode')).not.toContain('write')
@@ -114,8 +114,10 @@ describe('the invariants detect corrupted states', () => {
 
   test('a read that returns different data than was written is detected', () => {
     const world = worldWith(() => {}, [], appended)
-    const operations = world.operations.map((one) =>
-      (one.description as { do: string }).do === 'read' ? { ...one, result: { text: 'something else' } } : one,
+    const operations = world.operations.map((operation) =>
+      (operation.description as { do: string }).do === 'read'
+        ? { ...operation, result: { text: 'something else' } }
+        : operation,
     )
     expect(violated(world)).not.toContain('ReadsReturnWhatWasWritten')
     expect(violated({ ...world, operations })).toContain('ReadsReturnWhatWasWritten')

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
-import { hdfs, rest, write } from './hdfsSupport.ts'
+import { advanceSeconds, hdfs, write } from './hdfsSupport.ts'
 import { job, messagesOf, milestoneStep, record, resultOf, stepHandling } from './support.ts'
 
 const CONFIG = {
@@ -80,7 +80,7 @@ test('a run ends if the only possible transfer needs a link that is down', { tag
   }
   const run = new ScenarioRun(
     mapReduceProtocol,
-    hdfs([write('log', 100), linkDown, rest(30)], { workers, replication: 2 }),
+    hdfs([write('log', 100), linkDown, advanceSeconds(30)], { workers, replication: 2 }),
   )
   expect(run.toEnd(50_000)).toBe(true)
   expect(run.kernel.state('namenode').lacking).toMatchObject([{ live: 1, copy: { from: 'd0', to: 'd2' } }])

@@ -71,9 +71,9 @@ describe('pipe.sh prints the output of the run', () => {
       'words without case and punctuation',
       { input: { text: `A rose, “a Rose”; is_ a ROSE.\n它是玫瑰\n${'é'.repeat(1500)}` }, words: 'plain' },
     ],
-    ...EXAMPLE_JOBS.flatMap((one) => [
-      [one.id, { input: { files }, job: exampleJobFunctions(one, 'words'), combiner: true }] as const,
-      [`${one.id} on pairs`, { input: { pairs }, job: exampleJobFunctions(one, 'pairs') }] as const,
+    ...EXAMPLE_JOBS.flatMap((job) => [
+      [job.id, { input: { files }, job: exampleJobFunctions(job, 'words'), combiner: true }] as const,
+      [`${job.id} on pairs`, { input: { pairs }, job: exampleJobFunctions(job, 'pairs') }] as const,
     ]),
   ])('%s', { tags: ['slow'] }, (_, config) => {
     expectSameOutput(job({ ...config, reducers: 2 }))

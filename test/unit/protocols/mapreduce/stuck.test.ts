@@ -3,7 +3,7 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { failureOf, job, outputPairs, record, resultOf, timeOfLine } from './support.ts'
 
 /** Returns the diagnosis at the end of a run, and the scenario with the suggested remedy appended. */
-function helped(scenario: Scenario): { says: string; next: Scenario } {
+function applyRemedy(scenario: Scenario): { says: string; next: Scenario } {
   const [first] = resultOf(scenario).stuck
   if (first === undefined) throw new Error('Nothing is stuck')
   let next = scenario
@@ -16,7 +16,7 @@ describe('a stuck job reports what it is waiting for and suggests a remedy', () 
   const mapping = () => Math.ceil(timeOfLine(job(), 'map.map')) + 1
 
   test('if the master is down, the remedy recovers it, and the job is aborted as in the paper and runs again', () => {
-    const aborted = helped(job({}, [{ do: 'crash', node: 'master', at_ms: mapping() }]))
+    const aborted = applyRemedy(job({}, [{ do: 'crash', node: 'master', at_ms: mapping() }]))
     expect(aborted.says).toMatchInlineSnapshot(`"The job cannot finish, because the master is down"`)
     const { status, stuck, attempts } = resultOf(aborted.next)
     expect([status, stuck]).toEqual(['done', []])
@@ -54,7 +54,7 @@ describe('a stuck job reports what it is waiting for and suggests a remedy', () 
     ],
   ])('%s', (_, config, action, timeOf, failure) => {
     const scenario = job(config, [{ ...action, at_ms: timeOf(config) }])
-    const { says, next } = helped(scenario)
+    const { says, next } = applyRemedy(scenario)
     expect(failureOf(scenario)).toEqual(failure)
     expect(says).toMatchSnapshot()
     expect(outputPairs(resultOf(next))).toEqual([
@@ -66,7 +66,7 @@ describe('a stuck job reports what it is waiting for and suggests a remedy', () 
   })
 
   test('a client that was down when its job ended asks for the job’s status after recovery', () => {
-    const { says, next } = helped(job({}, [{ do: 'crash', node: 'client', at_ms: mapping() }]))
+    const { says, next } = applyRemedy(job({}, [{ do: 'crash', node: 'client', at_ms: mapping() }]))
     expect(says).toMatchInlineSnapshot(`"The job cannot finish, because the client is down"`)
     expect(record(next).stateAt('client', record(next).length)).toMatchObject({ phase: 'done' })
   })
@@ -74,7 +74,7 @@ describe('a stuck job reports what it is waiting for and suggests a remedy', () 
   test('a client that was down when it should have submitted the job runs it after recovery', () => {
     const submit = job()
     const down = { ...submit, actions: [{ do: 'crash', node: 'client' }, ...submit.actions] }
-    const { says, next } = helped(down)
+    const { says, next } = applyRemedy(down)
     expect(says).toMatchInlineSnapshot(`"The job has not started, because the client is down"`)
     expect([resultOf(next).status, resultOf(next).stuck]).toEqual(['done', []])
   })

@@ -20,24 +20,26 @@ const NAMES = [
 ]
 
 /** Only the roles' narration is tested. The kernel narrates crashes and lost messages itself. */
-const KERNELS_OWN = ['lost', 'crash']
+const KERNEL_NARRATED_KINDS = ['lost', 'crash']
 
 describe('narration of the built-in scenarios', () => {
   test.each(NAMES)(
     '%s: every step has a sentence of reasonable length and refers only to lines of the listing',
     (name) => {
       const lines = new Set(MAPREDUCE_LISTING.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
-      const steps = record(publicJob(name)).steps.filter(({ kind }) => !KERNELS_OWN.includes(kind))
+      const steps = record(publicJob(name)).steps.filter(({ kind }) => !KERNEL_NARRATED_KINDS.includes(kind))
       for (const step of steps) {
-        const words = narrateStepAsText(step, mapReduceProtocol)
+        const narration = narrateStepAsText(step, mapReduceProtocol)
         expect(
           step.notes.some(({ says, sends }) => says !== undefined || sends !== undefined),
-          words,
+          narration,
         ).toBe(true)
-        expect(words).toMatch(/^[\p{L}\d][^!]*\.$/u)
+        expect(narration).toMatch(/^[\p{L}\d][^!]*\.$/u)
         for (const { line } of step.notes) if (line !== undefined) expect(lines).toContain(line)
       }
-      const long = steps.map((step) => narrateStepAsText(step, mapReduceProtocol)).filter((words) => words.length > 150)
+      const long = steps
+        .map((step) => narrateStepAsText(step, mapReduceProtocol))
+        .filter((narration) => narration.length > 150)
       expect(long.length / steps.length).toBeLessThan(0.03)
     },
   )

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { buildHdfsViewModel } from '../../../../src/labs/mapreduce/hdfs/picture/picture.ts'
 import { sampleFileText } from '../../../../src/protocols/mapreduce/hdfs/user.ts'
 import { type Document, read } from '../../../support/scenarios.ts'
-import { rest, write } from './hdfsSupport.ts'
+import { advanceSeconds, write } from './hdfsSupport.ts'
 import { finalState, messagesOf, milestoneStep, narrationOf, record, resultOf, stepOnLine } from './support.ts'
 
 const WORKERS = ['d1', 'd2', 'd3', 'd4'].map((name, i) => ({ name, rack: i < 2 ? 'east' : 'west' }))
@@ -31,7 +31,7 @@ describe.each([
   ['beside a job', { input: { text: 'a b\n' } }],
 ])('HDFS %s', (_, config) => {
   test('the file of a dead writer is closed with its stored blocks and can be read', () => {
-    const result = resultOf(cluster([START, crashAt(5000), rest(200), READ], config))
+    const result = resultOf(cluster([START, crashAt(5000), advanceSeconds(200), READ], config))
     expect(result.writes).toEqual([
       { do: 'write', client: 'client', file: 'diary', bytes: 400, outcome: 'recovered', stored_bytes: 200 },
     ])
@@ -96,7 +96,7 @@ test('a file can be deleted while its pipeline waits for a dead datanode', () =>
 
 describe('lease recovery', () => {
   test('a file without a stored block is closed empty and accepts an append', () => {
-    const result = resultOf(cluster([START, crashAt(15), rest(200), APPEND, READ]))
+    const result = resultOf(cluster([START, crashAt(15), advanceSeconds(200), APPEND, READ]))
     expect(outcomesOf(result)).toEqual([['recovered', 0]])
     expect(result.reads[0]?.text).toBe(sampleFileText('rec 2', 10))
     expect(result.properties).toMatchObject({

@@ -12,8 +12,8 @@ import { findStep, mesosScenario, run } from './support.ts'
 const agent = (name, cpus, mb) => ({ name, cpus, mem_gb: mb / 1000 })
 const add = (name, cpus, mb) => ({ do: 'addAgent', agent: agent(name, cpus, mb) })
 /** A framework that never answers by itself, so it holds on to its offers. */
-const holder = (name, role) => ({ name, role, policy: 'manual' })
-const join = (name, role) => ({ do: 'addFramework', framework: holder(name, role) })
+const manualFramework = (name, role) => ({ name, role, policy: 'manual' })
+const join = (name, role) => ({ do: 'addFramework', framework: manualFramework(name, role) })
 const wait = { do: 'advance', seconds: 1.5 }
 
 /** Returns the offers in order, as [framework, {agent: [CPU, MB]}]. */
@@ -26,7 +26,7 @@ function offersOf(config, actions) {
     ),
   ])
 }
-const takers = (config, actions) => offersOf(config, actions).map(([framework]) => framework)
+const offerRecipients = (config, actions) => offersOf(config, actions).map(([framework]) => framework)
 
 describe('the order of frameworks (sorter_tests.cpp)', () => {
   /** A framework whose endless task holds the given share of a cluster with 100 CPU and 100 GB. */
@@ -104,7 +104,7 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
 
 describe('which framework is offered an agent (hierarchical_allocator_tests.cpp)', () => {
   test('UnreservedDRF: frameworks of one role divide that role’s share', () => {
-    const first = { frameworks: [holder('f1', 'role1')] }
+    const first = { frameworks: [manualFramework('f1', 'role1')] }
     const actions = [
       add('S1', 2, 1024),
       join('f2', 'role2'),
@@ -115,11 +115,11 @@ describe('which framework is offered an agent (hierarchical_allocator_tests.cpp)
       join('f4', 'role1'),
       add('S5', 1, 512),
     ]
-    expect(takers(first, actions)).toEqual(['f1', 'f2', 'f2', 'f3', 'f2'])
+    expect(offerRecipients(first, actions)).toEqual(['f1', 'f2', 'f2', 'f3', 'f2'])
   })
 
   test('NestedRoleDRF: subroles divide the share of their parent role', () => {
-    const first = { frameworks: [holder('f1', 'a/b')] }
+    const first = { frameworks: [manualFramework('f1', 'a/b')] }
     const actions = [
       add('S1', 2, 1024),
       join('f2', 'a/c'),
@@ -128,15 +128,15 @@ describe('which framework is offered an agent (hierarchical_allocator_tests.cpp)
       join('f4', 'd/f'),
       add('S3', 2, 1024),
     ]
-    expect(takers(first, actions)).toEqual(['f1', 'f3', 'f4'])
+    expect(offerRecipients(first, actions)).toEqual(['f1', 'f3', 'f4'])
   })
 
   test('UpdateWeight: six equal agents are divided 3:3 with equal weights, 2:4 with weights 1:2, and 1:2:3 with weights 1:2:3', () => {
     const agents = Array.from({ length: 6 }, (_, i) => add(`S${i + 1}`, 2, 1024))
     const shares = (weights) => {
-      const frameworks = weights.map((_, i) => holder(`f${i + 1}`, `role${i + 1}`))
+      const frameworks = weights.map((_, i) => manualFramework(`f${i + 1}`, `role${i + 1}`))
       const weigh = weights.map((weight, i) => ({ do: 'setWeight', role: `role${i + 1}`, weight }))
-      const all = takers({ frameworks }, [...weigh, ...agents])
+      const all = offerRecipients({ frameworks }, [...weigh, ...agents])
       return frameworks.map(({ name }) => all.filter((taker) => taker === name).length)
     }
     expect(shares([1, 1])).toEqual([3, 3])
@@ -145,16 +145,21 @@ describe('which framework is offered an agent (hierarchical_allocator_tests.cpp)
   })
 
   test('SmallOfferFilterTimeout: a refusal of 1 s lasts until the next allocation, 60 s later', () => {
-    const frameworks = [holder('f1', 'r'), holder('f2', 'r')]
+    const frameworks = [manualFramework('f1', 'r'), manualFramework('f2', 'r')]
     const decline = (framework, refuse_s) => ({ do: 'decline', framework, agents: ['S2'], refuse_s })
     const tick = { do: 'advance', seconds: 60 }
     const actions = [add('S1', 1, 512), add('S2', 1, 512), decline('f2', 1), tick, decline('f1', 0), tick]
-    expect(takers({ frameworks, allocation_interval_s: 60 }, actions).slice(0, 4)).toEqual(['f1', 'f2', 'f1', 'f2'])
+    expect(offerRecipients({ frameworks, allocation_interval_s: 60 }, actions).slice(0, 4)).toEqual([
+      'f1',
+      'f2',
+      'f1',
+      'f2',
+    ])
   })
 })
 
 describe('quota (hierarchical_allocator_tests.cpp)', () => {
-  const frameworks = [holder('f1', 'role1'), holder('f2', 'role2')]
+  const frameworks = [manualFramework('f1', 'role1'), manualFramework('f2', 'role2')]
   const quota = (cpus, mb, limit) => [
     { role: 'role1', cpus, mem_gb: mb / 1000, ...(limit === undefined ? {} : { limit }) },
   ]
@@ -163,7 +168,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
   test('QuotaProvidesGuarantee: resources that f1 declines stay reserved for f1', () => {
     const decline = { do: 'decline', framework: 'f1', agents: ['S2'], refuse_s: 2 }
     const actions = [add('S1', 1, 512), add('S2', 1, 512), decline, { do: 'advance', seconds: 4 }]
-    expect(takers({ frameworks, quota: quota(2, 1024) }, actions)).toEqual(['f1', 'f1', 'f1'])
+    expect(offerRecipients({ frameworks, quota: quota(2, 1024) }, actions)).toEqual(['f1', 'f1', 'f1'])
   })
 
   test('a refusal applies to the part of an agent that a quota leaves over, even though more of the agent is free', () => {
@@ -185,12 +190,12 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
 
   test('MultipleFrameworksInRoleWithQuota: the role’s frameworks divide the quota into one quarter and three quarters', () => {
     const first = {
-      frameworks: [holder('1a', 'role1')].map((one) => ({ ...one, name: 'f1a' })),
+      frameworks: [manualFramework('1a', 'role1')].map((item) => ({ ...item, name: 'f1a' })),
       quota: quota(4, 2048),
     }
     const decline = { do: 'decline', framework: 'f1a', agents: ['S3'], refuse_s: 5 }
     const actions = [add('S1', 1, 512), join('f1b', 'role1'), add('S2', 2, 1024), add('S3', 1, 512), decline, wait]
-    expect(takers(first, actions)).toEqual(['f1a', 'f1b', 'f1a', 'f1b'])
+    expect(offerRecipients(first, actions)).toEqual(['f1a', 'f1b', 'f1a', 'f1b'])
     const accept = (framework, ...agents) => ({
       do: 'accept',
       framework,
@@ -202,7 +207,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
   })
 
   test('QuotaAllocationGranularity: an offer is trimmed to the quota, and the rest goes to a framework that joins later', () => {
-    const first = { frameworks: [holder('f1', 'role1')], quota: exactly(0.5, 200) }
+    const first = { frameworks: [manualFramework('f1', 'role1')], quota: exactly(0.5, 200) }
     expect(offersOf(first, [add('S1', 1, 512), join('f2', 'role2')])).toEqual([
       ['f1', { S1: [0.5, 200] }],
       ['f2', { S1: [0.5, 312] }],
@@ -222,7 +227,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     const refuse = { do: 'decline', framework: 'f2', agents: ['S2'], refuse_s: 0 }
     const setQuota = { do: 'setQuota', ...quota(2, 1024)[0] }
     const actions = [add('S1', 1, 512), add('S2', 1, 512), refuse, wait, refuse, wait, refuse, setQuota, wait]
-    expect(takers({ frameworks }, actions)).toEqual(['f1', 'f2', 'f2', 'f2', 'f1'])
+    expect(offerRecipients({ frameworks }, actions)).toEqual(['f1', 'f2', 'f2', 'f2', 'f1'])
   })
 
   test('a limit below what the role’s tasks hold is refused; one below what it is offered takes offers back (Apache Mesos docs, "Quota")', () => {
@@ -230,7 +235,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     const limit = (cpus) => ({ do: 'setQuota', role: 'role1', limit: { cpus } })
     const config = {
       agents: [{ name: 'S1', cpus: 4, mem_gb: 4 }],
-      frameworks: [worker, holder('f3', 'role1')],
+      frameworks: [worker, manualFramework('f3', 'role1')],
     }
     const [refused, lowered, kept] = [1, 3, 4].map((cpus) =>
       findStep(mesosScenario(config, [wait, limit(cpus)]), ({ input }) => input?.do === 'setQuota'),
@@ -258,7 +263,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     const late = (count) => Array.from({ length: count }, (_, i) => ({ do: 'crash', node: `S${i + 1}` }))
     const firstOffer_s = (quotas, missing) => {
       const fail = [...late(missing), { do: 'crash', node: 'master' }, { do: 'recover', node: 'master' }]
-      const config = { agents, frameworks: [holder('f1', 'role1')], quota: quotas }
+      const config = { agents, frameworks: [manualFramework('f1', 'role1')], quota: quotas }
       const { offers } = run(mesosScenario(config, fail, { until_ms: 700_000 }))
       return Math.floor(offers.find(({ outcome }) => outcome === 'open').time_us / 1e6)
     }
@@ -268,13 +273,13 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
   })
 
   test('QuotaAbsentFrameworkWholeAgent: one of two agents is reserved for a role without a framework', () => {
-    const config = { frameworks: [holder('f2', 'role2')], quota: quota(2, 1024) }
-    expect(takers(config, [add('S1', 2, 1024), add('S2', 2, 1024)])).toEqual(['f2'])
+    const config = { frameworks: [manualFramework('f2', 'role2')], quota: quota(2, 1024) }
+    expect(offerRecipients(config, [add('S1', 2, 1024), add('S2', 2, 1024)])).toEqual(['f2'])
   })
 
   test('MultiQuotaAbsentFrameworks: a role with a framework gets its quota before a role without a framework', () => {
     const config = {
-      frameworks: [holder('f2', 'role2')],
+      frameworks: [manualFramework('f2', 'role2')],
       quota: [...quota(1, 1024), { role: 'role2', cpus: 2, mem_gb: 2.048 }],
     }
     expect(offersOf(config, [add('S1', 2, 2048)])).toEqual([['f2', { S1: [2, 2048] }]])

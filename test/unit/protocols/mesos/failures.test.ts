@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import type { MesosMasterState } from '../../../../src/protocols/mesos/state.ts'
 import { type Document, recorded } from '../../../support/scenarios.ts'
-import { findStep, hasMilestone, mesosScenario, narrationOf, receives, run, stopsOf } from './support.ts'
+import { findStep, hasMilestone, mesosScenario, narrationOf, nonRoutineSteps, receives, run } from './support.ts'
 
-const one = (more: Document = {}, policy: Document = {}) => ({
+const oneTaskConfig = (more: Document = {}, policy: Document = {}) => ({
   agents: [
     { name: 'S1', cpus: 4, mem_gb: 4 },
     { name: 'S2', cpus: 4, mem_gb: 4 },
@@ -21,7 +21,7 @@ const one = (more: Document = {}, policy: Document = {}) => ({
 })
 
 /** Returns a scenario in which the user drops the first message of a kind. */
-function withoutFirst(kind: string, config: Document) {
+function dropFirstMessage(kind: string, config: Document) {
   const { messages } = recorded(mesosProtocol, mesosScenario(config))
   const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
   if (record === undefined) throw new Error(`There is no ${kind}`)
@@ -32,7 +32,7 @@ describe('an agent fails', () => {
   const crash = { at_ms: 5000, do: 'crash', node: 'S1' }
 
   test('after five missed reports the master marks the agent dead, and the framework runs the task elsewhere', () => {
-    const scenario = mesosScenario(one(), [crash])
+    const scenario = mesosScenario(oneTaskConfig(), [crash])
     const { placed, agents, properties } = run(scenario)
     expect(placed).toEqual([['Hadoop', 'task 1', 'S2', 'finished']])
     expect(agents[0]).toMatchObject({ name: 'S1', state: 'down', allocated: { cpus: 0, mem_gb: 0 } })
@@ -45,21 +45,24 @@ describe('an agent fails', () => {
   })
 
   test('its resources stay allocated until it is marked dead, so that nothing is allocated twice', () => {
-    const { step } = findStep(mesosScenario(one(), [crash]), hasMilestone('markDead(S1)'))
+    const { step } = findStep(mesosScenario(oneTaskConfig(), [crash]), hasMilestone('markDead(S1)'))
     expect(step.before.agents.S1.allocated).toEqual({ cpus: 4, mem_gb: 4 })
     expect(step.time_us).toBeGreaterThan(9_000_000)
     expect(step.time_us).toBeLessThan(12_000_000)
   })
 
   test('an agent that recovers before it is marked dead has still lost its tasks, and registers with a new session', () => {
-    const { placed } = run(mesosScenario(one(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
+    const { placed } = run(mesosScenario(oneTaskConfig(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
     expect(placed[0]?.[3]).toBe('finished')
-    const recording = recorded(mesosProtocol, mesosScenario(one(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
+    const recording = recorded(
+      mesosProtocol,
+      mesosScenario(oneTaskConfig(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]),
+    )
     expect(recording.frame(recording.length).state('S1')).toMatchObject({ session: 2, registered: true })
   })
 
   test('a partitioned agent is told to shut down when the partition heals, and kills its remaining tasks', () => {
-    const scenario = mesosScenario(one(), [
+    const scenario = mesosScenario(oneTaskConfig(), [
       { at_ms: 3000, do: 'partition', groups: [['master', 'S2', 'Hadoop'], ['S1']] },
       { at_ms: 12_000, do: 'heal' },
     ])
@@ -76,42 +79,42 @@ describe('an agent fails', () => {
 
 describe('a message is lost', () => {
   test('a lost runTask is sent again when the agent’s reports show that the task is not running', () => {
-    const { placed, properties } = run(withoutFirst('runTask', one()))
+    const { placed, properties } = run(dropFirstMessage('runTask', oneTaskConfig()))
     expect(placed).toEqual([['Hadoop', 'task 1', 'S1', 'finished']])
     expect(properties.BooksAgree).toBe('holds')
   })
 
   test('a lost status update is repeated in the next report', () => {
-    const { messages } = recorded(mesosProtocol, mesosScenario(one()))
+    const { messages } = recorded(mesosProtocol, mesosScenario(oneTaskConfig()))
     const last = messages.findLast(
       ({ message, to }) => (message as { kind: string }).kind === 'statusUpdate' && to === 'master',
     )
     const drop = { do: 'drop', message: last?.id, at_step: last?.sentStep }
-    const { placed, free } = run(mesosScenario(one(), [drop]))
+    const { placed, free } = run(mesosScenario(oneTaskConfig(), [drop]))
     expect(placed[0]?.[3]).toBe('finished')
     expect(free.S1).toEqual([4, 4])
   })
 
   test('a lost registration is retried', () => {
-    expect(run(withoutFirst('registerAgent', one())).placed[0]?.[3]).toBe('finished')
-    expect(run(withoutFirst('registerFramework', one())).placed[0]?.[3]).toBe('finished')
+    expect(run(dropFirstMessage('registerAgent', oneTaskConfig())).placed[0]?.[3]).toBe('finished')
+    expect(run(dropFirstMessage('registerFramework', oneTaskConfig())).placed[0]?.[3]).toBe('finished')
   })
 
   test('a lost offer is repeated in the next heartbeat and is accepted', () => {
-    const { offers, placed } = run(withoutFirst('offer', one()))
+    const { offers, placed } = run(dropFirstMessage('offer', oneTaskConfig()))
     expect(offers.map(({ outcome }) => outcome)).toEqual(['accepted'])
     expect(placed[0]?.[3]).toBe('finished')
   })
 
   test('a lost response to an offer is sent again when the next heartbeat asks for it', () => {
-    expect(run(withoutFirst('accept', one())).placed).toEqual([['Hadoop', 'task 1', 'S1', 'finished']])
-    const late = one({}, { policy: 'delay', wait_s: 30 })
+    expect(run(dropFirstMessage('accept', oneTaskConfig())).placed).toEqual([['Hadoop', 'task 1', 'S1', 'finished']])
+    const late = oneTaskConfig({}, { policy: 'delay', wait_s: 30 })
     const elsewhere = late.frameworks.map((framework) => ({
       ...framework,
       tasks: [{ cpus: 1, mem_gb: 1, duration_s: 1, prefers: ['S3'] }],
     }))
     const { offers, placed } = run(
-      withoutFirst('decline', {
+      dropFirstMessage('decline', {
         ...late,
         agents: [...late.agents, { name: 'S3', cpus: 0.5, mem_gb: 9 }],
         frameworks: elsewhere,
@@ -126,16 +129,16 @@ describe('a message is lost', () => {
     (kind) => {
       const task = { cpus: 1, mem_gb: 1, duration_s: 1 }
       const submit = { at_ms: 2000, do: 'submit', framework: 'Hadoop', task }
-      const { messages } = recorded(mesosProtocol, mesosScenario(one(), [submit]))
+      const { messages } = recorded(mesosProtocol, mesosScenario(oneTaskConfig(), [submit]))
       const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
       const drop = { do: 'drop', message: record?.id, at_step: record?.sentStep }
-      const { placed } = run(mesosScenario(one(), [submit, drop]))
+      const { placed } = run(mesosScenario(oneTaskConfig(), [submit, drop]))
       expect(placed.map((row) => row[3])).toEqual(['finished', 'finished'])
     },
   )
 
   test('after a lost revive, the reply to the next heartbeat also clears the framework’s refusals', () => {
-    const config = one({}, { policy: 'manual' })
+    const config = oneTaskConfig({}, { policy: 'manual' })
     const actions = [
       { at_ms: 1000, do: 'decline', framework: 'Hadoop', refuse_s: 1000 },
       { at_ms: 2000, do: 'revive', framework: 'Hadoop' },
@@ -148,13 +151,15 @@ describe('a message is lost', () => {
   })
 
   test('a lost offer that times out before the next heartbeat is rescinded and made again', () => {
-    const { offers, placed } = run(withoutFirst('offer', one({ offer_timeout_s: 2, report_interval_s: 10 })))
+    const { offers, placed } = run(
+      dropFirstMessage('offer', oneTaskConfig({ offer_timeout_s: 2, report_interval_s: 10 })),
+    )
     expect(offers.map(({ outcome }) => outcome)).toEqual(['rescinded', 'accepted'])
     expect(placed[0]?.[3]).toBe('finished')
   })
 
   test('if the response always arrives too late, the task is abandoned and the narration explains why', () => {
-    const slow = mesosScenario({ ...one(), offer_timeout_s: 1 }, [], { network: { latency_ms: 600 } })
+    const slow = mesosScenario({ ...oneTaskConfig(), offer_timeout_s: 1 }, [], { network: { latency_ms: 600 } })
     expect(run(slow).placed[0]?.[3]).toBe('failed')
     const { step, narration } = findStep(
       slow,
@@ -167,13 +172,15 @@ describe('a message is lost', () => {
   })
 
   test('rescinding an offer interrupts the framework’s decision, so a run with slow decisions still ends', () => {
-    const { placed, time_us } = run(mesosScenario({ ...one(), offer_timeout_s: 2, decision_s: 5 }))
+    const { placed, time_us } = run(mesosScenario({ ...oneTaskConfig(), offer_timeout_s: 2, decision_s: 5 }))
     expect(placed[0]?.[3]).toBe('waiting')
     expect(time_us).toBeLessThan(60_000_000)
   })
 
   test('after a lost accept, the offer is rescinded and its tasks are queued again', () => {
-    const { offers, placed } = run(withoutFirst('accept', one({ offer_timeout_s: 2, report_interval_s: 10 })))
+    const { offers, placed } = run(
+      dropFirstMessage('accept', oneTaskConfig({ offer_timeout_s: 2, report_interval_s: 10 })),
+    )
     expect(offers.map(({ outcome }) => outcome)).toEqual(['rescinded', 'accepted'])
     expect(placed).toEqual([['Hadoop', 'task 1', 'S1', 'finished']])
   })
@@ -205,7 +212,7 @@ describe('a crash in a cluster of two frameworks does not prevent MPI’s task f
 })
 
 describe('master failover', () => {
-  const config = one({ masters: 3 })
+  const config = oneTaskConfig({ masters: 3 })
   const fail = { at_ms: 5000, do: 'failMaster' }
 
   test('the next master takes over after the 10 s ZooKeeper session, and running tasks continue and are accounted for', () => {
@@ -274,7 +281,7 @@ describe('frameworks that join, leave and fail', () => {
   test('a framework’s tasks are killed if it stays down for longer than failover_timeout_s', () => {
     const crash = { at_ms: 2000, do: 'crash', node: 'Hadoop' }
     const endless = { name: 'server', cpus: 1, mem_gb: 1 }
-    const config = one({}, { failover_timeout_s: 8 })
+    const config = oneTaskConfig({}, { failover_timeout_s: 8 })
     const frameworks = config.frameworks.map((framework) => ({ ...framework, tasks: [endless] }))
     const late = { at_ms: 60_000, do: 'recover', node: 'Hadoop' }
     expect(run(mesosScenario({ ...config, frameworks }, [crash, late])).free.S1).toEqual([4, 4])
@@ -286,7 +293,7 @@ describe('frameworks that join, leave and fail', () => {
     'with %i masters, a new leader learns of an absent framework from the agents and restarts its failover timeout',
     (masters) => {
       const endless = { name: 'server', cpus: 1, mem_gb: 1 }
-      const config = one({ masters }, { failover_timeout_s: 30 })
+      const config = oneTaskConfig({ masters }, { failover_timeout_s: 30 })
       const frameworks = config.frameworks.map((framework) => ({ ...framework, tasks: [endless] }))
       const freeAfter = (seconds: number) =>
         run(
@@ -305,7 +312,7 @@ describe('frameworks that join, leave and fail', () => {
 
   test('a recovered scheduler finds its task still running, and is notified when it finishes', () => {
     const { placed } = run(
-      mesosScenario(one(), [
+      mesosScenario(oneTaskConfig(), [
         { at_ms: 5000, do: 'crash', node: 'Hadoop' },
         { at_ms: 30_000, do: 'recover', node: 'Hadoop' },
       ]),
@@ -321,7 +328,7 @@ describe('frameworks that join, leave and fail', () => {
     (away) => {
       const frameworks = [{ name: 'Hadoop', policy: 'manual' }]
       const actions = [away, { do: 'allocate' }, { do: 'advance', seconds: 35 }]
-      const [allocation, pause] = stopsOf(mesosScenario({ frameworks }, actions)).slice(-2)
+      const [allocation, pause] = nonRoutineSteps(mesosScenario({ frameworks }, actions)).slice(-2)
       expect(allocation).toMatchObject({ node: 'master', input: { do: 'allocate' }, sent: [] })
       expect(allocation.after.offers).toMatchObject([{ framework: 'Hadoop' }])
       expect(pause.time_us - allocation.time_us).toBe(35_000_000)
@@ -330,7 +337,7 @@ describe('frameworks that join, leave and fail', () => {
   )
 
   test('a framework that was partitioned for more than three heartbeats gets offers again after the partition heals', () => {
-    const scenario = mesosScenario(one(), [
+    const scenario = mesosScenario(oneTaskConfig(), [
       { at_ms: 3000, do: 'partition', groups: [['master', 'S1', 'S2'], ['Hadoop']] },
       { at_ms: 12_000, do: 'heal' },
       { at_ms: 20_000, do: 'submit', framework: 'Hadoop', task: { cpus: 1, mem_gb: 1, duration_s: 1 } },
@@ -341,9 +348,9 @@ describe('frameworks that join, leave and fail', () => {
   test.each([1, 3])(
     'a framework that is removed while it is partitioned stops after the partition heals, with %i masters',
     (masters) => {
-      const cut = [...['master', 'master 2', 'master 3'].slice(0, masters), 'S1', 'S2']
-      const scenario = mesosScenario(one({ masters }, { failover_timeout_s: 3 }), [
-        { at_ms: 3000, do: 'partition', groups: [cut, ['Hadoop']] },
+      const masterSide = [...['master', 'master 2', 'master 3'].slice(0, masters), 'S1', 'S2']
+      const scenario = mesosScenario(oneTaskConfig({ masters }, { failover_timeout_s: 3 }), [
+        { at_ms: 3000, do: 'partition', groups: [masterSide, ['Hadoop']] },
         { at_ms: 15_000, do: 'failMaster' },
         { at_ms: 16_000, do: 'recover', node: 'master' },
         { at_ms: 32_000, do: 'heal' },
@@ -357,7 +364,7 @@ describe('frameworks that join, leave and fail', () => {
 
   test('a removed framework has its tasks killed and its resources freed', () => {
     const { placed, free, agents } = run(
-      mesosScenario(one(), [{ at_ms: 5000, do: 'removeFramework', framework: 'Hadoop' }]),
+      mesosScenario(oneTaskConfig(), [{ at_ms: 5000, do: 'removeFramework', framework: 'Hadoop' }]),
     )
     expect(placed).toEqual([['Hadoop', 'task 1', 'S1', 'killed']])
     expect(free).toEqual({ S1: [4, 4], S2: [4, 4] })
@@ -365,7 +372,7 @@ describe('frameworks that join, leave and fail', () => {
   })
 
   test('the task of a removed agent runs on another agent, and the agent is down', () => {
-    const { placed, agents } = run(mesosScenario(one(), [{ at_ms: 5000, do: 'removeAgent', agent: 'S1' }]))
+    const { placed, agents } = run(mesosScenario(oneTaskConfig(), [{ at_ms: 5000, do: 'removeAgent', agent: 'S1' }]))
     expect(placed).toEqual([['Hadoop', 'task 1', 'S2', 'finished']])
     expect(agents[0]?.state).toBe('down')
   })
@@ -373,7 +380,7 @@ describe('frameworks that join, leave and fail', () => {
   test('frameworks and tasks that are added later also run', () => {
     const task = { cpus: 1, mem_gb: 1, duration_s: 1 }
     const { placed } = run(
-      mesosScenario(one(), [
+      mesosScenario(oneTaskConfig(), [
         { at_ms: 3000, do: 'addFramework', framework: { name: 'Spark', tasks: [task] } },
         { at_ms: 4000, do: 'submit', framework: 'Hadoop', task: { ...task, count: 2 } },
         { at_ms: 4000, do: 'addAgent', agent: { name: 'S3', cpus: 1, mem_gb: 1 } },
@@ -393,7 +400,7 @@ describe('declining, filtering and suppressing offers', () => {
     const large = [{ cpus: 9, mem_gb: 9 }]
     const { offers } = run(
       mesosScenario(
-        one({
+        oneTaskConfig({
           frameworks: [
             { name: 'A', refuse_s: 7, tasks: large },
             { name: 'B', refuse_s: 7, tasks: large },
@@ -409,20 +416,20 @@ describe('declining, filtering and suppressing offers', () => {
   test('a framework that revives after being idle gets an offer immediately, and then at the master’s allocation interval', () => {
     const task = { cpus: 1, mem_gb: 1, duration_s: 1, count: 2 }
     const submit = { at_ms: 23_500, do: 'submit', framework: 'Hadoop', task }
-    const { offers } = run(mesosScenario(one({}, { tasksPerOffer: 1 }), [submit]))
+    const { offers } = run(mesosScenario(oneTaskConfig({}, { tasksPerOffer: 1 }), [submit]))
     expect(offers.slice(-2).map(({ time_us }) => time_us)).toEqual([23_510_000, 24_000_000])
   })
 
   test('a task that fits nowhere ends the run after a few offers', () => {
     const { offers, properties } = run(
-      mesosScenario(one({ frameworks: [{ name: 'A', tasks: [{ cpus: 9, mem_gb: 9, duration_s: 1 }] }] })),
+      mesosScenario(oneTaskConfig({ frameworks: [{ name: 'A', tasks: [{ cpus: 9, mem_gb: 9, duration_s: 1 }] }] })),
     )
     expect(offers.length).toBeLessThanOrEqual(3)
     expect(properties.EveryTaskRuns).toBe('violated')
   })
 
   test('the user can decline part of an offer, and the rest stays open', () => {
-    const config = one({}, { policy: 'manual' })
+    const config = oneTaskConfig({}, { policy: 'manual' })
     const decline = { do: 'decline', framework: 'Hadoop', agents: ['S1'] }
     const { offers, agents } = run(mesosScenario(config, [{ do: 'allocate' }, decline], { until_ms: 3000 }))
     expect(offers[0]?.outcome).toBe('open')
@@ -448,7 +455,7 @@ describe('declining, filtering and suppressing offers', () => {
         { name: 'MPI', tasksPerOffer: 1, tasks: [{ cpus: 1, mem_gb: 1, count: 2 }] },
       ],
     }
-    const offers = stopsOf(mesosScenario(config))
+    const offers = nonRoutineSteps(mesosScenario(config))
       .filter(hasMilestone('offer(MPI)'))
       .filter(({ after }) => after.ledger.at(-1).passed.length > 0)
     expect(offers.map(({ after }) => after.ledger.at(-1))).toMatchObject([
@@ -460,7 +467,7 @@ describe('declining, filtering and suppressing offers', () => {
   })
 
   test('suppress stops offers, and revive resumes them', () => {
-    const config = one({}, { policy: 'manual' })
+    const config = oneTaskConfig({}, { policy: 'manual' })
     const of = (verb: string) => ({
       do: verb,
       framework: 'Hadoop',
@@ -476,7 +483,7 @@ describe('declining, filtering and suppressing offers', () => {
   test('finish ends a task that would otherwise run forever', () => {
     const tasks = [{ name: 'server', cpus: 1, mem_gb: 1 }]
     const { placed, utilization } = run(
-      mesosScenario(one({ frameworks: [{ name: 'A', tasks }] }), [
+      mesosScenario(oneTaskConfig({ frameworks: [{ name: 'A', tasks }] }), [
         { do: 'advance', seconds: 9 },
         { do: 'finish', framework: 'A', task: 'server' },
       ]),

@@ -3,12 +3,12 @@ import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import type { ScenarioAction } from '../../../../src/engine/scenario/scenario.ts'
 import { checkMesosPreconditions } from '../../../../src/protocols/mesos/objections.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
-import { type Document, publicScenario, refusal } from '../../../support/scenarios.ts'
+import { type Document, publicScenario, validationErrors } from '../../../support/scenarios.ts'
 import { mesosDocument, mesosScenario } from './support.ts'
 
 const hadoop = { name: 'Hadoop', tasks: [{ name: 'task 1', cpus: 2, mem_gb: 4 }] }
 const refused = (config: Document, actions: readonly Document[] = []) =>
-  refusal(mesosDocument({ frameworks: [hadoop], ...config }, actions))
+  validationErrors(mesosDocument({ frameworks: [hadoop], ...config }, actions))
 const pathOf = (line: string) => line.split(':')[0]
 
 describe('invalid Mesos scenarios are rejected', () => {
@@ -96,9 +96,9 @@ describe('invalid Mesos scenarios are rejected', () => {
 
   test('a run with so many agent reports that they would dominate all other steps', () => {
     const agents = { count: 200, cpus: 1, mem_gb: 1 }
-    const faults = refused({ agents, report_interval_s: 1 }, [{ do: 'advance', seconds: 100_000 }])
-    expect(faults.map(pathOf)).toEqual(['config.report_interval_s'])
-    expect(faults[0]).toMatchInlineSnapshot(
+    const errors = refused({ agents, report_interval_s: 1 }, [{ do: 'advance', seconds: 100_000 }])
+    expect(errors.map(pathOf)).toEqual(['config.report_interval_s'])
+    expect(errors[0]).toMatchInlineSnapshot(
       `"config.report_interval_s: expected at least 40 for this number of agents and this run length, got 1"`,
     )
     expect(refused({ agents, report_interval_s: 39 }, [{ do: 'advance', seconds: 100_000 }])).toHaveLength(1)
@@ -125,50 +125,50 @@ describe('precondition errors for user actions', () => {
   const run = new ScenarioRun(mesosProtocol, scenario)
   run.toEnd()
   const offered = run.kernel
-  const words = (action: Document, world = offered) =>
+  const preconditionErrors = (action: Document, world = offered) =>
     checkMesosPreconditions(action as unknown as ScenarioAction, world).map(({ text }) => text)
-  function onlyObjection(action: Document, world = offered) {
-    const texts = words(action, world)
+  function onlyPreconditionError(action: Document, world = offered) {
+    const texts = preconditionErrors(action, world)
     expect(texts).toHaveLength(1)
     return texts[0]
   }
   const accept = (launch: Document) => ({ do: 'accept', framework: 'Hadoop', launches: [launch] })
 
   test('no offer is open', () => {
-    expect(onlyObjection({ do: 'decline', framework: 'Hadoop' }, start)).toMatchInlineSnapshot(
+    expect(onlyPreconditionError({ do: 'decline', framework: 'Hadoop' }, start)).toMatchInlineSnapshot(
       `"Hadoop has no open offer at this step."`,
     )
-    expect(onlyObjection({ do: 'decline', framework: 'MPI' })).toMatchInlineSnapshot(
+    expect(onlyPreconditionError({ do: 'decline', framework: 'MPI' })).toMatchInlineSnapshot(
       `"MPI has no open offer at this step."`,
     )
-    expect(words({ do: 'decline', framework: 'Hadoop' })).toEqual([])
+    expect(preconditionErrors({ do: 'decline', framework: 'Hadoop' })).toEqual([])
   })
 
   test('a launch that does not fit into the offer', () => {
-    expect(words(accept({ task: 'task 1', agent: 'S1' }))).toEqual([])
-    expect(onlyObjection(accept({ task: 'task 9', agent: 'S1' }))).toMatchInlineSnapshot(
+    expect(preconditionErrors(accept({ task: 'task 1', agent: 'S1' }))).toEqual([])
+    expect(onlyPreconditionError(accept({ task: 'task 9', agent: 'S1' }))).toMatchInlineSnapshot(
       `"“task 9” is a new task, so you must specify its CPUs and memory."`,
     )
-    expect(onlyObjection(accept({ task: 'task 9', agent: 'S1', cpus: 9, mem_gb: 1 }))).toMatchInlineSnapshot(
+    expect(onlyPreconditionError(accept({ task: 'task 9', agent: 'S1', cpus: 9, mem_gb: 1 }))).toMatchInlineSnapshot(
       `"The tasks need <9 CPU, 1 GB> on agent S1, but the offer contains only <8 CPU, 8 GB>."`,
     )
   })
 
   test('duplicate names, unknown nodes and tasks that are not running', () => {
-    expect(onlyObjection({ do: 'addAgent', agent: { name: 'MPI', cpus: 1, mem_gb: 1 } })).toMatchInlineSnapshot(
+    expect(onlyPreconditionError({ do: 'addAgent', agent: { name: 'MPI', cpus: 1, mem_gb: 1 } })).toMatchInlineSnapshot(
       `"The name MPI is already in use. Choose another name."`,
     )
-    expect(onlyObjection({ do: 'removeAgent', agent: 'MPI' })).toMatchInlineSnapshot(
+    expect(onlyPreconditionError({ do: 'removeAgent', agent: 'MPI' })).toMatchInlineSnapshot(
       `"There is no agent named MPI at this step."`,
     )
-    expect(onlyObjection({ do: 'recover', node: 'S1' })).toMatchInlineSnapshot(
+    expect(onlyPreconditionError({ do: 'recover', node: 'S1' })).toMatchInlineSnapshot(
       `"S1 cannot recover, because it has not crashed."`,
     )
-    expect(onlyObjection({ do: 'finish', framework: 'Hadoop', task: 'task 1' })).toMatchInlineSnapshot(
+    expect(onlyPreconditionError({ do: 'finish', framework: 'Hadoop', task: 'task 1' })).toMatchInlineSnapshot(
       `"Hadoop’s task 1 is not running at this step."`,
     )
     expect(
-      onlyObjection({ do: 'submit', framework: 'Hadoop', task: { name: 'task 1', cpus: 1, mem_gb: 1 } }),
+      onlyPreconditionError({ do: 'submit', framework: 'Hadoop', task: { name: 'task 1', cpus: 1, mem_gb: 1 } }),
     ).toMatchInlineSnapshot(`"Hadoop already has a task named “task 1”. Choose another name."`)
   })
 
@@ -177,7 +177,7 @@ describe('precondition errors for user actions', () => {
     const submit = { do: 'submit', framework: 'Hadoop', task }
     const addFramework = { do: 'addFramework', framework: { name: 'Spark', tasks: [task] } }
     for (const action of [submit, addFramework]) {
-      expect(words(action)).toEqual([])
+      expect(preconditionErrors(action)).toEqual([])
       const frameworks = [{ name: 'Hadoop' }]
       const [read] = mesosScenario({ frameworks }, [action]).actions
       const done = (one: unknown) => [...mesosProtocol.instructions(one as ScenarioAction, offered, scenario)]
@@ -187,6 +187,6 @@ describe('precondition errors for user actions', () => {
   })
 
   test('a malformed action gives no precondition error, because schema validation reports it', () => {
-    expect(words({ do: 'addAgent', agent: { name: '1 agent', cpus: -1 } })).toEqual([])
+    expect(preconditionErrors({ do: 'addAgent', agent: { name: '1 agent', cpus: -1 } })).toEqual([])
   })
 })

@@ -7,7 +7,7 @@ import { findStep, hasMilestone, run } from './support.ts'
 const lecture = publicScenario('mesos-two-frameworks')
 const withActions = (...actions) => read(toScenarioDocument({ ...lecture, actions: [...lecture.actions, ...actions] }))
 const taskOf = (scenario, framework, task) =>
-  run(scenario).tasks.find((one) => one.framework === framework && one.task === task)
+  run(scenario).tasks.find((candidate) => candidate.framework === framework && candidate.task === task)
 
 describe('a user adds work to the lecture’s run', () => {
   const task = { count: 1, cpus: 2, mem_gb: 4, duration_s: 5 }

@@ -7,10 +7,10 @@ import {
   mesosScenario,
   messagesOf,
   narrationOf,
+  nonRoutineSteps,
   pair,
   receives,
   run,
-  stopsOf,
 } from './support.ts'
 
 describe('M7 (CS162 slides 58 and 60): resource offers as messages', () => {
@@ -115,7 +115,7 @@ describe('M7 (CS162 slides 58 and 60): resource offers as messages', () => {
   })
 
   test('the lecture’s run has about 25 non-routine steps, each narrated in at most two lines', () => {
-    const story = stopsOf(scenario).map(narrationOf)
+    const story = nonRoutineSteps(scenario).map(narrationOf)
     expect(story.length).toBeGreaterThanOrEqual(18)
     expect(story.length).toBeLessThanOrEqual(30)
     for (const line of story) expect(line.length, line).toBeLessThanOrEqual(150)
@@ -177,7 +177,7 @@ describe('M3 (CS162 slide 49): framework, job, task, executor', () => {
   })
 
   test('the first task starts the executor, and the others run in it', () => {
-    const onS2 = stopsOf(scenario).filter(receives('runTask', { to: 'S2' }))
+    const onS2 = nonRoutineSteps(scenario).filter(receives('runTask', { to: 'S2' }))
     expect(
       onS2.map(({ input, before, after }) => [
         input.launch.task,

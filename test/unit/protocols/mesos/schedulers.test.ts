@@ -3,7 +3,7 @@ import { optimizeTaskOrder, simulateTaskOrder } from '../../../../src/protocols/
 import { mesosScenario, run } from './support.ts'
 
 /** Messages take no time here, so all waiting is caused by the schedulers. */
-const decide = (config: object, actions: Parameters<typeof mesosScenario>[1] = []) =>
+const runWithoutLatency = (config: object, actions: Parameters<typeof mesosScenario>[1] = []) =>
   run(mesosScenario({ ...config }, actions, { network: { latency_ms: 0 } }))
 
 const agents = (count: number) => ({ agents: { count, cpus: 1, mem_gb: 1 } })
@@ -22,7 +22,7 @@ const starts = (result: ReturnType<typeof run>) =>
 describe('static partitioning', () => {
   test('a framework never runs on another framework’s agents, even when they are idle', () => {
     const frameworks = [{ name: 'Hadoop', tasks: [tasks(4, 5)] }, { name: 'MPI' }]
-    const result = decide({ ...agents(4), frameworks, scheduler: 'static' })
+    const result = runWithoutLatency({ ...agents(4), frameworks, scheduler: 'static' })
     expect(starts(result).map(([, , at]) => at)).toEqual([0, 0, 5, 5])
     expect(result.tasks.map(({ agent }) => agent)).toEqual(['S1', 'S2', 'S1', 'S2'])
   })
@@ -34,7 +34,7 @@ describe('global scheduler', () => {
   test('schedules one job at a time, so the jobs wait 0, 1, 3 and 6 s for the scheduler', () => {
     const jobs = [1, 2, 3, 4].map((n) => submit(n, 'Hadoop', { ...tasks(n, 1), job: `job ${n}` }))
     const config = { frameworks: [{ name: 'Hadoop' }], scheduler: 'global', decision_s: 1, per_task_s: 1 }
-    const result = decide({ ...agents(10), ...config }, jobs)
+    const result = runWithoutLatency({ ...agents(10), ...config }, jobs)
     const start = (job: number) => (result.tasks.find((task) => task.job === `job ${job}`)?.started_us as number) / 1e6
     const waits = [1, 2, 3, 4].map((job) => start(job) - job - (job + 1))
     expect(waits).toEqual([0, 1, 3, 6])
@@ -66,7 +66,7 @@ describe('shared state', () => {
   ]
 
   test('both frameworks see the same agent, so the second commit conflicts and is retried when the agent is free', () => {
-    const result = decide({ ...agents(1), frameworks, scheduler: 'sharedState' })
+    const result = runWithoutLatency({ ...agents(1), frameworks, scheduler: 'sharedState' })
     expect(result.offers.slice(0, 2).map(({ framework, outcome }) => [framework, outcome])).toEqual([
       ['Hadoop', 'accepted'],
       ['MPI', 'conflict'],
@@ -79,7 +79,7 @@ describe('shared state', () => {
   })
 
   test('offers cause no conflict, because MPI is offered nothing while Hadoop decides', () => {
-    const result = decide({ ...agents(1), frameworks })
+    const result = runWithoutLatency({ ...agents(1), frameworks })
     expect(result.offers.map(({ outcome }) => outcome)).toEqual(['accepted', 'accepted'])
   })
 })

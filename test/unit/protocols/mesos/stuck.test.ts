@@ -11,7 +11,7 @@ const tasks = [{ name: 'task 1', cpus: 1, mem_gb: 1, duration_s: 5 }]
 const config = { frameworks: [{ name: 'Hadoop', tasks }] }
 
 /** Appends the first remedy that is suggested at the end of a run. The result must be a valid scenario. */
-function helped(scenario: Scenario): Scenario {
+function applyRemedy(scenario: Scenario): Scenario {
   let next = scenario
   for (const action of run(scenario).stuck[0]?.remedy ?? []) {
     next = { ...next, actions: [...next.actions, { ...action, at_step: run(next).steps }] }
@@ -33,7 +33,7 @@ const UNNOTICED = { kind: 'finishedUnnoticed', framework: 'Hadoop', task: 'task 
 const recover = (node: string) => ({ do: 'recover', node })
 
 /** Returns an action that drops the first message of a kind. */
-function without(kind: string): Document {
+function dropFirst(kind: string): Document {
   const record = recorded(mesosProtocol, mesosScenario(config)).messages.find(
     ({ message }) => (message as { kind: string }).kind === kind,
   )
@@ -59,7 +59,7 @@ test('a framework that never responds does not block other frameworks, because o
 })
 
 test('a run ends if an agent whose registration reply was lost is partitioned with a finished task', () => {
-  const cut = {
+  const partition = {
     do: 'partition',
     groups: [
       ['master', 'S2', 'S3'],
@@ -67,7 +67,7 @@ test('a run ends if an agent whose registration reply was lost is partitioned wi
     ],
     at_ms: 2000,
   }
-  const scenario = mesosScenario(config, [without('agentRegistered'), cut])
+  const scenario = mesosScenario(config, [dropFirst('agentRegistered'), partition])
   expect(new ScenarioRun(mesosProtocol, scenario).toEnd(5000)).toBe(true)
   expect(diagnosisOf(scenario)).toMatchObject({ claim: UNNOTICED, remedy: [{ do: 'heal' }] })
   expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
@@ -102,7 +102,7 @@ test('a framework that was partitioned for a long time gets offers again when it
     ...publicScenario('mesos-two-frameworks'),
     actions: [{ do: 'partition', groups, at_step: 17 }],
   }
-  for (let round = 0; round < 2; round++) next = helped(next)
+  for (let round = 0; round < 2; round++) next = applyRemedy(next)
   expect(run(next).stuck).toEqual([])
 })
 
@@ -139,8 +139,8 @@ describe('tasks that are stuck at the end of a run get a diagnosis, and its reme
     const { says, ...diagnosis } = diagnosisOf(scenario)
     expect(diagnosis).toEqual({ claim, remedy: [remedy] })
     expect(says).toMatchSnapshot()
-    let next = helped(scenario)
-    for (let round = 0; round < 3 && run(next).stuck.length > 0; round++) next = helped(next)
+    let next = applyRemedy(scenario)
+    for (let round = 0; round < 3 && run(next).stuck.length > 0; round++) next = applyRemedy(next)
     expect(run(next)).toMatchObject({ stuck: [], placed: [['Hadoop', 'task 1', 'S1', 'finished']] })
   })
 
@@ -148,7 +148,7 @@ describe('tasks that are stuck at the end of a run get a diagnosis, and its reme
     const scenario = publicScenario('mesos-answer-yourself')
     expect(diagnosisOf(scenario).remedy).toMatchObject([{ do: 'accept', framework: 'Hadoop' }])
     expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(`"Hadoop has not answered its offer"`)
-    expect(run(helped(scenario)).stuck).toEqual([])
+    expect(run(applyRemedy(scenario)).stuck).toEqual([])
   })
 
   test.each([
@@ -174,7 +174,7 @@ describe('tasks that are stuck at the end of a run get a diagnosis, and its reme
       remedy: roles.map((role) => ({ do: 'setQuota', role })),
     })
     expect(diagnosisOf(scenario).says).toMatchSnapshot()
-    expect(run(helped(scenario)).stuck).toEqual([])
+    expect(run(applyRemedy(scenario)).stuck).toEqual([])
   })
 
   test('a task that fits on only one agent waits for that agent', () => {
@@ -182,7 +182,7 @@ describe('tasks that are stuck at the end of a run get a diagnosis, and its reme
     const scenario = mesosScenario(large, [{ do: 'crash', node: 'S3', at_ms: 1 }])
     expect(diagnosisOf(scenario)).toMatchObject({ claim: TASK_WAITS, remedy: [recover('S3')] })
     expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(`"Hadoop’s task 1 is waiting for agent S3, which is down"`)
-    expect(run(helped(scenario)).stuck).toEqual([])
+    expect(run(applyRemedy(scenario)).stuck).toEqual([])
   })
 
   test('a task that is larger than every agent has no remedy', () => {

@@ -88,7 +88,7 @@ export function messagesOf(scenario: Scenario, without: readonly string[] = []) 
   return recorded(mesosProtocol, scenario).messages.filter(({ message }) => !without.includes(message.kind))
 }
 
-export const stopsOf = (scenario: Scenario) =>
+export const nonRoutineSteps = (scenario: Scenario) =>
   recorded(mesosProtocol, scenario).steps.filter((step) => !isRoutineStep(step))
 
 export const narrationOf = (step): string => narrateStepAsText(step, mesosProtocol as never)

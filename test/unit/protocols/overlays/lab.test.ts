@@ -7,9 +7,9 @@ import { simulateDhtLookup } from '../../../../src/protocols/dht/walk.ts'
 import { OVERLAYS_BY_NAME } from '../../../../src/protocols/overlays/byName.ts'
 import { OVERLAY_NAMES } from '../../../../src/protocols/overlays/config.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
-import { faultPaths } from '../../../support/faultPaths.ts'
+import { validationErrorPaths } from '../../../support/faultPaths.ts'
 import { overlayDocument, overlayResult, overlayScenario } from '../../../support/overlays.ts'
-import { read, refusal } from '../../../support/scenarios.ts'
+import { read, validationErrors } from '../../../support/scenarios.ts'
 
 const NODES = [4, 36, 21, 52, 12, 43, 29, 60]
 const small = (overlay, more = {}) => ({ overlay, bits: 6, nodes: NODES, k: 2, leaves: 4, ...more })
@@ -39,12 +39,12 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
   })
 
   test('following nextHop directly reaches the same owner as the simulated messages', () => {
-    const asked = NODES.flatMap((from) => [0, 20, 47].map((key) => ({ do: 'lookup', from, key })))
+    const lookups = NODES.flatMap((from) => [0, 20, 47].map((key) => ({ do: 'lookup', from, key })))
     const { kernel } = new ScenarioRun(overlayProtocol, overlayScenario(small(overlay)))
     const members = new Map(NODES.map((id) => [id, kernel.state(id)]))
     expect(
-      asked.map(({ from, key }) => simulateDhtLookup(members, from, key, OVERLAYS_BY_NAME[overlay].router).owner),
-    ).toEqual(overlayResult(small(overlay), asked).operations.map(({ owner }) => owner))
+      lookups.map(({ from, key }) => simulateDhtLookup(members, from, key, OVERLAYS_BY_NAME[overlay].router).owner),
+    ).toEqual(overlayResult(small(overlay), lookups).operations.map(({ owner }) => owner))
   })
 
   test('a second join by a member has no effect', () => {
@@ -63,12 +63,12 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
 
   test('a lookup is correct in every order of events, but with a crash the model checker finds a replayable wrong answer', () => {
     const scenario = overlayScenario(small(overlay), [{ do: 'lookup', from: 36, key: 20 }])
-    const explored = (crashes) =>
+    const modelCheck = (crashes) =>
       runModelCheck(
         createModelCheckQuery(overlayProtocol, scenario, 0, { property: 'AnswersRight', bounds: { crashes } }),
       )
-    expect(explored(0).outcome).toBe('holds')
-    expect(simulate(overlayProtocol, read(explored(1).counterexample)).properties.AnswersRight).toBe('violated')
+    expect(modelCheck(0).outcome).toBe('holds')
+    expect(simulate(overlayProtocol, read(modelCheck(1).counterexample)).properties.AnswersRight).toBe('violated')
   })
 })
 
@@ -93,6 +93,6 @@ test.each([
   [{}, [{ ...join(5), via: 5, at_step: 0 }], 'actions[0].via'],
 ])('rejects the config %j with the actions %j', (config, actions, path) => {
   const document = overlayDocument(small('pastry', config), actions)
-  expect(faultPaths(document)).toEqual([path])
-  expect(refusal(document)).toMatchSnapshot()
+  expect(validationErrorPaths(document)).toEqual([path])
+  expect(validationErrors(document)).toMatchSnapshot()
 })

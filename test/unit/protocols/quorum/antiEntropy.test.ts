@@ -3,7 +3,16 @@ import type { QuorumReplicaState } from '../../../../src/protocols/quorum/messag
 import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { buildMerkleTree, getMerkleLeaf } from '../../../../src/protocols/quorum/sync/merkle.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { findSteps, linesOf, narrate, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
+import {
+  findSteps,
+  linesOf,
+  narrate,
+  put,
+  quorumResult,
+  quorumScenario,
+  recordedQuorum,
+  replicaValues,
+} from './support.ts'
 
 const compare = (node: string, other: string) => ({ do: 'antiEntropy', node, with: other })
 const keys = Array.from({ length: 40 }, (_, i) => `K${i}`)
@@ -30,8 +39,10 @@ describe('a Merkle tree', () => {
     const changed = all.map(([key, one]) => [key, key === 'K7' ? copy('v', 2) : one] as const)
     const [before, after] = [buildMerkleTree(all, 3), buildMerkleTree(changed, 3)]
     const leaf = getMerkleLeaf('K7', 3)
-    const onTheWay = [0, 1, 2, 3].map((level) => leaf.slice(0, 1 + level))
-    expect(Object.keys(before).filter((path) => before[path] !== after[path])).toEqual(expect.arrayContaining(onTheWay))
+    const pathToRoot = [0, 1, 2, 3].map((level) => leaf.slice(0, 1 + level))
+    expect(Object.keys(before).filter((path) => before[path] !== after[path])).toEqual(
+      expect.arrayContaining(pathToRoot),
+    )
     expect(Object.keys(before).filter((path) => before[path] !== after[path])).toHaveLength(4)
   })
 })
@@ -40,7 +51,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
   const scenario = publicScenario('quorum-merkle')
 
   test('the value that N2 is missing is found level by level and transferred', () => {
-    expect(valuesOf(quorumResult(scenario), 'ham')).toEqual({ N1: 'h', N2: 'h', N3: 'h' })
+    expect(replicaValues(quorumResult(scenario), 'ham')).toEqual({ N1: 'h', N2: 'h', N3: 'h' })
     const [start] = findSteps(scenario, { line: 'sync.start' })
     const steps = recordedQuorum(scenario).steps.slice(start.index - 1, start.index + 6)
     expect(steps.map((step) => [step.node, linesOf(step).at(-1)])).toEqual([
@@ -98,20 +109,20 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     ]
     const everywhere = { nodes: ['N1', 'N3'], n: 2, w: 1, r: 1, placement: {} }
     const run = quorumResult(quorumScenario(actions, { config: everywhere }))
-    expect(valuesOf(run, 'A')).toEqual({ N1: 'a2', N3: 'a2' })
-    expect(Object.values(valuesOf(run, 'B'))).toEqual(['b', 'b'])
+    expect(replicaValues(run, 'A')).toEqual({ N1: 'a2', N3: 'a2' })
+    expect(Object.values(replicaValues(run, 'B'))).toEqual(['b', 'b'])
   })
 
   test('keys that belong to only one of the two replicas are not transferred', () => {
     const run = quorumResult(quorumScenario([put('V14'), compare('N1', 'N2')]))
-    expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
+    expect(replicaValues(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
     const recording = recordedQuorum(quorumScenario([put('V14'), compare('N1', 'N2')]))
     expect((recording.frame(recording.length).state('N2') as QuorumReplicaState).copies).toEqual({})
   })
 
   test('a replica that lost its disk gets all of its values back', () => {
     const actions = [put('V14'), { do: 'wipe', node: 'N1' }, compare('N1', 'N4')]
-    expect(valuesOf(quorumResult(quorumScenario(actions)), 'K14').N1).toBe('V14')
+    expect(replicaValues(quorumResult(quorumScenario(actions)), 'K14').N1).toBe('V14')
   })
 
   test('concurrent versions become siblings', () => {
@@ -143,7 +154,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
   test('duplicated messages change nothing', () => {
     const twice = { ...scenario, network: { ...scenario.network, duplication: 1 } }
     expect(comparisonOf(twice, 'N1').compared).toEqual({ r: 'same' })
-    expect(valuesOf(quorumResult(twice), 'ham').N2).toBe('h')
+    expect(replicaValues(quorumResult(twice), 'ham').N2).toBe('h')
   })
 
   const onlyN1 = [
@@ -155,18 +166,18 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
   test('a replica that compares with two others at once updates both', () => {
     const both = ['N3', 'N4'].map((other) => ({ ...compare('N1', other), at_ms: 5000 }))
     const run = quorumResult(quorumScenario([...onlyN1, ...both], { config: { w: 1 } }))
-    expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
+    expect(replicaValues(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
   })
 
   test("the narration describes the value that a replica received, not the sender's later state", () => {
     const config = { nodes: ['N1', 'N3'], n: 2, w: 1, r: 1, placement: {}, merkleDepth: 1 }
-    const cut = { do: 'partition', groups: [['w', 'N1'], ['N3']] }
-    const only = [cut, put('V14', { client: 'w' }), { do: 'heal' }, { ...compare('N3', 'N1'), at_ms: 5000 }]
+    const partition = { do: 'partition', groups: [['w', 'N1'], ['N3']] }
+    const only = [partition, put('V14', { client: 'w' }), { do: 'heal' }, { ...compare('N3', 'N1'), at_ms: 5000 }]
     // N1 loses its disk while its value is in flight.
     const lost = quorumScenario([...only, { do: 'wipe', node: 'N1', at_ms: 5035 }], { config })
     const steps = recordedQuorum(lost).steps.slice(-5)
     expect(steps.slice(-2).map(({ milestone }) => milestone?.id)).toEqual(['wipe(N1)', 'syncDone(N3, N1)'])
-    expect(valuesOf(quorumResult(lost), 'K14')).toEqual({ N1: null, N3: 'V14' })
+    expect(replicaValues(quorumResult(lost), 'K14')).toEqual({ N1: null, N3: 'V14' })
     expect(comparisonOf(lost, 'N3').spent).toEqual({ messages: 4, hashes: 3, copies: 1 })
     expect(steps.map(narrate)).toMatchInlineSnapshot(`
       [
@@ -184,15 +195,15 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     const network = { latency_ms: 100 }
     const actions = [...onlyN1, { do: 'advance', seconds: 5 }]
     const run = quorumResult(quorumScenario(actions, { config, network }))
-    expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
+    expect(replicaValues(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
   })
 
   test('periodic anti-entropy restarts a comparison after a lost message', () => {
     const config = { nodes: ['N1', 'N3'], n: 2, w: 1, placement: {}, antiEntropy_s: 1 }
-    const cut = { do: 'partition', groups: [['N1', 'w'], ['N3']] }
-    const actions = [cut, put('V14', { client: 'w' }), { do: 'advance', seconds: 1.5 }, { do: 'heal' }]
+    const partition = { do: 'partition', groups: [['N1', 'w'], ['N3']] }
+    const actions = [partition, put('V14', { client: 'w' }), { do: 'advance', seconds: 1.5 }, { do: 'heal' }]
     const agreed = (seconds: number) =>
-      valuesOf(
+      replicaValues(
         quorumResult(quorumScenario([...actions, { do: 'advance', seconds }], { config: { ...config, r: 1 } })),
         'K14',
       ).N3
@@ -202,7 +213,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
   test('periodic anti-entropy compares with one replica at a time', () => {
     const actions = [{ do: 'refuse', node: 'N3' }, put('V14'), { do: 'advance', seconds: 5 }]
     const periodic = quorumScenario(actions, { config: { antiEntropy_s: 1 } })
-    expect(valuesOf(quorumResult(periodic), 'K14').N3).toBe('V14')
+    expect(replicaValues(quorumResult(periodic), 'K14').N3).toBe('V14')
     const sent = recordedQuorum(periodic).steps.flatMap(({ kind, node, sent: messages }) =>
       kind === 'timer' && node === 'N1' ? messages.length : [],
     )

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { findSteps, get, narrate, narrationOf, put, quorumResult, quorumScenario, valuesOf } from './support.ts'
+import { findSteps, get, narrate, narrationOf, put, quorumResult, quorumScenario, replicaValues } from './support.ts'
 
 describe('K6, CAP: the same network partition with one client on each side', () => {
   test('stock count: the read by bob is refused, and every returned value is correct', () => {
@@ -34,10 +34,10 @@ describe('K6, CAP: the same network partition with one client on each side', () 
   })
 
   test('both scenarios have the same network partition', () => {
-    const cuts = ['quorum-cap-stock', 'quorum-cap-views'].map((name) =>
+    const partitions = ['quorum-cap-stock', 'quorum-cap-views'].map((name) =>
       publicScenario(name).actions.find((action) => action.do === 'partition'),
     )
-    expect(cuts[0]).toEqual(cuts[1])
+    expect(partitions[0]).toEqual(partitions[1])
   })
 })
 
@@ -57,14 +57,14 @@ describe('answerLocal', () => {
   })
 
   test('a put with too few acks has an unknown outcome, and its value may be read later', () => {
-    const cut = {
+    const partition = {
       do: 'partition',
       groups: [
         ['writer', 'N1'],
         ['reader', 'N3', 'N4'],
       ],
     }
-    const actions = [cut, put('V14'), { do: 'heal' }, get(['N1', 'N3'])]
+    const actions = [partition, put('V14'), { do: 'heal' }, get(['N1', 'N3'])]
     expect(quorumResult(quorumScenario(actions)).operations).toMatchObject([
       { status: 'unavailable', acks: ['N1'], outcome: 'unknown' },
       { status: 'ok', value: 'V14' },
@@ -72,9 +72,9 @@ describe('answerLocal', () => {
   })
 
   test('a client that the partition does not list is isolated, unless its action names a side', () => {
-    const cut = { do: 'partition', groups: [['N1'], ['N3', 'N4']] }
+    const partition = { do: 'partition', groups: [['N1'], ['N3', 'N4']] }
     const late = { client: 'late', at_step: 1 }
-    const scenario = quorumScenario([cut, { ...put('V14', late), beside: 'N4' }, get()])
+    const scenario = quorumScenario([partition, { ...put('V14', late), beside: 'N4' }, get()])
     expect(quorumResult(scenario).operations).toMatchObject([
       { client: 'late', status: 'ok', acks: ['N3', 'N4'] },
       { client: 'reader', status: 'unavailable', answers: [] },
@@ -112,7 +112,7 @@ describe('Q4: why W + R > N + 1?', () => {
     const config = { sloppy: true, standIn_ms: 50, hintedHandoff: true, w: 3 }
     const run = quorumResult(quorumScenario(actions, { config }))
     expect(run.hints).toEqual([])
-    expect(valuesOf(run, 'K14')).toEqual({ N1: 'V15', N3: 'V15', N4: 'V15' })
+    expect(replicaValues(run, 'K14')).toEqual({ N1: 'V15', N3: 'V15', N4: 'V15' })
     const [wipe] = findSteps(quorumScenario(actions, { config }), { milestone: 'wipe(N2)' })
     expect([wipe.before.hints.length, wipe.after.hints.length]).toEqual([1, 0])
     expect(narrate(wipe)).toMatchInlineSnapshot(`"Replica N2 loses its disk, and with it 1 stored value."`)

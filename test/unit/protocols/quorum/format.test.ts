@@ -174,7 +174,7 @@ describe('validation errors in actions', () => {
   })
 
   test('a partition may list a client that a user action introduced', () => {
-    const cut = {
+    const partition = {
       do: 'partition',
       groups: [
         ['late', 'N1'],
@@ -182,7 +182,7 @@ describe('validation errors in actions', () => {
       ],
       at_step: 2,
     }
-    expect(scenarioErrors(quorumDocument([put('x'), put('y', { client: 'late', at_step: 1 }), cut]))).toEqual([])
+    expect(scenarioErrors(quorumDocument([put('x'), put('y', { client: 'late', at_step: 1 }), partition]))).toEqual([])
   })
 
   test('rejects too many operations, in total and for the number of replicas', () => {

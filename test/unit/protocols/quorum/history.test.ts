@@ -13,15 +13,15 @@ import { publicScenario } from '../../../support/scenarios.ts'
 import { quorumResult, recordedQuorum } from './support.ts'
 
 describe('the Linearizable verdict during a run', () => {
-  const place = quorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
-  const outcomeAt = ({ verdicts }) => outcomeOfVerdict(verdicts[place])
+  const index = quorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
+  const outcomeAt = ({ verdicts }) => outcomeOfVerdict(verdicts[index])
 
   test('is violated from the first return that no linearization explains, and names the clients of the minimal witness', () => {
     const { steps } = recordedQuorum(publicScenario('quorum-new-then-old'))
     const first = steps.find((step) => outcomeAt(step) === 'violated')
     expect(first?.node).toBe('bob')
     expect(first?.time_us).toBe(90_000)
-    expect(first?.verdicts[place]?.where).toEqual(['writer', 'alice', 'bob'])
+    expect(first?.verdicts[index]?.where).toEqual(['writer', 'alice', 'bob'])
   })
 
   test('stays violated', () => {
@@ -64,17 +64,17 @@ describe('a history that is too complex to check', () => {
         operation(50, 'get', 'v2', 50),
       ],
     } as unknown as World<QuorumState>
-    const place = quorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
-    const verdict = quorumProtocol.suite.check(world)[place] as PropertyVerdict
+    const index = quorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
+    const verdict = quorumProtocol.suite.check(world)[index] as PropertyVerdict
     expect(outcomeOfVerdict(verdict)).toBe('undecided')
-    expect(isPropertyViolated(quorumProtocol.suite.properties[place] as Property, verdict, {})).toBe(false)
+    expect(isPropertyViolated(quorumProtocol.suite.properties[index] as Property, verdict, {})).toBe(false)
   })
 })
 
 describe('linearization points', () => {
   test("each point lies within its operation's interval, in the order of the witness", () => {
     const { linearizable } = quorumResult(publicScenario('quorum-write-back'))
-    const points = linearizable.witness.map((one) => ({ ...one, at_us: one.at_us ?? Number.NaN }))
+    const points = linearizable.witness.map((item) => ({ ...item, at_us: item.at_us ?? Number.NaN }))
     expect(points).toHaveLength(3)
     for (const { at_us, invoked_us, returned_us } of points) {
       expect(at_us).toBeGreaterThanOrEqual(invoked_us)
@@ -85,6 +85,6 @@ describe('linearization points', () => {
 
   test('a history that is not linearizable has no points', () => {
     const { linearizable } = quorumResult(publicScenario('quorum-stale-read'))
-    expect(linearizable.witness.every((one) => !('at_us' in one))).toBe(true)
+    expect(linearizable.witness.every((item) => !('at_us' in item))).toBe(true)
   })
 })

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import type { Document } from '../../../support/scenarios.ts'
-import { publicNames, publicScenario } from '../../../support/scenarios.ts'
-import { get, linesOf, narrate, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
+import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
+import { get, linesOf, narrate, put, quorumResult, quorumScenario, recordedQuorum, replicaValues } from './support.ts'
 
 /** Returns all subsets of `names` with the given size. */
-function sets(names: readonly string[], size: number): string[][] {
+function subsets(names: readonly string[], size: number): string[][] {
   if (size === 0) return [[]]
-  return names.flatMap((name, i) => sets(names.slice(i + 1), size - 1).map((rest) => [name, ...rest]))
+  return names.flatMap((name, i) => subsets(names.slice(i + 1), size - 1).map((rest) => [name, ...rest]))
 }
 
 /** Runs a put that only the replicas in `writeSet` store, then a get from the replicas in `readSet`. */
@@ -32,8 +32,8 @@ describe('Q1 (CS162 slide 3): W + R > N', () => {
     [5, 4, 2],
   ])('with N = %i, W = %i, R = %i, every write quorum overlaps every read quorum and every get is fresh', (n, w, r) => {
     const nodes = Array.from({ length: n }, (_, i) => `N${i + 1}`)
-    for (const writeSet of sets(nodes, w)) {
-      for (const readSet of sets(nodes, r)) {
+    for (const writeSet of subsets(nodes, w)) {
+      for (const readSet of subsets(nodes, r)) {
         const { operations, properties } = putAndGet(nodes, writeSet, readSet)
         expect(operations[0]).toMatchObject({ status: 'ok', acks: writeSet })
         expect(operations[1]?.answers.map(({ from }) => from)).toEqual(readSet)
@@ -45,26 +45,26 @@ describe('Q1 (CS162 slide 3): W + R > N', () => {
 
   test('with W + R = N, a get returns NIL exactly when its read quorum is the complement of the write quorum', () => {
     const nodes = ['N1', 'N2', 'N3', 'N4']
-    for (const writeSet of sets(nodes, 2)) {
-      for (const readSet of sets(nodes, 2)) {
-        const apart = readSet.every((name) => !writeSet.includes(name))
+    for (const writeSet of subsets(nodes, 2)) {
+      for (const readSet of subsets(nodes, 2)) {
+        const isDisjoint = readSet.every((name) => !writeSet.includes(name))
         const { operations, properties } = putAndGet(nodes, writeSet, readSet)
-        expect(operations[1]?.value).toBe(apart ? null : 'V14')
-        expect(properties.SetsOverlap).toBe(apart ? 'violated' : 'holds')
-        expect(properties.FreshReads).toBe(apart ? 'violated' : 'holds')
+        expect(operations[1]?.value).toBe(isDisjoint ? null : 'V14')
+        expect(properties.SetsOverlap).toBe(isDisjoint ? 'violated' : 'holds')
+        expect(properties.FreshReads).toBe(isDisjoint ? 'violated' : 'holds')
       }
     }
   })
 
   test('quorum-overlap combines three write quorums with three read quorums, and all nine gets are fresh', () => {
     const { operations, linearizable } = quorumResult(publicScenario('quorum-overlap'))
-    const puts = operations.filter((one) => one.do === 'put')
+    const puts = operations.filter((operation) => operation.do === 'put')
     expect(puts.map(({ acks }) => acks)).toEqual([
       ['N1', 'N2'],
       ['N1', 'N3'],
       ['N2', 'N3'],
     ])
-    const gets = operations.filter((one) => one.do === 'get')
+    const gets = operations.filter((operation) => operation.do === 'get')
     expect(gets.map(({ value }) => value)).toEqual(['V1', 'V1', 'V1', 'V2', 'V2', 'V2', 'V3', 'V3', 'V3'])
     expect(new Set(gets.map(({ answers }) => answers.map(({ from }) => from).join()))).toEqual(
       new Set(['N1,N2', 'N1,N3', 'N2,N3']),
@@ -92,7 +92,7 @@ describe('Q2 (CS162 slide 4): put(K14, V14) fails on N3', () => {
   })
 
   test('N3 does not store K14', () => {
-    expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: null, N4: 'V14' })
+    expect(replicaValues(run, 'K14')).toEqual({ N1: 'V14', N3: null, N4: 'V14' })
     expect(run.properties.ReplicasAgree).toBe('violated')
   })
 
@@ -157,9 +157,9 @@ describe('Q3 (CS162 slide 5): get(K14) from two of the three replicas', () => {
 })
 
 describe('the built-in scenarios', () => {
-  const ours = publicNames.filter((name) => /^quorum-(?!new$|challenge-)/.test(name))
+  const builtInNames = publicScenarioNames.filter((name) => /^quorum-(?!new$|challenge-)/.test(name))
 
-  test.each(ours)('%s meets its expectations', (name) => {
+  test.each(builtInNames)('%s meets its expectations', (name) => {
     const { expect: expected } = quorumResult(publicScenario(name))
     expect(expected.length).toBeGreaterThan(0)
     expect(expected.filter(({ met }) => !met)).toEqual([])
@@ -167,7 +167,7 @@ describe('the built-in scenarios', () => {
 
   test('with W = R = 3, only N3 is in both quorums, and the reader returns v2', () => {
     const run = quorumResult(publicScenario('quorum-put-at-3-get-at-3'))
-    expect(valuesOf(run, 'k14')).toEqual({ N1: 'v2', N2: 'v2', N3: 'v2', N4: 'v1', N5: null })
+    expect(replicaValues(run, 'k14')).toEqual({ N1: 'v2', N2: 'v2', N3: 'v2', N4: 'v1', N5: null })
     expect(run.operations).toMatchObject([
       { do: 'put', value: 'v1', status: 'ok' },
       { do: 'put', value: 'v2', status: 'ok', acks: ['N1', 'N2', 'N3'] },

@@ -11,7 +11,7 @@ import {
   quorumResult,
   quorumScenario,
   recordedQuorum,
-  valuesOf,
+  replicaValues,
 } from './support.ts'
 
 const ALL_5 = {
@@ -28,7 +28,7 @@ describe('put', () => {
     const scenario = quorumScenario([...refusals, put('V14')])
     const run = quorumResult(scenario)
     expect(run.operations[0]).toMatchObject({ status: 'failed', acks: ['N1'], returned_us: 20_000 })
-    expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: null, N4: null })
+    expect(replicaValues(run, 'K14')).toEqual({ N1: 'V14', N3: null, N4: null })
     expect(narrationOf(scenario, { milestone: 'putFailed(V14)' })).toMatchInlineSnapshot(
       `"The writer can no longer get 2 acknowledgments, so put(K14, V14) fails. The value stays on N1."`,
     )
@@ -66,7 +66,7 @@ describe('put', () => {
     const puts = ['a', 'b', 'c'].map((value) => put(value))
     const run = quorumResult(quorumScenario([{ do: 'refuse', node: 'N3', count: 2 }, ...puts]))
     expect(run.operations.map(({ acks }) => acks.includes('N3'))).toEqual([false, false, true])
-    expect(valuesOf(run, 'K14').N3).toBe('c')
+    expect(replicaValues(run, 'K14').N3).toBe('c')
   })
 
   test('an older write that arrives late is acknowledged but changes nothing', () => {
@@ -76,7 +76,7 @@ describe('put', () => {
       { do: 'delay', message: 1, ms: 100, at_step: 1 },
       put('new', { client: 'another', at_ms: 50 }),
     ])
-    expect(valuesOf(quorumResult(scenario), 'K14').N1).toBe('new')
+    expect(replicaValues(quorumResult(scenario), 'K14').N1).toBe('new')
     const [late] = findSteps(scenario, { node: 'N1', from: 'writer', line: 'write.ack' })
     expect(linesOf(late)).not.toContain('write.store')
     expect(narrate(late)).toMatchInlineSnapshot(
@@ -111,7 +111,7 @@ describe('put', () => {
     const actions = ['x', 'y'].map((client) => put(`from ${client}`, { client, at_ms: 0 }))
     for (const order of [actions, actions.toReversed()]) {
       const run = quorumResult(quorumScenario(order))
-      expect(valuesOf(run, 'K14')).toEqual({ N1: 'from y', N3: 'from y', N4: 'from y' })
+      expect(replicaValues(run, 'K14')).toEqual({ N1: 'from y', N3: 'from y', N4: 'from y' })
       expect(run.properties.ReplicasAgree).toBe('holds')
     }
   })
@@ -134,7 +134,7 @@ describe('put', () => {
       config: { w: 3 },
     })
     const run = quorumResult(scenario)
-    expect(valuesOf(run, 'K14').N3).toBe('V14')
+    expect(replicaValues(run, 'K14').N3).toBe('V14')
     expect(run.operations[0].status).toBe('failed')
     expect(run.properties.EveryPutOnWReplicas).toBe('undecided')
   })
@@ -211,13 +211,13 @@ describe('crashes', () => {
 
   test('a write to a crashed replica is lost, so the replica still has its old value after recovery', () => {
     const run = quorumResult(publicScenario('quorum-put-at-3-get-at-3'))
-    expect(valuesOf(run, 'k14').N5).toBeNull()
+    expect(replicaValues(run, 'k14').N5).toBeNull()
   })
 
   test('an operation whose client crashes stays pending, and the run ends', () => {
     const run = quorumResult(quorumScenario([put('V14'), { do: 'crash', node: 'writer', at_step: 2 }]))
     expect(run.operations[0]).toMatchObject({ status: 'pending', returned_us: null })
-    expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
+    expect(replicaValues(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
   })
 
   test('a recovered client has forgotten its pending operations', () => {

@@ -17,7 +17,7 @@ import {
   quorumResult,
   quorumScenario,
   recordedQuorum,
-  valuesOf,
+  replicaValues,
 } from './support.ts'
 
 /** N3 misses the put, and the get reads from N1 and N3. */
@@ -38,11 +38,11 @@ describe('read repair', () => {
     ['asyncRepair', 'V14', 20],
     ['blockingRepair', 'V14', 40],
     ['writeBack', 'V14', 40],
-  ])('with %s, N3 has %s afterward and the get takes %i ms', (read, value, takes) => {
+  ])('with %s, N3 has %s afterward and the get takes %i ms', (read, value, expected_ms) => {
     const run = quorumResult(withRead(read))
-    expect(valuesOf(run, 'K14').N3).toBe(value)
+    expect(replicaValues(run, 'K14').N3).toBe(value)
     expect(run.operations.at(-1)).toMatchObject({ status: 'ok', value: 'V14' })
-    expect(duration_ms(run)).toBe(takes)
+    expect(duration_ms(run)).toBe(expected_ms)
   })
 
   test('blockingRepair waits only if the responses differ, and writeBack always waits', () => {
@@ -58,7 +58,7 @@ describe('read repair', () => {
   test('asyncRepair also repairs a replica that responds late', () => {
     const run = quorumResult(withRead('asyncRepair', [{ do: 'refuse', node: 'N4' }, put('V14'), get()], { r: 1 }))
     expect(run.operations.at(-1)?.answers.map(({ from }) => from)).toEqual(['N1'])
-    expect(valuesOf(run, 'K14').N4).toBe('V14')
+    expect(replicaValues(run, 'K14').N4).toBe('V14')
   })
 
   test('asyncRepair repairs the other replicas if a late response is newer than the returned value', () => {
@@ -67,7 +67,7 @@ describe('read repair', () => {
     const scenario = withRead('asyncRepair', [put('0'), refuse, put('1'), get(), get(), get()], config)
     const run = quorumResult(scenario)
     expect(run.operations.slice(2).map(({ value }) => value)).toEqual(['0', '1', '1'])
-    expect(valuesOf(run, 'K14')).toEqual({ N3: '1', N1: '1', N4: '1' })
+    expect(replicaValues(run, 'K14')).toEqual({ N3: '1', N1: '1', N4: '1' })
     const [late] = findSteps(scenario, { node: 'reader', from: 'N1', message: 'answer', line: 'get.repair' })
     expect(linesOf(late)).not.toContain('get.return')
     expect(narrate(late)).toMatchInlineSnapshot(
@@ -87,7 +87,9 @@ describe('read repair', () => {
     const recording = recordedQuorum(scenario)
     const end = recording.frame(recording.length)
     const copies = ['N2', 'N5'].map((name) => (end.state(name) as QuorumReplicaState).copies)
-    const answered = (end.state('reader') as QuorumClientState).operations.map((one) => (one as QuorumGetState).answers)
+    const answered = (end.state('reader') as QuorumClientState).operations.map(
+      (operation) => (operation as QuorumGetState).answers,
+    )
     expect(answered.at(-1)).toHaveLength(3)
     expect(copies).toEqual([{}, {}])
   })
@@ -95,7 +97,7 @@ describe('read repair', () => {
   test('blockingRepair with W = 1 does not wait, because one replica already has the newest version', () => {
     const run = quorumResult(withRead('blockingRepair', MISSED, { w: 1 }))
     expect(duration_ms(run)).toBe(20)
-    expect(valuesOf(run, 'K14').N3).toBe('V14')
+    expect(replicaValues(run, 'K14').N3).toBe('V14')
   })
 
   test('a get is unavailable if it cannot write its result back to W replicas', () => {

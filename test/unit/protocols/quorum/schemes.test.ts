@@ -13,10 +13,10 @@ import {
   quorumResult,
   quorumScenario,
   recordedQuorum,
-  valuesOf,
+  replicaValues,
 } from './support.ts'
 
-const led = (actions: readonly Document[], config: Document = {}) =>
+const leaderScenario = (actions: readonly Document[], config: Document = {}) =>
   quorumScenario(actions, { config: { scheme: 'leader', timeout_ms: 100, ...config } })
 
 describe('K5: what if the leader replies to the user and then crashes?', () => {
@@ -53,7 +53,7 @@ describe('K5: what if the leader replies to the user and then crashes?', () => {
   test('the new leader finds a put that only another follower has stored', () => {
     // The write forwarded to N3, the next leader, is lost. Only N4 has stored the put when the leader replies.
     const actions = [put('V14'), { do: 'drop', message: 3, at_step: 2 }, { do: 'crash', node: 'N1' }, get()]
-    const { operations } = quorumResult(led(actions, { ackAfter: 1 }))
+    const { operations } = quorumResult(leaderScenario(actions, { ackAfter: 1 }))
     expect(operations).toMatchObject([{ acks: ['N1', 'N4'] }, { value: 'V14' }])
     expect(operations[1]?.answers.map(({ from }) => from)).toEqual(['N3'])
   })
@@ -61,13 +61,14 @@ describe('K5: what if the leader replies to the user and then crashes?', () => {
 
 describe('a leader', () => {
   test('replies either before forwarding or after ackAfter followers have stored the put', () => {
-    const took = (ackAfter: number) => quorumResult(led([put('V14')], { ackAfter })).operations[0]?.returned_us
-    expect([0, 1, 2].map(took)).toEqual([20_000, 40_000, 40_000])
+    const duration_us = (ackAfter: number) =>
+      quorumResult(leaderScenario([put('V14')], { ackAfter })).operations[0]?.returned_us
+    expect([0, 1, 2].map(duration_us)).toEqual([20_000, 40_000, 40_000])
   })
 
   test('forwards every acknowledged put, so all replicas end with the last value', () => {
-    const run = quorumResult(led([put('a', { client: 'x', at_ms: 0 }), put('b', { client: 'y', at_ms: 0 })]))
-    expect(valuesOf(run, 'K14')).toEqual({ N1: 'b', N3: 'b', N4: 'b' })
+    const run = quorumResult(leaderScenario([put('a', { client: 'x', at_ms: 0 }), put('b', { client: 'y', at_ms: 0 })]))
+    expect(replicaValues(run, 'K14')).toEqual({ N1: 'b', N3: 'b', N4: 'b' })
     expect(run.replicas.K14?.N4).toMatchObject({ version: { term: 1, index: 2, writer: 'y' } })
     expect(run.properties).toMatchObject({ ReplicasAgree: 'holds', Linearizable: 'holds' })
   })
@@ -79,17 +80,17 @@ describe('a leader', () => {
       put('b', { client: 'bob' }),
       get(),
     ]
-    expect(quorumResult(led(actions)).operations[2]).toMatchObject({ value: 'b' })
+    expect(quorumResult(leaderScenario(actions)).operations[2]).toMatchObject({ value: 'b' })
   })
 
   test('makes a put fail by refusing it', () => {
-    const { operations } = quorumResult(led([{ do: 'refuse', node: 'N1' }, put('V14')]))
+    const { operations } = quorumResult(leaderScenario([{ do: 'refuse', node: 'N1' }, put('V14')]))
     expect(operations[0]).toMatchObject({ status: 'failed' })
   })
 
   test('that does not reply makes a put unavailable, because it may have been applied, and the next put goes to a new leader', () => {
     const actions = [{ do: 'crash', node: 'N1' }, put('a'), put('b'), get(undefined, { client: 'writer' })]
-    const { operations } = quorumResult(led(actions))
+    const { operations } = quorumResult(leaderScenario(actions))
     expect(operations.map(({ status }) => status)).toEqual(['unavailable', 'ok', 'ok'])
     expect(operations[2]).toMatchObject({ value: 'b' })
   })
@@ -102,7 +103,7 @@ describe('a leader', () => {
       put('b', { client: 'reader' }),
       get(undefined, { client: 'late' }),
     ]
-    const scenario = led(actions, { ackAfter: 1 })
+    const scenario = leaderScenario(actions, { ackAfter: 1 })
     expect(quorumResult(scenario).operations.at(-1)).toMatchObject({ value: 'b' })
     const [redirect] = findSteps(scenario, { node: 'late', from: 'N1', line: 'ask.deposed' })
     expect(redirect.after.terms).toEqual({ K14: 2 })
@@ -122,7 +123,7 @@ describe('a leader', () => {
   })
 
   test('that takes over during a partition retries on each request, and serves requests after the partition heals', () => {
-    const cut = {
+    const partition = {
       do: 'partition',
       groups: [
         ['N1', 'alice'],
@@ -130,10 +131,10 @@ describe('a leader', () => {
       ],
     }
     const by = (client: string) => ({ client })
-    const scenario = led(
+    const scenario = leaderScenario(
       [
         put('1', by('alice')),
-        cut,
+        partition,
         put('2', by('bob')),
         put('3', by('bob')),
         get(undefined, by('bob')),
@@ -150,7 +151,7 @@ describe('a leader', () => {
   })
 
   test("requests the followers' values again if a partition blocked its first request", () => {
-    const scenario = led(
+    const scenario = leaderScenario(
       [
         put('1'),
         { do: 'crash', node: 'N1' },
@@ -172,14 +173,14 @@ describe('a leader', () => {
 
   test('that loses its disk does not forward the lost values', () => {
     const actions = [put('V14', { at_ms: 0 }), { do: 'wipe', node: 'N1', at_ms: 60 }, get(undefined, { at_ms: 300 })]
-    const run = quorumResult(led(actions, { forward_ms: 100 }))
+    const run = quorumResult(leaderScenario(actions, { forward_ms: 100 }))
     expect(run.operations).toMatchObject([{ status: 'ok', acks: ['N1'] }, { value: null }])
-    expect(valuesOf(run, 'K14')).toEqual({ N1: null, N3: null, N4: null })
+    expect(replicaValues(run, 'K14')).toEqual({ N1: null, N3: null, N4: null })
   })
 
   test('is unavailable when all replicas are down', () => {
     const crashes = ['N1', 'N3', 'N4'].map((node) => ({ do: 'crash', node }))
-    const { operations } = quorumResult(led([...crashes, get()]))
+    const { operations } = quorumResult(leaderScenario([...crashes, get()]))
     expect(operations[0]).toMatchObject({ status: 'unavailable', returned_us: 300_000 })
   })
 })
@@ -187,14 +188,14 @@ describe('a leader', () => {
 describe('K5: are all replicas applying updates in the same order?', () => {
   test('without versions, the replicas diverge permanently and the history is not linearizable', () => {
     const run = quorumResult(publicScenario('quorum-order-lost'))
-    expect(valuesOf(run, 'x')).toEqual({ N1: 'a', N2: 'b', N3: 'b' })
+    expect(replicaValues(run, 'x')).toEqual({ N1: 'a', N2: 'b', N3: 'b' })
     expect(run.operations.slice(2).map(({ value }) => value)).toEqual(['a', 'b'])
     expect(run.properties).toMatchObject({ ReplicasAgree: 'violated', Linearizable: 'violated' })
   })
 
   test('with versions, all replicas end with the same value', () => {
     const run = quorumResult(publicScenario('quorum-order-kept'))
-    expect(valuesOf(run, 'x')).toEqual({ N1: 'b', N2: 'b', N3: 'b' })
+    expect(replicaValues(run, 'x')).toEqual({ N1: 'b', N2: 'b', N3: 'b' })
     expect(run.linearizable.verdict).toBe(true)
   })
 
@@ -232,25 +233,25 @@ describe('the listing of a scheme', () => {
 })
 
 describe('validation', () => {
-  const refused = (config: Document, actions: readonly Document[] = []) =>
+  const errorsFor = (config: Document, actions: readonly Document[] = []) =>
     scenarioErrors(quorumDocument(actions, { config }))
 
   test('rejects quorum-only options in other schemes', () => {
-    expectErrors(refused({ scheme: 'leader', read: 'writeBack', versions: 'vectorClock' }), [
+    expectErrors(errorsFor({ scheme: 'leader', read: 'writeBack', versions: 'vectorClock' }), [
       ['config.read', 'writeBack'],
       ['config.versions', 'vectorClock'],
     ])
-    expectErrors(refused({ scheme: 'everyone', sloppy: true }), ['config.sloppy'])
-    expectErrors(refused({ scheme: 'leader' }, [{ do: 'antiEntropy', node: 'N1', with: 'N3' }]), ['actions[0].do'])
-    expectErrors(refused({ scheme: 'leader' }, [get(['N1'])]), ['actions[0].from'])
+    expectErrors(errorsFor({ scheme: 'everyone', sloppy: true }), ['config.sloppy'])
+    expectErrors(errorsFor({ scheme: 'leader' }, [{ do: 'antiEntropy', node: 'N1', with: 'N3' }]), ['actions[0].do'])
+    expectErrors(errorsFor({ scheme: 'leader' }, [get(['N1'])]), ['actions[0].from'])
   })
 
   test('rejects ackAfter without a leader', () => {
-    expectErrors(refused({ ackAfter: 1 }), [['config.ackAfter', 0, 1]])
+    expectErrors(errorsFor({ ackAfter: 1 }), [['config.ackAfter', 0, 1]])
   })
 
   test('waits for all followers if ackAfter exceeds their number', () => {
-    const { operations } = quorumResult(led([put('V14')], { ackAfter: 7 }))
+    const { operations } = quorumResult(leaderScenario([put('V14')], { ackAfter: 7 }))
     expect(operations[0]).toMatchObject({ status: 'ok', acks: ['N1', 'N3', 'N4'] })
   })
 })

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import { narrationOf, put, quorumResult, quorumScenario, valuesOf } from './support.ts'
+import { narrationOf, put, quorumResult, quorumScenario, replicaValues } from './support.ts'
 
-const down = { do: 'crash', node: 'N3' }
-const back = [
+const crash = { do: 'crash', node: 'N3' }
+const recoverAndWait = [
   { do: 'recover', node: 'N3' },
   { do: 'advance', seconds: 5 },
 ]
-const hinting = (w: number) => ({ config: { w, r: 1, hintedHandoff: true } })
+const withHints = (w: number) => ({ config: { w, r: 1, hintedHandoff: true } })
 
 describe('hinted handoff in a strict quorum (Cassandra), where a hint does not count as an ack', () => {
   test('the put is unavailable, and the replica that was down gets the value later', () => {
-    const scenario = quorumScenario([down, put('V14'), ...back], hinting(3))
+    const scenario = quorumScenario([crash, put('V14'), ...recoverAndWait], withHints(3))
     const run = quorumResult(scenario)
     expect(run.operations[0]).toMatchObject({ status: 'unavailable', acks: ['N1', 'N4'] })
-    expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
+    expect(replicaValues(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
     expect(run.hints).toEqual([])
     expect([
       narrationOf(scenario, { milestone: 'putHint()' }),
@@ -29,13 +29,13 @@ describe('hinted handoff in a strict quorum (Cassandra), where a hint does not c
   })
 
   test('a put that has already returned ok also leaves a hint', () => {
-    const run = quorumResult(quorumScenario([down, put('V14'), ...back], hinting(2)))
+    const run = quorumResult(quorumScenario([crash, put('V14'), ...recoverAndWait], withHints(2)))
     expect(run.operations[0]).toMatchObject({ status: 'ok', acks: ['N1', 'N4'] })
-    expect(valuesOf(run, 'K14').N3).toBe('V14')
+    expect(replicaValues(run, 'K14').N3).toBe('V14')
   })
 
   test('if all replicas have acked, no hint is stored and the run ends without waiting', () => {
-    const run = quorumResult(quorumScenario([put('V14')], hinting(2)))
+    const run = quorumResult(quorumScenario([put('V14')], withHints(2)))
     expect(run.time_us).toBeLessThan(200_000)
   })
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { publicNames, publicScenario } from '../../../support/scenarios.ts'
+import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { get, put, quorumResult, quorumScenario } from './support.ts'
 
 const crash = (node) => ({ do: 'crash', node })
@@ -25,8 +25,8 @@ describe('a run reports its unfinished work', () => {
 
   test('a failed get is not blamed on a replica that only refuses writes or that crashed after responding', () => {
     const refuse = { do: 'refuse', node: 'N1', count: 9 }
-    const asked = [refuse, crash('N3'), crash('N4'), get(), crash('N1')]
-    const { stuck } = quorumResult(quorumScenario(asked, { config: { r: 2 } }))
+    const actions = [refuse, crash('N3'), crash('N4'), get(), crash('N1')]
+    const { stuck } = quorumResult(quorumScenario(actions, { config: { r: 2 } }))
     expect(stuck[0]).toEqual({
       says: expect.stringContaining('N3'),
       remedy: [
@@ -41,8 +41,8 @@ describe('a run reports its unfinished work', () => {
 
   test('a failed put is blamed on the lost ack, not on a replica that acked and crashed later', () => {
     const dropped = { do: 'drop', message: 5, at_step: 2 }
-    const asked = [put('V14'), dropped, crash('N3')]
-    const { stuck } = quorumResult(quorumScenario(asked, { config: { w: 3 } }))
+    const actions = [put('V14'), dropped, crash('N3')]
+    const { stuck } = quorumResult(quorumScenario(actions, { config: { w: 3 } }))
     expect(stuck[0].says).toContain('N1')
     expect(stuck[0].says).not.toContain('N3')
     expect(stuck[0].says).toMatchInlineSnapshot(
@@ -68,7 +68,7 @@ describe('a run reports its unfinished work', () => {
   })
 
   test('no built-in quorum scenario ends with unfinished work', () => {
-    for (const name of publicNames.filter((one) => one.startsWith('quorum-')))
+    for (const name of publicScenarioNames.filter((name) => name.startsWith('quorum-')))
       expect([name, quorumResult(publicScenario(name)).stuck]).toEqual([name, []])
   })
 })
@@ -82,7 +82,7 @@ const faultOf = (node) =>
       ? []
       : [
           { do: 'refuse', node, count: 2 },
-          { do: 'partition', groups: [[node, 'writer'], NODES.filter((one) => one !== node)] },
+          { do: 'partition', groups: [[node, 'writer'], NODES.filter((candidate) => candidate !== node)] },
         ]),
   )
 const policy = fc.constantFrom(
@@ -109,8 +109,8 @@ test('after any crash, refusal, loss or partition, unfinished work is reported a
       const more = { config: { timeout_ms: 100, ...config } }
       const runWith = (remedies) => quorumResult(quorumScenario([...actions, ...remedies], more))
       let run = runWith([])
-      const isUndone = run.operations.some(({ status }) => status !== 'ok')
-      expect(run.stuck.length > 0 || !isUndone).toBe(true)
+      const hasUnfinished = run.operations.some(({ status }) => status !== 'ok')
+      expect(run.stuck.length > 0 || !hasUnfinished).toBe(true)
       if (run.stuck.length > 0) stuckRuns++
       const done = []
       while (run.stuck.length > 0 && done.length < 40) {

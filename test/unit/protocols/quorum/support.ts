@@ -65,7 +65,7 @@ export function quorumResult(scenario: Scenario) {
 }
 
 /** Returns the value that each replica of a key holds at the end of the run. `null` means NIL. */
-export function valuesOf({ replicas }: Pick<QuorumResult, 'replicas'>, key: string) {
+export function replicaValues({ replicas }: Pick<QuorumResult, 'replicas'>, key: string) {
   return Object.fromEntries(Object.entries(replicas[key] ?? {}).map(([name, copy]) => [name, copy?.value ?? null]))
 }
 
@@ -103,7 +103,7 @@ export function findSteps(scenario: Scenario, filter: StepFilter) {
 export const narrationOf = (scenario: Scenario, filter: StepFilter): string => narrate(findSteps(scenario, filter)[0])
 
 /** Returns the narration of every step as plain text. */
-export const told = (scenario: Scenario): string[] =>
+export const narrateAllSteps = (scenario: Scenario): string[] =>
   recordedQuorum(scenario).steps.map((step) => narrateStepAsText(step, quorumProtocol))
 
 export const put = (value: string, more: Document = {}): Document => ({

@@ -10,7 +10,7 @@ import {
   type WriteVersion,
 } from '../../../../src/protocols/quorum/versions.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import { findSteps, get, narrate, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
+import { findSteps, get, narrate, put, quorumResult, quorumScenario, recordedQuorum, replicaValues } from './support.ts'
 
 const version = (writer: string, timestamp_us: number, clock?: Record<string, number>): WriteVersion => ({
   timestamp_us,
@@ -75,7 +75,7 @@ describe('puts and gets with vector clocks', () => {
       ),
     )
     expect(run.operations[3]).toMatchObject({ value: 'b' })
-    expect(valuesOf(run, 'K14')).toEqual({ N1: 'b', N3: 'b', N4: 'b' })
+    expect(replicaValues(run, 'K14')).toEqual({ N1: 'b', N3: 'b', N4: 'b' })
   })
 
   test('clock skew loses no update, because both versions are kept', () => {

@@ -8,7 +8,7 @@ import { CounterexampleSearch } from '../../../../src/store/explore/search.ts'
 import { publicScenario, read } from '../../../support/scenarios.ts'
 
 /** Runs the model checker as the page does. */
-function found(scenario, property, { step = 0, bounds = {} } = {}) {
+function searchResult(scenario, property, { step = 0, bounds = {} } = {}) {
   const search = new CounterexampleSearch(getLoadedProtocol(scenario.lab), { scenario, step, property, bounds })
   return search.runFor(Number.POSITIVE_INFINITY)
 }
@@ -34,7 +34,7 @@ function compareWithCommandLine(_, scenario, property, bounds) {
     encoding: 'utf8',
   })
   const { counterexample: _way, summary, bounds: printedBounds, ...printed } = JSON.parse(stdout)
-  const { way: _shown, bounds: shownBounds, ...shown } = found(scenario, property, { bounds })
+  const { way: _shown, bounds: shownBounds, ...shown } = searchResult(scenario, property, { bounds })
   expect(printed).toEqual(shown)
   expect(printedBounds).toEqual({ ...shownBounds.values, memory: expect.any(Number) })
   expect(summary).toContain(shownBounds.text)
@@ -46,15 +46,15 @@ describe('a counterexample', () => {
     ['before its clients have asked', newThenOld, 'Linearizable', 0],
     ['in the middle of a get', newThenOld, 'Linearizable', 5],
   ])('violates the property at its last step when it is opened as a branch: %s', (_, scenario, property, step) => {
-    const { way } = found(scenario, property, { step })
+    const { way } = searchResult(scenario, property, { step })
     const protocol = getLoadedProtocol(scenario.lab)
     const recorder = BranchTree.of(protocol, scenario)
       .addBranch({ parent: 0, ...way.origin })
       .recorder(1)
     const end = way.steps.at(-1).step
     while (recorder.recording.length < end) recorder.advance(1)
-    const place = protocol.suite.properties.findIndex(({ name }) => name === property)
-    const holds = (at) => recorder.recording.frame(at).verdicts[place].holds
+    const propertyIndex = protocol.suite.properties.findIndex(({ name }) => name === property)
+    const holds = (at) => recorder.recording.frame(at).verdicts[propertyIndex].holds
     expect([way.steps[0].step, holds(end)]).toEqual([step + 1, false])
   })
 })
@@ -68,18 +68,18 @@ test('a task that fits on no agent is not reported as a violation, because the s
     config: { agents: [{ name: 'S1', cpus: 4, mem_gb: 4 }], frameworks: [{ name: 'A', tasks: [task] }] },
     actions: [],
   })
-  expect(found(scenario, 'EveryTaskRuns')).toMatchObject({ outcome: 'bounded', waitsForTimers: true })
+  expect(searchResult(scenario, 'EveryTaskRuns')).toMatchObject({ outcome: 'bounded', waitsForTimers: true })
 })
 
 test('a search that reached its bounds continues with the states that it has already visited', {
   tags: ['slow'],
 }, () => {
-  const asked = { scenario: newThenOld, step: 0, property: 'Linearizable', bounds: { states: 4000 } }
-  const search = new CounterexampleSearch(getLoadedProtocol('quorum'), asked)
+  const request = { scenario: newThenOld, step: 0, property: 'Linearizable', bounds: { states: 4000 } }
+  const search = new CounterexampleSearch(getLoadedProtocol('quorum'), request)
   expect(search.runFor(Number.POSITIVE_INFINITY).outcome).toBe('bounded')
   search.raiseBounds()
   expect(search.runFor(Number.POSITIVE_INFINITY)).toMatchObject({
-    ...found(newThenOld, 'Linearizable'),
+    ...searchResult(newThenOld, 'Linearizable'),
     bounds: { values: { states: 16_000 } },
   })
 })

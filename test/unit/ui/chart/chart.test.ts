@@ -26,7 +26,7 @@ import { createAxisScale } from '../../../../src/ui/chart/scales.ts'
 
 const LINEAR: ChartAxis = { label: 'share', scale: 'linear' }
 const LOG2: ChartAxis = { label: 'nodes', scale: 'log2' }
-const ROOM: ChartLayoutOptions = {
+const CHART_SPACE: ChartLayoutOptions = {
   width: 640,
   height: 380,
   fontSize: 13,
@@ -42,7 +42,7 @@ const curve = (name: string, points: readonly ChartPoint[], more: Partial<ChartC
   mark: 0,
   ...more,
 })
-const picture = (curves: readonly ChartCurve[], x = LINEAR, y = LINEAR): ChartModel => ({
+const chartModel = (curves: readonly ChartCurve[], x = LINEAR, y = LINEAR): ChartModel => ({
   title: 'Paths',
   x,
   y,
@@ -138,17 +138,17 @@ describe('the layout', () => {
 
   test('a vertical reference line does not stretch the y axis', () => {
     expect(isVerticalLine(theory)).toBe(true)
-    const { y, area } = layOutChart(picture([bars, theory]), ROOM)
+    const { y, area } = layOutChart(chartModel([bars, theory]), CHART_SPACE)
     expect(y.at(0.6)).toBeCloseTo(area.top)
     expect(y.ticks.at(-1)?.value).toBe(0.6)
   })
 
   test('the label of a vertical reference line has its own row below the y axis title', () => {
-    const { labels, titleY, area } = layOutChart(picture([bars, theory]), ROOM)
+    const { labels, titleY, area } = layOutChart(chartModel([bars, theory]), CHART_SPACE)
     const name = labels.find(({ curve }) => curve.name === theory.name)
     expect(name?.y).toBeLessThan(area.top)
-    expect(titleY).toBeLessThan((name?.y ?? 0) - ROOM.fontSize / 2)
-    expect(titleY).toBeGreaterThanOrEqual(ROOM.fontSize)
+    expect(titleY).toBeLessThan((name?.y ?? 0) - CHART_SPACE.fontSize / 2)
+    expect(titleY).toBeGreaterThanOrEqual(CHART_SPACE.fontSize)
   })
 
   test('bars at integer values are grouped side by side and centered on the value', () => {
@@ -160,7 +160,7 @@ describe('the layout', () => {
       ],
       { shape: 'bars' },
     )
-    const { x, curves } = layOutChart(picture([bars, other]), ROOM)
+    const { x, curves } = layOutChart(chartModel([bars, other]), CHART_SPACE)
     const [first, second] = curves as [(typeof curves)[0], (typeof curves)[0]]
     expect(first.bar.offset + first.bar.width).toBeCloseTo(second.bar.offset)
     expect(first.bar.offset).toBeCloseTo(-(second.bar.offset + second.bar.width))
@@ -170,7 +170,7 @@ describe('the layout', () => {
 
   test('a bar at the end of a fixed axis range does not cover the labels of the other axis', () => {
     const x: ChartAxis = { label: 'hops', scale: 'linear', from: 0, to: 2 }
-    const { area, curves } = layOutChart(picture([bars], x), ROOM)
+    const { area, curves } = layOutChart(chartModel([bars], x), CHART_SPACE)
     const [{ points, bar }] = curves as [(typeof curves)[0]]
     const lefts = points.map((point) => point.x + bar.offset)
     expect(Math.min(...lefts)).toBeGreaterThanOrEqual(area.left)
@@ -179,13 +179,13 @@ describe('the layout', () => {
 
   test('an empty bar chart still has integer ticks', () => {
     const x: ChartAxis = { label: 'forwardings', scale: 'linear', from: 0 }
-    const { x: axis } = layOutChart(picture([curve('path length', [], { shape: 'bars' })], x), ROOM)
+    const { x: axis } = layOutChart(chartModel([curve('path length', [], { shape: 'bars' })], x), CHART_SPACE)
     expect(axis.ticks.map(({ text }) => text)).toEqual(['0', '1'])
   })
 
   test('points that a logarithmic axis cannot show are omitted', () => {
     const { curves } = layOutChart(
-      picture(
+      chartModel(
         [
           curve('a', [
             [0, 1],
@@ -196,7 +196,7 @@ describe('the layout', () => {
         ],
         LOG2,
       ),
-      ROOM,
+      CHART_SPACE,
     )
     expect(curves[0]?.points.map(({ point }) => point)).toEqual([
       [2, 1],
@@ -205,7 +205,7 @@ describe('the layout', () => {
   })
 
   test('labels are placed at the ends of their lines, or above a narrow chart', () => {
-    const lines = picture([
+    const lines = chartModel([
       curve('measured', [
         [1, 1],
         [2, 2],
@@ -215,19 +215,19 @@ describe('the layout', () => {
         [2, 2],
       ]),
     ])
-    const wide = layOutChart(lines, ROOM)
+    const wide = layOutChart(lines, CHART_SPACE)
     expect(wide.labels.every(({ x }) => x > wide.area.right)).toBe(true)
     const [upper, lower] = wide.labels.map(({ y }) => y) as [number, number]
-    expect(lower - upper).toBeGreaterThanOrEqual(ROOM.fontSize * 1.4)
-    const narrow = layOutChart(lines, { ...ROOM, width: 240 })
+    expect(lower - upper).toBeGreaterThanOrEqual(CHART_SPACE.fontSize * 1.4)
+    const narrow = layOutChart(lines, { ...CHART_SPACE, width: 240 })
     expect(narrow.labels.every(({ y }) => y < narrow.area.top)).toBe(true)
     expect(narrow.area.right - narrow.area.left).toBeGreaterThan(180)
   })
 
   test('a line with very many points keeps its peaks when it is downsampled', () => {
     const points = Array.from({ length: 100_000 }, (_, i): ChartPoint => [i, i === 54_321 ? 9 : i % 2])
-    const { curves } = layOutChart(picture([curve('timeouts', points)]), ROOM)
-    expect(curves[0]?.points.length).toBeLessThan(2 * ROOM.width)
+    const { curves } = layOutChart(chartModel([curve('timeouts', points)]), CHART_SPACE)
+    expect(curves[0]?.points.length).toBeLessThan(2 * CHART_SPACE.width)
     expect(curves[0]?.points.some(({ point }) => point[1] === 9)).toBe(true)
   })
 
@@ -246,13 +246,13 @@ describe('the layout', () => {
     fc.assert(
       fc.property(fc.array(anyCurve, { maxLength: 6 }), axis, axis, fc.boolean(), (curves, x, y, small) => {
         const named = curves.map((one, mark): ChartCurve => ({ ...one, name: `curve ${mark}`, mark }))
-        const { labels, curves: placed, ...axes } = layOutChart(picture(named, x, y), { ...ROOM, small })
-        const places = placed.flatMap(({ points }) => points)
-        for (const { x: left, y: top } of [...places, ...labels]) {
+        const { labels, curves: placed, ...axes } = layOutChart(chartModel(named, x, y), { ...CHART_SPACE, small })
+        const positions = placed.flatMap(({ points }) => points)
+        for (const { x: left, y: top } of [...positions, ...labels]) {
           expect(left).toBeGreaterThanOrEqual(-1)
-          expect(left).toBeLessThanOrEqual(ROOM.width + 1)
+          expect(left).toBeLessThanOrEqual(CHART_SPACE.width + 1)
           expect(top).toBeGreaterThanOrEqual(-1)
-          expect(top).toBeLessThanOrEqual(ROOM.height + 1)
+          expect(top).toBeLessThanOrEqual(CHART_SPACE.height + 1)
         }
         for (const { value } of axes.x.ticks) expect(Number.isFinite(axes.x.at(value))).toBe(true)
       }),
@@ -260,9 +260,9 @@ describe('the layout', () => {
   })
 
   test('labels that are pushed apart keep their order and a minimum distance', () => {
-    const places = fc.array(fc.double({ min: 0, max: 300, noNaN: true }), { maxLength: 12 })
+    const positions = fc.array(fc.double({ min: 0, max: 300, noNaN: true }), { maxLength: 12 })
     fc.assert(
-      fc.property(places, (unsorted) => {
+      fc.property(positions, (unsorted) => {
         const sorted = [...unsorted].sort((a, b) => a - b)
         const result = spreadPositions(sorted, 18, 300)
         expect(result).toHaveLength(sorted.length)
@@ -276,7 +276,7 @@ describe('the layout', () => {
 })
 
 describe('reading values from a chart', () => {
-  const shown = picture([
+  const shown = chartModel([
     curve('measured', [
       [8, 1.4],
       [64, 2.9],
@@ -310,7 +310,7 @@ describe('reading values from a chart', () => {
   test('the pointer selects the reading that is nearest on screen', () => {
     const readings = getChartReadings(shown)
     const at = (x: number) => Math.log2(x) * 100
-    expect([0, 449, 451, 5000].map((place) => findNearestReading(readings, place, at))).toEqual([0, 0, 1, 2])
+    expect([0, 449, 451, 5000].map((position) => findNearestReading(readings, position, at))).toEqual([0, 0, 1, 2])
     expect(findNearestReading([], 10, at)).toBe(-1)
   })
 
@@ -330,7 +330,7 @@ describe('reading values from a chart', () => {
 
   test('the sources of dashed lines are listed per curve if they differ', () => {
     const of = (...sources: string[]) =>
-      formatChartSources(picture(sources.map((source, i) => curve(`c${i}`, [], { source }))))
+      formatChartSources(chartModel(sources.map((source, i) => curve(`c${i}`, [], { source }))))
     expect(of('table II', 'table II')).toHaveLength(1)
     expect(of('table II', 'table II')).toMatchInlineSnapshot(`
       [

@@ -13,10 +13,10 @@ test('the label of a line that ends early does not cover the other lines', () =>
     },
     points: [{ x, y: 100 * i }],
   }))
-  const room = { width: 600, height: 400, fontSize: 12, measure: (text) => 6 * text.length }
+  const space = { width: 600, height: 400, fontSize: 12, measure: (text) => 6 * text.length }
   const labels = placeChartLabels(
     placed.map(({ curve }) => curve),
-    room,
+    space,
     0,
   ).place(placed, { left: 0, right: 500, top: 0, bottom: 400 })
   expect(labels.map(({ markerX }) => markerX > 500)).toEqual([true, true, true])

@@ -80,9 +80,9 @@ export function layOutFilesInSlots(
   )
   const shapes: NamenodeFileShape[] = []
   for (const file of files) {
-    const shape = whole.files.find((one) => one.file.name === file.name)
+    const shape = whole.files.find((candidate) => candidate.file.name === file.name)
     const blocks = file.blocks.flatMap((block) => {
-      const slot = shape?.blocks.find((one) => one.block.id === block.id)
+      const slot = shape?.blocks.find((candidate) => candidate.block.id === block.id)
       if (slot === undefined) return []
       const replicas = slot.replicas.flatMap((box, k) => {
         const place = block.locations[k]

@@ -102,8 +102,8 @@ export function explainReplicaLocations(
     const namenodeAt = (step: number) => recording.stateAt(NAMENODE, step) as NamenodeState
     if (sent.kind === 'copy') {
       const { lacking = [], balancing } = namenodeAt(sentStep)
-      const order = lacking.find((one) => one.block === block)?.copy
-      const move = balancing?.moves.findLast((one) => one.block === block && one.to === sent.to)
+      const order = lacking.find((item) => item.block === block)?.copy
+      const move = balancing?.moves.findLast((move) => move.block === block && move.to === sent.to)
       const why = sent.moves ? move && formatBlockMoveReason(move) : order && formatPlacementReason(order.reason)
       if (why) found.set(sent.to, why)
     }

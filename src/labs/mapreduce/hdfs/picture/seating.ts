@@ -43,7 +43,7 @@ export function reserveBlockSlots(
 
 function groupByName<T extends { readonly name: string }>(all: readonly T[]): [string, T[]][] {
   const names = new Set(all.map(({ name }) => name))
-  return [...names].map((name) => [name, all.filter((one) => one.name === name)])
+  return [...names].map((name) => [name, all.filter((item) => item.name === name)])
 }
 
 function blocksAtPeakReplication(snapshots: readonly HdfsFileViewModel[]): HdfsBlockViewModel[] {
@@ -58,7 +58,7 @@ function assignDiskSlots(snapshots: readonly DatanodeViewModel[]): Map<BlockId, 
   const disks = snapshots.map(({ blocks }) => blocks.map(({ id }) => id))
   const slots = new Map<BlockId, number>()
   for (const id of new Set(disks.flat())) {
-    const taken = new Set(disks.flatMap((ids) => (ids.includes(id) ? ids.map((one) => slots.get(one)) : [])))
+    const taken = new Set(disks.flatMap((ids) => (ids.includes(id) ? ids.map((item) => slots.get(item)) : [])))
     let slot = 0
     while (taken.has(slot)) slot++
     slots.set(id, slot)

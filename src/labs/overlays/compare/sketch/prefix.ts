@@ -46,7 +46,7 @@ export const layOutPrefixDiagram: DhtDiagramLayoutFunction = (run, step, { width
         : { words: [createDhtDiagramLabel(run, id, at)] },
     )
     const tries = run.queries.filter((hop) => getNodesReachedByStep(run, hop.step - 1).length === first + line + 1)
-    const hop = tries.find((one) => one.step === step) ?? tries.at(-1)
+    const hop = tries.find((candidate) => candidate.step === step) ?? tries.at(-1)
     const row = { x: x + pill / 2, y: at.y - CELL_HEIGHT / 2, width: width - x - pill / 2 - 1, height: CELL_HEIGHT }
     const next = line + 1 < lines ? { x: x + 7, y: at.y + pitch - 14 } : undefined
     if (hop !== undefined && (next !== undefined || hop.isUnanswered)) parts.push(layOutTableRow(run, hop, row, next))

@@ -74,12 +74,12 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
 
   test('Zave’s invariant is checked only for her corrected variant', async () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
-    const judged = at(comparison, comparison.alignment.length).map(({ variant, standings }) => [
+    const checked = at(comparison, comparison.alignment.length).map(({ variant, standings }) => [
       variant,
       standings.flatMap(({ property: { name } }) => (/Live|Principals/.test(name) ? [name] : [])),
       standings.length,
     ])
-    expect(judged).toEqual([
+    expect(checked).toEqual([
       ['lecture', [], 9],
       ['paper', [], 9],
       ['corrected', ['OneLiveSuccessor', 'SufficientPrincipals'], 11],

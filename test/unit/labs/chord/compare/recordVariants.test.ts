@@ -5,14 +5,14 @@ import { adaptScenarioToVariant } from '../../../../../src/labs/chord/compare/va
 import type { ChordConfig } from '../../../../../src/protocols/chord/config.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../../../src/protocols/registry.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../../../support/scenarios.ts'
-import { runsOf } from './support.ts'
+import { recordAllVariants } from './support.ts'
 
 const configOf = ({ scenario }: VariantRun) => scenario.config as ChordConfig
 
 describe('a scenario under the three variants', () => {
   test('the scenario’s own variant is unchanged, and the other scenarios differ only in the variant', async () => {
     const scenario = publicScenario('chord-broken-two-rings')
-    const [lecture, paper, corrected] = (await runsOf(scenario)) as [VariantRun, VariantRun, VariantRun]
+    const [lecture, paper, corrected] = (await recordAllVariants(scenario)) as [VariantRun, VariantRun, VariantRun]
     expect(paper.scenario).toBe(scenario)
     for (const run of [lecture, corrected]) {
       expect({ ...configOf(run), variant: 'paper' }).toEqual(scenario.config)
@@ -22,7 +22,11 @@ describe('a scenario under the three variants', () => {
   })
 
   test('the corrected variant gets the required successor lists of length 2, with a note', async () => {
-    const [, paper, corrected] = (await runsOf(publicScenario('chord-join-50'))) as [VariantRun, VariantRun, VariantRun]
+    const [, paper, corrected] = (await recordAllVariants(publicScenario('chord-join-50'))) as [
+      VariantRun,
+      VariantRun,
+      VariantRun,
+    ]
     expect([configOf(paper).successors, configOf(corrected).successors]).toEqual([1, 2])
     expect([paper.notes.length, corrected.notes.length]).toEqual([0, 1])
     expect(corrected.notes[0]).toMatchInlineSnapshot(`"the successor list has length 2 instead of 1"`)
@@ -44,22 +48,22 @@ describe('a scenario under the three variants', () => {
 
   test('a run that is too long is truncated', async () => {
     const scenario = chordScenario([{ do: 'maintain', rounds: 100 }])
-    for (const { recording } of await runsOf(scenario, 200)) {
+    for (const { recording } of await recordAllVariants(scenario, 200)) {
       expect(recording.complete).toBe(false)
       expect(recording.length).toBeLessThan(200 + 32)
     }
   })
 
   test('nothing is reported after the recording is stopped', async () => {
-    const said: string[] = []
+    const reports: string[] = []
     const scenario = chordScenario([{ do: 'maintain', rounds: 1000 }])
     const stop = recordVariants(getLoadedProtocol('chord'), scenario, {
-      progress: (variant) => said.push(variant),
-      done: () => said.push('done'),
-      failed: () => said.push('failed'),
+      progress: (variant) => reports.push(variant),
+      done: () => reports.push('done'),
+      failed: () => reports.push('failed'),
     })
     stop()
-    const before = said.length
+    const before = reports.length
     // The next slice is scheduled through a message channel, so this later message arrives after it.
     const { port1, port2 } = new MessageChannel()
     await new Promise((resolve) => {
@@ -67,13 +71,13 @@ describe('a scenario under the three variants', () => {
       port2.postMessage(null)
     })
     port1.close()
-    expect(said.slice(before)).toEqual([])
+    expect(reports.slice(before)).toEqual([])
   })
 })
 
 describe('user actions in the other variants', () => {
   test('the notify that is dropped in the lecture variant is also dropped in the others, at different steps', async () => {
-    const runs = await runsOf(publicScenario('chord-lost-notify'))
+    const runs = await recordAllVariants(publicScenario('chord-lost-notify'))
     const dropped = runs.map(({ recording }) => recording.steps.find(({ kind }) => kind === 'drop'))
     expect(dropped.map((step) => step?.index)).toEqual([11, 21, 16])
     for (const step of dropped) expect([step?.from, step?.input]).toMatchObject([50, { kind: 'notify' }])
@@ -84,7 +88,7 @@ describe('user actions in the other variants', () => {
   })
 
   test('each variant’s run equals the run of its scenario in the lab', async () => {
-    for (const { scenario, recording } of await runsOf(publicScenario('chord-lost-notify'))) {
+    for (const { scenario, recording } of await recordAllVariants(publicScenario('chord-lost-notify'))) {
       expect(recordedChord(scenario).steps.map(({ kind, node }) => [kind, node])).toEqual(
         recording.steps.map(({ kind, node }) => [kind, node]),
       )
@@ -96,7 +100,7 @@ describe('user actions in the other variants', () => {
     const config = { variant: 'paper', successors: 2 }
     const question = recordedChord(chordScenario(script, { config })).messages[0]
     const paper = chordScenario([...script, { do: 'drop', message: question?.id, at_step: 1 }], { config })
-    const [, own, corrected] = await runsOf(paper)
+    const [, own, corrected] = await recordAllVariants(paper)
     expect(own?.recording.messages[0]?.lost).toBe('dropped')
     expect(corrected?.recording.messages).toEqual([])
     expect(corrected?.notes).toHaveLength(1)
@@ -113,7 +117,7 @@ describe('user actions in the other variants', () => {
       { do: 'crash', node: 44, at_step: 9 },
       { do: 'stabilize', node: 35 },
     ])
-    const runs = await runsOf(scenario)
+    const runs = await recordAllVariants(scenario)
     const crashes = runs.map(({ recording, parts }) => {
       const crash = recording.steps.find(({ kind }) => kind === 'crash')
       return [crash?.node, parts[2]?.indexOf(crash?.index as number)]
@@ -129,7 +133,7 @@ describe('user actions in the other variants', () => {
     const scenario = publicScenario('chord-join-50')
     const own = recordedChord(scenario).length
     const crash = { do: 'crash', node: 20, at_step: own }
-    for (const { recording } of await runsOf({ ...scenario, actions: [...scenario.actions, crash] })) {
+    for (const { recording } of await recordAllVariants({ ...scenario, actions: [...scenario.actions, crash] })) {
       const step = recording.steps.find(({ kind }) => kind === 'crash')
       expect([step?.node, step?.index]).toEqual([20, recording.length])
       expect(recording.inFlightAt(recording.length - 1)).toEqual([])
@@ -143,7 +147,7 @@ describe('user actions in the other variants', () => {
       { do: 'crash', node: 35, at_step: 3 },
       { do: 'recover', node: 44, at_step: 9 },
     ])
-    for (const { recording } of await runsOf(scenario)) {
+    for (const { recording } of await recordAllVariants(scenario)) {
       const kinds = recording.steps.filter(({ kind }) => kind === 'crash' || kind === 'recover')
       expect(kinds.map(({ kind, node }) => [kind, node])).toEqual([
         ['crash', 44],

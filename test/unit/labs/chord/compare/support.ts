@@ -4,7 +4,7 @@ import { recordVariants, type VariantRun } from '../../../../../src/labs/chord/c
 import { getLoadedProtocol, loadProtocol } from '../../../../../src/protocols/registry.ts'
 
 /** Records a scenario under the three variants. */
-export async function runsOf(scenario: Scenario, maxSteps?: number): Promise<readonly VariantRun[]> {
+export async function recordAllVariants(scenario: Scenario, maxSteps?: number): Promise<readonly VariantRun[]> {
   await loadProtocol('chord')
   return new Promise((done, failed) => {
     recordVariants(getLoadedProtocol('chord'), scenario, { progress() {}, done, failed }, maxSteps)
@@ -12,5 +12,5 @@ export async function runsOf(scenario: Scenario, maxSteps?: number): Promise<rea
 }
 
 export async function comparisonOf(scenario: Scenario): Promise<VariantComparison> {
-  return compareVariants(getLoadedProtocol('chord'), scenario, await runsOf(scenario))
+  return compareVariants(getLoadedProtocol('chord'), scenario, await recordAllVariants(scenario))
 }
