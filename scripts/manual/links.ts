@@ -21,11 +21,7 @@ export const targetOf = (href: string, source: string): string =>
  * @returns undefined if the link points to a file that is not part of the site.
  * @throws if the link is neither relative nor an http(s) URL.
  */
-export function resolveLink(
-  href: string,
-  source: string,
-  published: ReadonlySet<string>,
-): string | undefined {
+export function resolveLink(href: string, source: string, published: ReadonlySet<string>): string | undefined {
   if (/^(#|https?:\/\/)/i.test(href)) return href
   // Other schemes can run code, and an absolute path breaks when the site is hosted in a subfolder.
   if (/^([/\\]|[a-z][a-z\d+.-]*:)/i.test(href))

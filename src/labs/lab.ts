@@ -167,7 +167,7 @@ export interface LabViews extends LabExplanations, LaneSource {
     readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
   }
   /** Loads the lab's own Predict questions, which take precedence over the generic questions. */
-  readonly loadQuestions?: () => Promise<{ askers: readonly QuestionGenerator[] }>
+  readonly loadQuestions?: () => Promise<{ questionGenerators: readonly QuestionGenerator[] }>
   /**
    * Returns a clause that explains a property violation, for a lab whose figure does not show the violation. It appears
    * below the narration.

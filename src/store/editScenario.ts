@@ -53,14 +53,12 @@ export function editScenario(parameterName: string, change: (scenario: Scenario)
   if (opened?.scenario.goal !== undefined) {
     const { allowed } = opened.scenario
     const lines = allowed === undefined ? [] : [`You may ${describeAllowedMoves(allowed)}.`]
-    useNotices
-      .getState()
-      .show({
-        kind: 'error',
-        clearsOnNavigation: true,
-        title: `You cannot change ${parameterName} in a challenge`,
-        lines,
-      })
+    useNotices.getState().show({
+      kind: 'error',
+      clearsOnNavigation: true,
+      title: `You cannot change ${parameterName} in a challenge`,
+      lines,
+    })
     return
   }
   if (editTarget === undefined) usePlayer.getState().seek(opened?.cursor ?? 0)

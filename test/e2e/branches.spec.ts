@@ -3,7 +3,7 @@ import { actions, forms, messageMenu } from './locators/manualActions.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
-import { asTable, expectStep, frameOf, pointersOf } from './support/ring.ts'
+import { expectStep, frameOf, pointersOf, setTableView } from './support/ring.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -32,19 +32,19 @@ test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize 
   await common.dropItem(page).click()
   await expectNarration(page, await afterMessageAction({ do: 'drop' }), 11)
   await page.keyboard.press('End')
-  await asTable(page)
+  await setTableView(page)
   expect(await pointersOf(page, 58)).toEqual({ succ: 4, pred: 44 })
   await expect(page.locator('[data-property="Ideal"]')).toHaveAttribute('data-holds', 'false')
 
-  await asTable(page, false)
+  await setTableView(page, false)
   await page.locator('svg [data-node="50"]').click()
   await actions.stabilize(page).click()
   await page.keyboard.press('End')
-  await asTable(page)
+  await setTableView(page)
   expect(await pointersOf(page, 58)).toEqual({ succ: 4, pred: 50 })
 
   // A reload shows the same frame of the same branch, and the original branch is still available.
-  await asTable(page, false)
+  await setTableView(page, false)
   const here = await frameOf(page)
   await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   await page.reload()
@@ -54,7 +54,7 @@ test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize 
   await common.branchMenu(page, 2, 2).click()
   await common.branchItem(page, 1).click()
   await page.keyboard.press('End')
-  await asTable(page)
+  await setTableView(page)
   expect(await pointersOf(page, 58)).toEqual({ succ: 4, pred: 50 })
   await expect(page.locator('[data-property="Ideal"]')).toHaveAttribute('data-holds', 'true')
   expect(before).not.toBe(here)

@@ -11,7 +11,7 @@ import { dragging, dragPreview, messageMenu } from './locators/manualActions.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
-import { asTable, expectStep, pointersOf } from './support/ring.ts'
+import { expectStep, pointersOf, setTableView } from './support/ring.ts'
 import { branchActionKinds } from './support/url.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -81,7 +81,7 @@ test('dragging a node previews the keys that would move, Escape cancels, and the
   await press(page, 'Enter')
   await expect(branch(page)).toBeVisible()
   await press(page, 'End')
-  await asTable(page)
+  await setTableView(page)
   await expect.poll(() => pointersOf(page, 35)).toMatchObject({ pred: 20, succ: 41 })
 })
 

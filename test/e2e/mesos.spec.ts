@@ -12,7 +12,7 @@ import { common } from './locators/common.ts'
 import { mesos as ui } from './locators/mesos.ts'
 import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
-import { asTable, expectStep, frameOf, lastStep, pressTo } from './support/ring.ts'
+import { expectStep, frameOf, lastStep, pressTo, setTableView } from './support/ring.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 
 // Without motion, a step shows its final state at once.
@@ -128,7 +128,7 @@ test('M8 and M3 (CS162 slides 61 and 49): the figure shows input files and jobs,
   await expect(ui.node(page, 'Hadoop')).toContainText(
     describeFrameworkStatus(frame.state('Hadoop'), [], getActiveFrameworkStyles(frame).get('Hadoop')),
   )
-  await asTable(page)
+  await setTableView(page)
   await expect(ui.jobColumn(page)).toBeVisible()
   await expect(ui.cell(page, 'Hadoop task 6', 'job')).toHaveText('job 2')
 })
@@ -262,7 +262,7 @@ test('a user answers the offer by mouse and by keyboard', { tag: '@quick' }, asy
 
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
   await page.keyboard.press('End')
-  await asTable(page)
+  await setTableView(page)
   await expect(ui.row(page, 'Hadoop task 1')).toContainText('S3')
   await expect(ui.row(page, 'Hadoop task 2')).toContainText('S1')
   await expect(ui.cell(page, 'MPI task 1', 'state')).toHaveText('finished')
@@ -323,7 +323,7 @@ test('menus drop a message, crash and recover the master, and crash an agent; al
   await choose(ui.node(page, 'S1'), common.crashItem)
   await expect(ui.node(page, 'S1')).toHaveAttribute('data-standing', 'down')
   await page.keyboard.press('End')
-  await asTable(page)
+  await setTableView(page)
   await expect(ui.row(page, 'S1')).toHaveAttribute('data-status', 'crashed')
   for (const task of ['Hadoop task 1', 'MPI task 1']) {
     await expect(ui.cell(page, task, 'state')).toHaveText('finished')
@@ -333,13 +333,13 @@ test('menus drop a message, crash and recover the master, and crash an agent; al
 
 test('the table view matches the figure, and changing a parameter reruns the scenario', async ({ page }) => {
   await open(page, `#/mesos/${LECTURE}/26`)
-  await asTable(page)
+  await setTableView(page)
   await expect(ui.cell(page, 'S1', 'allocated')).toHaveText(formatResources({ cpus: 2, mem_gb: 4 }))
   await expect(ui.cell(page, 'S1', 'offered')).toHaveText(formatResources({ cpus: 6, mem_gb: 4 }))
   await expect(ui.cell(page, 'S1', 'free')).toHaveText(formatResources({ cpus: 0, mem_gb: 0 }))
   await expect(ui.cell(page, 'MPI task 1', 'state')).toHaveText('waiting')
   await expect(ui.jobColumn(page)).toHaveCount(0)
-  await asTable(page, false)
+  await setTableView(page, false)
 
   await common.settings(page).click()
   await ui.increaseAgents(page).click()
@@ -368,7 +368,7 @@ test('a user builds a new cluster on the page by adding an agent, a framework an
   await page.keyboard.press('End')
   await submitForm(page, ui.submitTasks)
   await page.keyboard.press('End')
-  await asTable(page)
+  await setTableView(page)
   for (const task of ['Hadoop task 1', 'Hadoop task 2', 'Hadoop task 3', 'MPI task 1'])
     await expect(ui.cell(page, task, 'state')).toHaveText('finished')
   await expect(ui.row(page, 'Hadoop task 2')).toContainText('S2')

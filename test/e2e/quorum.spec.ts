@@ -10,7 +10,7 @@ import { common } from './locators/common.ts'
 import { historyPane, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
 import { enterPresenterMode, expect, open, openAsUser, showState, test, waitUntilReady } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
-import { asTable, expectStep, frameOf, pressTo } from './support/ring.ts'
+import { expectStep, frameOf, pressTo, setTableView } from './support/ring.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -140,7 +140,7 @@ test('a frame is the same forward, backward, by scrubbing, and as a table', asyn
     await expectStep(page, step)
     expect(await frameOf(page), `scrubbed to step ${step}`).toBe(frames.get(step))
   }
-  await asTable(page)
+  await setTableView(page)
   await expect(page.locator('[data-row] [data-field="value"]')).toHaveText(['v2', 'v2', 'v2', 'v1', 'NIL'])
   await expect(quorum.downStatus(page.locator('[data-row="N2"]'))).toBeVisible()
 })

@@ -6,7 +6,7 @@ import { common } from './locators/common.ts'
 import { quorum } from './locators/quorum.ts'
 import { enterPresenterMode, expect, open, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
-import { asTable, expectStep, frameOf, pressTo } from './support/ring.ts'
+import { expectStep, frameOf, pressTo, setTableView } from './support/ring.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -104,7 +104,7 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
       .evaluateAll((nodes) => nodes.map(({ dataset }) => [dataset.treeNode, dataset.outcome]))
     expect(drawn).toContainEqual(['r', 'different'])
     expect(drawn).toEqual(drawn.map(([path]) => [path, comparison.outcome(path)]))
-    await asTable(page)
+    await setTableView(page)
     await expect(quorum.differentHashes(quorum.comparisonTable(page)).first()).toBeVisible()
   })
 })

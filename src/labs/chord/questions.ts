@@ -1,8 +1,8 @@
 import { say } from '../../engine/kernel/role.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import { generateReceiverQuestion } from '../../scene/predict/askers.ts'
 import { describeStepTrigger, type QuestionGenerator, type QuizChoice } from '../../scene/predict/question.ts'
+import { generateReceiverQuestion } from '../../scene/predict/askers.ts'
 
 const POINTERS = ['successor', 'predecessor'] as const
 /**
@@ -52,4 +52,4 @@ const askHop: QuestionGenerator = (step, trace) => {
   return draft && { ...draft, given: `The fingers of node ${step.node} point to nodes ${fingers.join(', ')}.` }
 }
 
-export const askers: readonly QuestionGenerator[] = [askPointer, askHop]
+export const questionGenerators: readonly QuestionGenerator[] = [askPointer, askHop]

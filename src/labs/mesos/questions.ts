@@ -49,4 +49,4 @@ const askWhichAgent: QuestionGenerator = (step, trace) => {
   }
 }
 
-export const askers: readonly QuestionGenerator[] = [askWhichFramework, askWhichAgent]
+export const questionGenerators: readonly QuestionGenerator[] = [askWhichFramework, askWhichAgent]

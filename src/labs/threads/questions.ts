@@ -1,7 +1,7 @@
 import { callSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { runningLine } from '../../engine/record/step.ts'
-import { generateValueQuestion } from '../../scene/predict/askers.ts'
 import { findStartingProcedure, type QuestionGenerator } from '../../scene/predict/question.ts'
+import { generateValueQuestion } from '../../scene/predict/askers.ts'
 
 // The page shows each line as one step, so questions do not mention the messages between a thread and the memory.
 
@@ -27,4 +27,4 @@ const askTurn: QuestionGenerator = (step, trace) => ({
   })),
 })
 
-export const askers: readonly QuestionGenerator[] = [askResult, askTurn]
+export const questionGenerators: readonly QuestionGenerator[] = [askResult, askTurn]

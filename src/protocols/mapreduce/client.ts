@@ -13,7 +13,7 @@ import {
 } from './hdfs/writer.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
 import { mapReduceMilestones } from './milestones.ts'
-import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from './settings.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from './settings.ts'
 import { type JobInputFile, MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceClientState } from './state.ts'
 import { formatNounCount } from './words.ts'
 
@@ -169,7 +169,7 @@ function onSubmitTimeout(c: MapReduceClientState, settings: MapReduceSettings, c
   c.tries++
   if (c.phase !== 'submitting') return
   ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(MAPREDUCE_MASTER)}` })
-  if (c.tries >= MAX_TRIES) return fail(c, { kind: 'noAnswer', node: MAPREDUCE_MASTER }, ctx)
+  if (c.tries >= MAX_REQUEST_TRIES) return fail(c, { kind: 'noAnswer', node: MAPREDUCE_MASTER }, ctx)
   submit(c, settings, ctx)
 }
 

@@ -12,7 +12,7 @@ import {
   onReduceDone,
 } from './outcomes.ts'
 import { scheduleWaitingTasks, startBackupTasks } from './schedule.ts'
-import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from './settings.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from './settings.ts'
 import {
   MAPREDUCE_CLIENT,
   type MapReduceJob,
@@ -218,13 +218,13 @@ function onRequestTimeout(
   const asked = job.phase === 'splitting' ? NAMENODE : MAPREDUCE_CLIENT
   ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(asked)}` })
   if (job.phase === 'splitting') {
-    if (job.tries >= MAX_TRIES) return endJob(m, job, { kind: 'noAnswer', node: NAMENODE }, settings, ctx)
+    if (job.tries >= MAX_REQUEST_TRIES) return endJob(m, job, { kind: 'noAnswer', node: NAMENODE }, settings, ctx)
     ctx.send(NAMENODE, { kind: 'listBlocks', files: [...job.files] })
     ctx.explain?.({
       sends: say`asks the ${nodeSegment(NAMENODE)} again for the blocks of ${formatTruncatedList([...job.files])}`,
     })
   } else {
-    if (job.tries >= MAX_TRIES) return
+    if (job.tries >= MAX_REQUEST_TRIES) return
     ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
     ctx.explain?.({ sends: say`tells the ${nodeSegment(MAPREDUCE_CLIENT)} again that the job has ended` })
   }

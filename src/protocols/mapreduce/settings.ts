@@ -10,7 +10,7 @@ import type { JobPipeline } from './wordCount.ts'
 
 export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer>
 
-export { MAX_REQUEST_TRIES as MAX_TRIES } from './constants.ts'
+export { MAX_REQUEST_TRIES } from './constants.ts'
 
 /** The parameters of a scenario, in the form that the roles use. */
 export interface MapReduceSettings {

@@ -1,3 +1,4 @@
+import { limitChoices, type NodeStep, type QuestionGenerator, type QuizContext, type QuizQuestion } from './question.ts'
 import {
   generateChangeQuestion,
   generateConditionQuestion,
@@ -5,7 +6,6 @@ import {
   generateReceiverQuestion,
   generateValueQuestion,
 } from './askers.ts'
-import { limitChoices, type NodeStep, type QuestionGenerator, type QuizContext, type QuizQuestion } from './question.ts'
 
 const MAX_CHOICES = 12
 const QUESTIONS_PER_QUIZ = 8

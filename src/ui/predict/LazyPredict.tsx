@@ -2,8 +2,8 @@ import { type ComponentProps, useEffect, useState } from 'react'
 import type { QuestionGenerator } from '../../scene/predict/question.ts'
 import type { PredictView } from './Predict.tsx'
 
-type Props = Omit<ComponentProps<typeof PredictView>, 'askers'> & {
-  loadQuestions: (() => Promise<{ askers: readonly QuestionGenerator[] }>) | undefined
+type Props = Omit<ComponentProps<typeof PredictView>, 'questionGenerators'> & {
+  loadQuestions: (() => Promise<{ questionGenerators: readonly QuestionGenerator[] }>) | undefined
 }
 
 /**
@@ -11,14 +11,17 @@ type Props = Omit<ComponentProps<typeof PredictView>, 'askers'> & {
  * retry.
  */
 export function LazyPredictView({ loadQuestions, ...props }: Props) {
-  const [loaded, setLoaded] = useState<{ View: typeof PredictView; askers: readonly QuestionGenerator[] } | 'failed'>()
+  const [loaded, setLoaded] = useState<
+    { View: typeof PredictView; questionGenerators: readonly QuestionGenerator[] } | 'failed'
+  >()
   useEffect(() => {
     Promise.all([import('./Predict.tsx'), loadQuestions?.()]).then(
-      ([module, labQuestions]) => setLoaded({ View: module.PredictView, askers: labQuestions?.askers ?? [] }),
+      ([module, labQuestions]) =>
+        setLoaded({ View: module.PredictView, questionGenerators: labQuestions?.questionGenerators ?? [] }),
       () => setLoaded('failed'),
     )
   }, [loadQuestions])
-  if (typeof loaded === 'object') return <loaded.View {...props} askers={loaded.askers} />
+  if (typeof loaded === 'object') return <loaded.View {...props} questionGenerators={loaded.questionGenerators} />
   return (
     <div className={props.sidebarClass}>
       {loaded && <p role="alert">Could not load the questions. Check your connection, then reload the page.</p>}

@@ -14,16 +14,16 @@ import { useQuiz } from './useQuiz.ts'
  */
 export function PredictView({
   opened,
-  askers,
+  questionGenerators,
   figure,
   sidebarClass,
 }: {
   opened: OpenRun
-  askers: readonly QuestionGenerator[]
+  questionGenerators: readonly QuestionGenerator[]
   figure: RefObject<HTMLElement | null>
   sidebarClass: string | undefined
 }) {
-  const quiz = useQuiz(opened, askers)
+  const quiz = useQuiz(opened, questionGenerators)
   const presenting = useView((view) => view.presenting)
   return (
     <>

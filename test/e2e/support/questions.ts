@@ -4,9 +4,9 @@ import type { RunModel } from './model.ts'
 /** Returns the question that the page asks before a step during prediction. */
 export async function questionBefore(model: RunModel, step: number) {
   const { scenario, protocol, recording } = model
-  const { askers } = await import(`../../../src/labs/${scenario.lab}/questions.ts`)
+  const { questionGenerators } = await import(`../../../src/labs/${scenario.lab}/questions.ts`)
   const trace = { recording, names: protocol, listing: protocol.listing(scenario), config: scenario.config }
-  const question = generateQuestion(step, trace, askers)
+  const question = generateQuestion(step, trace, questionGenerators)
   if (question === undefined) throw new Error(`Nothing is asked before step ${step}`)
   return { ...question, trace }
 }

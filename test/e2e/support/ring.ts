@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 
-export { pointersOf, setTableView as asTable } from './ringTable.ts'
+export { pointersOf, setTableView } from './ringTable.ts'
 
 /**
  * Serializes everything that the current frame shows: narration, figure, cards, listing, inspector and invariants. It

@@ -27,8 +27,8 @@ function traceOf(name: string, ...actions) {
 
 async function questionAt(name: string, cursor: number) {
   const trace = traceOf(name)
-  const { askers } = await import(`../../../src/labs/${name.split('-')[0]}/questions.ts`)
-  return { trace, question: generateQuestion(trace.recording.stopAfter(cursor), trace, askers) }
+  const { questionGenerators } = await import(`../../../src/labs/${name.split('-')[0]}/questions.ts`)
+  return { trace, question: generateQuestion(trace.recording.stopAfter(cursor), trace, questionGenerators) }
 }
 
 function explain(name: string, traceLinks: typeof traceCauses, step: number) {

@@ -1,5 +1,5 @@
 import { callSegment, nodeSegment, type OperationId, say } from '../../../engine/kernel/role.ts'
-import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
@@ -145,7 +145,7 @@ export function onRecordAppendTimeout(append: FileAppend, settings: MapReduceSet
   if (phase === 'wait') {
     append.phase = 'locate'
     append.tries++
-    return append.tries < MAX_TRIES ? requestPrimary(append, settings, ctx) : giveUp(append, ctx)
+    return append.tries < MAX_REQUEST_TRIES ? requestPrimary(append, settings, ctx) : giveUp(append, ctx)
   }
   const silent = phase === 'push' ? replicas.find((replica) => !pushed.includes(replica)) : replicas[0]
   ctx.explain?.({
@@ -158,7 +158,7 @@ export function onRecordAppendTimeout(append: FileAppend, settings: MapReduceSet
 function retry(append: FileAppend, failed: string | null, settings: MapReduceSettings, ctx: MapReduceContext): void {
   append.failed = failed
   append.tries++
-  if (append.tries >= MAX_TRIES) return giveUp(append, ctx)
+  if (append.tries >= MAX_REQUEST_TRIES) return giveUp(append, ctx)
   append.phase = 'locate'
   ctx.explain?.({
     line: 'append.retry',

@@ -1,5 +1,5 @@
 import { nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
@@ -131,7 +131,8 @@ function tryNextReplica(read: FileRead, settings: MapReduceSettings, ctx: MapRed
 
 function retryLocate(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
   read.tries++
-  if (read.tries >= MAX_TRIES) return fail(read, { kind: 'blockUnreadable', file: read.file, index: read.index }, ctx)
+  if (read.tries >= MAX_REQUEST_TRIES)
+    return fail(read, { kind: 'blockUnreadable', file: read.file, index: read.index }, ctx)
   sendRequest(read, settings, ctx)
 }
 

@@ -1,7 +1,7 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
-import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
 import { decodeUtf8 } from '../text.ts'
 import { formatNounCount } from '../words.ts'
@@ -301,7 +301,7 @@ function onDeleteTimeout(
   if (u.deletes === undefined || deletion === undefined) return false
   const { file, tries } = deletion
   ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} times out waiting for the ${nodeSegment(NAMENODE)}` })
-  if (tries + 1 < MAX_TRIES) requestDelete(u, user, file, tries + 1, settings, ctx)
+  if (tries + 1 < MAX_REQUEST_TRIES) requestDelete(u, user, file, tries + 1, settings, ctx)
   else {
     delete u.deletes[user]
     ctx.reply(operationOf(user), failedReply({ kind: 'noAnswer', node: NAMENODE }))

@@ -1,5 +1,5 @@
 import { callSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
@@ -118,7 +118,7 @@ export function onFileWriteTimeout(write: FileWrite, settings: MapReduceSettings
     return sendRequest(write, settings, ctx)
   }
   if (write.phase === 'send' && write.tries > 1) return exclude(write, asked, settings, ctx)
-  if (write.tries >= MAX_TRIES) return fail(write, { kind: 'noAnswer', node: NAMENODE }, ctx)
+  if (write.tries >= MAX_REQUEST_TRIES) return fail(write, { kind: 'noAnswer', node: NAMENODE }, ctx)
   sendRequest(write, settings, ctx)
 }
 
