@@ -4,8 +4,8 @@ import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 import { manual } from './scripts/manual/plugin.ts'
-import { thumbnailsPlugin } from './src/app/home/picturesPlugin.ts'
-import { standalonePlayerPlugin } from './src/app/player/playerPlugin.ts'
+import { thumbnailsPlugin } from './src/app/home/thumbnailsPlugin.ts'
+import { standalonePlayerPlugin } from './src/app/standalone/playerPlugin.ts'
 
 const LICENSES_FILE = 'licenses.txt'
 
@@ -125,7 +125,7 @@ export default defineConfig({
             // Code shared by several labs.
             {
               name: 'page',
-              test: /src\/(?!labs\/|protocols\/\w+\/|experiments|cli|app\/(?!LabPage))|node_modules/,
+              test: /src\/(?!labs\/|protocols\/\w+\/|sandbox|experiments|cli|app\/(?!run-page\/LabRunPage))|node_modules/,
               minShareCount: 2,
               priority: 2,
             },

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs'
 import { defineConfig, type Plugin, transformWithOxc } from 'vite'
 
 /** Emits the library's type declarations. The given files must import types only from each other. */
-function emitDeclarations(files: readonly string[]): Plugin {
+function emitDeclarations(files: Readonly<Record<string, string>>): Plugin {
   return {
     name: 'declarations',
     async generateBundle() {
-      for (const file of files) {
-        const source = readFileSync(`src/cli/${file}.ts`, 'utf8')
+      for (const [file, path] of Object.entries(files)) {
+        const source = readFileSync(path, 'utf8')
         const { declaration = '' } = await transformWithOxc(source, `${file}.ts`, {
           typescript: { declaration: {} },
         })
@@ -38,7 +38,7 @@ function copyInterpreter(): Plugin {
 // Builds the package's command line and library as plain JavaScript, with all dependencies bundled.
 export default defineConfig({
   publicDir: false,
-  plugins: [emitDeclarations(['library', 'libraryTypes']), copyInterpreter()],
+  plugins: [emitDeclarations({ library: 'src/index.ts', libraryTypes: 'src/libraryTypes.ts' }), copyInterpreter()],
   ssr: { noExternal: true },
   build: {
     ssr: true,
@@ -48,8 +48,8 @@ export default defineConfig({
     rolldownOptions: {
       input: {
         clusterscope: 'src/cli/main.ts',
-        library: 'src/cli/library.ts',
-        countThread: 'src/cli/countThread.ts',
+        library: 'src/index.ts',
+        countThread: 'src/cli/wordCountWorker.ts',
       },
       output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' },
     },

@@ -1,27 +1,27 @@
 import { lazy, Suspense } from 'react'
 import { LABS } from '../labs/registry.ts'
 import { isEmbedded } from '../store/embedded.ts'
-import { useSession } from '../store/session.ts'
+import { useSession } from '../store/session/session.ts'
 import { type PageRoute, useView } from '../store/view.ts'
 import styles from './App.module.css'
-import { FileDropZone } from './DropZone.tsx'
-import { type DialogName, useDialogs } from './dialogs.ts'
-import { ErrorBoundary } from './ErrorPage.tsx'
-import { LabExtraPage } from './ExtraPage.tsx'
-import { TourOverlay } from './firstMinute/FirstMinute.tsx'
-import { AppHeader } from './header/Header.tsx'
-import { useCurrentLayer } from './inside/useLayer.ts'
-import { KeyboardShortcuts } from './Keyboard.tsx'
-import { loadLabRunPage, useLabViews, useLabWithContents } from './labParts.ts'
+import { CommandPalette } from './commands/CommandPalette.tsx'
+import { KeyboardShortcuts } from './commands/KeyboardShortcuts.tsx'
+import { createPaneCommands } from './commands/paneCommands.ts'
+import { type DialogName, useDialogs } from './dialogs/dialogStore.ts'
+import { AppHeader } from './header/AppHeader.tsx'
+import { useCurrentLayer } from './layer/useCurrentLayer.ts'
 import { LectureBar } from './lecture/LectureBar.tsx'
-import { NoticeList } from './Notices.tsx'
-import { CommandPalette } from './Palette.tsx'
-import { createPaneCommands } from './paneCommands.ts'
-import { useSpeakerSync } from './speaker/useSpeaker.ts'
-import { UpdatePrompt } from './UpdatePrompt.tsx'
-import { useUrlSync } from './useLink.ts'
-import { usePageTitle } from './usePageTitle.ts'
-import { useApplyTheme } from './useTheme.ts'
+import { useSpeakerSync } from './lecture/speaker/useSpeakerSync.ts'
+import { FileDropZone } from './routing/FileDropZone.tsx'
+import { useUrlSync } from './routing/links.ts'
+import { usePageTitle } from './routing/usePageTitle.ts'
+import { ErrorBoundary } from './shell/ErrorBoundary.tsx'
+import { LabExtraPage } from './shell/LabExtraPage.tsx'
+import { loadLabRunPage, useLabViews, useLabWithContents } from './shell/labLoaders.ts'
+import { NoticeList } from './shell/NoticeList.tsx'
+import { UpdatePrompt } from './shell/UpdatePrompt.tsx'
+import { useApplyTheme } from './shell/useTheme.ts'
+import { TourOverlay } from './tour/TourOverlay.tsx'
 
 const searchParams = new URLSearchParams(location.search)
 const isSpeaker = searchParams.has('speaker')
@@ -37,24 +37,24 @@ export function App() {
 }
 
 // Pages are loaded lazily, because only one of them is shown at a time.
-const HomePage = lazy(async () => ({ default: (await import('./home/Home.tsx')).HomePage }))
+const HomePage = lazy(async () => ({ default: (await import('./home/HomePage.tsx')).HomePage }))
 const LecturePage = lazy(async () => ({
   default: (await import('./lecture/LecturePage.tsx')).LecturePage,
 }))
-const SpeakerView = lazy(async () => ({ default: (await import('./speaker/Speaker.tsx')).SpeakerView }))
+const SpeakerView = lazy(async () => ({ default: (await import('./lecture/speaker/SpeakerView.tsx')).SpeakerView }))
 const EmbeddedPage = lazy(async () => ({
-  default: (await import('./embedded/EmbeddedPage.tsx')).EmbeddedPage,
+  default: (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage,
 }))
 const LabPage = lazy(async () => ({ default: (await loadLabRunPage()).LabRunPage }))
-const LayerPage = lazy(async () => ({ default: (await import('./inside/LayerPage.tsx')).LayerPage }))
+const LayerPage = lazy(async () => ({ default: (await import('./layer/LayerPage.tsx')).LayerPage }))
 
-const ExportDialog = lazy(async () => ({ default: (await import('./export/TakeAlong.tsx')).ExportDialog }))
+const ExportDialog = lazy(async () => ({ default: (await import('./export/ExportDialog.tsx')).ExportDialog }))
 
 const LectureExportDialog = lazy(async () => ({
-  default: (await import('./export/LectureSlides.tsx')).LectureExportDialog,
+  default: (await import('./export/LectureExportDialog.tsx')).LectureExportDialog,
 }))
 
-const CommonDialogs = lazy(async () => ({ default: (await import('./SmallDialogs.tsx')).CommonDialogs }))
+const CommonDialogs = lazy(async () => ({ default: (await import('./dialogs/CommonDialogs.tsx')).CommonDialogs }))
 const COMMON_DIALOG_NAMES: readonly DialogName[] = ['help', 'glossary', 'run', 'qr', 'rename']
 
 const EMPTY_LEGEND = [] as const

@@ -1,6 +1,6 @@
 import { findTopic, type Topic } from '../labs/topics.ts'
-import { builtInNameOf } from '../store/opened.ts'
-import { useSession } from '../store/session.ts'
+import { builtInNameOf } from '../store/session/openRun.ts'
+import { useSession } from '../store/session/session.ts'
 import { useView } from '../store/view.ts'
 import { manualUrl } from './manualUrl.ts'
 import { topicManualUrl } from './topicManualUrl.ts'

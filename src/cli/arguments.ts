@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
-import type { ValidationError } from '../engine/scenario/fault.ts'
-import { findSimilarNames, formatSuggestions } from '../engine/text/alike.ts'
+import type { ValidationError } from '../engine/scenario/validationError.ts'
+import { findSimilarNames, formatSuggestions } from '../engine/text/similarNames.ts'
 
 /** The command-line arguments after the verb. */
 export interface CliArguments {

@@ -1,7 +1,7 @@
 import type { Experiment, ParameterValues } from '../experiments/experiment.ts'
+import { describeAllowedValues, validateCliParameters } from '../experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../experiments/registry.ts'
 import { sweepPoints, validateSweepPoints } from '../experiments/sweeps.ts'
-import { describeAllowedValues, validateCliParameters } from '../experiments/values.ts'
 import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
 import { InputError, readInputText } from './input.ts'
 import { writeJsonLine } from './output.ts'

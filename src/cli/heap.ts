@@ -1,5 +1,5 @@
 import { getHeapStatistics } from 'node:v8'
-import { MemoryLimitError } from '../engine/explore/memoryBudget.ts'
+import { MemoryLimitError } from '../engine/checker/memoryBudget.ts'
 
 const BYTES_PER_MB = 2 ** 20
 /** V8 counts the young generation in its heap limit, but long-lived objects cannot use that part. */

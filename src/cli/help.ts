@@ -1,5 +1,5 @@
 import type { CliOptionSpec } from './arguments.ts'
-import { cliInvocation, isInstalledPackage } from './place.ts'
+import { cliInvocation, isInstalledPackage } from './installation.ts'
 import { CLI_VERBS, type CliVerb } from './verbs.ts'
 
 const INDENT = ' '.repeat(20)

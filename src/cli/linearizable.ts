@@ -1,12 +1,12 @@
+import { checkRegisterHistory, serializeHistoryScalar } from '../engine/linearizability/checkHistory.ts'
+import type { LinearizabilityProgress } from '../engine/linearizability/checkLinearizability.ts'
 import {
   type HistoryScalar,
   type ParsedHistoryOperation,
   parseHistoryScalar,
   type RawHistoryOperation,
-} from '../engine/check/historyOperation.ts'
-import { checkRegisterHistory, serializeHistoryScalar } from '../engine/check/judgeHistory.ts'
-import type { LinearizabilityProgress } from '../engine/check/linearizability.ts'
-import { HISTORY_LIMITS, readHistory } from '../engine/check/readHistory.ts'
+} from '../engine/linearizability/historyOperation.ts'
+import { HISTORY_LIMITS, readHistory } from '../engine/linearizability/readHistory.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { InputError, readInputText } from './input.ts'
 import { writeRawJsonLine } from './output.ts'

@@ -1,11 +1,11 @@
 #!/usr/bin/env node
 import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
-import { formatErrorLines } from '../engine/scenario/fault.ts'
+import { formatErrorLines } from '../engine/scenario/validationError.ts'
 import { formatDidYouMean, parseCliArguments, validateCliOptions } from './arguments.ts'
 import { CLI_USAGE, formatVerbHelp } from './help.ts'
 import { InputError } from './input.ts'
+import { isInstalledPackage, readPackageVersion } from './installation.ts'
 import { OutputError, writeStdout } from './output.ts'
-import { isInstalledPackage, readPackageVersion } from './place.ts'
 import { startProgressWatchdog } from './progressWatchdog.ts'
 import { CLI_VERBS, type CliVerb } from './verbs.ts'
 

@@ -5,11 +5,11 @@ import { readFile, stat } from 'node:fs/promises'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { basename, extname, join, relative, sep } from 'node:path'
-import { validationError } from '../engine/scenario/fault.ts'
+import { validationError } from '../engine/scenario/validationError.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { InputError } from './input.ts'
+import { builtPageFolder } from './installation.ts'
 import { writeStdout } from './output.ts'
-import { builtPageFolder } from './place.ts'
 
 /** The server is reachable only from this machine. */
 const HOST = '127.0.0.1'

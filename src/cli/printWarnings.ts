@@ -1,4 +1,4 @@
-import { formatErrorLines } from '../engine/scenario/fault.ts'
+import { formatErrorLines } from '../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
 
 /** A generated file can repeat one mistake thousands of times. */

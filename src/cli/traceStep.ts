@@ -9,8 +9,8 @@ import {
   stateChangesOf,
 } from '../engine/record/step.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import type { TraceStep } from '../libraryTypes.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
-import type { TraceStep } from './libraryTypes.ts'
 
 /** The fields of a message that the sending step reports. */
 type SentMessage = Pick<MessageRecord, 'id' | 'to' | 'message' | 'dueAt_us'>

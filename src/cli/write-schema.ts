@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises'
-import { scenarioJsonSchema } from './json-schema.ts'
+import { scenarioJsonSchema } from './jsonSchema.ts'
 
 // `npm run schema`: generates the file that scenarios refer to in "$schema" from the schemas in the code.
 const target = new URL('../../public/scenario.schema.json', import.meta.url)

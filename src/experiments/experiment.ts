@@ -1,4 +1,4 @@
-import type { ValidationError } from '../engine/scenario/fault.ts'
+import type { ValidationError } from '../engine/scenario/validationError.ts'
 
 /** The definition of one input of an experiment. Its name is also its command-line option. */
 export type ExperimentParameter =

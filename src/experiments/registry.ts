@@ -8,11 +8,11 @@ const loaders: Readonly<Record<string, () => Promise<Experiment>>> = {
   'chord/churn': async () => (await import('./chord/churn.ts')).chordChurnExperiment,
   'chord/keys-moved': async () => (await import('./chord/keysMoved.ts')).keysMovedExperiment,
   'overlays/path-length': async () => (await import('./overlays/pathLength.ts')).dhtPathLengthExperiment,
-  'overlays/state': async () => (await import('./overlays/state.ts')).dhtTableSizeExperiment,
+  'overlays/state': async () => (await import('./overlays/tableSize.ts')).dhtTableSizeExperiment,
   'overlays/failures': async () => (await import('./overlays/failures.ts')).dhtFailuresExperiment,
   'overlays/join-cost': async () => (await import('./overlays/joinCost.ts')).dhtJoinCostExperiment,
   'quorum/pbs': async () => (await import('./quorum/pbs.ts')).boundedStalenessExperiment,
-  'quorum/subsets': async () => (await import('./quorum/subsets.ts')).quorumOverlapExperiment,
+  'quorum/subsets': async () => (await import('./quorum/overlap.ts')).quorumOverlapExperiment,
   'quorum/availability': async () => (await import('./quorum/availability.ts')).quorumAvailabilityExperiment,
   'quorum/order-statistics': async () => (await import('./quorum/orderStatistics.ts')).orderStatisticsExperiment,
   'quorum/fan-out': async () => (await import('./quorum/fanOut.ts')).fanOutExperiment,
@@ -21,7 +21,7 @@ const loaders: Readonly<Record<string, () => Promise<Experiment>>> = {
   'mesos/allocator-scale': async () => (await import('./mesos/allocatorScale.ts')).allocatorScaleExperiment,
   'mesos/utilization': async () => (await import('./mesos/utilization.ts')).utilizationExperiment,
   'mesos/delay-scheduling': async () => (await import('./mesos/delayScheduling.ts')).delaySchedulingExperiment,
-  'mesos/grain': async () => (await import('./mesos/grain.ts')).taskGranularityExperiment,
+  'mesos/grain': async () => (await import('./mesos/granularity.ts')).taskGranularityExperiment,
   'mapreduce/stragglers': async () => (await import('./mapreduce/stragglers.ts')).stragglersExperiment,
   'mapreduce/failures': async () => (await import('./mapreduce/failures.ts')).workerFailuresExperiment,
   'mapreduce/scale-out': async () => (await import('./mapreduce/scaleOut.ts')).scaleOutExperiment,
@@ -29,7 +29,7 @@ const loaders: Readonly<Record<string, () => Promise<Experiment>>> = {
   'mapreduce/locality': async () => (await import('./mapreduce/locality.ts')).dataLocalityExperiment,
   'hdfs/rereplication': async () => (await import('./hdfs/rereplication.ts')).rereplicationExperiment,
   'tiers/requests': async () => (await import('./tiers/requests.ts')).tiersRequestsExperiment,
-  'threads/orders': async () => (await import('./threads/orders.ts')).interleavingsExperiment,
+  'threads/orders': async () => (await import('./threads/interleavings.ts')).interleavingsExperiment,
 }
 
 export const experimentNames: readonly string[] = Object.keys(loaders)

@@ -6,7 +6,7 @@ import type {
   ParameterValidationError,
   ParameterValues,
 } from './experiment.ts'
-import { validateParameters } from './values.ts'
+import { validateParameters } from './parameterValues.ts'
 
 /**
  * Returns the parameter values for each run of a sweep: the given values, overridden by the sweep's fixed values and

@@ -1,4 +1,4 @@
-import { type ExperimentJob, type ExperimentJobReport, runExperimentJob } from './job.ts'
+import { type ExperimentJob, type ExperimentJobReport, runExperimentJob } from './experimentJob.ts'
 import { loadExperiment } from './registry.ts'
 
 /** The web worker for one experiment job. The first message is the job, and the worker replies with reports. */

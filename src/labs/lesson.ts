@@ -1,4 +1,4 @@
-import type { OpenRun } from '../store/opened.ts'
+import type { OpenRun } from '../store/session/openRun.ts'
 
 /** A link to a scenario or page. */
 export interface LessonLink {

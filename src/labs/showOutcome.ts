@@ -1,5 +1,5 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { editScenario } from '../store/editScenario.ts'
+import { editScenario } from '../store/session/editScenario.ts'
 
 /** A cursor beyond the end of any run, which selects its last step. */
 export const LAST_STEP = Number.MAX_SAFE_INTEGER

@@ -1,4 +1,4 @@
-import { formatDocumentPath, type ValidationError, validationError } from '../engine/scenario/fault.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../engine/scenario/validationError.ts'
 
 /** Tracks which nodes are down while a scenario's actions are validated in order. */
 export class DownNodeTracker {

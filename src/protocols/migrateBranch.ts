@@ -1,12 +1,12 @@
 import { eventNames, messageNames, type RunTrace, type TracedMessage } from '../engine/run/eventNames.ts'
-import { traceScenario } from '../engine/run/outline.ts'
-import { withEventNames } from '../engine/run/placeActions.ts'
+import { withEventNames } from '../engine/run/realignActions.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
+import { traceScenario } from '../engine/run/runTrace.ts'
 import { formatAction } from '../engine/run/skippedActions.ts'
 import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
+import { deriveFirstReleaseNames, type FirstReleaseNames, loadFirstReleaseNames } from './firstReleaseNames.ts'
 import { findFirstReleaseScenario } from './firstReleaseScenario.ts'
 import { getLoadedProtocol } from './registry.ts'
-import { deriveFirstReleaseNames, type FirstReleaseNames, loadFirstReleaseNames } from './releasedNames.ts'
 
 // A branch exported by the first release identifies steps and messages only by number, and some numbers have changed
 // since.

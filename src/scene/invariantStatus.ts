@@ -1,4 +1,4 @@
-import { isPropertyViolated, type Property, type PropertyVerdict } from '../engine/explore/property.ts'
+import { isPropertyViolated, type Property, type PropertyVerdict } from '../engine/checker/property.ts'
 import type { Address } from '../engine/kernel/role.ts'
 
 /** `pending` covers an invariant that is temporarily false and one that cannot be checked yet. */

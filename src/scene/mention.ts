@@ -2,7 +2,7 @@ import type { Sentence, SentenceSegment } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { NarrationLabels } from '../engine/record/narrate.ts'
 import type { MessageRecord, Step } from '../engine/record/step.ts'
-import { visibleChanges } from './focus.ts'
+import { visibleChanges } from './frameFocus.ts'
 
 /** A node, call, key or changed value that a narration sentence refers to. */
 export interface Mention {

@@ -1,4 +1,4 @@
-import { isPropertyViolated, type Property } from '../engine/explore/property.ts'
+import { isPropertyViolated, type Property } from '../engine/checker/property.ts'
 import { findListingLine } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'

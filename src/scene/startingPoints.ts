@@ -4,7 +4,7 @@ import type { Frame } from '../engine/record/frame.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { runningLine } from '../engine/record/step.ts'
 import type { ListingProcedure } from '../engine/run/protocol.ts'
-import { narratedMessages } from './messages.ts'
+import { narratedMessages } from './visibleMessages.ts'
 
 type AnyRecording = Recording<unknown>
 

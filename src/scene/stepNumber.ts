@@ -1,4 +1,4 @@
-import type { StepPositions } from './stepAxis.ts'
+import type { StepPositions } from './timeline/stepAxis.ts'
 
 /**
  * The number of a step on the page. It counts only the steps that → visits, so the second background event after step 8

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
-import { useSession } from './session.ts'
+import { useSession } from './session/session.ts'
 
 /**
  * A menu that the "Try it" pane opens for the user. With `nodes`, the menu opens on the first node that the figure

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { PaneId } from './paneId.ts'
-import { useSession } from './session.ts'
+import { useSession } from './session/session.ts'
 
 export type SidebarTab = 'step' | 'invariants' | 'try'
 

@@ -2,8 +2,8 @@ import { createContext } from 'react'
 import { createStore } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address, Sentence } from '../engine/kernel/role.ts'
-import type { LayerLens } from './lens.ts'
-import { createOverridableStore } from './overridable.ts'
+import type { LayerLens } from './layerLens.ts'
+import { createOverridableStore } from './overridableStore.ts'
 import type { PaneId } from './paneId.ts'
 
 /** A page without a timeline that is shown instead of the open run: the home page, a lecture, or a page of a lab. */

@@ -98,7 +98,7 @@ describe('the rules themselves', () => {
     ['src/protocols/chord/a.ts', 'd3-scale', importsNoUiLibrary],
     ['src/scene/a.ts', 'react', sceneImportsNoDomLibrary],
     ['src/labs/chord/a.tsx', 'd3-selection', importsNoImperativeD3],
-    ['src/ui/useStageCamera.ts', 'd3-transition', importsNoImperativeD3],
+    ['src/ui/stage/zoom/useStageCamera.ts', 'd3-transition', importsNoImperativeD3],
     ['src/engine/a.ts', 'node:fs', usesNodeOnlyInTheCommandLine],
     ['src/engine/a.ts', 'test/support/a.ts', importsNoTestCode],
   ]
@@ -114,7 +114,7 @@ describe('the rules themselves', () => {
     ['src/protocols/registry.ts', 'src/protocols/chord/a.ts', keepsProtocolsApart],
     ['src/scene/a.ts', 'src/protocols/chord/a.ts', importsOnlyProtocolTypes, true],
     ['src/scene/a.ts', 'd3-shape', sceneImportsNoDomLibrary],
-    ['src/ui/useStageCamera.ts', 'd3-zoom', importsNoImperativeD3],
+    ['src/ui/stage/zoom/useStageCamera.ts', 'd3-zoom', importsNoImperativeD3],
     ['src/cli/main.ts', 'node:fs', usesNodeOnlyInTheCommandLine],
   ]
 

@@ -3,10 +3,26 @@ import type { Import } from './sources.ts'
 /** Returns a message if an import violates the rule, and undefined otherwise. */
 export type Rule = (edge: Import) => string | undefined
 
-export const layers = ['engine', 'protocols', 'experiments', 'scene', 'store', 'ui', 'labs', 'app', 'cli'] as const
+export const layers = [
+  'engine',
+  'sandbox',
+  'protocols',
+  'experiments',
+  'scene',
+  'store',
+  'ui',
+  'features',
+  'labs',
+  'app',
+  'cli',
+] as const
 export type Layer = (typeof layers)[number]
 
-export const layerOf = (path: string) => layers.find((layer) => path.startsWith(`src/${layer}/`))
+/** The package's public API is built together with the command line and follows its rules. */
+const LIBRARY_FILES = ['src/index.ts', 'src/libraryTypes.ts']
+
+export const layerOf = (path: string) =>
+  LIBRARY_FILES.includes(path) ? 'cli' : layers.find((layer) => path.startsWith(`src/${layer}/`))
 
 /**
  * Returns the subfolder within the layer, such as `chord` for src/protocols/chord/node.ts. Undefined for a file
@@ -17,12 +33,14 @@ const folderOf = (path: string) => /^src\/[^/]+\/([^/]+)\//.exec(path)?.[1]
 /** The layers that each layer may import from, including itself. */
 export const mayImport: Record<Layer, readonly Layer[]> = {
   engine: ['engine'],
-  protocols: ['protocols', 'engine'],
+  sandbox: ['sandbox', 'engine'],
+  protocols: ['protocols', 'sandbox', 'engine'],
   experiments: ['experiments', 'protocols', 'engine'],
   scene: ['scene', 'protocols', 'engine'],
   store: ['store', 'scene', 'protocols', 'engine'],
   ui: ['ui', 'store', 'scene', 'protocols', 'engine'],
-  labs: ['labs', 'ui', 'store', 'scene', 'experiments', 'protocols', 'engine'],
+  features: ['features', 'ui', 'store', 'scene', 'protocols', 'engine'],
+  labs: ['labs', 'features', 'ui', 'store', 'scene', 'experiments', 'protocols', 'engine'],
   app: layers,
   cli: ['cli', 'experiments', 'protocols', 'engine'],
 }
@@ -41,7 +59,9 @@ const SHARED: Readonly<Record<string, readonly string[]>> = {
   chord: ['stack'],
   quorum: ['stack'],
   mesos: ['stack'],
-  mapreduce: ['stack'],
+  // One worker runs both a tasktracker and a datanode, so MapReduce and HDFS share their node types.
+  mapreduce: ['hdfs', 'stack'],
+  hdfs: ['mapreduce', 'stack'],
 }
 
 /**
@@ -98,7 +118,7 @@ export const sceneImportsNoDomLibrary: Rule = (edge) =>
  * d3-zoom needs a d3 selection to receive gestures. Only this file, which attaches it to a figure, may import either
  * package.
  */
-const ZOOM_GESTURE_FILE = 'src/ui/useStageCamera.ts'
+const ZOOM_GESTURE_FILE = 'src/ui/stage/zoom/useStageCamera.ts'
 
 export const importsNoImperativeD3: Rule = (edge) =>
   importsPackage(edge, 'd3', 'd3-transition', 'd3-timer') ||

@@ -1,5 +1,5 @@
-import { buildChordTestRing, type ChordTestRing } from '../../src/experiments/chord/ring.ts'
-import type { DhtLookupResult } from '../../src/protocols/dht/answers.ts'
+import { buildChordTestRing, type ChordTestRing } from '../../src/experiments/chord/ChordTestRing.ts'
+import type { DhtLookupResult } from '../../src/protocols/dht/lookupResults.ts'
 
 /** The number of lookups in flight at the same time. */
 export const BATCH = 1000

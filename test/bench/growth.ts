@@ -3,8 +3,8 @@ import { simulate } from '../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
+import { createBaselineHoldLoop } from './baseline.ts'
 import { cpu_ns, measureCpuPerEvent } from './measure.ts'
-import { createBaselineHoldLoop } from './yardstick.ts'
 
 /** A workload on a ring, from reading the scenario to the last event. `run` returns the number of events. */
 export interface RingWorkload {

@@ -14,8 +14,8 @@ import { parseArgs } from 'node:util'
 import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { compareAllocation } from './allocator.ts'
-import { createBaselineLookups } from './bareLookups.ts'
-import { compareModelChecking } from './explorer.ts'
+import { createBaselineHoldLoop } from './baseline.ts'
+import { createBaselineLookups } from './baselineLookups.ts'
 import {
   buildFingerRing,
   type LookupRequests,
@@ -25,11 +25,11 @@ import {
 } from './fingers.ts'
 import { measureEventCost, RING_WORKLOADS } from './growth.ts'
 import { compareWithBaseline, heapUsed, median, type Ratio } from './measure.ts'
+import { compareModelChecking } from './modelChecker.ts'
 import { benchProtocol, benchScenario, createSimulationLoop, type Model } from './models.ts'
 import { measurePage } from './page.ts'
 import { comparePbs } from './pbs.ts'
 import { measureCounting } from './wordcount.ts'
-import { createBaselineHoldLoop } from './yardstick.ts'
 
 const SIZES = [1e3, 1e4, 1e5, 1e6] as const
 const UNIFORM: LatencyDistribution = { kind: 'uniform', min: 1, max: 1000 }

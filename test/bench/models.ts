@@ -1,10 +1,10 @@
-import { createPropertySuite, VERDICT_HOLDS } from '../../src/engine/explore/property.ts'
+import { createPropertySuite, VERDICT_HOLDS } from '../../src/engine/checker/property.ts'
 import { Kernel } from '../../src/engine/kernel/kernel.ts'
 import type { Address, Behavior, Role } from '../../src/engine/kernel/role.ts'
 import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../src/engine/scenario/scenario.ts'
-import { MAX_DELAY_us } from './yardstick.ts'
+import { MAX_DELAY_us } from './baseline.ts'
 
 /**
  * The state of a node in both models. `dice` is the state of its own random generator, which it uses to draw delays and

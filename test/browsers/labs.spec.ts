@@ -3,7 +3,7 @@ import { selectors } from '../e2e/locators/browsers.ts'
 import { hashOf } from '../e2e/support/model.ts'
 import type { App } from './support/app.ts'
 import { expect, inEachBrowser, test } from './support/fixtures.ts'
-import { expectSameImage, expectSameScreen } from './support/lookAlike.ts'
+import { expectSameImage, expectSameScreen } from './support/visualComparison.ts'
 
 /** By this step, every lab's first scenario has messages in flight or changed state. */
 const FIRST_STEP = 6

@@ -2,7 +2,7 @@
 import { selectors } from '../e2e/locators/browsers.ts'
 import type { App } from './support/app.ts'
 import { expect, inEachBrowser, test } from './support/fixtures.ts'
-import { expectSameScreen } from './support/lookAlike.ts'
+import { expectSameScreen } from './support/visualComparison.ts'
 
 async function present(app: App, route: string, content: string): Promise<void> {
   await app.open(route)

@@ -1,7 +1,7 @@
 // Details of the page of a run that are too small for the comparisons in labs.spec.ts.
 import { selectors } from '../e2e/locators/browsers.ts'
 import { expect, inEachBrowser, test } from './support/fixtures.ts'
-import { expectSameScreen } from './support/lookAlike.ts'
+import { expectSameScreen } from './support/visualComparison.ts'
 
 inEachBrowser(() => {
   test('the timeline, arrowheads and glossary terms look as in Chromium', async ({ app, reference }) => {

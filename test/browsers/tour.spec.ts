@@ -1,5 +1,5 @@
 // Firefox runs with CSS anchor positioning switched off. See drivers/firefox.ts.
-import { TOUR_PARTS, TOUR_SCENARIO } from '../../src/app/firstMinute/parts.ts'
+import { TOUR_PARTS, TOUR_SCENARIO } from '../../src/app/tour/tourParts.ts'
 import { selectors } from '../e2e/locators/browsers.ts'
 import { VIEWPORT } from './drivers/driver.ts'
 import { expect, inEachBrowser, test } from './support/fixtures.ts'

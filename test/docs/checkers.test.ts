@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { linkToScenario } from '../../src/store/linkToRun.ts'
+import { linkToScenario } from '../../src/store/url/linkToScenario.ts'
 import { chordDocument, chordScenario } from '../support/scenarios.ts'
 import { checkAppUrls } from './support/appUrls.ts'
 import { commandsOf } from './support/commands.ts'

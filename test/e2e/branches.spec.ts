@@ -3,8 +3,8 @@ import { actions, forms, messageMenu } from './locators/manualActions.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
-import { expectStep, frameOf, pointersOf, setTableView } from './support/ring.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
+import { expectStep, frameOf, pointersOf, setTableView } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

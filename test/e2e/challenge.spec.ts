@@ -1,4 +1,4 @@
-import { describeAllowedMoves } from '../../src/store/challenge/allowed.ts'
+import { describeAllowedMoves } from '../../src/features/challenge/allowedMoves.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { challenge } from './locators/exercises.ts'
@@ -7,8 +7,8 @@ import { scenarios } from './locators/scenarios.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
-import { expectStep } from './support/ring.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
+import { expectStep } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

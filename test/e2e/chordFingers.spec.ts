@@ -2,8 +2,8 @@ import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
-import { frameOf, pressTo } from './support/ring.ts'
 import { setViewOption } from './support/stageMenus.ts'
+import { frameOf, pressTo } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })

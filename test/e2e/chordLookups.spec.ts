@@ -1,17 +1,17 @@
 import type { Page } from '@playwright/test'
-import { formatRingMachineLoad, listRingMachines } from '../../src/labs/chord/drawing/machineMarks.ts'
-import { FINGER_CHECK_LABELS } from '../../src/labs/chord/picture/decision.ts'
-import { findLookupComparison, formatLookupProgress } from '../../src/labs/chord/picture/lookups.ts'
-import { describeWrongLookup } from '../../src/labs/chord/picture/wrongAnswer.ts'
+import { formatRingMachineLoad, listRingMachines } from '../../src/labs/chord/layout/virtualNodeMachines.ts'
+import { FINGER_CHECK_LABELS } from '../../src/labs/chord/model/fingerSearch.ts'
+import { findLookupComparison, formatLookupProgress } from '../../src/labs/chord/model/lookupComparison.ts'
+import { describeWrongLookup } from '../../src/labs/chord/model/wrongLookupResult.ts'
 import { LABS } from '../../src/labs/registry.ts'
-import { machinesOfVirtualNodes } from '../../src/protocols/chord/machines.ts'
+import { machinesOfVirtualNodes } from '../../src/protocols/chord/virtualNodes.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { enterPresenterMode, expect, open, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
-import { expectStep } from './support/ring.ts'
 import { setTableView } from './support/ringTable.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
+import { expectStep } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })

@@ -5,11 +5,11 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { builtPageFolder } from '../../src/cli/installation.ts'
 import { createStaticFileHandler } from '../../src/cli/page.ts'
-import { builtPageFolder } from '../../src/cli/place.ts'
 import { updates } from './locators/updates.ts'
 import { test as base, expect, open, waitUntilReady } from './support/fixtures.ts'
-import { lastStep, pressTo } from './support/ring.ts'
+import { lastStep, pressTo } from './support/stepping.ts'
 
 /**
  * Writes a newer version of the site, in which every script and style has a new name and one scenario has a new title.

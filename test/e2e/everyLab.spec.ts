@@ -3,10 +3,10 @@ import type { Page } from '@playwright/test'
 import { common } from './locators/common.ts'
 import { messageMenu } from './locators/manualActions.ts'
 import { scenarios } from './locators/scenarios.ts'
-import { labContents, samplesByLab } from './support/everyRun.ts'
 import { enterPresenterMode, expect, open, showState, test, waitUntilReady } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
-import { expectStep, frameOf, lastStep } from './support/ring.ts'
+import { labContents, samplesByLab } from './support/labContents.ts'
+import { expectStep, frameOf, lastStep } from './support/stepping.ts'
 import { branchActionKinds } from './support/url.ts'
 
 // Tests the interactions that all labs share, using the keyboard alone. Each lab's own spec tests what it displays.

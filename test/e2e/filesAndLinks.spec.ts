@@ -1,14 +1,14 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { loadProtocol } from '../../src/protocols/registry.ts'
-import { parseLink } from '../../src/store/link.ts'
-import { compressForUrl } from '../../src/store/pack.ts'
+import { parseLink } from '../../src/store/url/link.ts'
+import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { validationErrors } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { parameters, scenarios } from './locators/scenarios.ts'
 import { expect, open, setHash, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
-import { expectStep, frameOf } from './support/ring.ts'
+import { expectStep, frameOf } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test'
-import { buildHdfsViewModel } from '../../src/labs/mapreduce/hdfs/picture/picture.ts'
-import { explainPlacementRule } from '../../src/labs/mapreduce/hdfs/picture/reasons.ts'
+import { buildHdfsViewModel } from '../../src/labs/hdfs/model/hdfsViewModel.ts'
+import { explainPlacementRule } from '../../src/labs/hdfs/model/placementReasons.ts'
 import { common } from './locators/common.ts'
 import { actions, hdfs, job } from './locators/mapreduce.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { openFromPicker, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf } from './support/model.ts'
-import { lastStep } from './support/ring.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
+import { lastStep } from './support/stepping.ts'
 
 // Without motion, each step is drawn in its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })

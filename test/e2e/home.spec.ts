@@ -2,7 +2,7 @@ import { TOPICS } from '../../src/labs/topics.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
-import { expectStep } from './support/ring.ts'
+import { expectStep } from './support/stepping.ts'
 
 test('the home page links to every topic and lecture, and core topics have a thumbnail', async ({ page }) => {
   await open(page, '')

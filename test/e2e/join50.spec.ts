@@ -1,11 +1,11 @@
-import { formatOwnedKeyRange } from '../../src/labs/chord/words.ts'
+import { formatOwnedKeyRange } from '../../src/labs/chord/model/nodeText.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
-import { expectStep, frameOf, pressTo } from './support/ring.ts'
 import { pointersOf, setTableView } from './support/ringTable.ts'
 import { expectSameHash } from './support/sameHash.ts'
+import { expectStep, frameOf, pressTo } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })

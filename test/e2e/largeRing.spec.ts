@@ -3,7 +3,7 @@ import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
-import { expectStep, frameOf, pressTo } from './support/ring.ts'
+import { expectStep, frameOf, pressTo } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { compressForUrl } from '../../src/store/pack.ts'
+import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { common } from './locators/common.ts'
 import { FAILED_RING_NOTES, labPages } from './locators/labPages.ts'
 import { actions } from './locators/manualActions.ts'
 import { showStaleness } from './locators/quorum.ts'
-import { labContents, samplesByLab, unlistedPages } from './support/everyRun.ts'
 import { enterPresenterMode, expect, open, setHash, test, waitUntilReady } from './support/fixtures.ts'
-import { findLayoutProblems } from './support/layoutFaults.ts'
-import { longTextScenarios } from './support/otherWords.ts'
+import { labContents, samplesByLab, unlistedPages } from './support/labContents.ts'
+import { findLayoutProblems } from './support/layoutProblems.ts'
+import { longTextScenarios } from './support/longTextScenarios.ts'
 import { withoutPainting } from './support/painting.ts'
-import { lastStep } from './support/ring.ts'
 import { setViewOption } from './support/stageMenus.ts'
+import { lastStep } from './support/stepping.ts'
 
 // Checks every page at every screen size for clipped or overlapping content, with one page load each. `LAYOUT=all`
 // checks every scenario; use it after changing a layout.

@@ -1,6 +1,6 @@
 import { lectures } from '../../src/app/lecture/lectures.ts'
-import { directoryKeySteps } from '../../src/labs/chord/directory/beats.ts'
-import { stripClaimMarkup } from '../../src/scene/beats.ts'
+import { directoryKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
+import { stripClaimMarkup } from '../../src/scene/keyStepClaims.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps, lecture } from './locators/presenting.ts'

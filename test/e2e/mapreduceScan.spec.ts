@@ -1,7 +1,10 @@
 import type { Page } from '@playwright/test'
-import { DEFAULT_UPDATE_WORKLOAD } from '../../src/labs/mapreduce/scan/address.ts'
-import { randomAccessSeconds, sequentialScanSeconds } from '../../src/labs/mapreduce/scan/times.ts'
-import { formatHumanDuration } from '../../src/ui/amounts.ts'
+import {
+  randomAccessSeconds,
+  sequentialScanSeconds,
+} from '../../src/labs/mapreduce/pages/sequential-access/accessTimes.ts'
+import { DEFAULT_UPDATE_WORKLOAD } from '../../src/labs/mapreduce/pages/sequential-access/urlState.ts'
+import { formatHumanDuration } from '../../src/ui/page/formatQuantities.ts'
 import { scan } from './locators/mapreduce.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { openFromPicker } from './support/mapreduce.ts'

@@ -1,4 +1,4 @@
-import { REMEDY_LABELS } from '../../src/labs/mesos/sharing/words.ts'
+import { REMEDY_LABELS } from '../../src/labs/mesos/pages/sharing/text.ts'
 import { common } from './locators/common.ts'
 import { comparison as ui } from './locators/mesos.ts'
 import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'

@@ -3,7 +3,7 @@ import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
 import { labPages } from './locators/labPages.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
-import { pressTo } from './support/ring.ts'
+import { pressTo } from './support/stepping.ts'
 
 test.use({ serviceWorkers: 'allow', fresh: true })
 

@@ -1,13 +1,13 @@
-import { buildOverlayViewModel } from '../../src/labs/overlays/picture/picture.ts'
-import { CANDIDATE_STATUS_LABELS } from '../../src/labs/overlays/picture/progress.ts'
-import { getPrefixRoutingReason } from '../../src/labs/overlays/picture/reason.ts'
+import { buildOverlayViewModel } from '../../src/labs/overlays/model/overlayViewModel.ts'
+import { CANDIDATE_STATUS_LABELS } from '../../src/labs/overlays/model/progressTable.ts'
+import { getPrefixRoutingReason } from '../../src/labs/overlays/model/routingReason.ts'
 import { dht, overlays } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
-import { expectStep } from './support/ring.ts'
 import { setTableView } from './support/ringTable.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
+import { expectStep } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

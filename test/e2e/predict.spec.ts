@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { explainCorrectAnswer } from '../../src/scene/predict/results.ts'
+import { explainCorrectAnswer } from '../../src/features/predict/answers.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { common } from './locators/common.ts'
 import { predict, SPOILERS } from './locators/exercises.ts'
@@ -9,7 +9,7 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { questionBefore } from './support/questions.ts'
-import { expectStep, pressTo } from './support/ring.ts'
+import { expectStep, pressTo } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

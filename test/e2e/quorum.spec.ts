@@ -1,16 +1,16 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { formatErrorSentences } from '../../src/engine/scenario/fault.ts'
-import { explainStaleReadChance } from '../../src/labs/quorum/picture/chances.ts'
-import { displayedOperationsAt } from '../../src/labs/quorum/picture/shown.ts'
-import { explainStaleRead, findMissedPut } from '../../src/labs/quorum/picture/staleness.ts'
-import { formatWorstCaseHeadline } from '../../src/labs/quorum/sliders/text.ts'
-import { validateQuorumRequest } from '../../src/protocols/quorum/asking.ts'
+import { formatErrorSentences } from '../../src/engine/scenario/validationError.ts'
+import { displayedOperationsAt } from '../../src/labs/quorum/model/displayedOperations.ts'
+import { explainStaleRead, findMissedPut } from '../../src/labs/quorum/model/missedPut.ts'
+import { explainStaleReadChance } from '../../src/labs/quorum/model/stalenessText.ts'
+import { formatWorstCaseHeadline } from '../../src/labs/quorum/sliders/sliderText.ts'
+import { validateQuorumRequest } from '../../src/protocols/quorum/validation/validateRequest.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
 import { enterPresenterMode, expect, open, openAsUser, showState, test, waitUntilReady } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
-import { expectStep, frameOf, pressTo, setTableView } from './support/ring.ts'
+import { expectStep, frameOf, pressTo, setTableView } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })

@@ -1,6 +1,10 @@
 import type { Page } from '@playwright/test'
-import { parseExploreSettings } from '../../src/labs/quorum/explore/choice.ts'
-import { describeQuorumPair, formatReplicaIndices, quorumPairFromBitmasks } from '../../src/labs/quorum/explore/pair.ts'
+import { parseExploreSettings } from '../../src/labs/quorum/pages/explore/exploreSettings.ts'
+import {
+  describeQuorumPair,
+  formatReplicaIndices,
+  quorumPairFromBitmasks,
+} from '../../src/labs/quorum/pages/explore/quorumPair.ts'
 import { explorePage, quorum, showStaleness } from './locators/quorum.ts'
 import { enterPresenterMode, expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test'
-import { historyOperationsOfKey } from '../../src/labs/quorum/history/operations.ts'
-import { describeHistoryInterval, explainHistoryViolation } from '../../src/labs/quorum/history/words.ts'
+import { historyOperationsOfKey } from '../../src/labs/quorum/history/historyOperations.ts'
+import { describeHistoryInterval, explainHistoryViolation } from '../../src/labs/quorum/history/historyText.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum } from './locators/quorum.ts'
 import { expect, open, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
-import { expectStep } from './support/ring.ts'
+import { expectStep } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test'
-import { createSharedKeyTest, merkleComparisonAt } from '../../src/labs/quorum/merkle/comparison.ts'
-import { formatAntiEntropyCost, formatFullExchangeCost } from '../../src/labs/quorum/merkle/words.ts'
-import { replicationSchemeNotes } from '../../src/labs/quorum/picture/schemeNotes.ts'
+import { formatAntiEntropyCost, formatFullExchangeCost } from '../../src/labs/quorum/merkle/costText.ts'
+import { createSharedKeyTest, merkleComparisonAt } from '../../src/labs/quorum/merkle/merkleComparison.ts'
+import { replicationSchemeNotes } from '../../src/labs/quorum/model/schemeNotes.ts'
 import { common } from './locators/common.ts'
 import { quorum } from './locators/quorum.ts'
 import { enterPresenterMode, expect, open, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
-import { expectStep, frameOf, pressTo, setTableView } from './support/ring.ts'
+import { expectStep, frameOf, pressTo, setTableView } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })

@@ -1,11 +1,11 @@
-import { formatJobFailure } from '../../src/protocols/mapreduce/failures.ts'
+import { formatJobFailure } from '../../src/protocols/mapreduce/text/failures.ts'
 import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { job } from './locators/mapreduce.ts'
 import { expect, open, showInvariants, test } from './support/fixtures.ts'
 import { openFunctions } from './support/mapreduce.ts'
 import { labelOf, modelOf } from './support/model.ts'
-import { pressTo } from './support/ring.ts'
+import { pressTo } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

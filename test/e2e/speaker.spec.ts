@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test'
-import { directoryKeySteps } from '../../src/labs/chord/directory/beats.ts'
+import { directoryKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
 import { EXPORT_COMMAND, exporting } from './locators/exporting.ts'
 import { lecture, speakerView } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
-import { findLayoutProblems } from './support/layoutFaults.ts'
+import { findLayoutProblems } from './support/layoutProblems.ts'
 import { questionAt } from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
-import { expectStep } from './support/ring.ts'
+import { expectStep } from './support/stepping.ts'
 
 /** Presses Home until the presentation is at step 0. A window that is still loading its run ignores keys. */
 async function startOver(speaker: Page, presenting: Page) {

@@ -3,7 +3,7 @@ import { common } from './locators/common.ts'
 import { layerFigures, stack } from './locators/stack.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
-import { expectStep } from './support/ring.ts'
+import { expectStep } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

@@ -1,5 +1,5 @@
-import { formatPercentOneDecimal } from '../../src/labs/tiers/picture/words.ts'
-import { FAN_OUT_SLIDER_STOPS } from '../../src/labs/tiers/slowest/address.ts'
+import { formatPercentOneDecimal } from '../../src/labs/tiers/model/text.ts'
+import { FAN_OUT_SLIDER_STOPS } from '../../src/labs/tiers/pages/slowest/urlState.ts'
 import { common } from './locators/common.ts'
 import { tiers as ui } from './locators/tiers.ts'
 import { expect, open, test } from './support/fixtures.ts'

@@ -1,15 +1,15 @@
 import type { Page } from '@playwright/test'
-import { variantStepAt } from '../../src/labs/chord/compare/comparison.ts'
-import { summarizeVariantsAt } from '../../src/labs/chord/compare/saidAt.ts'
-import { describeScriptPosition, describeVariantSummaries } from '../../src/labs/chord/compare/sentences.ts'
-import { formatRingCount, formatRingMembers } from '../../src/labs/chord/picture/rings.ts'
+import { formatRingCount, formatRingMembers } from '../../src/labs/chord/model/ringCycles.ts'
+import { summarizeVariantsAt } from '../../src/labs/chord/pages/variants/summarizeVariants.ts'
+import { variantStepAt } from '../../src/labs/chord/pages/variants/variantComparison.ts'
+import { describeScriptPosition, describeVariantSummaries } from '../../src/labs/chord/pages/variants/variantText.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { comparisonOf } from '../unit/labs/chord/compare/support.ts'
 import { dht, variants } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
-import { expectStep } from './support/ring.ts'
+import { expectStep } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 

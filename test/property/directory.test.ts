@@ -9,12 +9,12 @@ import {
   NODE_COUNT_EXPONENTS,
   nodesAfterChanges,
   parseDirectoryState,
-} from '../../src/labs/chord/directory/place.ts'
+} from '../../src/labs/chord/pages/directory/directoryState.ts'
 import {
   keysMovedByConsistentHashing,
   keysMovedByModuloHashing,
   ownedKeyRange,
-} from '../../src/protocols/chord/directory.ts'
+} from '../../src/protocols/chord/keyAssignment.ts'
 import { findKeyOwner } from '../../src/protocols/dht/identifiers.ts'
 
 const identifiers = fc.nat({ max: 1023 })

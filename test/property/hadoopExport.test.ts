@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
-import { loadSandbox } from '../../src/protocols/mapreduce/functions/sandbox.ts'
+import { loadSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { runPipe, simulatedOutput } from '../support/exportedJob.ts'
+import { inputCount } from '../support/inputCount.ts'
 import { read } from '../support/scenarios.ts'
-import { inputCount } from '../support/tries.ts'
 
 beforeAll(() => loadSandbox())
 

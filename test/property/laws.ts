@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { scenarioJsonSchema } from '../../src/cli/json-schema.ts'
+import { scenarioJsonSchema } from '../../src/cli/jsonSchema.ts'
 import type { Address, Behavior, HandlerContext, Role } from '../../src/engine/kernel/role.ts'
 import type { UserOperation, World } from '../../src/engine/kernel/world.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
@@ -13,11 +13,11 @@ import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { ChordState } from '../../src/protocols/chord/messages.ts'
 import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
 import { scenarioFormats } from '../../src/protocols/registry.ts'
+import { inputCount } from '../support/inputCount.ts'
 import { accepts, type JsonSchema } from '../support/jsonSchema.ts'
 import { noopTestObserver } from '../support/kernel.ts'
 import { relay } from '../support/relay.ts'
 import { type ChordResult, chordResult, type Document, recorded } from '../support/scenarios.ts'
-import { inputCount } from '../support/tries.ts'
 import {
   type Branching,
   chordBranchings,

@@ -4,11 +4,11 @@ import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { validateScenario } from '../../src/engine/scenario/parse.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../src/protocols/registry.ts'
-import { type BranchOrigin, BranchTree } from '../../src/store/branches.ts'
-import { formatLink, parseLink } from '../../src/store/link.ts'
-import { compressForUrl, decompressFromUrl } from '../../src/store/pack.ts'
+import { type BranchOrigin, BranchTree } from '../../src/store/session/branchTree.ts'
+import { formatLink, parseLink } from '../../src/store/url/link.ts'
+import { compressForUrl, decompressFromUrl } from '../../src/store/url/urlCompression.ts'
+import { inputCount } from '../support/inputCount.ts'
 import { publicScenario, publicScenarioNames } from '../support/scenarios.ts'
-import { inputCount } from '../support/tries.ts'
 
 /** Generates a branch and step anywhere in a tree of user actions, as they can arise on the page. */
 const linkTargetsIn = (names: readonly string[]) =>

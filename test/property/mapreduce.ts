@@ -2,10 +2,9 @@ import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../src/protocols/mapreduce/config.ts'
+import { encodeUtf8 } from '../../src/protocols/mapreduce/data/byteStrings.ts'
+import { endsWithinRecord, readSplitRecords } from '../../src/protocols/mapreduce/data/recordReader.ts'
 import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
-import { endsWithinRecord, readSplitRecords } from '../../src/protocols/mapreduce/records.ts'
-import { encodeUtf8 } from '../../src/protocols/mapreduce/text.ts'
-import { runWithRemedies } from './helped.ts'
 import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
 import {
   faultFreeJobs,
@@ -17,6 +16,7 @@ import {
   splitTexts,
   survivableJobs,
 } from './mapreduceArbitraries.ts'
+import { runWithRemedies } from './runWithRemedies.ts'
 
 interface Result {
   readonly status: string

@@ -1,4 +1,4 @@
-import { outcomeOfVerdict } from '../../src/engine/explore/property.ts'
+import { outcomeOfVerdict } from '../../src/engine/checker/property.ts'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import type { World } from '../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
@@ -12,7 +12,6 @@ import type { FrameworkState, MesosState, MesosTaskAttempt } from '../../src/pro
 import { diagnoseMesosStuck } from '../../src/protocols/mesos/stuck.ts'
 import { scenarioFormats } from '../../src/protocols/registry.ts'
 import { recorded } from '../support/scenarios.ts'
-import { runWithRemedies } from './helped.ts'
 import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
 import {
   corruptedDocuments,
@@ -22,6 +21,7 @@ import {
   mesosScenarios,
   repairedClusters,
 } from './mesosArbitraries.ts'
+import { runWithRemedies } from './runWithRemedies.ts'
 
 /** Far more steps than any of these small clusters can need. */
 const MAX_STEPS = 60_000

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
-import type { MesosConfig } from '../../src/protocols/mesos/config.ts'
 import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
+import type { MesosConfig } from '../../src/protocols/mesos/scenario/config.ts'
 import { mesosMasterNames } from '../../src/protocols/mesos/state.ts'
 import { type Document, read } from '../support/scenarios.ts'
 import {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { outcomeOfVerdict } from '../../src/engine/explore/property.ts'
+import { outcomeOfVerdict } from '../../src/engine/checker/property.ts'
 import { findListingLine } from '../../src/engine/record/narrate.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { runningLine } from '../../src/engine/record/step.ts'

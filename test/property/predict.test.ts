@@ -5,15 +5,20 @@ import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Step } from '../../src/engine/record/step.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { explainCorrectAnswer, formatAnswersCsv } from '../../src/features/predict/answers.ts'
+import {
+  limitChoices,
+  type QuizChoice,
+  type QuizContext,
+  type QuizQuestion,
+} from '../../src/features/predict/question.ts'
+import { generateQuestion, selectQuizSteps } from '../../src/features/predict/selectQuestions.ts'
 import { questionGenerators as chord } from '../../src/labs/chord/questions.ts'
 import { questionGenerators as mapreduce } from '../../src/labs/mapreduce/questions.ts'
 import { questionGenerators as mesos } from '../../src/labs/mesos/questions.ts'
 import { questionGenerators as quorum } from '../../src/labs/quorum/questions.ts'
 import { questionGenerators as threads } from '../../src/labs/threads/questions.ts'
 import { getLoadedProtocol } from '../../src/protocols/registry.ts'
-import { limitChoices, type QuizChoice, type QuizContext, type QuizQuestion } from '../../src/scene/predict/question.ts'
-import { explainCorrectAnswer, formatAnswersCsv } from '../../src/scene/predict/results.ts'
-import { generateQuestion, selectQuizSteps } from '../../src/scene/predict/series.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { chordScenarios } from './arbitraries.ts'
 import { faultFreeJobs } from './mapreduceArbitraries.ts'

@@ -1,4 +1,4 @@
-import { checkLinearizability, type HistoryEntry } from '../../src/engine/check/linearizability.ts'
+import { checkLinearizability, type HistoryEntry } from '../../src/engine/linearizability/checkLinearizability.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
 import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'

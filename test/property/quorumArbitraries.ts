@@ -1,10 +1,10 @@
 import fc from 'fast-check'
-import type { HistoryEntry } from '../../src/engine/check/linearizability.ts'
-import { codeVariantOf } from '../../src/engine/scenario/bends.ts'
+import type { HistoryEntry } from '../../src/engine/linearizability/checkLinearizability.ts'
+import { codeVariantOf } from '../../src/engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
 import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
-import { createQuorumSettings } from '../../src/protocols/quorum/quorum.ts'
+import { createQuorumSettings } from '../../src/protocols/quorum/settings.ts'
 import { type Document, read } from '../support/scenarios.ts'
 import {
   type ActionSeed,

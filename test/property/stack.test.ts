@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { outcomesByName } from '../../src/engine/run/claim.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
+import { outcomesByName } from '../../src/engine/run/runFacts.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { STACK_PART_PROTOCOLS, stackPartScenario, stackRingId } from '../../src/protocols/stack/parts.ts'
 import { stackProtocol } from '../../src/protocols/stack/protocol.ts'

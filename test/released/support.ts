@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { realignUserActions } from '../../src/engine/run/placeActions.ts'
+import { realignUserActions } from '../../src/engine/run/realignActions.ts'
 import { parseScenario } from '../../src/engine/scenario/parse.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../src/protocols/registry.ts'
 import { withPublicFiles } from '../support/scenarios.ts'

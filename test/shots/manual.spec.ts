@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { open, setPreferences, test, waitUntilReady } from '../e2e/support/fixtures.ts'
-import { expectStep } from '../e2e/support/ring.ts'
+import { expectStep } from '../e2e/support/stepping.ts'
 import { animatedWebp, type WebpFrame } from '../support/webp.ts'
 import { drawCallouts } from './manual/callouts.ts'
 import { encodeChanges, encodeStill } from './manual/encode.ts'

@@ -1,7 +1,7 @@
 import { readInputText } from '../../src/cli/input.ts'
 import type { ExperimentControl, ExperimentResult, ParameterValue } from '../../src/experiments/experiment.ts'
+import { validateCliParameters } from '../../src/experiments/parameterValues.ts'
 import { loadExperiment } from '../../src/experiments/registry.ts'
-import { validateCliParameters } from '../../src/experiments/values.ts'
 
 const DEFAULT_CONTROL: ExperimentControl = { progress: () => {}, cancelled: () => false, read: readInputText }
 

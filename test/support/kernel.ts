@@ -1,7 +1,7 @@
 import type { KernelInstruction } from '../../src/engine/kernel/instruction.ts'
 import { Kernel } from '../../src/engine/kernel/kernel.ts'
+import type { KernelObserver } from '../../src/engine/kernel/observer.ts'
 import type { Address, HandlerContext, Role } from '../../src/engine/kernel/role.ts'
-import type { KernelObserver } from '../../src/engine/kernel/tap.ts'
 import { DEFAULT_NETWORK, type NetworkConfig } from '../../src/engine/network/network.ts'
 
 /** The state of a test node: a log of received events with their times, plus any fields that a test adds. */

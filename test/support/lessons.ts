@@ -1,7 +1,7 @@
 import { expect, vi } from 'vitest'
-import { factsOfFrame, valueAtResultPath } from '../../src/engine/run/claim.ts'
+import { factsOfFrame, valueAtResultPath } from '../../src/engine/run/runFacts.ts'
 import type { LabLessons } from '../../src/labs/lesson.ts'
-import { useSession } from '../../src/store/session.ts'
+import { useSession } from '../../src/store/session/session.ts'
 import { publicScenario } from './scenarios.ts'
 
 const opened = () => useSession.getState().opened

@@ -1,4 +1,4 @@
-import { createPropertySuite, holdsUnless } from '../../src/engine/explore/property.ts'
+import { createPropertySuite, holdsUnless } from '../../src/engine/checker/property.ts'
 import { markMilestone } from '../../src/engine/kernel/milestone.ts'
 import { type Address, callSegment, nodeSegment, say, type TimerId } from '../../src/engine/kernel/role.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'

@@ -1,5 +1,5 @@
 import { PDFDocument, type PDFFont, type PDFPage, rgb, StandardFonts } from 'pdf-lib'
-import { type KeyStepPage, scaleToFit } from './beatPage.ts'
+import { type KeyStepPage, scaleToFit } from './keyStepPage.ts'
 
 /** A4 portrait, in points. The lower half of each page stays empty for handwritten notes. */
 const PAPER = { width: 595, height: 842 } as const

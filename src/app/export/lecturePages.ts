@@ -1,10 +1,10 @@
-import type { OpenRun } from '../../store/opened.ts'
-import { useSession } from '../../store/session.ts'
-import { isNavigationPending } from '../asked.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
 import { formatStopPath, type Lecture } from '../lecture/lectures.ts'
-import type { KeyStepPage } from './beatPage.ts'
-import { captureKeyStepPages, waitForPaint } from './walk.ts'
-import type { ProgressReporter } from './work.ts'
+import { isNavigationPending } from '../routing/pendingNavigation.ts'
+import { captureKeyStepPages, waitForPaint } from './captureSteps.ts'
+import type { KeyStepPage } from './keyStepPage.ts'
+import type { ProgressReporter } from './progressReporter.ts'
 
 /** Captures the key steps of all runs in a lecture. Opens each run in turn, then returns to the lecture page. */
 export async function captureLecturePages(

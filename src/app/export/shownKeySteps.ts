@@ -1,7 +1,7 @@
 import { eventNames } from '../../engine/run/eventNames.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { keyStepsOfRun } from '../../store/beats.ts'
-import type { OpenRun } from '../../store/opened.ts'
+import { keyStepsOfRun } from '../../store/player/keySteps.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
 
 /** The longest headline that the scenario format allows. */
 const MAX_CLAIM_LENGTH = 200

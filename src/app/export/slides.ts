@@ -1,6 +1,6 @@
 import PptxGenJS from 'pptxgenjs'
-import { stripControlCharacters } from '../../ui/xml.ts'
-import { type KeyStepPage, scaleToFit } from './beatPage.ts'
+import { stripControlCharacters } from '../../ui/dom/xml.ts'
+import { type KeyStepPage, scaleToFit } from './keyStepPage.ts'
 
 /** The slide size in inches, the unit that the library uses. */
 const SLIDE = { width: 13.333, height: 7.5 } as const

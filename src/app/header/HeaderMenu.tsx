@@ -1,7 +1,7 @@
 import { DropdownMenu } from 'radix-ui'
 import type { ReactNode } from 'react'
-import { Button } from '../../ui/Button.tsx'
-import menu from '../../ui/Menu.module.css'
+import { Button } from '../../ui/controls/Button.tsx'
+import menu from '../../ui/menus/ContextMenu.module.css'
 
 interface Props {
   /** The content of the button. */

@@ -1,13 +1,13 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { findTopic, TOPICS } from '../../labs/topics.ts'
-import { useLecture } from '../../store/lecture.ts'
-import { builtInNameOf } from '../../store/opened.ts'
-import { useSession } from '../../store/session.ts'
+import { builtInNameOf } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
-import menu from '../../ui/Menu.module.css'
+import menu from '../../ui/menus/ContextMenu.module.css'
+import { useLecture } from '../lecture/lectureStore.ts'
 import { LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
-import styles from './Header.module.css'
+import styles from './AppHeader.module.css'
 import { HeaderMenu } from './HeaderMenu.tsx'
 
 const CHEVRON = <ChevronDown size={15} aria-hidden="true" />

@@ -1,7 +1,7 @@
 import type { Topic } from '../../labs/topics.ts'
-import type { TopicCardText } from './entries.ts'
-import { TOPIC_COVER_SIZE } from './pictures.ts'
+import type { TopicCardText } from './homeContent.ts'
 import styles from './TopicCard.module.css'
+import { TOPIC_COVER_SIZE } from './thumbnailData.ts'
 
 /** A core topic on the home page. `cover` is the content of its SVG. */
 export function TopicCard({ topic, text, cover }: { topic: Topic; text: TopicCardText; cover: string }) {

@@ -1,9 +1,9 @@
 declare module 'virtual:home-pictures' {
-  const pictures: import('./pictures.ts').HomeThumbnails
+  const pictures: import('./thumbnailData.ts').HomeThumbnails
   export default pictures
 }
 
 declare module 'virtual:lecture-pictures' {
-  const pictures: Readonly<Record<string, import('./pictures.ts').StopThumbnail>>
+  const pictures: Readonly<Record<string, import('./thumbnailData.ts').StopThumbnail>>
   export default pictures
 }

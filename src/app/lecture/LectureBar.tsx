@@ -1,5 +1,9 @@
 import { ArrowLeft, ArrowRight } from 'lucide-react'
-import { shortenClaim } from '../../scene/beats.ts'
+import { shortenClaim } from '../../scene/keyStepClaims.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { KeyStepTrack } from '../../ui/timeline/scrubber/KeyStepTrack.tsx'
+import styles from './LectureBar.module.css'
 import {
   adjacentLectureStop,
   adjacentPageKeyStep,
@@ -7,11 +11,7 @@ import {
   goToPageKeyStep,
   stepThroughLecture,
   useLecture,
-} from '../../store/lecture.ts'
-import { usePlayer } from '../../store/player.ts'
-import { Button } from '../../ui/Button.tsx'
-import { KeyStepTrack } from '../../ui/timeline/BeatTrack.tsx'
-import styles from './LectureBar.module.css'
+} from './lectureStore.ts'
 
 /**
  * Navigates through the key steps of a lab page and on to the adjacent lecture stops. Renders nothing outside a

@@ -1,14 +1,14 @@
 import pictures from 'virtual:lecture-pictures'
 import { Play, Search } from 'lucide-react'
-import { formatCount } from '../../engine/explore/answer.ts'
-import { useLecture } from '../../store/lecture.ts'
-import { SharedSvgDefs } from '../../ui/FigureDefs.tsx'
-import { useStepKeys } from '../../ui/useStepKeys.ts'
-import { useDialogs } from '../dialogs.ts'
-import { STOP_THUMBNAIL_SIZE } from '../home/pictures.ts'
-import { startLectureAt } from './giveFrom.ts'
+import { formatCount } from '../../engine/checker/formatResult.ts'
+import { useStepKeys } from '../../ui/page/useStepKeys.ts'
+import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
+import { useDialogs } from '../dialogs/dialogStore.ts'
+import { STOP_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
 import styles from './LecturePage.module.css'
+import { useLecture } from './lectureStore.ts'
 import { formatStopPath, type LectureStopSpec, lectures } from './lectures.ts'
+import { startLectureAt } from './startLectureAt.ts'
 
 /** The overview of a lecture: its stops in slide order, with the current stop highlighted. */
 export function LecturePage({ id }: { id: string }) {

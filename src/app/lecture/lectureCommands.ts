@@ -1,7 +1,7 @@
-import { useDialogs } from '../dialogs.ts'
-import type { AppCommand } from '../keyCommands.ts'
-import { startLectureAt } from './giveFrom.ts'
+import type { AppCommand } from '../commands/keyCommands.ts'
+import { useDialogs } from '../dialogs/dialogStore.ts'
 import { type LectureStopSpec, lectures } from './lectures.ts'
+import { startLectureAt } from './startLectureAt.ts'
 
 /**
  * One export command per lecture, and one command per lecture stop. A stop can be found by its question, chapter, slide

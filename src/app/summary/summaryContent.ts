@@ -1,5 +1,5 @@
 import type { LabLessons, Lesson } from '../../labs/lesson.ts'
-import { builtInNameOf, type OpenRun } from '../../store/opened.ts'
+import { builtInNameOf, type OpenRun } from '../../store/session/openRun.ts'
 
 /** Returns the texts of the summary card. `summary` is absent if none was written for this run. */
 export function getSummaryContent(opened: OpenRun, lessons: LabLessons): LabLessons['fallback'] & Partial<Lesson> {

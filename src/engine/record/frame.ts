@@ -1,4 +1,4 @@
-import type { PropertyVerdict } from '../explore/property.ts'
+import type { PropertyVerdict } from '../checker/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Address, OperationId } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'

@@ -1,3 +1,4 @@
+import type { LossReason, StepEvent } from '../kernel/observer.ts'
 import {
   type Address,
   callSegment,
@@ -7,7 +8,6 @@ import {
   say,
   sentenceToText,
 } from '../kernel/role.ts'
-import type { LossReason, StepEvent } from '../kernel/tap.ts'
 import { brokenLinks, hasOverlappingGroups, type NetworkPartition } from '../network/partition.ts'
 import type { ListingProcedure } from '../run/protocol.ts'
 import type { MessageRecord, Step } from './step.ts'

@@ -1,14 +1,14 @@
-import { type IncrementalChecker, type PropertyVerdict, VERDICT_DURING_CRASHES } from '../explore/property.ts'
+import { type IncrementalChecker, type PropertyVerdict, VERDICT_DURING_CRASHES } from '../checker/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
+import type { KernelObserver, LossReason, StepEvent } from '../kernel/observer.ts'
 import type { Address, StepNote } from '../kernel/role.ts'
-import type { KernelObserver, LossReason, StepEvent } from '../kernel/tap.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { UserOperation } from '../kernel/world.ts'
-import { TraceHash } from '../run/hash.ts'
 import type { Protocol } from '../run/protocol.ts'
 import { buildRunResult, type SimulationResult } from '../run/result.ts'
 import { ScenarioRun } from '../run/run.ts'
 import type { SkippedAction } from '../run/skippedActions.ts'
+import { TraceHash } from '../run/traceHash.ts'
 import {
   type InvariantViolation,
   isViolation,
@@ -18,9 +18,9 @@ import {
 } from '../run/violations.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
-import { RerunExplainer } from './explainer.ts'
 import { RecordedStep, type StepExplainer } from './recordedStep.ts'
 import { Recording } from './recording.ts'
+import { RerunExplainer } from './rerunExplainer.ts'
 import { rejectSharedState } from './sharedState.ts'
 import { hasRoutineNote, type MessageRecord } from './step.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'

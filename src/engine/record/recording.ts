@@ -1,4 +1,4 @@
-import type { PropertyVerdict } from '../explore/property.ts'
+import type { PropertyVerdict } from '../checker/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { Address, OperationId } from '../kernel/role.ts'

@@ -1,6 +1,6 @@
-import { outcomeOfVerdict, type Property, type PropertyVerdict, type VerdictChange } from '../explore/property.ts'
+import { outcomeOfVerdict, type Property, type PropertyVerdict, type VerdictChange } from '../checker/property.ts'
 import type { Milestone } from '../kernel/milestone.ts'
-import type { StepEvent } from '../kernel/tap.ts'
+import type { StepEvent } from '../kernel/observer.ts'
 import type { Step } from './step.ts'
 
 /** A step with the verdicts before and after it. */

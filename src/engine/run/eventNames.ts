@@ -1,6 +1,6 @@
 import type { MessageId } from '../kernel/instruction.ts'
+import type { StepEvent } from '../kernel/observer.ts'
 import type { Address } from '../kernel/role.ts'
-import type { StepEvent } from '../kernel/tap.ts'
 
 /**
  * The steps and messages of a run, from which event names are derived. Both a recording and `traceScenario` provide

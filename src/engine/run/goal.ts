@@ -1,8 +1,8 @@
-import { noopObserver, type StepEvent } from '../kernel/tap.ts'
+import { noopObserver, type StepEvent } from '../kernel/observer.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { claimChecksPass, factsOfWorld } from './claim.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
+import { claimChecksPass, factsOfWorld } from './runFacts.ts'
 
 /** The parts of a challenge's goal that a run has met. */
 export interface GoalVerdict {

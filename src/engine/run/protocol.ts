@@ -1,13 +1,13 @@
-import type { ModelCheckBounds, ModelCheckSpec } from '../explore/exploring.ts'
-import type { PropertySuite } from '../explore/property.ts'
+import type { ModelCheckBounds, ModelCheckSpec } from '../checker/modelCheckSpec.ts'
+import type { PropertySuite } from '../checker/property.ts'
 import type { KernelInstruction } from '../kernel/instruction.ts'
+import type { StepEvent } from '../kernel/observer.ts'
 import type { RandomStream } from '../kernel/random.ts'
 import type { Address, Behavior, Sentence } from '../kernel/role.ts'
-import type { StepEvent } from '../kernel/tap.ts'
 import type { LiveWorld, UserOperation, World } from '../kernel/world.ts'
-import type { ValidationError } from '../scenario/fault.ts'
 import type { ScenarioFormat } from '../scenario/parse.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
+import type { ValidationError } from '../scenario/validationError.ts'
 import type { InvariantMonitors } from './invariantMonitor.ts'
 
 /** One procedure of pseudocode, as the listing shows it. */

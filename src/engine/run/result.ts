@@ -1,11 +1,11 @@
-import type { PropertyOutcome, PropertyVerdict } from '../explore/property.ts'
+import type { PropertyOutcome, PropertyVerdict } from '../checker/property.ts'
 import { sentenceToText } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
-import { outcomesByName } from './claim.ts'
 import { evaluateChallengeGoal, type GoalVerdict } from './goal.ts'
 import type { Protocol } from './protocol.ts'
 import type { ScenarioRun } from './run.ts'
+import { outcomesByName } from './runFacts.ts'
 import type { InvariantViolation } from './violations.ts'
 
 /** The result of a finished run, as `cli run` prints it. */

@@ -1,11 +1,11 @@
-import { noopObserver } from '../kernel/tap.ts'
+import { noopObserver } from '../kernel/observer.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { TraceHash } from './hash.ts'
 import type { Protocol } from './protocol.ts'
 import { buildRunResult, type SimulationResult } from './result.ts'
 import { ScenarioRun } from './run.ts'
 import type { SkippedAction } from './skippedActions.ts'
+import { TraceHash } from './traceHash.ts'
 import type { ViolationOptions } from './violations.ts'
 import { trackViolations } from './violationTracker.ts'
 

@@ -1,5 +1,5 @@
-import { type PropertyVerdict, VERDICT_NOT_APPLICABLE } from '../explore/property.ts'
-import type { KernelObserver, StepEvent } from '../kernel/tap.ts'
+import { type PropertyVerdict, VERDICT_NOT_APPLICABLE } from '../checker/property.ts'
+import type { KernelObserver, StepEvent } from '../kernel/observer.ts'
 import type { UserOperation, World } from '../kernel/world.ts'
 import { produceNextState } from '../record/draft.ts'
 import type { Scenario } from '../scenario/scenario.ts'

@@ -1,4 +1,4 @@
-import type { Property, PropertyVerdict } from '../explore/property.ts'
+import type { Property, PropertyVerdict } from '../checker/property.ts'
 
 /** The first step after which an invariant is false. Step 0 is the initial state. */
 export interface InvariantViolation {

@@ -1,5 +1,8 @@
 import * as v from 'valibot'
-import { type CodeMutation, validateCodeMutations } from './bends.ts'
+import { type CodeMutation, validateCodeMutations } from './codeMutations.ts'
+import { describeJsonSyntaxError } from './jsonSyntaxError.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario, toScenarioDocument } from './scenario.ts'
+import { isObject } from './schemaHelpers.ts'
 import {
   errorsFromSchemaIssues,
   formatDocumentPath,
@@ -8,10 +11,7 @@ import {
   type ValidationError,
   validationError,
   withSpellingSuggestions,
-} from './fault.ts'
-import { describeJsonSyntaxError } from './json.ts'
-import { SCENARIO_SCHEMA_VERSION, type Scenario, toScenarioDocument } from './scenario.ts'
-import { isObject } from './shapes.ts'
+} from './validationError.ts'
 import type { ScenarioLintWarning } from './warning.ts'
 
 /**

@@ -1,12 +1,17 @@
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import { ITEMS_PER_SLICE } from '../../protocols/dht/distinct.ts'
+import { ITEMS_PER_SLICE } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 import { createYieldControl, type Experiment, getNumberParameter, type ReferenceSeries } from '../experiment.ts'
-import { aboveParameterError } from '../parameterFault.ts'
+import { aboveParameterError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
-import { ChordTestRing, createPopulatedChordKernel, NO_LOOKUP_ANSWERED_NOTE, toChordLookupStats } from './ring.ts'
+import {
+  ChordTestRing,
+  createPopulatedChordKernel,
+  NO_LOOKUP_ANSWERED_NOTE,
+  toChordLookupStats,
+} from './ChordTestRing.ts'
 import { CHORD_SERIES } from './seriesNames.ts'
 
 /** The paper's means for each churn rate (joins per second, with as many leaves). `failed` is per 10,000 lookups. */

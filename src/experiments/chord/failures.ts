@@ -7,7 +7,7 @@ import {
 } from '../experiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, relativeFrequencies, sampleVariance, sortSamples } from '../statistics.ts'
-import { buildChordTestRing, NO_LOOKUP_ANSWERED_NOTE, seedForRing } from './ring.ts'
+import { buildChordTestRing, NO_LOOKUP_ANSWERED_NOTE, seedForRing } from './ChordTestRing.ts'
 import { CHORD_SERIES, CHORD_SERIES_LABELS } from './seriesNames.ts'
 
 /** Fewer lookups would say too little about a single ring. */

@@ -1,10 +1,10 @@
-import { keysMovedByModuloHashing } from '../../protocols/chord/directory.ts'
+import { keysMovedByModuloHashing } from '../../protocols/chord/keyAssignment.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
-import { buildChordTestRing, type ChordTestRing, seedForRing } from './ring.ts'
+import { buildChordTestRing, type ChordTestRing, seedForRing } from './ChordTestRing.ts'
 import { CHORD_SERIES } from './seriesNames.ts'
 
 /**

@@ -1,10 +1,10 @@
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import { ITEMS_PER_SLICE } from '../../protocols/dht/distinct.ts'
+import { ITEMS_PER_SLICE } from '../../protocols/dht/distinctIntegers.ts'
 import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
-import { aboveLimitError } from '../parameterFault.ts'
+import { aboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
-import { buildChordTestRing, type ChordTestRing } from './ring.ts'
+import { buildChordTestRing, type ChordTestRing } from './ChordTestRing.ts'
 import { CHORD_SERIES } from './seriesNames.ts'
 
 /**

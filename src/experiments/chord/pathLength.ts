@@ -1,8 +1,8 @@
 import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
-import { aboveLimitError } from '../parameterFault.ts'
+import { aboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, relativeFrequencies, sortSamples } from '../statistics.ts'
-import { buildChordTestRing, seedForRing } from './ring.ts'
+import { buildChordTestRing, seedForRing } from './ChordTestRing.ts'
 import { CHORD_SERIES, CHORD_SERIES_LABELS } from './seriesNames.ts'
 
 /** A new random ring is built after this many lookups, because small rings differ a lot from each other. */

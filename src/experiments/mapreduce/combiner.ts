@@ -1,8 +1,8 @@
-import { readSplitRecords } from '../../protocols/mapreduce/records.ts'
+import { encodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
+import { readSplitRecords } from '../../protocols/mapreduce/data/recordReader.ts'
+import type { JobPipeline } from '../../protocols/mapreduce/data/taskExecution.ts'
+import { executeMapTask } from '../../protocols/mapreduce/data/taskExecution.ts'
 import type { ByteString } from '../../protocols/mapreduce/state.ts'
-import { encodeUtf8 } from '../../protocols/mapreduce/text.ts'
-import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
-import { executeMapTask } from '../../protocols/mapreduce/wordCount.ts'
 import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
 import { integerParameter } from '../parameters.ts'
 

@@ -1,4 +1,4 @@
-import { createSortExperiment, SCALED_KILLED_WORKERS, SORT_BENCHMARK_SOURCE } from './sort.ts'
+import { createSortExperiment, SCALED_KILLED_WORKERS, SORT_BENCHMARK_SOURCE } from './sortBenchmark.ts'
 
 /**
  * Shows that crashed workers delay a job only slightly, because only their work is re-executed (OSDI 2004, sections 3.3

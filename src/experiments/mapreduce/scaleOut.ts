@@ -1,4 +1,4 @@
-import { createSortExperiment, SORT_TOTAL_WORK_s } from './sort.ts'
+import { createSortExperiment, SORT_TOTAL_WORK_s } from './sortBenchmark.ts'
 
 const WORKERS = [2, 5, 10, 20, 50, 100, 200]
 

@@ -1,4 +1,4 @@
-import { createSortExperiment, SORT_BENCHMARK_SOURCE } from './sort.ts'
+import { createSortExperiment, SORT_BENCHMARK_SOURCE } from './sortBenchmark.ts'
 
 const SLOW = [0, 1, 2, 4, 8]
 

@@ -2,11 +2,11 @@ import { group } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
 import { createYieldControl, type Experiment, getNumberParameter, type ParameterValues } from '../experiment.ts'
-import { aboveLimitError } from '../parameterFault.ts'
+import { aboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
-import { mesosExperimentScenario, runAndCollectAttempts, type TimedTaskAttempt } from './cluster.ts'
 import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
+import { mesosExperimentScenario, runAndCollectAttempts, type TimedTaskAttempt } from './runCluster.ts'
 
 /** The number of replicas of each block, as in HDFS. */
 const REPLICAS = 3

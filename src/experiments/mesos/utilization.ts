@@ -1,8 +1,8 @@
-import type { SchedulerArchitecture } from '../../protocols/mesos/config.ts'
+import type { SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
 import { createYieldControl, type Experiment, type ExperimentSeries, getNumberParameter } from '../experiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from './utilizationLoads.ts'
-import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES, type SchedulerRunResult } from './utilizationRun.ts'
+import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES, type SchedulerRunResult } from './runScheduler.ts'
+import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from './schedulerWorkloads.ts'
 
 /**
  * Compares static partitioning, a global scheduler, resource offers and shared state on the same workload (CS162 slides

@@ -7,10 +7,10 @@ import {
   NODE_COUNT_SWEEP,
   type SweptParameter,
   type TheoreticalCurve,
-} from './curves.ts'
+} from './charts.ts'
+import { collectLookupStats } from './lookupStats.ts'
 import { measureEachDht } from './measure.ts'
 import { dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
-import { collectLookupStats } from './survey.ts'
 
 /** Equal to the size of Pastry's leaf set. */
 const SUCCESSORS = 8

@@ -7,7 +7,7 @@ import {
   dhtComparisonSweep,
   NODE_COUNT_SWEEP,
   type TheoreticalCurve,
-} from './curves.ts'
+} from './charts.ts'
 import { measureEachDht } from './measure.ts'
 import { dhtExperimentParameters, toDhtWorkload, validateDhtWorkload } from './parameters.ts'
 

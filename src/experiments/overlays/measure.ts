@@ -1,4 +1,4 @@
-import type { YieldControl } from '../chord/ring.ts'
+import type { YieldControl } from '../chord/ChordTestRing.ts'
 import {
   createYieldControl,
   type ExperimentControl,
@@ -6,10 +6,10 @@ import {
   type ExperimentSeries,
   type ParameterValues,
 } from '../experiment.ts'
-import { COMPARED_DHTS, comparedDhtTitle, createDhtAdapter } from './contenders.ts'
+import { buildDhtNodeStates } from './buildTables.ts'
+import { DhtTestbed } from './DhtTestbed.ts'
+import { COMPARED_DHTS, comparedDhtTitle, createDhtAdapter } from './dhtAdapters.ts'
 import { toDhtWorkload } from './parameters.ts'
-import { buildDhtNodeStates } from './tables.ts'
-import { DhtTestbed } from './testbed.ts'
 import { type DhtLookupRequest, generateLookupRequests, workloadNodeIds } from './workload.ts'
 
 /** The results for one DHT. */

@@ -1,8 +1,8 @@
-import type { ValidationError } from '../../engine/scenario/fault.ts'
+import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import type { ExperimentParameter, ParameterValues } from '../experiment.ts'
-import { unmetRequirementError } from '../parameterFault.ts'
+import { unmetRequirementError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { COMPARED_DHTS } from './contenders.ts'
+import { COMPARED_DHTS } from './dhtAdapters.ts'
 import type { DhtWorkload } from './workload.ts'
 
 const MAX_BITS = 32

@@ -1,4 +1,4 @@
-import { simulateDhtLookup } from '../../protocols/dht/walk.ts'
+import { simulateDhtLookup } from '../../protocols/dht/simulateLookup.ts'
 import { type Experiment, getNumberParameter } from '../experiment.ts'
 import { integerParameter } from '../parameters.ts'
 import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
@@ -8,10 +8,10 @@ import {
   dhtComparisonSweep,
   NODE_COUNT_SWEEP,
   type TheoreticalCurve,
-} from './curves.ts'
+} from './charts.ts'
+import type { DhtTestbed } from './DhtTestbed.ts'
 import { measureEachDht } from './measure.ts'
 import { DEFAULT_ID_DIGIT_COUNT, dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
-import type { DhtTestbed } from './testbed.ts'
 import type { DhtLookupRequest } from './workload.ts'
 
 const FORMULAS: readonly TheoreticalCurve[] = [

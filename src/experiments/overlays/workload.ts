@@ -1,6 +1,6 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { hashNameToId } from '../../protocols/dht/naming.ts'
+import { hashNameToId } from '../../protocols/dht/nameHashing.ts'
 import type { OverlayConfig } from '../../protocols/overlays/config.ts'
 import { getOverlayJoinOrder } from '../../protocols/overlays/population.ts'
 

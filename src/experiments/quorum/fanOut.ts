@@ -1,9 +1,9 @@
 import { createYieldControl, type Experiment, getNumberParameter, type ReferenceSeries } from '../experiment.ts'
-import { aboveLimitError } from '../parameterFault.ts'
+import { aboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutPictures.ts'
+import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutCharts.ts'
 import { type FanOutSamples, SHARD_LATENCY_MODELS, type ShardLatencyModel, simulateFanOut } from './fanOutTrials.ts'
-import { logarithmicallySpaced, tabulateFunction } from './grids.ts'
+import { logarithmicallySpaced, tabulateFunction } from './samplePoints.ts'
 import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
 
 /** The limit for the number of shards times the number of trials. */

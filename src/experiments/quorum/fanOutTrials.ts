@@ -1,7 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { delaySampler } from '../../engine/network/latency.ts'
-import { EmpiricalDistribution } from '../sample.ts'
-import { warsDelaysForFit } from './fits.ts'
+import { EmpiricalDistribution } from '../EmpiricalDistribution.ts'
+import { warsDelaysForFit } from './latencyFits.ts'
 
 export const SHARD_LATENCY_MODELS = ['exponential', 'SSD', 'YMMR'] as const
 export type ShardLatencyModel = (typeof SHARD_LATENCY_MODELS)[number]

@@ -2,10 +2,10 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
 import { integrateToInfinity } from '../integrate.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { binomialAtLeast } from './exponential.ts'
-import { tabulateFunction } from './grids.ts'
+import { binomialAtLeast } from './probability.ts'
+import { tabulateFunction } from './samplePoints.ts'
 import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
-import { validateParameterLimit } from './sizes.ts'
+import { validateParameterLimit } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 2000
 

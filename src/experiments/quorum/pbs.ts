@@ -8,16 +8,16 @@ import {
   type ParameterValues,
   type ReferenceSeries,
 } from '../experiment.ts'
-import { aboveLimitError } from '../parameterFault.ts'
+import { aboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { computeExactWars, type ExactWarsDistributions } from './exact.ts'
-import { LATENCY_FITS, type LatencyFit, type WarsLegRates, warsDelaysForFit } from './fits.ts'
-import { logarithmicallySpaced, quadraticallySpaced, tabulateFunction } from './grids.ts'
-import { PBS_METRIC_DESCRIPTIONS, PBS_PUBLISHED_METRICS } from './pbsFigures.ts'
-import { PBS_CHARTS, PBS_SWEEPS } from './pbsPictures.ts'
+import { computeExactWars, type ExactWarsDistributions } from './exactWars.ts'
+import { LATENCY_FITS, type LatencyFit, type WarsLegRates, warsDelaysForFit } from './latencyFits.ts'
+import { PBS_CHARTS, PBS_SWEEPS } from './pbsCharts.ts'
+import { PBS_METRIC_DESCRIPTIONS, PBS_PUBLISHED_METRICS } from './pbsMetrics.ts'
+import { logarithmicallySpaced, quadraticallySpaced, tabulateFunction } from './samplePoints.ts'
 import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
-import { quorumSizeParameters, readQuorumSizeParameters, validateParameterLimit } from './sizes.ts'
-import { probabilityWithinVersions, simulateVersionStaleness } from './versions.ts'
+import { quorumSizeParameters, readQuorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
+import { probabilityWithinVersions, simulateVersionStaleness } from './versionStaleness.ts'
 import { simulateWars, type WarsSamples } from './wars.ts'
 
 /** The limit for the number of replicas times the number of trials. This much work takes minutes. */

@@ -1,7 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { delaySampler } from '../../engine/network/latency.ts'
-import { EmpiricalDistribution } from '../sample.ts'
-import type { WarsDelays } from './fits.ts'
+import { EmpiricalDistribution } from '../EmpiricalDistribution.ts'
+import type { WarsDelays } from './latencyFits.ts'
 
 /** The number of replicas, and the sizes of the write quorum and the read quorum. */
 export interface QuorumSystemSizes {

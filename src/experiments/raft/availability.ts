@@ -1,10 +1,10 @@
 import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
 import { createYieldControl, type Experiment, getNumberParameter, type ParameterSweep } from '../experiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { binomialAtLeast } from '../quorum/exponential.ts'
+import { binomialAtLeast } from '../quorum/probability.ts'
 import { wilsonInterval95 } from '../statistics.ts'
 import { raftTimingParameters } from './cluster.ts'
-import { trialCompletionCurve } from './doneWithin.ts'
+import { trialCompletionCurve } from './completionCurve.ts'
 import { type AvailabilityTrialResult, createAvailabilityTrial } from './outages.ts'
 
 const MAJORITY = { name: 'chance of a majority', label: 'probability that a majority is up' }

@@ -3,7 +3,7 @@ import { createYieldControl, type Experiment, getNumberParameter, type Parameter
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
 import { FITTED_RAFT_TIMING, raftTimingParameters } from './cluster.ts'
-import { trialCompletionCurve } from './doneWithin.ts'
+import { trialCompletionCurve } from './completionCurve.ts'
 import { createLeaderCrashTrial, type LeaderCrashResult, MAX_LEADERLESS_TIME_ms } from './leaderCrash.ts'
 
 const source = 'Ongaro and Ousterhout 2014, section 9.3'

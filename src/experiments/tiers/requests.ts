@@ -1,9 +1,9 @@
 import { createTiersConfig, TIERS_LIMITS } from '../../protocols/tiers/config.ts'
-import { SLOW_REPLY_ms } from '../../protocols/tiers/times.ts'
+import { SLOW_REPLY_ms } from '../../protocols/tiers/latencies.ts'
 import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
-import { aboveLimitError } from '../parameterFault.ts'
+import { aboveLimitError } from '../parameterErrors.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { DATA_CENTER_NETWORK, slowRequestProbability, startTiersLoadTest } from './crowd.ts'
+import { DATA_CENTER_NETWORK, slowRequestProbability, startTiersLoadTest } from './loadTest.ts'
 
 /** The limit for the fan-out times the number of requests. */
 const MAX_WORK = 5e7

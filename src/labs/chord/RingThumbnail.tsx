@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import { frameFocus } from '../../scene/focus.ts'
-import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
+import { frameFocus } from '../../scene/frameFocus.ts'
+import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
-import { layOutChordRing } from './drawing/marks.ts'
-import { RingFigure } from './figure/RingFigure.tsx'
+import { RingFigure } from './components/ring/RingFigure.tsx'
+import { layOutChordRing } from './layout/ringShapes.ts'
 
 /** A thumbnail shows only the keys and key ranges. */
 const LAYERS = { keys: true, ownership: true, pointers: false, route: false, table: false } as const

@@ -1,8 +1,8 @@
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import { editScenario } from '../../store/editScenario.ts'
-import { performAction } from '../../store/perform.ts'
-import { usePlayer } from '../../store/player.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { editScenario } from '../../store/session/editScenario.ts'
+import { performAction } from '../../store/session/performAction.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
 import { showOutcomeWithConfig } from '../showOutcome.ts'
 

@@ -1,8 +1,8 @@
 import { say } from '../../engine/kernel/role.ts'
+import { describeStepTrigger, type QuestionGenerator, type QuizChoice } from '../../features/predict/question.ts'
+import { generateReceiverQuestion } from '../../features/predict/questionGenerators.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import { describeStepTrigger, type QuestionGenerator, type QuizChoice } from '../../scene/predict/question.ts'
-import { generateReceiverQuestion } from '../../scene/predict/askers.ts'
 
 const POINTERS = ['successor', 'predecessor'] as const
 /**

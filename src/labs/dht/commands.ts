@@ -1,6 +1,6 @@
-import { useSession } from '../../store/session.ts'
+import { useSession } from '../../store/session/session.ts'
 import type { LabCommand } from '../lab.ts'
-import { crashRandomNodes } from './halfFailure.ts'
+import { crashRandomNodes } from './crashRandomNodes.ts'
 import { runMaintenanceOnAllNodes } from './maintenance.ts'
 
 /** The same default seed as in the "Crash many nodes" form. */

@@ -1,6 +1,6 @@
 import { findIdentifierLookalike, type IdentifierNotation } from '../../protocols/dht/identifierLookalikes.ts'
-import { hashNameToId, isNumeral } from '../../protocols/dht/naming.ts'
-import type { FieldClarification } from '../../ui/ActionForm.tsx'
+import { hashNameToId, isNumeral } from '../../protocols/dht/nameHashing.ts'
+import type { FieldClarification } from '../../ui/controls/ActionForm.tsx'
 
 /** Returns the confirmation that a form shows before it hashes a name that looks like an identifier. */
 export function createIdentifierQuestion(text: string, notation: IdentifierNotation): FieldClarification | undefined {

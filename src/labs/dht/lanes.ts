@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { nodeOfStep } from '../../scene/laneFolding.ts'
+import { nodeOfStep } from '../../scene/timeline/laneFolding.ts'
 
 /** Returns the nodes that take part in a run, sorted by identifier. */
 export function dhtTimelineLanes(recording: Recording<unknown>, length: number): readonly Address[] {

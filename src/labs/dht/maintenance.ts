@@ -1,4 +1,4 @@
-import { performAction } from '../../store/perform.ts'
+import { performAction } from '../../store/session/performAction.ts'
 
 /**
  * Runs one round of maintenance on every live node in turn. This repairs the routing tables after joins and crashes.

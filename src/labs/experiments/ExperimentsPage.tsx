@@ -3,7 +3,7 @@ import type { Experiment } from '../../experiments/experiment.ts'
 import { experimentNames, loadExperiment } from '../../experiments/registry.ts'
 import type { LabPageProps } from '../lab.ts'
 import styles from './ExperimentsPage.module.css'
-import { ExperimentWorkbench } from './Workbench.tsx'
+import { ExperimentWorkbench } from './ExperimentWorkbench.tsx'
 
 /** The page on which the user picks one of a lab's experiments, runs it in a web worker, and sees its charts. */
 export function ExperimentsPage({ lab, urlState, saveUrlState }: LabPageProps) {

@@ -1,6 +1,6 @@
+import { hdfsFallbackLesson, hdfsLessons } from '../hdfs/lessons.ts'
 import type { LabLessons } from '../lesson.ts'
-import { hdfsFallbackLesson, hdfsLessons } from './hdfs/lessons.ts'
-import { mapReduceScenarioLink, rerunWithConfigButton, suggestMapReduceScenario } from './lessonLinks.ts'
+import { mapReduceScenarioLink, rerunWithConfigButton, suggestMapReduceScenario } from './text/lessonLinks.ts'
 
 const LECTURE = 'Lecture 2'
 const PAPER = 'MapReduce paper'

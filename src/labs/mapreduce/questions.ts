@@ -1,19 +1,19 @@
 import { nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import type { QuestionGenerator } from '../../features/predict/question.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { parsePairs } from '../../protocols/mapreduce/pairs.ts'
+import { decodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
+import { parsePairs } from '../../protocols/mapreduce/data/pairs.ts'
 import {
   firstLetterIndex,
   formatReducerLetterRange,
   hadoopTextHash,
   javaStringHash,
-} from '../../protocols/mapreduce/partition.ts'
+} from '../../protocols/mapreduce/data/partitioners.ts'
+import type { JobPipeline } from '../../protocols/mapreduce/data/taskExecution.ts'
 import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import type { ByteString, MapAttempt, MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { decodeUtf8 } from '../../protocols/mapreduce/text.ts'
-import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
-import type { QuestionGenerator } from '../../scene/predict/question.ts'
-import { findValuesForKey } from './picture/trail.ts'
+import { findValuesForKey } from './follow-word/wordEvents.ts'
 
 /** Candidate words are taken from this many bytes at the start of each partition. */
 const SAMPLED_BYTES = 400

@@ -1,5 +1,5 @@
 import type { LabLessons, LessonLink, LessonSuggestion } from '../lesson.ts'
-import { withAgentCount } from './sizes.ts'
+import { withAgentCount } from './parameters/resizeCluster.ts'
 import { answerOpenOffer, performAtMesosKeyStep, rerunWithMesosConfig } from './suggestions.ts'
 
 const scenario = (title: string, name: string): LessonLink => ({ title, path: `/mesos/${name}` })

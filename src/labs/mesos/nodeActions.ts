@@ -1,8 +1,8 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { FrameworkState, MesosState } from '../../protocols/mesos/state.ts'
-import { performAction } from '../../store/perform.ts'
-import type { MenuItem } from '../../ui/Menu.tsx'
-import { editFrameworkSettings } from './frameworkSettings.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
+import { editFrameworkSettings } from './parameters/frameworkSettings.ts'
 
 /** Returns the menu items that are currently available for a node. */
 export function getMesosNodeMenu(node: string, world: World<MesosState>): MenuItem[] {

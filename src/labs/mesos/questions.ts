@@ -1,10 +1,10 @@
 import { nodeSegment, say, sentenceToText } from '../../engine/kernel/role.ts'
 import { narrateArrival } from '../../engine/record/narrate.ts'
+import { createNodeChoice, messagesSentByStep, type QuestionGenerator } from '../../features/predict/question.ts'
+import { masterAsSubject } from '../../protocols/mesos/masterSubject.ts'
 import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import { addResources, formatResources, isOfferable } from '../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
-import { masterAsSubject } from '../../protocols/mesos/subjects.ts'
-import { createNodeChoice, messagesSentByStep, type QuestionGenerator } from '../../scene/predict/question.ts'
 
 const askWhichFramework: QuestionGenerator = (step, trace) => {
   const master = step.before as MesosState | undefined

@@ -3,15 +3,15 @@ import { getOtherOverlayProperties } from '../../protocols/overlays/properties.t
 import { createDhtCommands } from '../dht/commands.ts'
 import { dhtTimelineLanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
+import { OverlayParameters } from './components/OverlayParameters.tsx'
+import { OverlayStage } from './components/OverlayStage.tsx'
 import { overlayGlossary } from './glossary.ts'
+import { overlayLegend } from './legend.tsx'
 import { overlayLessons } from './lessons.ts'
-import { OverlayParameters } from './OverlayParameters.tsx'
-import { OverlayStage } from './OverlayStage.tsx'
-import { OverlayInvariants } from './panes/OverlayChecks.tsx'
+import { getOverlayNodeStatus } from './model/nodeStatus.ts'
 import { OverlayCode } from './panes/OverlayCode.tsx'
 import { OverlayInspector } from './panes/OverlayInspector.tsx'
-import { getOverlayNodeStatus } from './picture/standing.ts'
-import { overlayLegend } from './signs.tsx'
+import { OverlayInvariants } from './panes/OverlayInvariants.tsx'
 
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
 export const overlayViews: LabViews = {

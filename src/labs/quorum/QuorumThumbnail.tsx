@@ -1,14 +1,14 @@
 import { useMemo } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { frameFocus } from '../../scene/focus.ts'
-import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
+import { frameFocus } from '../../scene/frameFocus.ts'
+import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
-import { layOutQuorumStage } from './drawing/layout.ts'
-import { layOutQuorumShapes } from './drawing/marks.ts'
-import { QuorumFigure } from './figure/QuorumFigure.tsx'
-import { quorumParticipantsOf } from './picture/cast.ts'
-import { displayedOperationsAt } from './picture/shown.ts'
+import { QuorumFigure } from './components/QuorumFigure.tsx'
+import { layOutQuorumShapes } from './layout/quorumShapes.ts'
+import { layOutQuorumStage } from './layout/stageLayout.ts'
+import { displayedOperationsAt } from './model/displayedOperations.ts'
+import { quorumParticipantsOf } from './model/participants.ts'
 
 const LAYERS = { sets: true, ways: false } as const
 const ZOOM = 0.42

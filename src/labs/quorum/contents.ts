@@ -169,15 +169,15 @@ export const quorumContents = (experiments: (hint: string) => LabPageEntry): Lab
       id: 'explore',
       title: 'Explore N, W and R',
       hint: 'Calculate overlap, staleness and availability',
-      load: async () => (await import('./explore/ExplorePage.tsx')).QuorumExplorePage,
+      load: async () => (await import('./pages/explore/QuorumExplorePage.tsx')).QuorumExplorePage,
     },
     {
       id: 'history',
       title: 'Check your own history',
       hint: 'Test a log of reads and writes for linearizability',
-      load: async () => (await import('./history/HistoryPage.tsx')).HistoryCheckPage,
+      load: async () => (await import('./pages/history/HistoryCheckPage.tsx')).HistoryCheckPage,
       urlStateForText: async (name, text) =>
-        (await import('./history/ownHistory.ts')).historyUrlStateForText(name, text),
+        (await import('./pages/history/userHistoryUrl.ts')).historyUrlStateForText(name, text),
     },
     {
       id: 'leaders',

@@ -1,11 +1,11 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { usePlayer } from '../../store/player.ts'
-import { whenRecorded } from '../../store/steppingMode.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { whenRecorded } from '../../store/player/steppingMode.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
 import { editAndShowOutcome, LAST_STEP } from '../showOutcome.ts'
-import { withQuorumConfig } from './sizes.ts'
-import { quorumSliderLesson } from './sliders/lesson.ts'
+import { withQuorumConfig } from './actions/scenarioEdits.ts'
+import { quorumSliderLesson } from './sliders/sliderLesson.ts'
 import { isQuorumSliderRun } from './sliders/sliderRun.ts'
 
 /**

@@ -1,23 +1,23 @@
 import { callSegment, say } from '../../engine/kernel/role.ts'
 import {
+  createNodeChoice,
+  describeStepTrigger,
+  messagesSentByStep,
+  type QuestionGenerator,
+} from '../../features/predict/question.ts'
+import {
   findNewestPut,
   findPutByVersion,
   hasReturnedOk,
   type QuorumOperationVerdict,
-} from '../../protocols/quorum/judgement.ts'
+} from '../../protocols/quorum/invariants/checkOperation.ts'
 import {
   formatReplicaValue,
   type QuorumGetResult,
   type QuorumPutResult,
   type QuorumRequest,
 } from '../../protocols/quorum/messages.ts'
-import { mentionClientAtStart } from '../../protocols/quorum/words.ts'
-import {
-  createNodeChoice,
-  describeStepTrigger,
-  messagesSentByStep,
-  type QuestionGenerator,
-} from '../../scene/predict/question.ts'
+import { mentionClientAtStart } from '../../protocols/quorum/narrationText.ts'
 
 const askOverlap: QuestionGenerator = (step, trace) => {
   const { recording } = trace

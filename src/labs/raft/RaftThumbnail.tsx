@@ -1,13 +1,13 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 import type { RaftState } from '../../protocols/raft/state.ts'
-import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
+import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
-import { layOutRaftStage } from './drawing/plan.ts'
-import { layOutRaftMessages } from './drawing/traffic.ts'
-import { RaftLogs } from './figure/Logs.tsx'
-import { RaftNodes } from './figure/Nodes.tsx'
-import { buildRaftViewModel } from './picture/picture.ts'
+import { RaftLogs } from './components/RaftLogs.tsx'
+import { RaftNodes } from './components/RaftNodes.tsx'
+import { layOutRaftMessages } from './layout/messageLayout.ts'
+import { layOutRaftStage } from './layout/raftLayout.ts'
+import { buildRaftViewModel } from './model/raftViewModel.ts'
 
 const HEIGHT = 230
 

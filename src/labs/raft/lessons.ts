@@ -1,5 +1,5 @@
 import type { RaftConfig } from '../../protocols/raft/config.ts'
-import { performAction } from '../../store/perform.ts'
+import { performAction } from '../../store/session/performAction.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
 import { linkLessons } from '../lessonSequence.ts'
 import { editAndShowOutcome, showOutcomeWithConfig, showOutcomeWithoutLines } from '../showOutcome.ts'

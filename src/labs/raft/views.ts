@@ -1,14 +1,14 @@
-import { defaultLaneSource } from '../../scene/plainLanes.ts'
+import { defaultLaneSource } from '../../scene/timeline/defaultLanes.ts'
 import type { LabViews } from '../lab.ts'
+import { RaftParameters } from './components/RaftParameters.tsx'
+import { RaftStage } from './components/RaftStage.tsx'
 import { raftGlossary } from './glossary.ts'
+import { raftLegend } from './legend.tsx'
 import { raftLessons } from './lessons.ts'
+import { describeRaftViolation } from './model/describeViolation.ts'
 import { RaftCode } from './panes/RaftCode.tsx'
 import { RaftInvariants } from './panes/RaftInvariants.tsx'
-import { RaftStatePane } from './panes/StatePane.tsx'
-import { describeRaftViolation } from './picture/breach.ts'
-import { RaftParameters } from './RaftParameters.tsx'
-import { RaftStage } from './RaftStage.tsx'
-import { raftLegend } from './signs.tsx'
+import { RaftStatePane } from './panes/RaftStatePane.tsx'
 
 export const raftViews: LabViews = {
   Stage: RaftStage,

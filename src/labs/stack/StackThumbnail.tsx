@@ -1,9 +1,9 @@
 import type { StackConfig } from '../../protocols/stack/config.ts'
-import { WithoutLabels } from '../../ui/ThumbnailParts.tsx'
+import { WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
-import { layOutStack } from './drawing/plan.ts'
-import { StackMachineColumns } from './figure/Columns.tsx'
-import { buildStackViewModel } from './picture/picture.ts'
+import { StackMachineColumns } from './components/StackMachineColumns.tsx'
+import { layOutStack } from './layout/stackLayout.ts'
+import { buildStackViewModel } from './model/stackViewModel.ts'
 
 const HEIGHT = 190
 

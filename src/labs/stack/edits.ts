@@ -1,6 +1,6 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { isStackMachineName } from '../../protocols/stack/addresses.ts'
 import type { StackConfig } from '../../protocols/stack/config.ts'
-import { isStackMachineName } from '../../protocols/stack/names.ts'
 
 type Parts = StackConfig['parts']
 

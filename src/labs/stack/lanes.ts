@@ -1,8 +1,8 @@
 import { STACK_LAYERS } from '../../protocols/stack/layers.ts'
-import { defaultLaneSource } from '../../scene/plainLanes.ts'
-import type { LaneSource } from '../../scene/spaceTime.ts'
-import { isOutageUndetected, machineOutagesOf } from './picture/outages.ts'
-import { STACK_LAYER_TITLES, stackLayerOfNode } from './picture/places.ts'
+import { defaultLaneSource } from '../../scene/timeline/defaultLanes.ts'
+import type { LaneSource } from '../../scene/timeline/spaceTimeLayout.ts'
+import { STACK_LAYER_TITLES, stackLayerOfNode } from './model/layerNodes.ts'
+import { isOutageUndetected, machineOutagesOf } from './model/outages.ts'
 
 /** “MapReduce” is too long for a lane name. */
 const LANES = { ...STACK_LAYER_TITLES, mapreduce: 'Job' }

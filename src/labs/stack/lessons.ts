@@ -1,7 +1,7 @@
-import { performAction } from '../../store/perform.ts'
+import { performAction } from '../../store/session/performAction.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
 import { linkLessons } from '../lessonSequence.ts'
-import { crashOrRecoverMachine } from './menus.ts'
+import { crashOrRecoverMachine } from './nodeActions.ts'
 
 const REVIEW: LessonLink = { title: 'Review quorums', path: '/quorum' }
 

@@ -1,15 +1,15 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { InvariantsPane } from '../../ui/Checks.tsx'
-import { CodePane } from '../../ui/CodePane.tsx'
+import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
+import { CodePane } from '../../ui/panes/CodePane.tsx'
 import type { LabViews, SidebarPane } from '../lab.ts'
+import { StackStage } from './components/StackStage.tsx'
 import { stackGlossary } from './glossary.ts'
 import { stackLayerLanes } from './lanes.ts'
+import { stackLegend } from './legend.tsx'
 import { stackLessons } from './lessons.ts'
-import { StackLayersPane } from './panes/LayersPane.tsx'
-import { StackStatePane } from './panes/StatePane.tsx'
-import { StackParameters } from './StackParameters.tsx'
-import { StackStage } from './StackStage.tsx'
-import { stackLegend } from './signs.tsx'
+import { StackLayersPane } from './panes/StackLayersPane.tsx'
+import { StackParameters } from './panes/StackParameters.tsx'
+import { StackStatePane } from './panes/StackStatePane.tsx'
 
 const LAYERS_PANE: SidebarPane = {
   id: 'Layers',

@@ -1,12 +1,12 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
-import { WithoutLabels } from '../../ui/ThumbnailParts.tsx'
-import type { ElementSize } from '../../ui/useSize.ts'
+import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
+import { WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
-import { layOutThreads } from './drawing/plan.ts'
-import { DiningPhilosophers } from './figure/Dinner.tsx'
-import { SharedMemoryFigure } from './figure/Machine.tsx'
-import { buildThreadsViewModel } from './picture.ts'
+import { DiningPhilosophers } from './components/DiningPhilosophers.tsx'
+import { SharedMemoryFigure } from './components/SharedMemoryFigure.tsx'
+import { layOutThreads } from './layout/threadsLayout.ts'
+import { buildThreadsViewModel } from './model/threadsViewModel.ts'
 
 /** A small drawing of a frame, without text. */
 function ThreadsThumbnail({ frame, width, height }: ElementSize & { frame: Frame<unknown> }) {

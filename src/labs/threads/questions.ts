@@ -1,7 +1,7 @@
 import { callSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { runningLine } from '../../engine/record/step.ts'
-import { findStartingProcedure, type QuestionGenerator } from '../../scene/predict/question.ts'
-import { generateValueQuestion } from '../../scene/predict/askers.ts'
+import { findStartingProcedure, type QuestionGenerator } from '../../features/predict/question.ts'
+import { generateValueQuestion } from '../../features/predict/questionGenerators.ts'
 
 // The page shows each line as one step, so questions do not mention the messages between a thread and the memory.
 

@@ -1,14 +1,14 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { programSetupOf, ThreadProgramCode } from '../../protocols/threads/code.ts'
-import type { ThreadsSnapshot } from '../../protocols/threads/survey.ts'
-import { editScenario } from '../../store/editScenario.ts'
-import { performAction } from '../../store/perform.ts'
-import { usePlayer } from '../../store/player.ts'
-import { useSession } from '../../store/session.ts'
+import type { ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { editScenario } from '../../store/session/editScenario.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
-import type { MenuItem } from '../../ui/Menu.tsx'
-import { lastStepOfLine } from './picture.ts'
+import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
+import { lastStepOfLine } from './model/threadsViewModel.ts'
 
 /** Performs an action between two lines, after all threads have started, and moves the cursor to its result. */
 function performBetweenLines(action: ScenarioAction): boolean {

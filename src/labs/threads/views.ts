@@ -2,13 +2,13 @@ import type { ThreadsConfig } from '../../protocols/threads/config.ts'
 import { invariantsOfOtherPrograms } from '../../protocols/threads/properties.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
 import type { LabViews } from '../lab.ts'
+import { ThreadsStage } from './components/ThreadsStage.tsx'
 import { threadsGlossary } from './glossary.ts'
+import { threadsLegend } from './legend.tsx'
 import { threadsLessons } from './lessons.ts'
-import { InterleavingsPane, ThreadsCode, ThreadsInvariantsPane } from './panes.tsx'
-import { hasInterleavingPathGrid, ThreadsStatePane } from './StatePane.tsx'
-import { threadsLegend } from './signs.tsx'
-import { ThreadsParameters } from './ThreadsParameters.tsx'
-import { ThreadsStage } from './ThreadsStage.tsx'
+import { InterleavingsPane, ThreadsCode, ThreadsInvariantsPane } from './panes/ThreadsPanes.tsx'
+import { ThreadsParameters } from './panes/ThreadsParameters.tsx'
+import { hasInterleavingPathGrid, ThreadsStatePane } from './panes/ThreadsStatePane.tsx'
 
 export const threadsViews: LabViews = {
   Stage: ThreadsStage,

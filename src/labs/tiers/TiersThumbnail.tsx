@@ -1,13 +1,13 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
 import type { TiersState } from '../../protocols/tiers/messages.ts'
-import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
+import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
-import { layOutTiers } from './drawing/plan.ts'
-import { layOutTiersMessages } from './drawing/traffic.ts'
-import { TiersNodes } from './figure/Nodes.tsx'
-import { ReplyTimeBars } from './figure/Waits.tsx'
-import { buildTiersViewModel } from './picture/picture.ts'
+import { ReplyTimeBars } from './components/ReplyTimeBars.tsx'
+import { TiersNodes } from './components/TiersNodes.tsx'
+import { layOutTiersMessages } from './layout/messages.ts'
+import { layOutTiers } from './layout/tiersLayout.ts'
+import { buildTiersViewModel } from './model/tiersViewModel.ts'
 
 const HEIGHT = 215
 

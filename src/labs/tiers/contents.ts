@@ -1,5 +1,5 @@
 import type { LabContents, LabPageEntry } from '../lab.ts'
-import { tiersComputedPages } from './pages.ts'
+import { tiersComputedPages } from './computedPages.ts'
 
 export const tiersContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
@@ -67,7 +67,7 @@ export const tiersContents = (experiments: (hint: string) => LabPageEntry): LabC
       id: 'slowest',
       title: 'The slowest of k servers',
       hint: 'Tail latency: the more servers a request needs, the more often it is slow',
-      load: async () => (await import('./slowest/SlowestPage.tsx')).SlowestServerPage,
+      load: async () => (await import('./pages/slowest/SlowestServerPage.tsx')).SlowestServerPage,
     },
     ...tiersComputedPages,
     experiments('Measure tail latency, hit rate and load over thousands of requests'),

@@ -1,8 +1,8 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { TiersState } from '../../protocols/tiers/messages.ts'
-import { performAction } from '../../store/perform.ts'
-import type { MenuItem } from '../../ui/Menu.tsx'
+import { performAction } from '../../store/session/performAction.ts'
+import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 
 /** Returns the menu items for a node in its current state. */
 export function tiersNodeActions(node: Address, world: World<TiersState>): MenuItem[] {

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/shapes.ts'
+import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import {
   type AllNodesFaultAction,
   addNamesToActionSchemas,

@@ -1,21 +1,21 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { SCENARIO_LIMITS, scenarioSchema } from '../../engine/scenario/schema.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { identifierNameWarnings } from '../dht/nameWarnings.ts'
+import { resolveIdentifiers } from '../dht/resolveIdentifiers.ts'
 import {
   type IsValidAtPath,
   validateDhtActions,
   validateDhtKeys,
   validateDhtNodes,
   validateIdRange,
-} from '../dht/faults.ts'
-import type { DhtId } from '../dht/identifiers.ts'
-import { identifierNameWarnings } from '../dht/nameWarnings.ts'
-import { resolveIdentifiers } from '../dht/resolveIdentifiers.ts'
-import { chordMutations } from './bends.ts'
+} from '../dht/validation.ts'
+import { chordProperties } from './checks/properties.ts'
 import { type ChordConfig, chordActionSchema, chordConfigSchema } from './config.ts'
-import { initialRingIdentifiers } from './population.ts'
-import { chordProperties } from './properties.ts'
+import { initialRingIdentifiers } from './initialNodes.ts'
+import { chordMutations } from './mutations.ts'
 
 /** The format of Chord scenarios: the schema, and the constraints between fields. */
 export const chordFormat: ScenarioFormat = {

@@ -1,8 +1,8 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
-import type { DhtOperation } from '../dht/answers.ts'
 import type { SequencedMessage, SequenceState } from '../dht/duplicateSuppression.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import type { DhtRequestState, PendingDhtRequest } from '../dht/requests.ts'
+import type { DhtOperation } from '../dht/lookupResults.ts'
+import type { DhtRequestState, PendingDhtRequest } from '../dht/pendingRequests.ts'
 import type { ChordConfig } from './config.ts'
 
 /** Whether a query follows successor pointers or fingers. */

@@ -1,7 +1,7 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import { type CodeVariant, codeVariantOf } from '../../engine/scenario/bends.ts'
+import { type CodeVariant, codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { dhtRequestTimeoutFor } from '../dht/requests.ts'
+import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
 import type { ChordConfig } from './config.ts'
 import type { ChordMaintenanceProcedure } from './messages.ts'
 

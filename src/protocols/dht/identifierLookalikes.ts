@@ -1,4 +1,4 @@
-import { isObject } from '../../engine/scenario/shapes.ts'
+import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import type { DhtId } from './identifiers.ts'
 
 /** The fields of a configuration that decide how its identifiers are written. */

@@ -1,10 +1,10 @@
-import { formatValueForError } from '../../engine/scenario/fault.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatValueForError } from '../../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
+import { type HashedNames, mapConfigAndActions, NAMEABLE_FIELDS, savedNamesOf } from './hashedNames.ts'
 import { findIdentifierLookalike, type IdentifierLookalike, type IdentifierNotation } from './identifierLookalikes.ts'
 import type { DhtId } from './identifiers.ts'
-import { type HashedNames, mapConfigAndActions, NAMEABLE_FIELDS, savedNamesOf } from './names.ts'
-import { hashNameToId } from './naming.ts'
+import { hashNameToId } from './nameHashing.ts'
 
 /** Warns once about each hashed name that looks like an identifier, at its first use. */
 export function identifierNameWarnings(scenario: Scenario): ScenarioLintWarning[] {

@@ -1,8 +1,8 @@
-import { formatDocumentPath, formatValueForError, type ValidationError } from '../../engine/scenario/fault.ts'
 import type { ResolvedScenarioDocument } from '../../engine/scenario/parse.ts'
-import { isObject } from '../../engine/scenario/shapes.ts'
-import { mapConfigAndActions, mapNodesAndKeys, resolveScenarioNames } from './names.ts'
-import { isPrefixedNumber } from './naming.ts'
+import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { formatDocumentPath, formatValueForError, type ValidationError } from '../../engine/scenario/validationError.ts'
+import { mapConfigAndActions, mapNodesAndKeys, resolveScenarioNames } from './hashedNames.ts'
+import { isPrefixedNumber } from './nameHashing.ts'
 
 type Fields = Record<string, unknown>
 

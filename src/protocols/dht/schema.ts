@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import { defineActionSchema, integerSchema, SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
-import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/shapes.ts'
-import { NAMEABLE_FIELDS } from './names.ts'
-import { DHT_NAME_PATTERN, isDhtName, MAX_HASHED_NAMES, PREFIXED_NUMBER_PATTERN } from './naming.ts'
+import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import { NAMEABLE_FIELDS } from './hashedNames.ts'
+import { DHT_NAME_PATTERN, isDhtName, MAX_HASHED_NAMES, PREFIXED_NUMBER_PATTERN } from './nameHashing.ts'
 
 const MAX_ID = 2 ** 32 - 1
 const idNumber = integerSchema(0, MAX_ID, 'an identifier')

@@ -1,12 +1,11 @@
 import * as v from 'valibot'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
-import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
-import { isObject } from '../../engine/scenario/shapes.ts'
-import { validatePartitionGroups } from '../groupFaults.ts'
-import { mapReduceMutations } from './bends.ts'
+import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import {
   MAPREDUCE_LIMITS,
   type MapReduceConfig,
@@ -14,12 +13,13 @@ import {
   mapReduceConfigSchema,
   workerConfigsOf,
 } from './config.ts'
-import { mapReduceUserCode } from './functions/precompute.ts'
-import { loadSandbox } from './functions/sandbox.ts'
-import { jobInputFiles } from './input.ts'
+import { jobInputFiles } from './data/inputFiles.ts'
+import { countInputSplits } from './data/inputSplits.ts'
+import { mapReduceMutations } from './mutations.ts'
 import { mapReduceProperties } from './properties.ts'
-import { countInputSplits } from './splits.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
+import { mapReduceUserCode } from './user-functions/precompute.ts'
+import { loadSandbox } from './user-functions/sandbox.ts'
 
 type IsValidPath = (path: readonly (string | number)[]) => boolean
 type Fields = Record<string, unknown>

@@ -1,5 +1,4 @@
-import type { JobFailureCode } from './failureCodes.ts'
-import { type HdfsMessage, type HdfsTimer, hdfsMessageLabel } from './hdfs/messages.ts'
+import { type HdfsMessage, type HdfsTimer, hdfsMessageLabel } from '../hdfs/messages.ts'
 import type {
   InputSplit,
   MapOutputLocation,
@@ -8,7 +7,8 @@ import type {
   ReduceReport,
   TaskAttemptId,
 } from './state.ts'
-import { formatPartitionPreview } from './words.ts'
+import type { JobFailureCode } from './text/failureCodes.ts'
+import { formatPartitionPreview } from './text/phrases.ts'
 
 /** The size and the datanodes of each block of a file. The master builds input splits from this. */
 export interface FileBlockLocations {

@@ -1,12 +1,12 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import { isViolation } from '../../engine/run/violations.ts'
-import { checkAppendedAtLeastOnce, findIncorrectReads } from './hdfs/verdicts.ts'
+import { checkAppendedAtLeastOnce, findIncorrectReads } from '../hdfs/checks/invariants.ts'
+import { mapReduceClusterOf } from './cluster.ts'
 import type { MapReduceMessage, MapReduceOperation } from './messages.ts'
 import { findDuplicateFetch } from './properties.ts'
 import { messageDataBytes } from './settings.ts'
 import { type MapReduceState, NAMENODE } from './state.ts'
-import { mapReduceClusterOf } from './world.ts'
 
 /**
  * Incremental invariant checks. The full property suite inspects every worker and every message in flight, which is too

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { type MapReduceConfig, workerConfigsOf } from './config.ts'
-import { jobInputFiles } from './input.ts'
-import { countInputSplits } from './splits.ts'
+import { jobInputFiles } from './data/inputFiles.ts'
+import { countInputSplits } from './data/inputSplits.ts'
 
 const PARTITIONERS = {
   hash: 'partitioning by String hash',

@@ -5,21 +5,22 @@ import {
   undecidedVerdict,
   VERDICT_HOLDS,
   vacuousVerdict,
-} from '../../engine/explore/property.ts'
+} from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { checkMapOutputSize } from './functions/outputLimit.ts'
-import { catchUserFunctionError, UserFunctionError } from './functions/sandbox.ts'
-import type { BlockInfo } from './hdfs/state.ts'
 import {
   checkAppendedAtLeastOnce,
   checkBlocksReplicated,
   findIncorrectReads,
   isDataAtNamenode,
-} from './hdfs/verdicts.ts'
-import { formatOutputFile } from './outputFile.ts'
-import { parsePairs } from './pairs.ts'
-import { normalizeWords } from './plainWords.ts'
-import { readSplitRecords } from './records.ts'
+} from '../hdfs/checks/invariants.ts'
+import type { BlockInfo } from '../hdfs/state.ts'
+import { type MapReduceCluster, mapReduceClusterOf, outputFileBlocks, readHdfsFileContent } from './cluster.ts'
+import { decodeUtf8 } from './data/byteStrings.ts'
+import { normalizeWords } from './data/normalizeWords.ts'
+import { formatOutputFile } from './data/outputFile.ts'
+import { parsePairs } from './data/pairs.ts'
+import { readSplitRecords } from './data/recordReader.ts'
+import { executeMapTask, executeReduceTask } from './data/taskExecution.ts'
 import {
   type KeyValuePair,
   type MapInputMode,
@@ -30,9 +31,8 @@ import {
   type ReduceAttempt,
   type UserJobFunctions,
 } from './state.ts'
-import { decodeUtf8 } from './text.ts'
-import { executeMapTask, executeReduceTask } from './wordCount.ts'
-import { type MapReduceCluster, mapReduceClusterOf, outputFileBlocks, readHdfsFileContent } from './world.ts'
+import { checkMapOutputSize } from './user-functions/outputLimit.ts'
+import { catchUserFunctionError, UserFunctionError } from './user-functions/sandbox.ts'
 
 /** The expected result of a job, computed sequentially without tasks. */
 interface SequentialResult {

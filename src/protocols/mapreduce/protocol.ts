@@ -1,16 +1,19 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Address, Role } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { codeVariantOf } from '../../engine/scenario/bends.ts'
-import { mapReduceClientRole } from './client.ts'
+import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { namenodeRole } from '../hdfs/namenode/namenode.ts'
+import {
+  isMaintenancePending,
+  isRepairBlocked,
+  startMaintenanceOnDemand,
+} from '../hdfs/namenode/onDemandMaintenance.ts'
+import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
 import { type MapReduceAction, type MapReduceConfig, workerConfigsOf } from './config.ts'
-import { mapReduceModelCheckSpec } from './exploring.ts'
 import { mapReduceFieldLabels } from './fieldLabels.ts'
 import { mapReduceFormat } from './format.ts'
-import { namenodeRole } from './hdfs/namenode.ts'
-import { isMaintenancePending, isRepairBlocked, startMaintenanceOnDemand } from './hdfs/onDemand.ts'
+import { mapReduceInitialNodes } from './initialNodes.ts'
 import { HDFS_LISTING, MAPREDUCE_LISTING } from './listing.ts'
-import { mapReduceMasterRole } from './master.ts'
 import {
   type HdfsUserCommand,
   type MapReduceCommand,
@@ -18,18 +21,19 @@ import {
   type MapReduceTimer,
   mapReduceMessageLabel,
 } from './messages.ts'
+import { mapReduceModelCheckSpec } from './modelCheckSpec.ts'
 import { mapReduceMonitors } from './monitors.ts'
-import { mapReducePreconditionErrors } from './objections.ts'
 import { describeMapReduceParameters } from './parameters.ts'
-import { mapReduceInitialNodes } from './population.ts'
+import { mapReducePreconditionErrors } from './preconditions.ts'
 import { mapReduceProperties } from './properties.ts'
 import { mapReduceResult } from './result.ts'
+import { mapReduceClientRole } from './roles/client.ts'
+import { mapReduceMasterRole } from './roles/master.ts'
+import { mapReduceWorkerRole } from './roles/workerRole.ts'
 import { mapReduceSettingsOf } from './settings.ts'
 import { mapReduceSkipsAction } from './skipsAction.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from './state.ts'
-import { findUserFunctionFailure, mapReduceStuckWork } from './stuck.ts'
-import { mapReduceWorkerRole } from './worker.ts'
-import { isJobRunning, mapReduceClusterOf } from './world.ts'
+import { findUserFunctionFailure, mapReduceStuckWork } from './stuckWork.ts'
 
 export type MapReduceProtocol = LabProtocol<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 

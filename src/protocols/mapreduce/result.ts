@@ -1,11 +1,11 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { findOperationById } from '../../engine/kernel/world.ts'
+import { hdfsWriteResultOf } from '../hdfs/checks/writeOutcomes.ts'
+import { type MapReduceCluster, mapReduceClusterOf, outputFileBlocks, readHdfsFileContent } from './cluster.ts'
 import { hadoopTaskCounters } from './counters.ts'
-import { formatFailureCode } from './failureCodes.ts'
-import { findCombinerMismatch } from './functions/combinerFault.ts'
-import { hdfsWriteResultOf } from './hdfs/writeOutcomes.ts'
-import { parseOutputFile, reduceReportOf } from './outputFile.ts'
-import { parseKeyGroups } from './pairs.ts'
+import { decodePairValue, decodeUtf8 } from './data/byteStrings.ts'
+import { parseOutputFile, reduceReportOf } from './data/outputFile.ts'
+import { parseKeyGroups } from './data/pairs.ts'
 import {
   type AttemptRecord,
   formatAttemptId,
@@ -16,8 +16,8 @@ import {
   type PairValue,
   type TaskAttemptId,
 } from './state.ts'
-import { decodePairValue, decodeUtf8 } from './text.ts'
-import { type MapReduceCluster, mapReduceClusterOf, outputFileBlocks, readHdfsFileContent } from './world.ts'
+import { formatFailureCode } from './text/failureCodes.ts'
+import { findCombinerMismatch } from './user-functions/combinerMismatch.ts'
 
 /** Returns the result of a run as the command-line tool prints it. The field names are part of the result format. */
 export function mapReduceResult(world: World<MapReduceState>): Record<string, unknown> {

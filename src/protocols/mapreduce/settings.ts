@@ -1,12 +1,12 @@
 import type { Address, HandlerContext } from '../../engine/kernel/role.ts'
 import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import type { TransitDelays } from '../../engine/network/transit.ts'
-import { codeVariantOf } from '../../engine/scenario/bends.ts'
+import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import { type MapReduceConfig, workerConfigsOf } from './config.ts'
-import { countInputFiles } from './input.ts'
+import { countInputFiles } from './data/inputFiles.ts'
+import type { JobPipeline } from './data/taskExecution.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
 import type { MapInputMode } from './state.ts'
-import type { JobPipeline } from './wordCount.ts'
 
 export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer>
 

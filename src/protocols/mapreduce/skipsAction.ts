@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { mapReducePreconditionErrors } from './objections.ts'
+import { mapReducePreconditionErrors } from './preconditions.ts'
 import type { MapReduceState } from './state.ts'
 
 /**

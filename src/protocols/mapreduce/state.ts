@@ -1,5 +1,4 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
-import type { JobFailureCode } from './failureCodes.ts'
 import type {
   DatanodeAppendState,
   FileRead,
@@ -8,7 +7,8 @@ import type {
   NamenodeState,
   PipelineRelay,
   StoredBlock,
-} from './hdfs/state.ts'
+} from '../hdfs/state.ts'
+import type { JobFailureCode } from './text/failureCodes.ts'
 
 /**
  * The addresses of the nodes other than the workers. The master is Hadoop's jobtracker, and the client is the paper's

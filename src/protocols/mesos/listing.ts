@@ -1,5 +1,5 @@
 import type { ListingProcedure } from '../../engine/run/protocol.ts'
-import type { MesosConfig } from './config.ts'
+import type { MesosConfig } from './scenario/config.ts'
 import { schedulingListing } from './schedulers/listing.ts'
 
 /** Returns the pseudocode for the lecture's figures (CS162 slides 57 to 61), using the terms of the Mesos paper. */

@@ -2,8 +2,8 @@ import type { HandlerContext } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { RoleQuota } from './allocator/quota.ts'
 import { type AgentResources, formatResources, type Resources } from './resources.ts'
+import type { AgentSpec, FrameworkSpec, MesosTaskSpec } from './scenario/specs.ts'
 import type { SchedulerState } from './schedulers/state.ts'
-import type { AgentSpec, FrameworkSpec, MesosTaskSpec } from './specs.ts'
 import type {
   FrameworkInfo,
   MasterRegistry,

@@ -2,7 +2,7 @@ import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { dominantShare } from './allocator/modules.ts'
 import { leadingMasterState } from './leader.ts'
-import { totalClusterResources } from './master/book.ts'
+import { totalClusterResources } from './master/allocationState.ts'
 import {
   copyResources,
   NO_RESOURCES,

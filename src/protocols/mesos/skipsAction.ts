@@ -1,8 +1,8 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { MesosAction } from './config.ts'
 import { leadingMasterState } from './leader.ts'
-import { parseMesosAction } from './spellOut.ts'
+import type { MesosAction } from './scenario/config.ts'
+import { parseMesosAction } from './scenario/parseAction.ts'
 import type { MesosState } from './state.ts'
 
 /**

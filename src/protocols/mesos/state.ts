@@ -3,8 +3,8 @@ import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { AllocationCandidate, FrameworkShare } from './allocator/modules.ts'
 import type { RoleQuota } from './allocator/quota.ts'
 import type { SkippedFramework } from './allocator/round.ts'
-import type { AllocatorName } from './config.ts'
 import type { AgentResources, Resources } from './resources.ts'
+import type { AllocatorName } from './scenario/config.ts'
 import type { SchedulerDecisionTime, SchedulerState } from './schedulers/state.ts'
 
 /** The name of the initial leader. It is the only master unless the scenario configures more. */

@@ -7,7 +7,7 @@ import { remainingQuotaLimit, unmetGuarantee } from './allocator/quota.ts'
 import { planLaunches } from './framework/placement.ts'
 import { leadingMasterState, mesosLeaderOf } from './leader.ts'
 import { MAX_MISSED_REPORTS } from './master/agents.ts'
-import { activeAgents } from './master/book.ts'
+import { activeAgents } from './master/allocationState.ts'
 import { formatShortList } from './messages.ts'
 import { mesosHasPendingWork, unfinishedMesosTasks } from './progress.ts'
 import {

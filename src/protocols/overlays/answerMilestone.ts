@@ -1,5 +1,5 @@
 import type { Milestone } from '../../engine/kernel/milestone.ts'
-import { countLookupHops, type DhtLookupResult } from '../dht/answers.ts'
+import { countLookupHops, type DhtLookupResult } from '../dht/lookupResults.ts'
 import { overlayMilestones } from './milestones.ts'
 import type { OverlayTask } from './peer.ts'
 

@@ -1,15 +1,15 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
-import { isObject } from '../../engine/scenario/shapes.ts'
-import { validateDhtActions, validateDhtKeys, validateDhtNodes } from '../dht/faults.ts'
+import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { identifierNameWarnings } from '../dht/nameWarnings.ts'
 import { resolveIdentifiers } from '../dht/resolveIdentifiers.ts'
+import { validateDhtActions, validateDhtKeys, validateDhtNodes } from '../dht/validation.ts'
 import { MAX_SIMULATED_JOINS, type OverlayConfig, overlayActionSchema, overlayConfigSchema } from './config.ts'
 import { getOverlayJoinOrder } from './population.ts'
 import { overlayProperties } from './properties.ts'
-import { OVERLAY_OPTIONAL_LINES } from './rules.ts'
+import { OVERLAY_OPTIONAL_LINES } from './settings.ts'
 
 export const MAX_OVERLAY_NODES = 4096
 /** Limited because Tapestry publishes each initial key with simulated messages before the run starts. */

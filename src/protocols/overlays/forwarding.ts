@@ -1,10 +1,10 @@
 import { callSegment, changeSegment, errorSegment, keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { ListingProcedure } from '../../engine/run/protocol.ts'
-import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../dht/answers.ts'
+import { defineProcedure } from '../defineProcedure.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../dht/requests.ts'
-import type { DhtNextHop } from '../dht/walk.ts'
-import { defineProcedure } from '../listing.ts'
+import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../dht/lookupResults.ts'
+import { endDhtRequest, ownDhtId } from '../dht/pendingRequests.ts'
+import type { DhtNextHop } from '../dht/simulateLookup.ts'
 import { getOverlayAnswerMilestone } from './answerMilestone.ts'
 import {
   formatOverlayMessage,
@@ -14,6 +14,7 @@ import {
   type OverlayMessageOf,
 } from './messages.ts'
 import { overlayMilestones } from './milestones.ts'
+import { explainLateReply, mentionOverlayKeys, mentionSelf, withoutNarration } from './narrationText.ts'
 import {
   awaitOverlayReply,
   EMPTY_LIST,
@@ -25,8 +26,7 @@ import {
   releaseOverlayKey,
   storeOverlayKey,
 } from './peer.ts'
-import { isOverlayLineEnabled } from './rules.ts'
-import { explainLateReply, mentionOverlayKeys, mentionSelf, withoutNarration } from './words.ts'
+import { isOverlayLineEnabled } from './settings.ts'
 
 /** The protocol-specific part of recursive routing, in which nodes forward a query hop by hop. */
 export interface QueryForwarder<S> {

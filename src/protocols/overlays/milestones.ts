@@ -1,5 +1,5 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
-import { formatHopCount } from '../dht/answers.ts'
+import { formatHopCount } from '../dht/lookupResults.ts'
 import { RELEASED_OVERLAY_LABELS } from './releasedLabels.ts'
 
 /** The milestones of CAN, Pastry, Tapestry and Kademlia. */

@@ -1,10 +1,10 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import type { OverlayRouter } from '../dht/walk.ts'
+import type { OverlayRouter } from '../dht/simulateLookup.ts'
 import type { OverlayContext, OverlayMessage } from './messages.ts'
 import type { OverlayPeer, OverlayTask, PendingOverlayRequest } from './peer.ts'
-import type { OverlaySettings } from './rules.ts'
+import type { OverlaySettings } from './settings.ts'
 
 export type RoutingTableProperty =
   | 'ZonesTile'

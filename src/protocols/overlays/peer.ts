@@ -1,14 +1,14 @@
 import type { HandlerContext, OperationId } from '../../engine/kernel/role.ts'
-import type { DhtOperation } from '../dht/answers.ts'
 import type { SequenceState } from '../dht/duplicateSuppression.ts'
 import type { DhtId } from '../dht/identifiers.ts'
+import type { DhtOperation } from '../dht/lookupResults.ts'
 import {
   beginDhtRequest,
   type DhtRequestState,
   type DhtRequestTimeout,
   type PendingDhtRequest,
-} from '../dht/requests.ts'
-import type { OverlaySettings } from './rules.ts'
+} from '../dht/pendingRequests.ts'
+import type { OverlaySettings } from './settings.ts'
 
 /** A stored value. `version` is the number of its put operation and serves as a timestamp: the higher version wins. */
 export interface OverlayStoredValue {

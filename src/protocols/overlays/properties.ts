@@ -6,15 +6,15 @@ import {
   type PropertyVerdict,
   VERDICT_NOT_APPLICABLE,
   vacuousVerdict,
-} from '../../engine/explore/property.ts'
-import type { DhtLookupResult } from '../dht/answers.ts'
+} from '../../engine/checker/property.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
-import { OVERLAYS_BY_NAME } from './byName.ts'
-import { getOverlayGlobalView, OverlayGlobalView } from './census.ts'
+import type { DhtLookupResult } from '../dht/lookupResults.ts'
+import { isWrongOverlayAnswer } from './checkAnswer.ts'
 import type { OverlayName } from './config.ts'
-import { isWrongOverlayAnswer } from './judge.ts'
+import { getOverlayGlobalView, OverlayGlobalView } from './globalView.ts'
 import { overlayMilestones } from './milestones.ts'
 import type { RoutingTableProperty } from './overlay.ts'
+import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import type { OverlayPeer } from './peer.ts'
 
 const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableProperty })[] = [

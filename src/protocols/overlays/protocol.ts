@@ -1,29 +1,33 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { toCheckedDhtLookup } from '../dht/answers.ts'
 import { SEQUENCE_FIELDS } from '../dht/duplicateSuppression.ts'
+import { namedIdentifiersLegend } from '../dht/hashedNames.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
 import { actionTargetNodes, bulkFaultInstructions } from '../dht/liveNodes.ts'
-import { namedIdentifiersLegend } from '../dht/names.ts'
-import { dhtPreconditionErrors } from '../dht/objections.ts'
-import type { DhtRequestTimeout } from '../dht/requests.ts'
+import { toCheckedDhtLookup } from '../dht/lookupResults.ts'
+import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
+import { dhtPreconditionErrors } from '../dht/preconditions.ts'
 import { skipsMaintenance } from '../dht/skipsMaintenance.ts'
-import { createDhtTrialRun } from '../dht/trial.ts'
-import { OVERLAYS_BY_NAME } from './byName.ts'
+import { createDhtTrialRun } from '../dht/trialRun.ts'
+import { checkOverlayAnswer, explainWrongOverlayAnswer } from './checkAnswer.ts'
 import type { OverlayAction, OverlayConfig } from './config.ts'
-import { addOverlayDuplicateSuppression, hasNetworkDuplication, OVERLAY_RECEIVE_PROCEDURE } from './duplicates.ts'
+import {
+  addOverlayDuplicateSuppression,
+  hasNetworkDuplication,
+  OVERLAY_RECEIVE_PROCEDURE,
+} from './duplicateSuppression.ts'
 import { OVERLAY_FIELD_LABELS } from './fieldLabels.ts'
 import { overlayFormat } from './format.ts'
-import { checkOverlayAnswer, explainWrongOverlayAnswer } from './judge.ts'
 import { formatOverlayMessage, type OverlayCommand, type OverlayMessage } from './messages.ts'
 import { createOverlayMonitors } from './monitors.ts'
+import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import { clearPendingOverlayWork, type OverlayPeer } from './peer.ts'
 import { createInitialOverlayNodes } from './population.ts'
 import { overlayProperties } from './properties.ts'
 import { createOverlayBehavior } from './role.ts'
-import { getOverlaySettings } from './rules.ts'
-import { findOverlayStuckWork } from './stuck.ts'
+import { getOverlaySettings } from './settings.ts'
+import { findOverlayStuckWork } from './stuckWork.ts'
 
 export type OverlayProtocol = LabProtocol<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 

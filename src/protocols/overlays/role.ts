@@ -1,8 +1,7 @@
 import { type Behavior, callSegment, type Role, say } from '../../engine/kernel/role.ts'
-import { type DhtOperation, FAILED_DHT_LOOKUP } from '../dht/answers.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import { type DhtRequestTimeout, endDhtRequest, ownDhtId } from '../dht/requests.ts'
-import { OVERLAYS_BY_NAME } from './byName.ts'
+import { type DhtOperation, FAILED_DHT_LOOKUP } from '../dht/lookupResults.ts'
+import { type DhtRequestTimeout, endDhtRequest, ownDhtId } from '../dht/pendingRequests.ts'
 import {
   formatOverlayMessage,
   formatOverlayTask,
@@ -10,10 +9,11 @@ import {
   type OverlayContext,
   type OverlayMessage,
 } from './messages.ts'
+import { mentionSelf } from './narrationText.ts'
 import type { OverlayAlgorithm } from './overlay.ts'
+import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import { clearPendingOverlayWork, EMPTY_LIST, type OverlayPeer, type OverlayTask } from './peer.ts'
-import type { OverlaySettings } from './rules.ts'
-import { mentionSelf } from './words.ts'
+import type { OverlaySettings } from './settings.ts'
 
 /** A node that has not joined ignores these messages, so their sender times out. */
 const MEMBER_ONLY_MESSAGES: ReadonlySet<OverlayMessage['kind']> = new Set([

@@ -6,7 +6,7 @@ import {
   latencySchema,
   numberSchema,
 } from '../../engine/scenario/schema.ts'
-import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
+import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 
 /**
  * Upper limits on the size of a scenario.

@@ -1,16 +1,16 @@
+import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import {
   formatDocumentPath,
   formatValueForError,
   type ValidationError,
   validationError,
-} from '../../engine/scenario/fault.ts'
-import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { scenarioSchema } from '../../engine/scenario/schema.ts'
-import { validateQuorumActions } from './actionFaults.ts'
-import { quorumMutations } from './bends.ts'
+} from '../../engine/scenario/validationError.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
-import { quorumProperties } from './properties.ts'
+import { quorumProperties } from './invariants/properties.ts'
+import { quorumMutations } from './mutations.ts'
+import { validateQuorumActions } from './validation/validateActions.ts'
 
 type Path = readonly (string | number)[]
 type IsValidAt = (path: Path) => boolean

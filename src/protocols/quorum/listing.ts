@@ -1,7 +1,7 @@
 import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
 import type { QuorumConfig } from './config.ts'
-import { UNORDERED_SCHEME_LISTING } from './scheme/everyone.ts'
 import { createLeaderSchemeListing } from './scheme/leaderListing.ts'
+import { UNORDERED_SCHEME_LISTING } from './scheme/unordered.ts'
 
 type Options = Pick<
   QuorumConfig,

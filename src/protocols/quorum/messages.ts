@@ -1,8 +1,8 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
+import type { AntiEntropyCommand, AntiEntropyMessage, MerkleComparison } from './anti-entropy/messages.ts'
+import { truncateQuorumLabel } from './narrationText.ts'
 import type { KeyLeaderState, LeaderSchemeMessage } from './scheme/messages.ts'
-import type { AntiEntropyCommand, AntiEntropyMessage, MerkleComparison } from './sync/messages.ts'
 import { listVersions, type ReplicaValue, type WriteVersion } from './versions.ts'
-import { truncateQuorumLabel } from './words.ts'
 
 /** The name of a replica or a client in a scenario. */
 export type QuorumNodeName = string

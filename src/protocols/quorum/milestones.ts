@@ -1,7 +1,7 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
+import { formatQuorumCount, formatReplyProgress, truncateQuorumLabel } from './narrationText.ts'
 import { RELEASED_LEADER_LABELS, RELEASED_QUORUM_LABELS } from './releasedLabels.ts'
-import { formatQuorumCount, formatReplyProgress, truncateQuorumLabel } from './words.ts'
 
 /** A get returns no value (NIL), one value, or several siblings. */
 const formatValues = (values: readonly string[]) => (values.length === 0 ? 'NIL' : values.join(' | '))

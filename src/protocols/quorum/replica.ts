@@ -7,7 +7,14 @@ import {
   type Role,
   say,
 } from '../../engine/kernel/role.ts'
-import { attemptHintedHandoff, deleteDeliveredHint, restartHintedHandoff, storeHint } from './hints.ts'
+import {
+  handleAntiEntropyValues,
+  handleInSyncReply,
+  handleMerkleHashes,
+  startAntiEntropy,
+} from './anti-entropy/antiEntropy.ts'
+import { runAntiEntropyRound, scheduleAntiEntropy } from './anti-entropy/schedule.ts'
+import { attemptHintedHandoff, deleteDeliveredHint, restartHintedHandoff, storeHint } from './hintedHandoff.ts'
 import {
   formatReplicaValue,
   type QuorumCommand,
@@ -17,10 +24,9 @@ import {
   type QuorumTimer,
 } from './messages.ts'
 import { quorumMilestones } from './milestones.ts'
-import type { QuorumSettings } from './quorum.ts'
-import { applyUnorderedUpdate } from './scheme/everyone.ts'
-import { handleAntiEntropyValues, handleInSyncReply, handleMerkleHashes, startAntiEntropy } from './sync/antiEntropy.ts'
-import { runAntiEntropyRound, scheduleAntiEntropy } from './sync/schedule.ts'
+import { formatQuorumCount, mentionClient } from './narrationText.ts'
+import { applyUnorderedUpdate } from './scheme/unordered.ts'
+import type { QuorumSettings } from './settings.ts'
 import {
   cloneReplicaValue,
   hasNewerVersion,
@@ -30,7 +36,6 @@ import {
   mergeNewestVersions,
   type ReplicaValue,
 } from './versions.ts'
-import { formatQuorumCount, mentionClient } from './words.ts'
 
 type ReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
 type ReplicaRole = Role<QuorumReplicaState, QuorumMessage, QuorumTimer, QuorumCommand>

@@ -1,6 +1,6 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import { checkQuorumHistory } from './history.ts'
-import { hasReturnedOk, type QuorumOperationVerdict } from './judgement.ts'
+import { hasReturnedOk, type QuorumOperationVerdict } from './invariants/checkOperation.ts'
+import { checkQuorumHistory } from './invariants/linearizability.ts'
 import type { QuorumGetResult, QuorumPutResult, QuorumRequest, QuorumState } from './messages.ts'
 import { listVersions, type ReplicaValue } from './versions.ts'
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
+import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 
 export const MAX_RAFT_SERVERS = 9
 

@@ -1,6 +1,6 @@
 import type { ListingProcedure } from '../../engine/run/protocol.ts'
-import type { CodeMutation } from '../../engine/scenario/bends.ts'
-import { defineProcedure } from '../listing.ts'
+import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
+import { defineProcedure } from '../defineProcedure.ts'
 import type { RaftConfig } from './config.ts'
 
 /** This rule applies to all servers, and comes first in each procedure that receives a term. */

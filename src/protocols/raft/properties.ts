@@ -4,12 +4,12 @@ import {
   type PropertyVerdict,
   VERDICT_HOLDS,
   VERDICT_UNDECIDED,
-} from '../../engine/explore/property.ts'
+} from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { findRaftLeader, raftServersOf } from './cluster.ts'
-import { checkRaftLinearizability } from './history.ts'
+import { isSameLogEntry } from './historyVariables.ts'
+import { checkRaftLinearizability } from './linearizability.ts'
 import { logIncludingSnapshot } from './log.ts'
-import { isSameLogEntry } from './past.ts'
 import type { RaftServerState, RaftState } from './state.ts'
 
 /** Builds a check that is violated at each server that conflicts with any server, including itself. */

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import type { RaftConfig } from './config.ts'
-import { highestInitialTerm } from './population.ts'
+import { highestInitialTerm } from './initialNodes.ts'
 
 /** The terms of a log's entries. */
 type Log = readonly number[]

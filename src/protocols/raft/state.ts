@@ -1,5 +1,5 @@
 import type { HandlerContext, OperationId, TimerId } from '../../engine/kernel/role.ts'
-import type { CodeVariant } from '../../engine/scenario/bends.ts'
+import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
 import type { RaftConfig } from './config.ts'
 
 /**

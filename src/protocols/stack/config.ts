@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
+import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { mapReduceConfigSchema } from '../mapreduce/config.ts'
-import { mesosConfigSchema } from '../mesos/config.ts'
+import { mesosConfigSchema } from '../mesos/scenario/config.ts'
 import { quorumConfigSchema } from '../quorum/config.ts'
 
 function pickFields<E extends v.ObjectEntries, K extends keyof E>(

@@ -1,4 +1,4 @@
-import { STACK_PART_NAMES } from './names.ts'
+import { STACK_PART_NAMES } from './addresses.ts'
 import { STACK_PART_PROTOCOLS } from './parts.ts'
 
 /** Display names of the state fields of all layers, and of the fields that the stack adds. */

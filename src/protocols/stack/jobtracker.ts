@@ -1,8 +1,8 @@
 import { changeSegment, nodeSegment, type StepNote, say } from '../../engine/kernel/role.ts'
-import { assignMapTask, assignReduceTask } from '../mapreduce/assign.ts'
-import { mapReduceMasterRole } from '../mapreduce/master.ts'
-import { handleWorkerFailure } from '../mapreduce/outcomes.ts'
-import { canStartReducers } from '../mapreduce/schedule.ts'
+import { assignMapTask, assignReduceTask } from '../mapreduce/roles/assignTasks.ts'
+import { mapReduceMasterRole } from '../mapreduce/roles/master.ts'
+import { canStartReducers } from '../mapreduce/roles/scheduler.ts'
+import { handleWorkerFailure } from '../mapreduce/roles/taskReports.ts'
 import type { MapReduceSettings } from '../mapreduce/settings.ts'
 import {
   type MapReduceJob,
@@ -12,9 +12,9 @@ import {
   parseAttemptId,
 } from '../mapreduce/state.ts'
 import { formatShortList } from '../mesos/messages.ts'
-import { type AnyRole, type StackContext, wrapLayerRole } from './handovers.ts'
+import { HADOOP_FRAMEWORK, MESOS_PART } from './addresses.ts'
+import { type AnyRole, type StackContext, wrapLayerRole } from './layerRequests.ts'
 import { stackMilestones } from './milestones.ts'
-import { HADOOP_FRAMEWORK, MESOS_PART } from './names.ts'
 
 export interface StackJobtrackerState extends MapReduceMasterState {
   /**

@@ -1,7 +1,7 @@
 import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { defineProcedure } from '../listing.ts'
-import type { StackPartName } from './names.ts'
+import { defineProcedure } from '../defineProcedure.ts'
+import type { StackPartName } from './addresses.ts'
 import { STACK_PART_PROTOCOLS, stackPartScenario } from './parts.ts'
 
 const ADDED_PROCEDURES: Readonly<Record<StackPartName, readonly ListingProcedure[]>> = {

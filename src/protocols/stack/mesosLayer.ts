@@ -3,8 +3,8 @@ import { MAPREDUCE_MASTER } from '../mapreduce/state.ts'
 import type { MesosMessage } from '../mesos/messages.ts'
 import type { mesosMilestones } from '../mesos/milestones.ts'
 import type { MesosState } from '../mesos/state.ts'
-import { type AnyRole, type StackContext, withoutMilestones, wrapLayerRole } from './handovers.ts'
-import { HADOOP_FRAMEWORK, MAPREDUCE_PART } from './names.ts'
+import { HADOOP_FRAMEWORK, MAPREDUCE_PART } from './addresses.ts'
+import { type AnyRole, type StackContext, withoutMilestones, wrapLayerRole } from './layerRequests.ts'
 
 const KEPT_MILESTONES: readonly (keyof typeof mesosMilestones)[] = ['markDead']
 

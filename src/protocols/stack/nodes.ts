@@ -1,11 +1,11 @@
+import { composeBehaviors } from '../../engine/compose/composeBehaviors.ts'
+import { type PartEnvelope, worldOfPart } from '../../engine/compose/protocolPart.ts'
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import type { Address, Behavior } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { type PartEnvelope, worldOfPart } from '../../engine/parts/part.ts'
-import { composeBehaviors } from '../../engine/parts/together.ts'
-import { codeVariantOf } from '../../engine/scenario/bends.ts'
+import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordState } from '../chord/messages.ts'
 import type { DhtId } from '../dht/identifiers.ts'
@@ -13,11 +13,7 @@ import type { MapReduceConfig } from '../mapreduce/config.ts'
 import { MAPREDUCE_MASTER, NAMENODE } from '../mapreduce/state.ts'
 import type { QuorumConfig } from '../quorum/config.ts'
 import { createQuorumClientState } from '../quorum/population.ts'
-import { createQuorumSettings } from '../quorum/quorum.ts'
-import type { StackConfig } from './config.ts'
-import type { AnyRole, LayerRequest } from './handovers.ts'
-import { createMapReduceLayerRoles } from './jobLayer.ts'
-import { createMesosLayerRole } from './mesosLayer.ts'
+import { createQuorumSettings } from '../quorum/settings.ts'
 import {
   MAPREDUCE_PART,
   QUORUM_PART,
@@ -25,9 +21,13 @@ import {
   STACK_PARTS,
   STORE_CLIENT,
   type StackPartName,
-} from './names.ts'
+} from './addresses.ts'
+import { createChordLayerRole, ringNeighborsOf } from './chordLayer.ts'
+import type { StackConfig } from './config.ts'
+import type { AnyRole, LayerRequest } from './layerRequests.ts'
+import { createMapReduceLayerRoles } from './mapReduceLayer.ts'
+import { createMesosLayerRole } from './mesosLayer.ts'
 import { STACK_PART_PROTOCOLS, stackMachineNames, stackPartScenario, stackRingId } from './parts.ts'
-import { createChordLayerRole, ringNeighborsOf } from './ringLayer.ts'
 import { createStoreClientRole, type StoreClientState } from './storeClient.ts'
 import { createStoreReplicaRole } from './storeReplica.ts'
 

@@ -4,11 +4,10 @@ import { type ScenarioParseResult, validateScenario } from '../../engine/scenari
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { chordProtocol } from '../chord/protocol.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import { hashNameToId } from '../dht/naming.ts'
+import { hashNameToId } from '../dht/nameHashing.ts'
 import { mapReduceProtocol } from '../mapreduce/protocol.ts'
 import { mesosProtocol } from '../mesos/protocol.ts'
 import { quorumProtocol } from '../quorum/protocol.ts'
-import type { StackConfig } from './config.ts'
 import {
   HADOOP_FRAMEWORK,
   MAPREDUCE_PART,
@@ -16,7 +15,8 @@ import {
   QUORUM_PART,
   STACK_PART_NAMES,
   type StackPartName,
-} from './names.ts'
+} from './addresses.ts'
+import type { StackConfig } from './config.ts'
 
 export const STACK_PART_PROTOCOLS = {
   mapreduce: mapReduceProtocol,

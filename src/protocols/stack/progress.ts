@@ -1,9 +1,10 @@
+import { worldOfPart } from '../../engine/compose/protocolPart.ts'
 import { say } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { worldOfPart } from '../../engine/parts/part.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
-import { formatFailureCode } from '../mapreduce/failureCodes.ts'
+import { formatFailureCode } from '../mapreduce/text/failureCodes.ts'
+import { STACK_PARTS, STORE_CLIENT } from './addresses.ts'
 import {
   isStackMachineUp,
   layerConsidersAlive,
@@ -13,7 +14,6 @@ import {
   storeClientIn,
   underReplicatedWords,
 } from './layers.ts'
-import { STACK_PARTS, STORE_CLIENT } from './names.ts'
 import { STACK_PART_PROTOCOLS } from './parts.ts'
 import { LAYER_HEALTH_PROPERTIES, stackProperties } from './properties.ts'
 

@@ -4,12 +4,13 @@ import {
   type Property,
   type PropertyVerdict,
   undecidedVerdict,
-} from '../../engine/explore/property.ts'
+} from '../../engine/checker/property.ts'
+import { worldOfPart } from '../../engine/compose/protocolPart.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { worldOfPart } from '../../engine/parts/part.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import { sequentialJobResult } from '../mapreduce/properties.ts'
+import { STACK_PARTS, type StackPartName } from './addresses.ts'
 import {
   isStackMachineUp,
   layerConsidersAlive,
@@ -20,7 +21,6 @@ import {
   underReplicatedWords,
   writtenWordCounts,
 } from './layers.ts'
-import { STACK_PARTS, type StackPartName } from './names.ts'
 import { STACK_PART_PROTOCOLS, stackRingId } from './parts.ts'
 
 /** Returns a lab's property, evaluated by that lab on its own part of the world. */

@@ -1,19 +1,27 @@
+import { prefixListing } from '../../engine/compose/composeBehaviors.ts'
+import { type PartEnvelope, toPartOperation, worldOfPart } from '../../engine/compose/protocolPart.ts'
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { errorSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { LiveWorld, UserOperation, World } from '../../engine/kernel/world.ts'
-import { type PartEnvelope, toPartOperation, worldOfPart } from '../../engine/parts/part.ts'
-import { prefixListing } from '../../engine/parts/together.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { DhtLookupResult, DhtOperation } from '../dht/answers.ts'
 import { findKeyOwner } from '../dht/identifiers.ts'
+import type { DhtLookupResult, DhtOperation } from '../dht/lookupResults.ts'
 import { MAPREDUCE_CLIENT } from '../mapreduce/state.ts'
-import { checkQuorumOperation } from '../quorum/judgement.ts'
+import { checkQuorumOperation } from '../quorum/invariants/checkOperation.ts'
 import type { QuorumGetResult, QuorumRequest } from '../quorum/messages.ts'
+import {
+  MAPREDUCE_PART,
+  QUORUM_PART,
+  STACK_PART_NAMES,
+  STACK_PARTS,
+  STORE_CLIENT,
+  type StackPartName,
+} from './addresses.ts'
 import type { StackConfig } from './config.ts'
 import { stackFieldLabels } from './fieldLabels.ts'
 import { stackFormat } from './format.ts'
-import { formatLayerRequest, type LayerRequest } from './handovers.ts'
+import { formatLayerRequest, type LayerRequest } from './layerRequests.ts'
 import {
   isStackMachineUp,
   layerConsidersAlive,
@@ -23,14 +31,6 @@ import {
 } from './layers.ts'
 import { stackPartListing } from './listing.ts'
 import { stackMilestones } from './milestones.ts'
-import {
-  MAPREDUCE_PART,
-  QUORUM_PART,
-  STACK_PART_NAMES,
-  STACK_PARTS,
-  STORE_CLIENT,
-  type StackPartName,
-} from './names.ts'
 import { createStackBehavior, createStackNodes, isMaintenanceRequest, stackStartInstructions } from './nodes.ts'
 import { nodesOnMachine, STACK_PART_PROTOCOLS, stackRingId } from './parts.ts'
 import { diagnoseStackStuck, shouldStopAwaitingRepairs, stackHasPendingWork } from './progress.ts'

@@ -1,13 +1,13 @@
 import { callSegment, errorSegment, keySegment, say, type TimerId } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import { createQuorumClientRole } from '../quorum/client.ts'
+import { createQuorumClientRole } from '../quorum/client/clientRole.ts'
 import type { QuorumClientState, QuorumGetResult, QuorumPutResult } from '../quorum/messages.ts'
 import type { quorumMilestones } from '../quorum/milestones.ts'
-import type { QuorumSettings } from '../quorum/quorum.ts'
-import { mentionClientAtStart } from '../quorum/words.ts'
-import { type AnyRole, type StackContext, withoutMilestones, wrapLayerRole } from './handovers.ts'
+import { mentionClientAtStart } from '../quorum/narrationText.ts'
+import type { QuorumSettings } from '../quorum/settings.ts'
+import { CHORD_PART } from './addresses.ts'
+import { type AnyRole, type StackContext, withoutMilestones, wrapLayerRole } from './layerRequests.ts'
 import { stackMilestones } from './milestones.ts'
-import { CHORD_PART } from './names.ts'
 import { stackRingId } from './parts.ts'
 
 /** A put or a get that has not succeeded yet. A get has the value null. */

@@ -3,11 +3,17 @@ import type { Microseconds } from '../../engine/kernel/time.ts'
 import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
 import { formatShortList } from '../mesos/messages.ts'
 import type { QuorumReplicaState } from '../quorum/messages.ts'
-import type { QuorumSettings } from '../quorum/quorum.ts'
 import { createQuorumReplicaRole } from '../quorum/replica.ts'
+import type { QuorumSettings } from '../quorum/settings.ts'
 import { cloneReplicaValue, includesAllVersions, type ReplicaValue } from '../quorum/versions.ts'
-import { type AnyRole, type LayerRequest, type RingNeighbors, type StackContext, wrapLayerRole } from './handovers.ts'
-import { QUORUM_PART } from './names.ts'
+import { QUORUM_PART } from './addresses.ts'
+import {
+  type AnyRole,
+  type LayerRequest,
+  type RingNeighbors,
+  type StackContext,
+  wrapLayerRole,
+} from './layerRequests.ts'
 import { stackRingId } from './parts.ts'
 
 export interface StoreReplicaState extends QuorumReplicaState {

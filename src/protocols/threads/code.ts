@@ -6,11 +6,11 @@ import { barrierProgram } from './programs/barrier.ts'
 import { boundedBufferProgram } from './programs/buffer.ts'
 import { conditionVariableProgram } from './programs/condition.ts'
 import { sharedCounterProgram } from './programs/counter.ts'
-import { masterWorkerProgram } from './programs/master.ts'
+import { masterWorkerProgram } from './programs/masterWorker.ts'
 import { philosophersProgram } from './programs/philosophers.ts'
-import { workQueueProgram } from './programs/queue.ts'
 import { semaphoreProgram } from './programs/semaphore.ts'
 import { smokersProgram } from './programs/smokers.ts'
+import { workQueueProgram } from './programs/workQueue.ts'
 import type { MemoryAccess, ThreadProgramSetup, ThreadState } from './state.ts'
 
 export const THREAD_PROGRAMS: Readonly<Record<ThreadProgramName, ThreadProgram>> = {

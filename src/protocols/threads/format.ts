@@ -1,8 +1,8 @@
-import { type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
-import { isObject } from '../../engine/scenario/shapes.ts'
+import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
 import {
   MAX_THREAD_ROUNDS,

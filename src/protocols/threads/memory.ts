@@ -9,7 +9,7 @@ import type {
   ThreadsMessage,
   ThreadsTimer,
 } from './state.ts'
-import { formatThreadsMessage } from './words.ts'
+import { formatThreadsMessage } from './text.ts'
 
 /** Creates the role of shared memory. It performs one access at a time and keeps the queues of blocked threads. */
 export function createSharedMemoryRole(

@@ -1,4 +1,4 @@
-import type { Property } from '../../engine/explore/property.ts'
+import type { Property } from '../../engine/checker/property.ts'
 import type { Sentence } from '../../engine/kernel/role.ts'
 import type { ThreadViolation } from './releasedCodes.ts'
 import type { MemoryAccess, SharedObjectState, ThreadProgramSetup, ThreadState } from './state.ts'

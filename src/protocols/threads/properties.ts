@@ -1,8 +1,8 @@
-import { createPropertySuite, holdsUnless, VERDICT_NOT_APPLICABLE } from '../../engine/explore/property.ts'
+import { createPropertySuite, holdsUnless, VERDICT_NOT_APPLICABLE } from '../../engine/checker/property.ts'
 import { THREAD_PROGRAMS } from './code.ts'
 import type { ThreadProgramName } from './config.ts'
+import { ThreadsSnapshot } from './snapshot.ts'
 import type { ThreadsNodeState } from './state.ts'
-import { ThreadsSnapshot } from './survey.ts'
 
 const PROGRAM_INVARIANTS = Object.values(THREAD_PROGRAMS).flatMap(({ invariant }) => invariant ?? [])
 

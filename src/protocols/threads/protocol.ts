@@ -3,7 +3,7 @@ import { nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { defineProcedure } from '../listing.ts'
+import { defineProcedure } from '../defineProcedure.ts'
 import { programSetupOf, routineLinesOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
 import type { ThreadsConfig } from './config.ts'
 import { threadsFieldLabels } from './fieldLabels.ts'
@@ -11,6 +11,7 @@ import { threadsFormat } from './format.ts'
 import { createSharedMemoryRole } from './memory.ts'
 import { threadsProperties } from './properties.ts'
 import { skipsThreadsAction } from './skipsAction.ts'
+import { ThreadsSnapshot } from './snapshot.ts'
 import {
   SHARED_MEMORY_ADDRESS,
   type SharedMemoryState,
@@ -21,9 +22,8 @@ import {
   type ThreadsTimer,
 } from './state.ts'
 import { diagnoseThreadsStuck } from './stuck.ts'
-import { ThreadsSnapshot } from './survey.ts'
+import { formatThreadsMessage } from './text.ts'
 import { createThreadRole, MEAN_TURN_DELAY_us } from './thread.ts'
-import { formatThreadsMessage } from './words.ts'
 
 /**
  * Random scheduling stops at this time, because a livelock may never end. The longest program needs only a fraction of

@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { ThreadsSnapshot } from './snapshot.ts'
 import { SHARED_MEMORY_ADDRESS, type SharedMemoryState, type ThreadsNodeState } from './state.ts'
-import { ThreadsSnapshot } from './survey.ts'
 
 /** Skips a `run` action for a thread that is blocked or finished. See `Protocol.skipsThreadsAction`. */
 export function skipsThreadsAction(action: ScenarioAction, world: World<ThreadsNodeState>): boolean | undefined {

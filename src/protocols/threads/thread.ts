@@ -15,7 +15,7 @@ import {
   type ThreadsMessage,
   type ThreadsTimer,
 } from './state.ts'
-import { describeMemoryAccess, formatThreadsMessage } from './words.ts'
+import { describeMemoryAccess, formatThreadsMessage } from './text.ts'
 
 /**
  * The mean delay before a ready thread runs. Delays are exponentially distributed, so every ready thread is equally

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
+import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 
 export const TIERS_LIMITS = { shards: 2000, replicas: 3, keys: 200 } as const
 export const TIERS_USERS = ['u1', 'u2', 'u3'] as const

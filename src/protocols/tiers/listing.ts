@@ -1,5 +1,5 @@
 import type { ListingProcedure } from '../../engine/run/protocol.ts'
-import { defineProcedure } from '../listing.ts'
+import { defineProcedure } from '../defineProcedure.ts'
 import type { TiersConfig } from './config.ts'
 
 export const createTiersListing = ({ hedge_ms, replicas, updates }: TiersConfig): ListingProcedure[] => [

@@ -3,7 +3,7 @@ import {
   holdsUnless,
   type PropertySuite,
   type PropertyVerdict,
-} from '../../engine/explore/property.ts'
+} from '../../engine/checker/property.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { TiersRequest, TiersResponse, TiersState } from './messages.ts'
 

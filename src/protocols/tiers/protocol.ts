@@ -1,15 +1,14 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { type Address, type Behavior, errorSegment, say } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { codeVariantOf } from '../../engine/scenario/bends.ts'
-import { validationError } from '../../engine/scenario/fault.ts'
+import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { validationError } from '../../engine/scenario/validationError.ts'
+import { createCacheReplicaRole } from './cacheReplica.ts'
 import { TIERS_USERS, type TiersAction, type TiersConfig } from './config.ts'
-import { createCacheReplicaRole } from './copy.ts'
-import { tiersModelCheckSpec } from './exploring.ts'
 import { tiersFieldLabels } from './fieldLabels.ts'
 import { tiersFormat } from './format.ts'
-import { loadBalancerRole, tiersUserRole } from './front.ts'
+import { createTiersMessageDelay } from './latencies.ts'
 import { createTiersListing } from './listing.ts'
 import {
   formatTiersMessage,
@@ -19,15 +18,16 @@ import {
   type TiersState,
   type TiersTimer,
 } from './messages.ts'
+import { tiersModelCheckSpec } from './modelCheckSpec.ts'
 import { DATABASE_NODE, INDEX_NODE, JOBS_NODE, LOAD_BALANCER_NODE, WEB_SERVER_NODES } from './names.ts'
 import { describeTiersParameters } from './parameters.ts'
 import { createInitialTiersNodes } from './population.ts'
 import { checkPageIsStale, isStalePage, tiersProperties } from './properties.ts'
 import { buildTiersResult, getTiersLatency } from './result.ts'
 import { backgroundJobsRole, indexServerRole, tiersDatabaseRole } from './secondTier.ts'
-import { findTiersStuckWork } from './stuck.ts'
-import { createTiersMessageDelay } from './times.ts'
-import { createWebServerRole } from './web.ts'
+import { findTiersStuckWork } from './stuckWork.ts'
+import { loadBalancerRole, tiersUserRole } from './userAndBalancer.ts'
+import { createWebServerRole } from './webServer.ts'
 
 /** The protocol definition of the cloud tiers lab. */
 export const tiersProtocol: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersCommand> = {

@@ -1,5 +1,6 @@
 import { callSegment, changeSegment, errorSegment, keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
+import { INDEX_LOOKUP_ms, INDEX_REBUILD_ms } from './latencies.ts'
 import {
   type BackgroundJobsState,
   formatTiersMessage,
@@ -11,7 +12,6 @@ import {
 } from './messages.ts'
 import { tiersMilestones } from './milestones.ts'
 import { DATABASE_NODE, INDEX_NODE } from './names.ts'
-import { INDEX_LOOKUP_ms, INDEX_REBUILD_ms } from './times.ts'
 
 /** Requests queued beyond this would most likely time out anyway. */
 const MAX_QUEUE_LENGTH = 50

@@ -1,4 +1,4 @@
-import type { Glossary } from '../terms.ts'
+import type { Glossary } from './terms.ts'
 
 export const chordTerms: Glossary = {
   'consistent hashing':

@@ -1,4 +1,4 @@
-import type { Glossary } from '../terms.ts'
+import type { Glossary } from './terms.ts'
 
 export const cloudTerms: Glossary = {
   'load balancer': 'A server that receives all requests and distributes them among the web servers.',

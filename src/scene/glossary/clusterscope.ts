@@ -1,4 +1,4 @@
-import type { Glossary } from '../terms.ts'
+import type { Glossary } from './terms.ts'
 
 export const clusterscopeTerms: Glossary = {
   lab: 'The part of Clusterscope that simulates one system, such as Chord or Mesos.',

@@ -1,4 +1,4 @@
-import type { Glossary } from '../terms.ts'
+import type { Glossary } from './terms.ts'
 
 export const commonTerms: Glossary = {
   replica: 'One of several copies of the same data, or the node that stores such a copy.',

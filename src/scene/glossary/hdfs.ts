@@ -1,4 +1,4 @@
-import type { Glossary } from '../terms.ts'
+import type { Glossary } from './terms.ts'
 
 export const hdfsTerms: Glossary = {
   HDFS: 'The Hadoop Distributed File System. It divides files into blocks and stores each block on several machines.',

@@ -1,4 +1,4 @@
-import type { Glossary } from '../terms.ts'
+import type { Glossary } from './terms.ts'
 
 export const mapReduceTerms: Glossary = {
   'input split|split': 'The part of the input that one map task reads, usually one HDFS block.',

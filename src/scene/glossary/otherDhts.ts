@@ -1,4 +1,4 @@
-import type { Glossary } from '../terms.ts'
+import type { Glossary } from './terms.ts'
 
 export const otherDhtTerms: Glossary = {
   overlay: 'A logical network of nodes and their routing links, built on top of the physical network.',

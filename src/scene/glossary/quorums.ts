@@ -1,4 +1,4 @@
-import type { Glossary } from '../terms.ts'
+import type { Glossary } from './terms.ts'
 
 export const quorumTerms: Glossary = {
   'replica set': 'The N nodes that store a key.',

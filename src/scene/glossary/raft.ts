@@ -1,4 +1,4 @@
-import type { Glossary } from '../terms.ts'
+import type { Glossary } from './terms.ts'
 
 export const raftTerms: Glossary = {
   term: 'A numbered period of time in Raft. Each term begins with an election and has at most one leader.',

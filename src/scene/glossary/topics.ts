@@ -1,4 +1,3 @@
-import type { Glossary } from '../terms.ts'
 import { chordTerms } from './chord.ts'
 import { cloudTerms } from './cloud.ts'
 import { clusterscopeTerms } from './clusterscope.ts'
@@ -11,6 +10,7 @@ import { mesosTerms } from './mesos.ts'
 import { otherDhtTerms } from './otherDhts.ts'
 import { quorumTerms } from './quorums.ts'
 import { raftTerms } from './raft.ts'
+import type { Glossary } from './terms.ts'
 
 /** The whole glossary. Each term is defined in exactly one topic; docs/glossary.md is generated from this list. */
 export const GLOSSARY_TOPICS: readonly { readonly title: string; readonly terms: Glossary }[] = [

@@ -1,7 +1,7 @@
-import { DataTable } from '../TwinTable.tsx'
-import styles from './ChartFigure.module.css'
-import { type ChartModel, formatAxisValue, formatChartNumber, isVerticalLine } from './picture.ts'
-import { getChartReadings } from './probe.ts'
+import { DataTable } from '../stage/TableView.tsx'
+import styles from './ChartPanel.module.css'
+import { type ChartModel, formatAxisValue, formatChartNumber, isVerticalLine } from './chartModel.ts'
+import { getChartReadings } from './readings.ts'
 
 /** More rows would slow down the page, and nobody would read them. */
 const MAX_ROWS = 300

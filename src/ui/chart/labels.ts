@@ -1,5 +1,5 @@
-import { type ChartCurve, isVerticalLine } from './picture.ts'
-import type { ChartLabel, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoint, PlotArea } from './placed.ts'
+import { type ChartCurve, isVerticalLine } from './chartModel.ts'
+import type { ChartLabel, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoint, PlotArea } from './layoutTypes.ts'
 
 /** The margins that the curve labels need, and a function that positions the labels once the curves are laid out. */
 export interface ChartLabelLayout {

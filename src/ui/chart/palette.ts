@@ -1,4 +1,4 @@
-import type { CurveTone } from './picture.ts'
+import type { CurveTone } from './chartModel.ts'
 
 /** The colors of a chart, as SVG attribute values. */
 export interface ChartPalette {

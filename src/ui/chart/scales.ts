@@ -1,5 +1,5 @@
 import { scaleLinear, scaleLog } from 'd3-scale'
-import { type ChartAxis, formatTickLabel } from './picture.ts'
+import { type ChartAxis, formatTickLabel } from './chartModel.ts'
 
 /** Maps the values of an axis to pixels and lists the axis's ticks. */
 export interface AxisScale {

@@ -1,9 +1,9 @@
 import { createContext, use } from 'react'
 import { createPortal } from 'react-dom'
-import type { PropertyVerdict } from '../../engine/explore/property.ts'
+import type { PropertyVerdict } from '../../engine/checker/property.ts'
 import { countWorstStatus, type InvariantCount, type InvariantStatus } from '../../scene/invariantStatus.ts'
 import { useSidebar } from '../../store/sidebar.ts'
-import { INVARIANT_STATUS_ICONS } from '../PropertyIcon.tsx'
+import { INVARIANT_STATUS_ICONS } from './InvariantStatusIcon.tsx'
 import styles from './InvariantSummary.module.css'
 
 /** The sidebar elements that show the status of the invariants while the Invariants tab is closed. */

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
-import type { OpenRun } from '../../store/opened.ts'
-import { useSession } from '../../store/session.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
 import styles from './Timeline.module.css'
-import { formatGroupedNumber } from './words.ts'
+import { formatGroupedNumber } from './timelineText.ts'
 
 /** A recording that finishes within this time shows no progress indicator, which would only flicker. */
 const SHOW_DELAY_ms = 200

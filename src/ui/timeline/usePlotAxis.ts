@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
-import { keyStepAxis } from '../../scene/keyStepAxis.ts'
-import { MAX_WINDOW_STEPS, type StepAxis, type StepWindow } from '../../scene/stepAxis.ts'
-import type { OpenRun } from '../../store/opened.ts'
-import { usePlayer } from '../../store/player.ts'
-import { keyStepStops } from '../../store/stops.ts'
+import { keyStepAxis } from '../../scene/timeline/keyStepAxis.ts'
+import { MAX_WINDOW_STEPS, type StepAxis, type StepWindow } from '../../scene/timeline/stepAxis.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { keyStepStops } from '../../store/player/stops.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useStepAxis } from './axisHooks.ts'
 import { countPlaybackStops, useStepWindow } from './useStepWindow.ts'
-import { useStepAxis } from './useTrace.ts'
 
 /** In Key steps mode, the diagram of a longer run is drawn only around the cursor. */
 const MAX_DRAWN_STEPS = 400

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
-import { type StepWindow, stepWindowForCursor } from '../../scene/stepAxis.ts'
-import type { OpenRun } from '../../store/opened.ts'
+import { type StepWindow, stepWindowForCursor } from '../../scene/timeline/stepAxis.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
 
 /** Returns the number of steps at which playback stops in a trace, including the end. */
 export function countPlaybackStops(recording: OpenRun['recording'], length = recording.length): number {

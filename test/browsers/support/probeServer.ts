@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
+import { builtPageFolder } from '../../../src/cli/installation.ts'
 import { createStaticFileHandler } from '../../../src/cli/page.ts'
-import { builtPageFolder } from '../../../src/cli/place.ts'
 import { installProbe } from './probe.ts'
 
 /** Serves the built site on a free local port, with the probe as the page's first script. */

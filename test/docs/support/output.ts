@@ -1,4 +1,4 @@
-import { isObject } from '../../../src/engine/scenario/shapes.ts'
+import { isObject } from '../../../src/engine/scenario/schemaHelpers.ts'
 import type { Sample } from './pages.ts'
 import type { Outcome } from './workspace.ts'
 

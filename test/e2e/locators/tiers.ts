@@ -1,5 +1,5 @@
 // The controls of the tiers lab and of its pages: own or rent, data growth, and software stacks.
-import { COMPONENT_RELATION_LABELS } from '../../../src/labs/tiers/stacks/words.ts'
+import { COMPONENT_RELATION_LABELS } from '../../../src/labs/tiers/pages/software-stacks/text.ts'
 import { button, byRole, menuItem, type Scope } from './common.ts'
 
 const value = (name: string) => (scope: Scope) => scope.locator(`[data-value="${name}"]`)

@@ -1,6 +1,6 @@
 import { test as base, type ConsoleMessage, expect, type Page, type Request, type WebError } from '@playwright/test'
 import { common } from '../locators/common.ts'
-import { getReusedPage, newReturningVisitorContext, RETURNING_VISITOR_STORAGE, type ReusedPages } from './keptPage.ts'
+import { getReusedPage, newReturningVisitorContext, RETURNING_VISITOR_STORAGE, type ReusedPages } from './reusedPage.ts'
 
 /** The preferences in local storage that tests can set. */
 export interface Preferences {

@@ -4,8 +4,8 @@ import { common } from '../locators/common.ts'
 import { job } from '../locators/mapreduce.ts'
 import { expect } from './fixtures.ts'
 import type { RunModel } from './model.ts'
-import { expectStep, lastStep } from './ring.ts'
 import { clickMoreAction } from './stageMenus.ts'
+import { expectStep, lastStep } from './stepping.ts'
 
 export const openFunctions = (page: Page) => clickMoreAction(page, job.functionsMenu(page))
 

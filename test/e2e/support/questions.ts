@@ -1,4 +1,4 @@
-import { generateQuestion } from '../../../src/scene/predict/series.ts'
+import { generateQuestion } from '../../../src/features/predict/selectQuestions.ts'
 import type { RunModel } from './model.ts'
 
 /** Returns the question that the page asks before a step during prediction. */

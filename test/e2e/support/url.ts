@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { parseLink } from '../../../src/store/link.ts'
+import { parseLink } from '../../../src/store/url/link.ts'
 
 /** Returns the kind of action that starts each branch in the current URL. The page writes its URL with a delay. */
 export function branchActionKinds(page: Page): string[] {

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { keySteps } from '../../e2e/locators/presenting.ts'
 import { expect, openAsUser, waitUntilReady } from '../../e2e/support/fixtures.ts'
-import { lastStep } from '../../e2e/support/ring.ts'
+import { lastStep } from '../../e2e/support/stepping.ts'
 
 /** Opens a run at one of its key steps, counted from 1. */
 export async function openKeyStep(page: Page, url: string, number: number) {

@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { NoticeList } from '../../../src/app/Notices.tsx'
+import { NoticeList } from '../../../src/app/shell/NoticeList.tsx'
 import { useNotices } from '../../../src/store/notices.ts'
 import { shell } from '../locators/shell.ts'
 import { dismissAllNotices, noticeTitles } from './testLab.ts'

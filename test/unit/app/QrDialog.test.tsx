@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { explainQrUnavailable } from '../../../src/app/QrCode.tsx'
+import { explainQrUnavailable } from '../../../src/app/dialogs/QrCode.tsx'
 
 test('a link on a public server gets a QR code', () => {
   expect(explainQrUnavailable('https://example.org/clusterscope/#/chord/chord-join-50/7')).toBeUndefined()

@@ -1,10 +1,10 @@
 import { fireEvent, render, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { FileDropZone } from '../../../src/app/DropZone.tsx'
-import { exportScenario, formatFileName, openFiles } from '../../../src/app/files.ts'
+import { FileDropZone } from '../../../src/app/routing/FileDropZone.tsx'
+import { exportScenario, formatFileName, openFiles } from '../../../src/app/routing/scenarioFiles.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import { useSession } from '../../../src/store/session.ts'
+import { useSession } from '../../../src/store/session/session.ts'
 import { dismissAllNotices, noticeTitles, opened, scenarioOf, scenarioText } from './testLab.ts'
 
 const lookup = new File([scenarioText('chord-lookup-37')], 'lookup.json')

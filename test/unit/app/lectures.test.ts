@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { loadLabsWithContents } from '../../../src/app/labParts.ts'
 import { lectures } from '../../../src/app/lecture/lectures.ts'
+import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 
 /** The figure codes of the two lectures, as listed in docs/lectures.md. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { listCommands } from '../../../src/app/commands.ts'
-import { loadLabsWithContents } from '../../../src/app/labParts.ts'
-import { searchCommands } from '../../../src/app/searchCommands.ts'
+import { listCommands } from '../../../src/app/commands/listCommands.ts'
+import { searchCommands } from '../../../src/app/commands/searchCommands.ts'
+import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 

@@ -1,11 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import {
+  buildSpeakerOutline,
+  findUpcomingItem,
+  type PresentationState,
+} from '../../../src/app/lecture/speaker/presentationState.ts'
+import {
   computeKeyStepProgress,
   computeScheduleLead,
   formatElapsedTime,
   formatScheduleLead,
-} from '../../../src/app/speaker/schedule.ts'
-import { buildSpeakerOutline, findUpcomingItem, type PresentationState } from '../../../src/app/speaker/shown.ts'
+} from '../../../src/app/lecture/speaker/schedule.ts'
 
 const keyStep = (step: number, claim: string) => ({ step, beat: { at: claim, claim, check: [] } })
 const stops = ['one', 'two', 'three'].map((name) => ({ path: `/chord/${name}`, question: `${name}?` }))

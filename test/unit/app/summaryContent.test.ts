@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { getSummaryContent } from '../../../src/app/summary/summaryContent.ts'
 import { mapReduceLessons } from '../../../src/labs/mapreduce/lessons.ts'
-import type { OpenRun } from '../../../src/store/opened.ts'
+import type { OpenRun } from '../../../src/store/session/openRun.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const contentOf = (name: string, { builtIn, basedOn, branch = 0 } = {}) =>

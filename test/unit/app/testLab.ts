@@ -4,8 +4,8 @@ import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import type { Lab, LabContents, LabViews } from '../../../src/labs/lab.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import type { OpenRun } from '../../../src/store/opened.ts'
-import { useSession } from '../../../src/store/session.ts'
+import type { OpenRun } from '../../../src/store/session/openRun.ts'
+import { useSession } from '../../../src/store/session/session.ts'
 
 const nothing = () => null
 

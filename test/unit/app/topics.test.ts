@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { TOPIC_CARDS, TOPIC_SUBTITLES } from '../../../src/app/home/entries.ts'
-import { loadLabsWithContents } from '../../../src/app/labParts.ts'
-import { buildPickerSections } from '../../../src/app/pickerSections.ts'
-import { DHT_DESCRIPTIONS } from '../../../src/labs/overlays/compare/readings.ts'
+import { buildPickerSections } from '../../../src/app/header/pickerSections.ts'
+import { TOPIC_CARDS, TOPIC_SUBTITLES } from '../../../src/app/home/homeContent.ts'
+import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
+import { DHT_DESCRIPTIONS } from '../../../src/labs/overlays/pages/compare/model/dhtDescriptions.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { findTopic, TOPICS } from '../../../src/labs/topics.ts'
 

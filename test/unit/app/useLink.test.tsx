@@ -1,17 +1,17 @@
 import { act, render, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { useInertWhileNavigating } from '../../../src/app/asked.ts'
-import { isRunActive } from '../../../src/app/keyCommands.ts'
+import { isRunActive } from '../../../src/app/commands/keyCommands.ts'
 import {
   copyStepLink,
   getCurrentLink,
   openBuiltInScenario,
   savePageStateInUrl,
   useUrlSync,
-} from '../../../src/app/useLink.ts'
+} from '../../../src/app/routing/links.ts'
+import { useInertWhileNavigating } from '../../../src/app/routing/pendingNavigation.ts'
 import type { LabContents } from '../../../src/labs/lab.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import { useSession } from '../../../src/store/session.ts'
+import { useSession } from '../../../src/store/session/session.ts'
 import { useView } from '../../../src/store/view.ts'
 import { contents, dismissAllNotices, noticeTitles, opened, scenarioOf, scenarioText, testLab } from './testLab.ts'
 

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { act, render, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { openFiles } from '../../../src/app/files.ts'
-import { NoticeList } from '../../../src/app/Notices.tsx'
-import { useUrlSync } from '../../../src/app/useLink.ts'
-import { formatLink } from '../../../src/store/link.ts'
+import { useUrlSync } from '../../../src/app/routing/links.ts'
+import { openFiles } from '../../../src/app/routing/scenarioFiles.ts'
+import { NoticeList } from '../../../src/app/shell/NoticeList.tsx'
 import { useNotices } from '../../../src/store/notices.ts'
-import { useSession } from '../../../src/store/session.ts'
+import { useSession } from '../../../src/store/session/session.ts'
+import { formatLink } from '../../../src/store/url/link.ts'
 import { dismissAllNotices, noticeTitles, opened, scenarioText, testLab } from './testLab.ts'
 
 const source = `{"schema": "clusterscope/1", "lab": "chord", "title": "t", "seed": 1, "seed": 2,

@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
 import { describe, expect, inject, test } from 'vitest'
-import { countWordsInChunks, createInlineWordCounter } from '../../../src/protocols/mapreduce/countPieces.ts'
-import { countInputSplits } from '../../../src/protocols/mapreduce/splits.ts'
-import type { WordCountTable } from '../../../src/protocols/mapreduce/wordTable.ts'
-import { countWords } from '../../support/labCount.ts'
+import { countInputSplits } from '../../../src/protocols/mapreduce/data/inputSplits.ts'
+import { countWordsInChunks, createInlineWordCounter } from '../../../src/protocols/mapreduce/data/parallelWordCount.ts'
+import type { WordCountTable } from '../../../src/protocols/mapreduce/data/wordCountTable.ts'
+import { countWords } from '../../support/referenceWordCount.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const declaration = fileURLToPath(new URL('../../../public/texts/declaration.txt', import.meta.url))

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { NodeAddressIndex } from '../../../src/engine/kernel/addressBook.ts'
+import { NodeAddressIndex } from '../../../src/engine/kernel/addressIndex.ts'
 import { Kernel } from '../../../src/engine/kernel/kernel.ts'
 
 describe('address lookup', () => {

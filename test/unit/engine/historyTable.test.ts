@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { linearizability } from '../../../src/cli/library.ts'
-import { looksLikeHistory, readHistory } from '../../../src/engine/check/readHistory.ts'
+import { looksLikeHistory, readHistory } from '../../../src/engine/linearizability/readHistory.ts'
+import { linearizability } from '../../../src/index.ts'
 
 const maelstrom = readFileSync('test/cases/lin-maelstrom-history.txt', 'utf8')
 

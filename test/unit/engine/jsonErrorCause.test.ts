@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { readHistory } from '../../../src/engine/check/readHistory.ts'
-import { describeJsonSyntaxError } from '../../../src/engine/scenario/json.ts'
+import { readHistory } from '../../../src/engine/linearizability/readHistory.ts'
+import { describeJsonSyntaxError } from '../../../src/engine/scenario/jsonSyntaxError.ts'
 import { formatJsonErrorCause } from '../../../src/engine/text/jsonErrorCause.ts'
 
 /** Texts with the same mistake; `▸` marks the position of the syntax error. */

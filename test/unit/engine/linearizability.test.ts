@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { checkLinearizability, type HistoryEntry } from '../../../src/engine/check/linearizability.ts'
-import { LinearizationSearch } from '../../../src/engine/check/registerSearch.ts'
+import { checkLinearizability, type HistoryEntry } from '../../../src/engine/linearizability/checkLinearizability.ts'
+import { LinearizationSearch } from '../../../src/engine/linearizability/registerSearch.ts'
 
 const put = (value: string, call: number, end: number | null, key = 'x'): HistoryEntry => ({
   do: 'put',

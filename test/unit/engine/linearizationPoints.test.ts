@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { checkLinearizability } from '../../../src/engine/check/linearizability.ts'
-import { linearizationPoints } from '../../../src/engine/check/linearizationPoints.ts'
-import { LinearizationSearch } from '../../../src/engine/check/registerSearch.ts'
-import { minimizeHistoryViolation } from '../../../src/engine/check/smallestViolation.ts'
+import { checkLinearizability } from '../../../src/engine/linearizability/checkLinearizability.ts'
+import { linearizationPoints } from '../../../src/engine/linearizability/linearizationPoints.ts'
+import { minimizeHistoryViolation } from '../../../src/engine/linearizability/minimizeViolation.ts'
+import { LinearizationSearch } from '../../../src/engine/linearizability/registerSearch.ts'
 import { histories } from '../../property/quorumArbitraries.ts'
 
 const span = (call: number, end: number | null) => ({ call, return: end })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { checkRegisterHistory, serializeHistoryScalar } from '../../../src/engine/check/judgeHistory.ts'
-import { looksLikeHistory, readHistory } from '../../../src/engine/check/readHistory.ts'
-import { expectErrors } from '../protocols/quorum/rejections.ts'
+import { checkRegisterHistory, serializeHistoryScalar } from '../../../src/engine/linearizability/checkHistory.ts'
+import { looksLikeHistory, readHistory } from '../../../src/engine/linearizability/readHistory.ts'
+import { expectErrors } from '../protocols/quorum/validationErrors.ts'
 
 /** Returns the verdict for a history text followed by the line numbers of its witness, or the validation errors. */
 function checkText(text, initial = null) {

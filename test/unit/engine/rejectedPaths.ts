@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { formatErrorLines } from '../../../src/engine/scenario/fault.ts'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
+import { formatErrorLines } from '../../../src/engine/scenario/validationError.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
 
 /** Returns the paths of a document's validation errors, and compares the messages with a wording snapshot. */

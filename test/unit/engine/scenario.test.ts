@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import {
-  formatErrorLines,
-  formatErrorSentences,
-  formatValueForError,
-  validationError,
-} from '../../../src/engine/scenario/fault.ts'
-import {
   MAX_SCENARIO_CHARACTERS,
   parseScenario,
   serializeScenario,
   validateScenario,
 } from '../../../src/engine/scenario/parse.ts'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
+import {
+  formatErrorLines,
+  formatErrorSentences,
+  formatValueForError,
+  validationError,
+} from '../../../src/engine/scenario/validationError.ts'
 import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { TraceHash } from '../../../src/engine/run/hash.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
+import { TraceHash } from '../../../src/engine/run/traceHash.ts'
 import type { Scenario, ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { testKernel } from '../../support/kernel.ts'
 import { relay, relayScenario } from '../../support/relay.ts'

@@ -3,7 +3,7 @@ import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { formatSkippedActions } from '../../../src/engine/run/skippedActions.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import { useSession } from '../../../src/store/session.ts'
+import { useSession } from '../../../src/store/session/session.ts'
 import { chordScenario, publicScenario, publicText, read, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 

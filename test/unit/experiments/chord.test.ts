@@ -5,15 +5,15 @@ import {
   type ExperimentControl,
   type ParameterValues,
 } from '../../../src/experiments/experiment.ts'
+import { validateCliParameters } from '../../../src/experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
-import { validateCliParameters } from '../../../src/experiments/values.ts'
 import {
   keysMovedByConsistentHashing,
   keysMovedByModuloHashing,
   nodeByModuloHashing,
-} from '../../../src/protocols/chord/directory.ts'
+} from '../../../src/protocols/chord/keyAssignment.ts'
 import { experimentErrors } from '../../support/experiments.ts'
-import { forceCancellationChecks } from '../../support/makeEveryRestDue.ts'
+import { forceCancellationChecks } from '../../support/forceCancellationChecks.ts'
 import { LECTURE_NODES } from '../../support/scenarios.ts'
 
 const QUIET: ExperimentControl = { progress: () => {}, cancelled: () => false }

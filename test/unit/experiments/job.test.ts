@@ -1,12 +1,16 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { formatExperimentCommand } from '../../../src/experiments/command.ts'
+import { formatExperimentCommand } from '../../../src/experiments/commandLine.ts'
 import { formatExperimentCsv, formatSweepCsv } from '../../../src/experiments/csv.ts'
 import type { Experiment, ParameterSweep } from '../../../src/experiments/experiment.ts'
-import { startExperimentWorker } from '../../../src/experiments/inWorker.ts'
-import { type ExperimentJob, type ExperimentJobReport, runExperimentJob } from '../../../src/experiments/job.ts'
+import {
+  type ExperimentJob,
+  type ExperimentJobReport,
+  runExperimentJob,
+} from '../../../src/experiments/experimentJob.ts'
+import { validateCliParameters } from '../../../src/experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
 import { sweepCurves, sweepPoints, validateSweepPoints } from '../../../src/experiments/sweeps.ts'
-import { validateCliParameters } from '../../../src/experiments/values.ts'
+import { startExperimentWorker } from '../../../src/experiments/workerClient.ts'
 import { COIN_VALUES, coinExperiment, coinResult } from '../../support/coin.ts'
 
 const sweep = coinExperiment.sweeps?.[0] as ParameterSweep

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { run } from '../../../src/cli/library.ts'
 import { ExperimentCanceledError } from '../../../src/experiments/experiment.ts'
+import { run } from '../../../src/index.ts'
 import { experimentErrors, runExperiment } from '../../support/experiments.ts'
 import { numbersIn } from '../../support/numbersIn.ts'
 

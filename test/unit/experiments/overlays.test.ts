@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { NEVER_YIELD } from '../../../src/experiments/chord/ring.ts'
+import { NEVER_YIELD } from '../../../src/experiments/chord/ChordTestRing.ts'
 import { ExperimentCanceledError } from '../../../src/experiments/experiment.ts'
-import { COMPARED_DHTS, createDhtAdapter } from '../../../src/experiments/overlays/contenders.ts'
+import { buildDhtNodeStates } from '../../../src/experiments/overlays/buildTables.ts'
+import { DhtTestbed } from '../../../src/experiments/overlays/DhtTestbed.ts'
+import { COMPARED_DHTS, createDhtAdapter } from '../../../src/experiments/overlays/dhtAdapters.ts'
 import { toDhtWorkload } from '../../../src/experiments/overlays/parameters.ts'
 import { dhtPathLengthExperiment } from '../../../src/experiments/overlays/pathLength.ts'
-import { buildDhtNodeStates } from '../../../src/experiments/overlays/tables.ts'
-import { DhtTestbed } from '../../../src/experiments/overlays/testbed.ts'
 import { generateLookupRequests, workloadNodeIds } from '../../../src/experiments/overlays/workload.ts'
-import { defaultParameterValues } from '../../../src/experiments/values.ts'
+import { defaultParameterValues } from '../../../src/experiments/parameterValues.ts'
 import { experimentErrors, runExperiment } from '../../support/experiments.ts'
-import { forceCancellationChecks } from '../../support/makeEveryRestDue.ts'
+import { forceCancellationChecks } from '../../support/forceCancellationChecks.ts'
 
 const figures = async (name, given) => (await runExperiment(`overlays/${name}`, given)).summary
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { EmpiricalDistribution } from '../../../src/experiments/EmpiricalDistribution.ts'
 import { integrateToInfinity } from '../../../src/experiments/integrate.ts'
-import { EmpiricalDistribution } from '../../../src/experiments/sample.ts'
 import { percentileOfSorted, wilsonInterval95 } from '../../../src/experiments/statistics.ts'
 
 const ignoreProgress = async () => {}

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { loadLabsWithContents } from '../../../src/app/labParts.ts'
+import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import type { Lesson } from '../../../src/labs/lesson.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { publicScenario } from '../../support/scenarios.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { VARIANTS_PRESETS } from '../../../src/labs/chord/compare/choices.ts'
+import { VARIANTS_PRESETS } from '../../../src/labs/chord/pages/variants/presets.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { directoryKeySteps } from '../../../src/labs/chord/directory/beats.ts'
+import { directoryKeySteps } from '../../../src/labs/chord/pages/directory/keySteps.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 
 const scenarioHeadlines = readdirSync('public/scenarios')

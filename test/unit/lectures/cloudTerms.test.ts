@@ -1,9 +1,9 @@
 // The terms come from the cloud slides of Extreme Computing (utility computing up to parallel updates) and from
 // slides 24.35 to 24.46 of CS162 (Fall 2017). Tail latency and hedged requests are from Dean and Barroso 2013.
 import { expect, test } from 'vitest'
-import { dataGrowthKeySteps } from '../../../src/labs/tiers/deluge/beats.ts'
-import { ownOrRentKeySteps } from '../../../src/labs/tiers/rent/beats.ts'
-import { softwareStacksKeySteps } from '../../../src/labs/tiers/stacks/beats.ts'
+import { dataGrowthKeySteps } from '../../../src/labs/tiers/pages/data-growth/keySteps.ts'
+import { ownOrRentKeySteps } from '../../../src/labs/tiers/pages/own-or-rent/keySteps.ts'
+import { softwareStacksKeySteps } from '../../../src/labs/tiers/pages/software-stacks/keySteps.ts'
 import { publicScenarioNames, publicText } from '../../support/scenarios.ts'
 
 const SCENARIO_TERMS = [

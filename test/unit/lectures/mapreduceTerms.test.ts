@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { sequentialAccessKeySteps } from '../../../src/labs/mapreduce/scan/beats.ts'
+import { sequentialAccessKeySteps } from '../../../src/labs/mapreduce/pages/sequential-access/keySteps.ts'
 
 /** Terms from the MapReduce slides of lecture 2 (Extreme Computing), by the subject of the slide. */
 const SLIDE_TERMS = {

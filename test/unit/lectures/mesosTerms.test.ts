@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { granularityKeySteps, schedulersKeySteps } from '../../../src/labs/mesos/four/beats.ts'
-import { sharingKeySteps } from '../../../src/labs/mesos/sharing/beats.ts'
+import { granularityKeySteps, schedulersKeySteps } from '../../../src/labs/mesos/pages/schedulers/keySteps.ts'
+import { sharingKeySteps } from '../../../src/labs/mesos/pages/sharing/keySteps.ts'
 
 /** The terms of CS162 lecture 24 (fall 2017) by slide, and the standard terms that the slides omit. */
 const TERMS = {

@@ -1,6 +1,6 @@
 // The component tests of the experiment pages find controls here, so a changed label is corrected in one place.
 import { screen } from '@testing-library/react'
-import { formatParameterName } from '../../../src/labs/experiments/words.ts'
+import { formatParameterName } from '../../../src/labs/experiments/model/text.ts'
 
 /** `REWORD=1` puts accents on the vowels of all labels. */
 const withoutAccents = (text: string) => text.normalize('NFD').replace(/\p{Diacritic}/gu, '')

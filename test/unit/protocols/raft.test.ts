@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import { runModelCheck } from '../../../src/engine/explore/check.ts'
-import { createModelCheckQuery } from '../../../src/engine/explore/questionAt.ts'
+import { createModelCheckQuery } from '../../../src/engine/checker/createQuery.ts'
+import { runModelCheck } from '../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
+import { CounterexampleSearch } from '../../../src/features/model-check/counterexampleSearch.ts'
 import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
-import { runAndRecordHistory } from '../../../src/protocols/raft/past.ts'
+import { runAndRecordHistory } from '../../../src/protocols/raft/historyVariables.ts'
 import { raftProtocol } from '../../../src/protocols/raft/protocol.ts'
-import { BranchTree } from '../../../src/store/branches.ts'
-import { CounterexampleSearch } from '../../../src/store/explore/search.ts'
+import { BranchTree } from '../../../src/store/session/branchTree.ts'
 import { raftDocument, raftScenario } from '../../support/raft.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
-import { expectErrors, scenarioErrors } from './quorum/rejections.ts'
+import { expectErrors, scenarioErrors } from './quorum/validationErrors.ts'
 
 const THREE = ['S1', 'S2', 'S3']
 const logsOf = ({ servers }) => servers.map(({ terms }) => terms.join('')).join(' ')

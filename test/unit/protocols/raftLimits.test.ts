@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import { runModelCheck } from '../../../src/engine/explore/check.ts'
-import { createModelCheckQuery } from '../../../src/engine/explore/questionAt.ts'
+import { createModelCheckQuery } from '../../../src/engine/checker/createQuery.ts'
+import { runModelCheck } from '../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
+import { CounterexampleSearch } from '../../../src/features/model-check/counterexampleSearch.ts'
 import { raftProtocol } from '../../../src/protocols/raft/protocol.ts'
-import { BranchTree } from '../../../src/store/branches.ts'
-import { CounterexampleSearch } from '../../../src/store/explore/search.ts'
+import { BranchTree } from '../../../src/store/session/branchTree.ts'
 import { raftDocument, raftScenario } from '../../support/raft.ts'
 import { publicScenario, read } from '../../support/scenarios.ts'
-import { scenarioErrors } from './quorum/rejections.ts'
+import { scenarioErrors } from './quorum/validationErrors.ts'
 
 const WITH_LEADER = { servers: ['S1', 'S2', 'S3'], leader: 'S1' }
 const PUT = { do: 'put', key: 'x', value: '1' }

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, inject, test } from 'vitest'
-import { run, warnings } from '../../../src/cli/library.ts'
 import { duplicateFieldWarnings } from '../../../src/engine/scenario/duplicateFields.ts'
+import { run, warnings } from '../../../src/index.ts'
 import { chordDocument, publicScenarioNames, publicText } from '../../support/scenarios.ts'
 
 const warningCodes = async (scenario) => (await warnings(scenario)).map(({ code, path }) => [code, path])

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { DATA_CENTER_NETWORK, startTiersLoadTest } from '../../../src/experiments/tiers/crowd.ts'
+import { DATA_CENTER_NETWORK, startTiersLoadTest } from '../../../src/experiments/tiers/loadTest.ts'
 import { createTiersConfig } from '../../../src/protocols/tiers/config.ts'
 import { tiersProtocol } from '../../../src/protocols/tiers/protocol.ts'
 import { runExperiment } from '../../support/experiments.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { alignRuns, type RunParts, splitRunByActions } from '../../../src/scene/alignment.ts'
+import { alignRuns, type RunParts, splitRunByActions } from '../../../src/scene/timeline/runAlignment.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../support/scenarios.ts'
 
 /**

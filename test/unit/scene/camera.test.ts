@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { boundsContain, clipCurve, viewportBounds } from '../../../src/scene/camera.ts'
-import { pointOnCurve } from '../../../src/scene/geometry.ts'
+import { boundsContain, clipCurve, viewportBounds } from '../../../src/scene/graphics/camera.ts'
+import { pointOnCurve } from '../../../src/scene/graphics/geometry.ts'
 
 const box = viewportBounds({ width: 400, height: 300 })
 const coordinate = fc.integer({ min: -2000, max: 2000 })

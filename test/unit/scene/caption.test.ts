@@ -3,7 +3,7 @@ import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { narrateStep } from '../../../src/engine/record/narrate.ts'
 import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
 import { frameCaption, openingCaption } from '../../../src/scene/caption.ts'
-import { frameFocus } from '../../../src/scene/focus.ts'
+import { frameFocus } from '../../../src/scene/frameFocus.ts'
 import { publicScenario, publicScenarioNames, recordedChord } from '../../support/scenarios.ts'
 
 describe('the sentence before the first step', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { estimateTextWidth, fitText } from '../../../src/scene/fitText.ts'
+import { estimateTextWidth, fitText } from '../../../src/scene/graphics/fitText.ts'
 
 describe('fitting text into a box', () => {
   it.each([

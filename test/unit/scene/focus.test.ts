@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { stateChangesOf } from '../../../src/engine/record/step.ts'
-import { frameFocus } from '../../../src/scene/focus.ts'
+import { frameFocus } from '../../../src/scene/frameFocus.ts'
 import { chordScenario, recordedChord } from '../../support/scenarios.ts'
 
 describe('the focus of a frame', () => {

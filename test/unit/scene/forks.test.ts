@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { branchTreeRows, type ForkedBranch, findForkPoints } from '../../../src/scene/forks.ts'
+import { branchTreeRows, type ForkedBranch, findForkPoints } from '../../../src/scene/timeline/forks.ts'
 
 const trunk: ForkedBranch = { id: 0, origin: undefined }
 const fork = (id: number, parent: number, at_step: number): ForkedBranch => ({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { layOutGanttBars } from '../../../src/scene/gantt.ts'
-import type { TaskBar } from '../../../src/scene/spaceTime.ts'
-import { createStepAxis } from '../../../src/scene/stepAxis.ts'
+import { layOutGanttBars } from '../../../src/scene/timeline/gantt.ts'
+import type { TaskBar } from '../../../src/scene/timeline/spaceTimeLayout.ts'
+import { createStepAxis } from '../../../src/scene/timeline/stepAxis.ts'
 
 const bar = (id: string, address: string, from: number, to: number): TaskBar => ({
   id,

@@ -1,6 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type BezierCurve, curveSection, curveToSvgPath, distance, pointOnCurve } from '../../../src/scene/geometry.ts'
+import {
+  type BezierCurve,
+  curveSection,
+  curveToSvgPath,
+  distance,
+  pointOnCurve,
+} from '../../../src/scene/graphics/geometry.ts'
 
 const coordinate = fc.integer({ min: -500, max: 500 })
 const point = fc.record({ x: coordinate, y: coordinate })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { glossaryTermName } from '../../../src/scene/glossary/terms.ts'
 import { GLOSSARY_TOPICS } from '../../../src/scene/glossary/topics.ts'
-import { glossaryTermName } from '../../../src/scene/terms.ts'
 
 test('no spelling of a term has two definitions', () => {
   const spellings = GLOSSARY_TOPICS.flatMap(({ terms }) => Object.keys(terms))

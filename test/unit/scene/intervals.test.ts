@@ -1,6 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type HistoryInterval, type IntervalShape, layOutIntervals } from '../../../src/scene/intervals.ts'
+import {
+  type HistoryInterval,
+  type IntervalShape,
+  layOutIntervals,
+} from '../../../src/labs/quorum/history/intervalLayout.ts'
 
 const SIZE = { available: 300, rowHeight: 40 } as const
 const interval = (id: number, lane: string, from: number, to: number, labelWidth = 20): HistoryInterval => ({

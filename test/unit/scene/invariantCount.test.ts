@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { VERDICT_HOLDS, VERDICT_UNDECIDED } from '../../../src/engine/explore/property.ts'
+import { VERDICT_HOLDS, VERDICT_UNDECIDED } from '../../../src/engine/checker/property.ts'
 import { countWorstStatus } from '../../../src/scene/invariantStatus.ts'
 
 const holds = { status: 'holds', verdict: VERDICT_HOLDS } as const

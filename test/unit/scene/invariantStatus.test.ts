@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { holdsUnless, undecidedVerdict, VERDICT_HOLDS } from '../../../src/engine/explore/property.ts'
+import { holdsUnless, undecidedVerdict, VERDICT_HOLDS } from '../../../src/engine/checker/property.ts'
 import { formatInvariantStatus, invariantStatus } from '../../../src/scene/invariantStatus.ts'
 
 const safety = { kind: 'always' }

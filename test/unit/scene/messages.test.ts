@@ -4,7 +4,7 @@ import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { AnyProtocol } from '../../../src/protocols/registry.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { frameCaption } from '../../../src/scene/caption.ts'
-import { visibleMessages } from '../../../src/scene/messages.ts'
+import { visibleMessages } from '../../../src/scene/visibleMessages.ts'
 import { publicScenario, recorded, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 

@@ -1,7 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type MilestoneLabelSpace, milestonesInWindow, placeMilestones } from '../../../src/scene/milestones.ts'
-import { createStepAxis } from '../../../src/scene/stepAxis.ts'
+import {
+  type MilestoneLabelSpace,
+  milestonesInWindow,
+  placeMilestones,
+} from '../../../src/scene/timeline/milestoneLayout.ts'
+import { createStepAxis } from '../../../src/scene/timeline/stepAxis.ts'
 
 const labelSpace = (width: number): MilestoneLabelSpace => ({
   left: -8,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { mapReduceProtocol } from '../../../src/protocols/mapreduce/protocol.ts'
-import { findPropertyChanges } from '../../../src/scene/propertyHistory.ts'
+import { findPropertyChanges } from '../../../src/scene/timeline/propertyHistory.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 test('a job’s eventual property is not reported as violated when the job starts, and changes once, when it holds', () => {

@@ -1,11 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { boundsContain, DEFAULT_CAMERA, viewportBounds } from '../../../src/scene/camera.ts'
-import { distance, type Point, pointOnCurve } from '../../../src/scene/geometry.ts'
-import { type RingLayout, ringIdAtPoint, ringPointOf } from '../../../src/scene/ring.ts'
-import { layOutRingTicks } from '../../../src/scene/ringDial.ts'
-import { ringLabelPosition, ringLabelsOverlap, selectRingLabels } from '../../../src/scene/ringLabels.ts'
-import { successorPointerPath } from '../../../src/scene/ringPointers.ts'
+import { type RingLayout, ringIdAtPoint, ringPointOf } from '../../../src/labs/dht/ring/ringGeometry.ts'
+import { ringLabelPosition, ringLabelsOverlap, selectRingLabels } from '../../../src/labs/dht/ring/ringLabels.ts'
+import { successorPointerPath } from '../../../src/labs/dht/ring/ringPointers.ts'
+import { layOutRingTicks } from '../../../src/labs/dht/ring/ringTicks.ts'
 import {
   findNearestRingNode,
   keepRingVisible,
@@ -14,7 +12,9 @@ import {
   transferRingCamera,
   visibleRingArcs,
   zoomRingLayout,
-} from '../../../src/scene/ringView.ts'
+} from '../../../src/labs/dht/ring/ringViewport.ts'
+import { boundsContain, DEFAULT_CAMERA, viewportBounds } from '../../../src/scene/graphics/camera.ts'
+import { distance, type Point, pointOnCurve } from '../../../src/scene/graphics/geometry.ts'
 
 const size = 2 ** 20
 const layout: RingLayout = { centre: { x: 400, y: 300 }, radius: 240, size, zoom: 1 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { CauseAnalyzer } from '../../../src/engine/causes/causes.ts'
+import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
-import { hiddenChordProperties } from '../../../src/labs/chord/hiddenProperties.ts'
+import { describeDirectCause, findDirectCause } from '../../../src/features/why/directCause.ts'
+import { hiddenChordProperties } from '../../../src/labs/chord/model/hiddenProperties.ts'
 import { mesosViews } from '../../../src/labs/mesos/views.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { summarizeRun } from '../../../src/scene/runSummary.ts'
-import { describeDirectCause, findDirectCause } from '../../../src/scene/why/directCause.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 function runOf(name: string, extraActions: readonly { do: string }[] = [], changes = {}) {

@@ -2,8 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import { dhtTimelineLanes } from '../../../src/labs/dht/lanes.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { foldLanes } from '../../../src/scene/laneFolding.ts'
-import { layOutTimelineRows } from '../../../src/scene/plotRows.ts'
+import { foldLanes } from '../../../src/scene/timeline/laneFolding.ts'
 import {
   findSpaceTimeTarget,
   laneYPositions,
@@ -11,9 +10,10 @@ import {
   messagesInWindow,
   messageTense,
   pointOnMessageArrow,
-} from '../../../src/scene/spaceTime.ts'
-import { createStepAxis } from '../../../src/scene/stepAxis.ts'
-import { findViolationRanges } from '../../../src/scene/violations.ts'
+} from '../../../src/scene/timeline/spaceTimeLayout.ts'
+import { createStepAxis } from '../../../src/scene/timeline/stepAxis.ts'
+import { layOutTimelineRows } from '../../../src/scene/timeline/timelineRows.ts'
+import { findViolationRanges } from '../../../src/scene/timeline/violationRanges.ts'
 import { chordScenario, type Document, publicText, read, recorded, recordedChord } from '../../support/scenarios.ts'
 
 const LANES = [15, 20, 32, 35, 44, 50, 58]

@@ -1,6 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { createStepAxis, MAX_WINDOW_STEPS, sliceByKeyRange, stepWindowForCursor } from '../../../src/scene/stepAxis.ts'
+import {
+  createStepAxis,
+  MAX_WINDOW_STEPS,
+  sliceByKeyRange,
+  stepWindowForCursor,
+} from '../../../src/scene/timeline/stepAxis.ts'
 
 const trace = fc.integer({ min: 0, max: 200_000 })
 const walk = fc.tuple(trace, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 1, maxLength: 30 }))

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { CauseAnalyzer } from '../../../src/engine/causes/causes.ts'
+import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { isRoutineStep, type Step } from '../../../src/engine/record/step.ts'
+import { traceCauses } from '../../../src/features/why/causalChain.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { splitAtGlossaryTerms } from '../../../src/scene/terms.ts'
-import { traceCauses } from '../../../src/scene/why/story.ts'
+import { splitAtGlossaryTerms } from '../../../src/scene/glossary/terms.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 function causalContextOf(name: string, horizon?: number) {

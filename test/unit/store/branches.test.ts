@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { BranchTree } from '../../../src/store/branches.ts'
+import { BranchTree } from '../../../src/store/session/branchTree.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const trunk = () => BranchTree.of(getLoadedProtocol('chord'), publicScenario('chord-join-50'))

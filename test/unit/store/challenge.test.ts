@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { Scenario, ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
-import { describeAllowedMoves } from '../../../src/store/challenge/allowed.ts'
-import { evaluateChallengeAttempt, listChallengeAttempts } from '../../../src/store/challenge/attempts.ts'
-import { useSession } from '../../../src/store/session.ts'
+import { describeAllowedMoves } from '../../../src/features/challenge/allowedMoves.ts'
+import { evaluateChallengeAttempt, listChallengeAttempts } from '../../../src/features/challenge/evaluateAttempts.ts'
+import { useSession } from '../../../src/store/session/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const session = () => useSession.getState()

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { DeliveryOrderSearch } from '../../../src/engine/explore/futures.ts'
-import { withEventNames } from '../../../src/engine/run/placeActions.ts'
+import { DeliveryOrderSearch } from '../../../src/engine/checker/whatIfOrders.ts'
+import { withEventNames } from '../../../src/engine/run/realignActions.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
+import { branchOriginForOrder } from '../../../src/features/what-if/deliveryOrderBranch.ts'
 import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
-import { applyScenarioEdit } from '../../../src/store/byHand.ts'
-import { branchOriginForOrder } from '../../../src/store/futures/originOf.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import { useSession } from '../../../src/store/session.ts'
+import { useSession } from '../../../src/store/session/session.ts'
+import { applyScenarioEdit } from '../../../src/store/session/userEdits.ts'
 import { chordScenario, publicScenario } from '../../support/scenarios.ts'
 
 const own = { builtIn: undefined } as const

@@ -1,9 +1,9 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Point } from '../../../scene/geometry.ts'
-import type { TopicCover } from './cover.ts'
-import { CoverLabel, CoverMessagePath } from './shapes.tsx'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import { CoverLabel, CoverMessagePath } from './coverShapes.tsx'
+import type { TopicCover } from './topicCover.ts'
 
 const CENTER = { x: 112, y: 66 }
 const RADIUS = 54

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { buildHdfsViewModel } from '../../../labs/mapreduce/hdfs/picture/picture.ts'
+import { buildHdfsViewModel } from '../../../labs/hdfs/model/hdfsViewModel.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import type { TopicCover } from './cover.ts'
-import { CoverFileIcon, CoverLabeledBox, CoverMessagePath } from './shapes.tsx'
+import { CoverFileIcon, CoverLabeledBox, CoverMessagePath } from './coverShapes.tsx'
+import type { TopicCover } from './topicCover.ts'
 
 const RACK_PITCH = 71
 const STORED = { fill: 'var(--key)' }

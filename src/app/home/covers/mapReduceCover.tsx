@@ -1,9 +1,9 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { buildJobViewModel } from '../../../labs/mapreduce/picture/picture.ts'
+import { buildJobViewModel } from '../../../labs/mapreduce/model/jobViewModel.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { frameFocus } from '../../../scene/focus.ts'
-import type { TopicCover } from './cover.ts'
-import { CoverFileIcon, CoverLabeledBox } from './shapes.tsx'
+import { frameFocus } from '../../../scene/frameFocus.ts'
+import { CoverFileIcon, CoverLabeledBox } from './coverShapes.tsx'
+import type { TopicCover } from './topicCover.ts'
 
 const mapTop = (index: number) => 5 + 31 * index
 const reduceTop = (index: number) => 7 + 41 * index

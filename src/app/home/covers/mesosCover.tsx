@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { getActiveFrameworkStyles, getFrameworkFill } from '../../../labs/mesos/identity.ts'
+import { getActiveFrameworkStyles, getFrameworkFill } from '../../../labs/mesos/model/frameworkStyle.ts'
 import type { AgentState, MesosState } from '../../../protocols/mesos/state.ts'
-import type { TopicCover } from './cover.ts'
-import { CoverLabel } from './shapes.tsx'
+import { CoverLabel } from './coverShapes.tsx'
+import type { TopicCover } from './topicCover.ts'
 
 const RESOURCES = ['cpus', 'mem_gb'] as const
 const BOTTOM = 107

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { displayedOperationsAt, readQuorumOf, writeQuorumOf } from '../../../labs/quorum/picture/shown.ts'
+import { displayedOperationsAt, readQuorumOf, writeQuorumOf } from '../../../labs/quorum/model/displayedOperations.ts'
 import type { QuorumState } from '../../../protocols/quorum/messages.ts'
-import type { TopicCover } from './cover.ts'
-import { CoverLabel } from './shapes.tsx'
+import { CoverLabel } from './coverShapes.tsx'
+import type { TopicCover } from './topicCover.ts'
 
 const MARGIN = 6
 const WIDTH = 198

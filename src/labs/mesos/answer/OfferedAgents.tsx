@@ -3,14 +3,12 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
-import { Button } from '../../../ui/Button.tsx'
-import { useElementSize } from '../../../ui/useSize.ts'
-import { layOutLargeAgents } from '../drawing/layout.ts'
-import { AgentBars } from '../figure/AgentBars.tsx'
-import { getAllFrameworkStyles } from '../identity.ts'
-import type { OpenManualOffer } from '../picture/answers.ts'
-import styles from './AnswerSheet.module.css'
-import { buildOfferedAgentShapes, getResourceBarScale, type ResourceBarScale } from './agentPictures.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { AgentBars } from '../components/AgentBars.tsx'
+import { layOutLargeAgents } from '../layout/stageLayout.ts'
+import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
+import type { OpenManualOffer } from '../model/openOffers.ts'
 import {
   closeOfferAnswer,
   getRemainingResources,
@@ -18,6 +16,8 @@ import {
   previewTaskPlacement,
   updateOfferAnswerDraft,
 } from './draft.ts'
+import styles from './OfferAnswerSheet.module.css'
+import { buildOfferedAgentShapes, getResourceBarScale, type ResourceBarScale } from './previewShapes.ts'
 
 /** The minimum width per agent, in pixels. If the agents do not fit, the row scrolls. */
 const MIN_COLUMN_WIDTH = 78

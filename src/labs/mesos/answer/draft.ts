@@ -12,7 +12,7 @@ import {
   subtractResources,
 } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkState, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
-import { createDeclineAction, findOpenManualOffers, type OpenManualOffer } from '../picture/answers.ts'
+import { createDeclineAction, findOpenManualOffers, type OpenManualOffer } from '../model/openOffers.ts'
 
 /** The answer to an offer that the user is composing. It does not affect the run until it is sent. */
 export interface OfferAnswerDraft {

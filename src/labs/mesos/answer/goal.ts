@@ -3,9 +3,9 @@ import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkState, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
-import { formatMesosTaskLabel, getActiveFrameworkStyles } from '../identity.ts'
-import { getMesosParticipants } from '../picture/cast.ts'
-import { formatMesosCount } from '../words.ts'
+import { formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
+import { getMesosParticipants } from '../model/participants.ts'
+import { formatMesosCount } from '../text.ts'
 import { findAgentsThatFit, type OfferAnswerDraft } from './draft.ts'
 
 /** One condition of a good answer to an offer, with feedback on the user's placement. */

@@ -1,7 +1,7 @@
-import { useSession } from '../../../store/session.ts'
-import { InspectorField } from '../../../ui/Inspector.tsx'
-import { NumberStepper } from '../../../ui/Stepper.tsx'
-import { editFrameworkSettings, findFrameworkSettings } from '../frameworkSettings.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
+import { editFrameworkSettings, findFrameworkSettings } from '../parameters/frameworkSettings.ts'
 import styles from './FrameworkControls.module.css'
 
 /** The choices for how long declined resources are not offered again. The scenario's own value is added to them. */

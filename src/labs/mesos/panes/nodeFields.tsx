@@ -1,27 +1,27 @@
 import { use, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { AllocatorName } from '../../../protocols/mesos/config.ts'
+import type { AllocatorName } from '../../../protocols/mesos/scenario/config.ts'
 import type {
   AgentState,
   AllocationDecision,
   FrameworkState,
   MesosMasterState,
 } from '../../../protocols/mesos/state.ts'
-import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
-import { ValueDiff } from '../../../ui/Diff.tsx'
-import { InspectorField } from '../../../ui/Inspector.tsx'
-import { StackLayerContext } from '../../../ui/inLayer.ts'
-import type { FrameworkStyle } from '../identity.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
+import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import type { FrameworkStyle } from '../model/frameworkStyle.ts'
 import {
   describeAgentExecutors,
   describeOfferDecision,
   describeRunningTasks,
   formatFrameworkTaskCounts,
   truncateMesosLabel,
-} from '../words.ts'
+} from '../text.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
-import { OfferDecisionTable } from './Ledger.tsx'
 import styles from './nodeFields.module.css'
+import { OfferDecisionTable } from './OfferDecisionTable.tsx'
 
 /** The inspector fields for an agent's executors and running tasks. */
 export function MesosAgentFields({ name, state, focus }: { name: Address; state: AgentState; focus: FrameFocus }) {

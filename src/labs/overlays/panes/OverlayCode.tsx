@@ -1,6 +1,6 @@
 import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
-import { useSession } from '../../../store/session.ts'
-import { CodePane } from '../../../ui/CodePane.tsx'
+import { useSession } from '../../../store/session/session.ts'
+import { CodePane } from '../../../ui/panes/CodePane.tsx'
 
 /** The pseudocode. A step that runs no code shows the routing procedure of the DHT. */
 export function OverlayCode() {

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { truncateLabel } from '../words.ts'
+import { truncateLabel } from '../text.ts'
 import styles from './HistoryFigure.module.css'
-import { HISTORY_ROW, type HistoryOperationShape, type KeyHistoryShapes } from './marks.ts'
+import { HISTORY_ROW, type HistoryOperationShape, type KeyHistoryShapes } from './historyShapes.ts'
 
 /** The minimum distance between the cursor and the edges of the visible area when the figure scrolls, in pixels. */
 const SCROLL_MARGIN = 60

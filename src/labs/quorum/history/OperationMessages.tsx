@@ -1,9 +1,9 @@
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import { formatQuorumMessage, type QuorumMessage } from '../../../protocols/quorum/messages.ts'
-import { usePlayer } from '../../../store/player.ts'
+import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
-import { useStepNumberFormatter } from '../../../ui/useStepNumber.ts'
-import { truncateLabel } from '../words.ts'
+import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
+import { truncateLabel } from '../text.ts'
 import styles from './OperationMessages.module.css'
 
 /**

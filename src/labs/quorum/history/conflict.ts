@@ -1,4 +1,4 @@
-import type { KeyHistoryOperation } from './operations.ts'
+import type { KeyHistoryOperation } from './historyOperations.ts'
 
 /** The fields needed to explain a violation. A put that did not return ok has an infinite `end`. */
 export type ConflictOperation = Pick<

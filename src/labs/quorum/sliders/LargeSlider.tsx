@@ -1,5 +1,5 @@
 import type { CSSProperties, KeyboardEvent } from 'react'
-import { MAX_SLIDER_N } from '../sizes.ts'
+import { MAX_SLIDER_N } from '../actions/scenarioEdits.ts'
 import styles from './LargeSlider.module.css'
 
 const OWN_KEYS = /^(Arrow|Home$|End$)/

@@ -1,6 +1,6 @@
 import styles from './OverlapRule.module.css'
 import { QuorumRuleVerdict } from './RuleVerdict.tsx'
-import { describeOppositeSizes } from './text.ts'
+import { describeOppositeSizes } from './sliderText.ts'
 import { type QuorumSizes, sizesWithOppositeOutcome, worstCaseQuorums } from './worstCase.ts'
 
 /** The rule W + R > N, and a sketch of the nearest sizes with the opposite outcome. */

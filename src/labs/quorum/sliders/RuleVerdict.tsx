@@ -1,4 +1,4 @@
-import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
+import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
 import styles from './RuleVerdict.module.css'
 
 /** A rule with the chosen numbers filled in, and whether it holds. */

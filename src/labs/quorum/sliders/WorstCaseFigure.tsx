@@ -1,8 +1,7 @@
 import { type ReactNode, useId, useRef } from 'react'
-import { type ElementSize, useElementSize } from '../../../ui/useSize.ts'
-import { replicaNameAt } from '../explore/pair.ts'
-import { layOutWorstCase, rectCenterX, type WorstCaseLayout, type WorstCaseRect } from './layout.ts'
-import { describeWorstCaseFigure } from './text.ts'
+import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { replicaNameAt } from '../pages/explore/quorumPair.ts'
+import { describeWorstCaseFigure } from './sliderText.ts'
 import styles from './WorstCaseFigure.module.css'
 import {
   type QuorumSizes,
@@ -11,6 +10,7 @@ import {
   WORST_CASE_OLD_VALUE,
   worstCaseQuorums,
 } from './worstCase.ts'
+import { layOutWorstCase, rectCenterX, type WorstCaseLayout, type WorstCaseRect } from './worstCaseLayout.ts'
 
 /** A completed write, and the read that shares the fewest replicas with it. */
 export function WorstCaseFigure({ sizes }: { sizes: QuorumSizes }) {

@@ -1,4 +1,4 @@
-import { sharedReplicas, smallestOverlapPair } from '../explore/pair.ts'
+import { sharedReplicas, smallestOverlapPair } from '../pages/explore/quorumPair.ts'
 
 export interface QuorumSizes {
   readonly n: number

@@ -1,5 +1,5 @@
-import { useSession } from '../../../store/session.ts'
-import { CodePane } from '../../../ui/CodePane.tsx'
+import { useSession } from '../../../store/session/session.ts'
+import { CodePane } from '../../../ui/panes/CodePane.tsx'
 
 /**
  * The pseudocode pane. If a step runs no code, the pane shows the scenario's main procedure: a client request or an

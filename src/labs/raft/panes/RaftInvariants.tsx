@@ -1,7 +1,7 @@
 import { useView } from '../../../store/view.ts'
-import { InvariantsPane } from '../../../ui/Checks.tsx'
-import { RaftHistoryPane } from './HistoryPane.tsx'
-import { RaftSafetyRulesPane } from './RulesPane.tsx'
+import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
+import { RaftHistoryPane } from './RaftHistoryPane.tsx'
+import { RaftSafetyRulesPane } from './RaftSafetyRulesPane.tsx'
 
 /** The invariants, the rules that they depend on, and the history whose linearizability is checked. */
 export function RaftInvariants() {

@@ -1,12 +1,12 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { STACK_PARTS } from '../../../protocols/stack/addresses.ts'
 import { isStackMachineUp, STACK_LAYERS, type StackLayer, stackMachinesIn } from '../../../protocols/stack/layers.ts'
-import { STACK_PARTS } from '../../../protocols/stack/names.ts'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
 import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
-import type { LayerLens } from '../../../store/lens.ts'
-import type { OpenRun } from '../../../store/opened.ts'
-import { STACK_LAYER_TITLES } from '../picture/places.ts'
-import { createLayerProjector, partOfStackLayer } from './projector.ts'
+import type { LayerLens } from '../../../store/layerLens.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
+import { createLayerProjector, partOfStackLayer } from './layerProjector.ts'
 
 /** The quorum lab's Sizes and Staleness panes are omitted, because they configure and simulate a standalone store. */
 const LENS_CONTENTS: Readonly<Record<StackLayer, Pick<LayerLens, 'panes'> & { readonly alsoChecks?: string }>> = {

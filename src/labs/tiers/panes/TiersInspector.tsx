@@ -1,10 +1,10 @@
-import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
-import { useNodeChipStyle } from '../../../ui/useNodeTone.ts'
-import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
+import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
+import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
+import { TiersActions } from '../components/TiersActions.tsx'
+import { TIERS_ROLE_TITLES, tiersStateFields } from '../model/text.ts'
+import { useTiersRun } from '../model/useTiersRun.ts'
 import { tiersNodeActions } from '../nodeActions.ts'
-import { TIERS_ROLE_TITLES, tiersStateFields } from '../picture/words.ts'
-import { TiersActions } from '../TiersActions.tsx'
-import { useTiersRun } from '../useCloud.ts'
 
 export function TiersInspector() {
   const run = useTiersRun()

@@ -1,7 +1,7 @@
 import type { MapReduceConfig, Partitioner } from '../config.ts'
-import type { JobFunctionName } from '../failures.ts'
-import { VALUE_CONVERSION_SOURCE } from '../functions/prelude.ts'
 import type { MapInputMode } from '../state.ts'
+import type { JobFunctionName } from '../text/failures.ts'
+import { VALUE_CONVERSION_SOURCE } from '../user-functions/prelude.ts'
 import { SANDBOX_BUILT_INS } from './sandboxBuiltIns.ts'
 
 // Hadoop links each file of a job into the task's folder from a different place, so the scripts cannot require each other.

@@ -1,7 +1,7 @@
 import type { MapReduceConfig } from '../config.ts'
-import { readSplitRecords } from '../records.ts'
+import { inputSplitRanges } from '../data/inputSplits.ts'
+import { readSplitRecords } from '../data/recordReader.ts'
 import { mapInputModeOf } from '../settings.ts'
-import { inputSplitRanges } from '../splits.ts'
 import type { JobInputFile } from '../state.ts'
 
 /** Quotes text so that the shell reads it as one literal word. */

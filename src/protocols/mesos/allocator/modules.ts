@@ -1,5 +1,5 @@
-import type { AllocatorName } from '../config.ts'
 import { formatResourceShare, RESOURCE_KINDS, type ResourceKind, type Resources, resourceAmount } from '../resources.ts'
+import type { AllocatorName } from '../scenario/config.ts'
 
 /** A framework or a role, as compared by the allocation module. */
 export interface AllocationCandidate {

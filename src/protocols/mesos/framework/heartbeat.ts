@@ -1,10 +1,10 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { ExpectedTask, MesosContext, MesosMessage, OfferPayload } from '../messages.ts'
 import type { FrameworkState } from '../state.ts'
-import { copyOfferReply } from './answers.ts'
+import { discardOffers } from './decisionTime.ts'
 import { onResourceOffer } from './offers.ts'
 import { submitToGlobalScheduler } from './queue.ts'
-import { discardOffers } from './thinking.ts'
+import { copyOfferReply } from './replies.ts'
 
 /**
  * Answers the master's heartbeat, which lists the unanswered offers. The framework handles any offer that it never

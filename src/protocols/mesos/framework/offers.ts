@@ -9,11 +9,11 @@ import {
   pushBounded,
   type ReceivedOffer,
 } from '../state.ts'
-import { sendOfferReply } from './answers.ts'
+import { decisionTimeForOffer, markJobsPlanned, startOfferDecision } from './decisionTime.ts'
+import { updateLocalityWaits } from './delayScheduling.ts'
 import { planLaunches } from './placement.ts'
 import { explainLaunches, markTaskLaunched, shouldSuppressOffers, suppressOffers } from './queue.ts'
-import { decisionTimeForOffer, markJobsPlanned, startOfferDecision } from './thinking.ts'
-import { updateLocalityWaits } from './waits.ts'
+import { sendOfferReply } from './replies.ts'
 
 /**
  * `f.resourceOffer(offer)`: the framework chooses tasks for an offer. This is the second level of two-level scheduling.

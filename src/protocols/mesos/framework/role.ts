@@ -1,6 +1,5 @@
 import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import type { MesosCodeFlags } from '../bends.ts'
 import {
   formatShortList,
   type MesosCommand,
@@ -8,7 +7,8 @@ import {
   type MesosMessage,
   type MesosTimer,
 } from '../messages.ts'
-import { createFrameworkTask, type MesosTaskSpec } from '../specs.ts'
+import type { MesosCodeFlags } from '../mutations.ts'
+import { createFrameworkTask, type MesosTaskSpec } from '../scenario/specs.ts'
 import {
   copyFrameworkInfo,
   type FrameworkState,
@@ -16,9 +16,11 @@ import {
   MAX_LAUNCH_ATTEMPTS,
   MAX_MESOS_SEND_ATTEMPTS,
 } from '../state.ts'
-import { acceptOffersManually, declineOffersManually } from './byHand.ts'
 import { onCommitConflict } from './conflict.ts'
+import { discardOffers } from './decisionTime.ts'
+import { onLocalityWaitExpired } from './delayScheduling.ts'
 import { onMasterHeartbeat } from './heartbeat.ts'
+import { acceptOffersManually, declineOffersManually } from './manualReplies.ts'
 import { onOfferDecided, onResourceOffer } from './offers.ts'
 import {
   requeueTask,
@@ -28,9 +30,7 @@ import {
   submitToGlobalScheduler,
   suppressOffers,
 } from './queue.ts'
-import { discardOffers } from './thinking.ts'
-import { onFrameworkStatusUpdate } from './updates.ts'
-import { onLocalityWaitExpired } from './waits.ts'
+import { onFrameworkStatusUpdate } from './statusUpdates.ts'
 
 const REGISTRATION_RETRY_us = fromSeconds(1)
 

@@ -1,8 +1,9 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import type { MesosCodeFlags } from '../bends.ts'
+import { masterAsSubject } from '../masterSubject.ts'
 import { formatTaskWithJob, type MesosContext, type MesosMessage, type TaskStatusUpdate } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
+import type { MesosCodeFlags } from '../mutations.ts'
 import { addResources, copyResources, formatResources, NO_RESOURCES } from '../resources.ts'
 import {
   type AgentEntry,
@@ -12,9 +13,8 @@ import {
   type MesosMasterState,
   type TaskLaunch,
 } from '../state.ts'
-import { masterAsSubject } from '../subjects.ts'
 import { allocateResources, onClusterChanged, rescindOffer } from './allocation.ts'
-import { freeTaskResources, isFrameworkActive, isFrameworkRemoved, recordTaskAllocation } from './book.ts'
+import { freeTaskResources, isFrameworkActive, isFrameworkRemoved, recordTaskAllocation } from './allocationState.ts'
 import { addRecoveringFramework, sendFrameworkHeartbeats } from './frameworks.ts'
 import { announceNewMaster, emptyAgentEntry } from './leadership.ts'
 

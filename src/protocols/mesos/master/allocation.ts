@@ -2,6 +2,7 @@ import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/
 import { ALLOCATION_MODULES, type AllocationModule, type FrameworkShare } from '../allocator/modules.ts'
 import { type AllocationGrant, runAllocationRound, type SkippedFramework } from '../allocator/round.ts'
 import { AllocationSorter, type SorterEntry, type SorterPrecedence } from '../allocator/sorter.ts'
+import { masterAsSubject } from '../masterSubject.ts'
 import { formatAgentList, formatShortList, type MesosContext } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import {
@@ -23,9 +24,13 @@ import {
   pushBounded,
   type TaskLaunch,
 } from '../state.ts'
-import { masterAsSubject } from '../subjects.ts'
-import { activeAgents, frameworksWantingOffers, freeOfferedResources, totalClusterResources } from './book.ts'
-import { hasOfferFilters, offerSkipReason, sendResourceOffer } from './offering.ts'
+import {
+  activeAgents,
+  frameworksWantingOffers,
+  freeOfferedResources,
+  totalClusterResources,
+} from './allocationState.ts'
+import { hasOfferFilters, offerSkipReason, sendResourceOffer } from './offers.ts'
 
 /**
  * `master.allocateResources()`: for each agent, the allocation module picks a framework, and the master offers it all of the

@@ -2,7 +2,7 @@ import { dominantShare } from '../allocator/modules.ts'
 import { addResources, formatResourceShare, RESOURCE_LABELS, sumResources } from '../resources.ts'
 import type { MesosMasterState, TaskLaunch } from '../state.ts'
 import { rankFrameworks } from './allocation.ts'
-import { activeAgents, totalClusterResources } from './book.ts'
+import { activeAgents, totalClusterResources } from './allocationState.ts'
 
 /**
  * Returns a clause saying that DRF has equalized two shares: ", whose dominant share (67%, memory) now equals B’s

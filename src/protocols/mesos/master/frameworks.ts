@@ -1,4 +1,5 @@
 import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { masterAsSubject } from '../masterSubject.ts'
 import { type ExpectedTask, formatShortList, type MesosContext, type MesosMessage } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { NO_RESOURCES, sumResources } from '../resources.ts'
@@ -9,9 +10,8 @@ import {
   isSameAttempt,
   type MesosMasterState,
 } from '../state.ts'
-import { masterAsSubject } from '../subjects.ts'
 import { allocateResources, onClusterChanged, withdrawOffer } from './allocation.ts'
-import { activeAgents, isFrameworkRemoved } from './book.ts'
+import { activeAgents, isFrameworkRemoved } from './allocationState.ts'
 
 type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
 

@@ -1,13 +1,13 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
+import { masterAsSubject } from '../masterSubject.ts'
 import type { MesosContext, MesosMessage } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { NO_RESOURCES } from '../resources.ts'
-import { resetSchedulerQueue } from '../schedulers/start.ts'
+import { resetSchedulerQueue } from '../schedulers/initialState.ts'
 import { type AgentEntry, MAX_MASTER_EPOCH, type MasterRegistry, type MesosMasterState } from '../state.ts'
-import { masterAsSubject } from '../subjects.ts'
 import { closeOffer, describeAllocationPause } from './allocation.ts'
-import { isFrameworkRemoved } from './book.ts'
+import { isFrameworkRemoved } from './allocationState.ts'
 import { cancelFailoverTimer } from './frameworks.ts'
 
 // In Mesos, the masters elect a leader through ZooKeeper, which also announces the leader to agents and frameworks

@@ -1,7 +1,8 @@
 import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
 import type { RoleQuota } from '../allocator/quota.ts'
-import type { MesosCodeFlags } from '../bends.ts'
+import { masterAsSubject } from '../masterSubject.ts'
 import type { MesosCommand, MesosContext, MesosMessage, MesosTimer } from '../messages.ts'
+import type { MesosCodeFlags } from '../mutations.ts'
 import {
   formatResourceAmount,
   formatResources,
@@ -12,7 +13,6 @@ import {
 } from '../resources.ts'
 import { onGlobalJobDecided, onGlobalTasksSubmitted } from '../schedulers/global.ts'
 import type { MesosMasterState } from '../state.ts'
-import { masterAsSubject } from '../subjects.ts'
 import { detectClusterFailures, onAgentReport, onMasterStatusUpdate, registerAgent, removeAgent } from './agents.ts'
 import {
   allocateOrExplain,
@@ -21,8 +21,7 @@ import {
   rescindOffer,
   runPeriodicAllocation,
 } from './allocation.ts'
-import { onOfferAccepted, onOfferDeclined, onOfferTimeout, onReviveOffers, onSuppressOffers } from './answers.ts'
-import { isFrameworkRemoved } from './book.ts'
+import { isFrameworkRemoved } from './allocationState.ts'
 import {
   onFailoverTimeout,
   onFrameworkAlive,
@@ -31,6 +30,7 @@ import {
   removeFramework,
 } from './frameworks.ts'
 import { onMasterSessionTimer, onRegistryMessage, startAsInitialLeader, startOrRecoverMaster } from './leadership.ts'
+import { onOfferAccepted, onOfferDeclined, onOfferTimeout, onReviveOffers, onSuppressOffers } from './replies.ts'
 
 /**
  * Creates the role of the Mesos master. It tracks all allocations and offers each free resource to one framework at a

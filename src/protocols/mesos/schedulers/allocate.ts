@@ -1,12 +1,12 @@
-import { activeAgents } from '../master/book.ts'
-import { hasOfferFilters } from '../master/offering.ts'
+import { activeAgents } from '../master/allocationState.ts'
+import { hasOfferFilters } from '../master/offers.ts'
 import type { MesosContext } from '../messages.ts'
 import { isOfferable } from '../resources.ts'
 import type { MesosMasterState } from '../state.ts'
 import { assignPlannedTasks } from './assign.ts'
-import { offerStaticPartitions } from './partition.ts'
 import { sendClusterState } from './sharedState.ts'
 import type { SchedulerState } from './state.ts'
+import { offerStaticPartitions } from './staticPartition.ts'
 
 /** `master.allocate()` for the architectures other than Mesos. Returns whether any offer was made. */
 export function runAlternativeScheduler(m: MesosMasterState, scheduler: SchedulerState, ctx: MesosContext): boolean {

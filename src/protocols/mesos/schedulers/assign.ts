@@ -1,6 +1,7 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { activeAgents, frameworksWantingOffers } from '../master/book.ts'
-import { sendResourceOffer } from '../master/offering.ts'
+import { activeAgents, frameworksWantingOffers } from '../master/allocationState.ts'
+import { sendResourceOffer } from '../master/offers.ts'
+import { masterAsSubject } from '../masterSubject.ts'
 import { formatLaunches, type MesosContext } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import {
@@ -13,7 +14,6 @@ import {
   sumResources,
 } from '../resources.ts'
 import type { MesosMasterState, MesosTaskPlacement } from '../state.ts'
-import { masterAsSubject } from '../subjects.ts'
 import type { GlobalQueueTask, GlobalSchedulerState } from './state.ts'
 
 export const frameworkTaskKey = (framework: string, task: string) => `${framework}/${task}`

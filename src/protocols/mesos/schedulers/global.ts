@@ -1,10 +1,10 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { onClusterChanged } from '../master/allocation.ts'
-import { isFrameworkActive } from '../master/book.ts'
+import { isFrameworkActive } from '../master/allocationState.ts'
+import { masterAsSubject } from '../masterSubject.ts'
 import type { MesosContext } from '../messages.ts'
-import type { MesosTaskSpec } from '../specs.ts'
+import type { MesosTaskSpec } from '../scenario/specs.ts'
 import type { FrameworkState, MesosMasterState } from '../state.ts'
-import { masterAsSubject } from '../subjects.ts'
 import { frameworkTaskKey } from './assign.ts'
 import type { GlobalSchedulerState } from './state.ts'
 

@@ -1,6 +1,6 @@
 import type { ListingLine, ListingProcedure } from '../../../engine/run/protocol.ts'
 import { ALLOCATION_MODULES } from '../allocator/modules.ts'
-import type { MesosConfig } from '../config.ts'
+import type { MesosConfig } from '../scenario/config.ts'
 
 /** Returns the procedures of the listing that differ between the scheduler architectures. */
 export function schedulingListing(config: MesosConfig): readonly ListingProcedure[] {

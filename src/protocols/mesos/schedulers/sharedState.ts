@@ -1,11 +1,11 @@
 import { changeSegment, errorSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { frameworksWantingOffers } from '../master/book.ts'
-import { offerableResourcesFor, sendResourceOffer } from '../master/offering.ts'
+import { frameworksWantingOffers } from '../master/allocationState.ts'
+import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
+import { masterAsSubject } from '../masterSubject.ts'
 import { formatShortList, type MesosContext } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { formatResources, resourcesFit, sumResources } from '../resources.ts'
 import type { MesosMasterState, TaskLaunch } from '../state.ts'
-import { masterAsSubject } from '../subjects.ts'
 
 /**
  * The ID of a milestone names only this many frameworks. Stored key steps contain the ID, so this number must never

@@ -3,10 +3,10 @@ import { sortIdsAscending } from '../../dht/identifiers.ts'
 import { handleQueryMessage, handleQueryTimeout, sendOverlayJoinQuery, startOverlayQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
-import type { OverlaySettings } from '../rules.ts'
+import type { OverlaySettings } from '../settings.ts'
 import { canForwarder, handleCanZoneGrant, transferCanKeys } from './join.ts'
 import { canListing } from './listing.ts'
-import { getCanNeighborIds, handleCanUpdate } from './neighbours.ts'
+import { getCanNeighborIds, handleCanUpdate } from './neighbors.ts'
 import {
   handleCanProbe,
   handleCanProbeReply,

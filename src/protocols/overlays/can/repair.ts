@@ -1,11 +1,17 @@
 import { callSegment, changeSegment, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
+import {
+  describeNoReply,
+  explainLateReply,
+  formatShortNodeList,
+  mentionOverlayNodes,
+  mentionSelf,
+} from '../narrationText.ts'
 import { awaitOverlayReply, EMPTY_LIST, hasPendingRequestFor, type PendingOverlayRequest } from '../peer.ts'
-import { isOverlayLineEnabled } from '../rules.ts'
-import { describeNoReply, explainLateReply, formatShortNodeList, mentionOverlayNodes, mentionSelf } from '../words.ts'
+import { isOverlayLineEnabled } from '../settings.ts'
 import { transferCanKeys } from './join.ts'
 import {
   getCanNeighborIds,
@@ -15,7 +21,7 @@ import {
   sendCanUpdate,
   setCanNeighbors,
   setCanZones,
-} from './neighbours.ts'
+} from './neighbors.ts'
 import type { CanRepairState, CanState, CanZoneOwner } from './state.ts'
 import { addAndMergeZone, anyZonesOverlap, anyZonesTouch, formatCanZone, getZonesVolume } from './zones.ts'
 import { CanZoneTree } from './zoneTree.ts'

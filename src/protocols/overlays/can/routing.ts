@@ -1,10 +1,10 @@
 import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { ownDhtId } from '../../dht/requests.ts'
-import type { DhtNextHop } from '../../dht/walk.ts'
+import { ownDhtId } from '../../dht/pendingRequests.ts'
+import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext } from '../messages.ts'
+import { mentionSelf, mentionTaskTarget } from '../narrationText.ts'
 import type { OverlayQuery } from '../peer.ts'
-import { mentionSelf, mentionTaskTarget } from '../words.ts'
 import type { CanState } from './state.ts'
 import { anyZoneContains, distanceToZones, formatCanPoint, getCanPoint } from './zones.ts'
 

@@ -1,5 +1,5 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import type { OverlaySettings } from '../rules.ts'
+import type { OverlaySettings } from '../settings.ts'
 
 /** Every coordinate runs from 0 to this value and then wraps around, so the space is a torus. */
 export const CAN_SIDE_LENGTH = 64

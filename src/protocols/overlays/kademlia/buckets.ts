@@ -1,8 +1,8 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import type { DhtNextHop } from '../../dht/walk.ts'
+import type { DhtNextHop } from '../../dht/simulateLookup.ts'
+import type { IdRange } from '../idRanges.ts'
 import { EMPTY_LIST, type OverlayPeer, type OverlayTask } from '../peer.ts'
-import type { IdRange } from '../ranges.ts'
-import { isOverlayLineEnabled, type OverlaySettings } from '../rules.ts'
+import { isOverlayLineEnabled, type OverlaySettings } from '../settings.ts'
 
 export interface KademliaState extends OverlayPeer {
   /**

@@ -1,11 +1,11 @@
 import { callSegment, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
+import { countIdsInRange, type IdRange, isInIdRange, listIdsInRange, sampleIdsInRange } from '../idRanges.ts'
 import { formatOverlayTask } from '../messages.ts'
+import { mentionSelf } from '../narrationText.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
-import { countIdsInRange, type IdRange, isInIdRange, listIdsInRange, sampleIdsInRange } from '../ranges.ts'
-import type { OverlaySettings } from '../rules.ts'
-import { mentionSelf } from '../words.ts'
+import type { OverlaySettings } from '../settings.ts'
 import {
   closestByXor,
   getBucketRange,
@@ -16,9 +16,9 @@ import {
   xorDistance,
 } from './buckets.ts'
 import { kademliaListing } from './listing.ts'
+import { startKademliaLookup } from './lookup.ts'
+import { startKademliaJoin, startKademliaRepair } from './maintenance.ts'
 import { handleKademliaMessage, handleKademliaTimeout } from './node.ts'
-import { startKademliaLookup } from './search.ts'
-import { startKademliaJoin, startKademliaRepair } from './upkeep.ts'
 
 /** Kademlia (Maymounkov and Mazières 2002): a key belongs to the k nodes with the smallest XOR distance to it. */
 export const kademliaOverlay: OverlayAlgorithm<KademliaState> = {

@@ -1,5 +1,5 @@
 import type { ListingProcedure } from '../../../engine/run/protocol.ts'
-import { defineProcedure } from '../../listing.ts'
+import { defineProcedure } from '../../defineProcedure.ts'
 
 /** Maymounkov and Mazières 2002, sections 2.2 to 2.5, with the replacement cache of section 4.1. */
 export const kademliaListing: readonly ListingProcedure[] = [

@@ -1,7 +1,14 @@
 import { callSegment, changeSegment, keySegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessage, OverlayMessageOf } from '../messages.ts'
+import {
+  describeNoReply,
+  formatShortNodeList,
+  mentionOverlayKeys,
+  mentionOverlayNodes,
+  mentionSelf,
+} from '../narrationText.ts'
 import {
   EMPTY_LIST,
   getPeerKeys,
@@ -9,8 +16,7 @@ import {
   type PendingOverlayRequest,
   storeOverlayKey,
 } from '../peer.ts'
-import { isOverlayLineEnabled } from '../rules.ts'
-import { describeNoReply, formatShortNodeList, mentionOverlayKeys, mentionOverlayNodes, mentionSelf } from '../words.ts'
+import { isOverlayLineEnabled } from '../settings.ts'
 import {
   closestByXor,
   evictKademliaContact,
@@ -26,8 +32,8 @@ import {
   handleKademliaFindTimeout,
   handleKademliaStoreResult,
   isMaintenanceLookup,
-} from './search.ts'
-import { afterKademliaLookup, pingKademliaContacts, runKademliaMaintenance } from './upkeep.ts'
+} from './lookup.ts'
+import { afterKademliaLookup, pingKademliaContacts, runKademliaMaintenance } from './maintenance.ts'
 
 /** Handles a message. Every message also records its sender in a k-bucket. */
 export function handleKademliaMessage(

@@ -1,8 +1,9 @@
 import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
 import { handleQueryMessage, type QueryForwarder, serveOverlayQuery, transferKeysToOwners } from '../forwarding.ts'
 import type { OverlayContext, OverlayMessage } from '../messages.ts'
+import { mentionSelf, mentionTaskTarget } from '../narrationText.ts'
 import { EMPTY_LIST, type OverlayTask } from '../peer.ts'
 import { formatIdDigits, sharedPrefixLength } from '../prefix/digits.ts'
 import {
@@ -14,7 +15,6 @@ import {
   type RoutingTableMaintainer,
 } from '../prefix/repair.ts'
 import { withoutPrefixEntry, withPrefixEntry } from '../prefix/table.ts'
-import { mentionSelf, mentionTaskTarget } from '../words.ts'
 import {
   getLeafSetRange,
   getPastryContacts,

@@ -4,7 +4,7 @@ import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
 import { handlePrefixProbeTimeout, startPrefixRepair } from '../prefix/repair.ts'
 import { computePrefixTable } from '../prefix/table.ts'
-import type { OverlaySettings } from '../rules.ts'
+import type { OverlaySettings } from '../settings.ts'
 import { pastryListing } from './listing.ts'
 import { handlePastryMessage, pastryForwarder, pastryTableMaintainer } from './node.ts'
 import {

@@ -1,9 +1,9 @@
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
-import type { DhtNextHop } from '../../dht/walk.ts'
+import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import { getIdDigit, sharedPrefixLength } from '../prefix/digits.ts'
 import type { PrefixRoutingPeer } from '../prefix/repair.ts'
 import { getPrefixEntry } from '../prefix/table.ts'
-import type { OverlaySettings } from '../rules.ts'
+import type { OverlaySettings } from '../settings.ts'
 
 export interface PastryState extends PrefixRoutingPeer {
   /**

@@ -1,6 +1,6 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import type { IdRange } from '../ranges.ts'
-import type { OverlaySettings } from '../rules.ts'
+import type { IdRange } from '../idRanges.ts'
+import type { OverlaySettings } from '../settings.ts'
 
 /** Defines how an ID is split into digits of base 2^b. */
 export type IdDigitFormat = Pick<OverlaySettings, 'bits' | 'digitBits'>

@@ -1,13 +1,19 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { ListingProcedure } from '../../../engine/run/protocol.ts'
+import { defineProcedure } from '../../defineProcedure.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
-import { defineProcedure } from '../../listing.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
+import {
+  describeNoReply,
+  explainLateReply,
+  formatShortNodeList,
+  mentionOverlayNodes,
+  mentionSelf,
+} from '../narrationText.ts'
 import { awaitOverlayReply, EMPTY_LIST, hasPendingRequestFor, type OverlayPeer } from '../peer.ts'
-import { isOverlayLineEnabled } from '../rules.ts'
-import { describeNoReply, explainLateReply, formatShortNodeList, mentionOverlayNodes, mentionSelf } from '../words.ts'
+import { isOverlayLineEnabled } from '../settings.ts'
 import { sharedPrefixLength } from './digits.ts'
 import type { PrefixRoutingTable } from './table.ts'
 

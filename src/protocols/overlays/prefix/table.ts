@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../../engine/kernel/random.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
+import { countIdsInRange, type IdRange, sampleIdsInRange } from '../idRanges.ts'
 import { EMPTY_LIST } from '../peer.ts'
-import { countIdsInRange, type IdRange, sampleIdsInRange } from '../ranges.ts'
 import { getDigitBase, getIdDigit, getPrefixRange, type IdDigitFormat, sharedPrefixLength } from './digits.ts'
 
 /**

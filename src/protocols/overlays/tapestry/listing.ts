@@ -1,5 +1,5 @@
 import type { ListingProcedure } from '../../../engine/run/protocol.ts'
-import { defineProcedure } from '../../listing.ts'
+import { defineProcedure } from '../../defineProcedure.ts'
 import { QUERY_ANSWERED_PROCEDURE, QUERY_DELIVER_PROCEDURE, QUERY_FORWARD_LINES } from '../forwarding.ts'
 import { createPrefixRepairListing } from '../prefix/repair.ts'
 

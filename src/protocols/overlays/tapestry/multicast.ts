@@ -1,12 +1,18 @@
 import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
+import {
+  describeNoReply,
+  explainLateReply,
+  formatShortNodeList,
+  mentionOverlayNodes,
+  mentionSelf,
+} from '../narrationText.ts'
 import { awaitOverlayReply, EMPTY_LIST } from '../peer.ts'
 import { getIdDigitCount, sharedPrefixLength } from '../prefix/digits.ts'
 import { getPrefixEntry, getPrefixSlot } from '../prefix/table.ts'
-import { isOverlayLineEnabled } from '../rules.ts'
-import { describeNoReply, explainLateReply, formatShortNodeList, mentionOverlayNodes, mentionSelf } from '../words.ts'
+import { isOverlayLineEnabled } from '../settings.ts'
 import type { TapestryMulticast, TapestryState } from './routing.ts'
 
 /**

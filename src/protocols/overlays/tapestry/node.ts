@@ -1,9 +1,10 @@
 import { changeSegment, keySegment, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
 import { handleQueryMessage, type QueryForwarder, serveOverlayQuery, startOverlayQuery } from '../forwarding.ts'
 import type { OverlayContext, OverlayMessage } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
+import { mentionOverlayKeys, mentionSelf, withoutNarration } from '../narrationText.ts'
 import { getPeerKeys, type OverlayTask, storeOverlayKey } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
 import {
@@ -15,7 +16,6 @@ import {
   type RoutingTableMaintainer,
 } from '../prefix/repair.ts'
 import { type PrefixRoutingTable, withoutPrefixEntry, withPrefixEntry } from '../prefix/table.ts'
-import { mentionOverlayKeys, mentionSelf, withoutNarration } from '../words.ts'
 import { handleTapestryMulticastAck, startTapestryMulticast } from './multicast.ts'
 import { chooseTapestryNextHop, sendTapestryPointers, storeTapestryPointers } from './objects.ts'
 import type { TapestryState } from './routing.ts'

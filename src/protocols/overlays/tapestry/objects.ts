@@ -1,13 +1,13 @@
 import { changeSegment, keySegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { ownDhtId } from '../../dht/requests.ts'
-import type { DhtNextHop } from '../../dht/walk.ts'
+import { ownDhtId } from '../../dht/pendingRequests.ts'
+import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
+import { mentionOverlayKeys, mentionSelf, mentionTaskTarget } from '../narrationText.ts'
 import { EMPTY_LIST, type OverlayQuery, type OverlayTask } from '../peer.ts'
 import { formatIdDigits, sharedPrefixLength } from '../prefix/digits.ts'
-import { isOverlayLineEnabled } from '../rules.ts'
-import { mentionOverlayKeys, mentionSelf, mentionTaskTarget } from '../words.ts'
+import { isOverlayLineEnabled } from '../settings.ts'
 import { getTapestryNextHop, type TapestryState } from './routing.ts'
 
 /**

@@ -1,9 +1,9 @@
 import { type DhtId, findKeyOwner } from '../../dht/identifiers.ts'
-import type { DhtNextHop } from '../../dht/walk.ts'
+import type { DhtNextHop } from '../../dht/simulateLookup.ts'
+import { countIdsInRange } from '../idRanges.ts'
 import { getDigitBase, getIdDigit, getPrefixRange, type IdDigitFormat, sharedPrefixLength } from '../prefix/digits.ts'
 import type { PrefixRoutingPeer } from '../prefix/repair.ts'
 import { getPrefixEntry } from '../prefix/table.ts'
-import { countIdsInRange } from '../ranges.ts'
 
 export interface TapestryState extends PrefixRoutingPeer {
   /**

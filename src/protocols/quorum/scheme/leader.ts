@@ -8,19 +8,19 @@ import {
   type QuorumTimer,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import type { QuorumSettings } from '../quorum.ts'
+import { formatQuorumCount, mentionClient } from '../narrationText.ts'
 import { refuseNextWrites, simulateWriteFailure, wipeReplicaDisk } from '../replica.ts'
+import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, hasNewerVersion, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
-import { formatQuorumCount, mentionClient } from '../words.ts'
-import type { KeyLeaderState, LeaderSchemeEntry, LeaderSchemeRequest } from './messages.ts'
+import { handleFailoverCollect, handleFailoverReply, startLeaderFailover } from './failover.ts'
 import {
   adoptLeaderTerm,
   forwardToFollowers,
   getKeyFollowers,
   getKeyLeaderState,
   type LeaderReplicaContext,
-} from './order.ts'
-import { handleFailoverCollect, handleFailoverReply, startLeaderFailover } from './takeOver.ts'
+} from './leaderState.ts'
+import type { KeyLeaderState, LeaderSchemeEntry, LeaderSchemeRequest } from './messages.ts'
 
 /**
  * Returns the replica role for leader-based replication (primary copy). The leader orders the puts of a key,

@@ -7,6 +7,7 @@ import {
   type Role,
   say,
 } from '../../../engine/kernel/role.ts'
+import { findClientOperation, recordOperationReturn } from '../client/operations.ts'
 import type {
   QuorumClientState,
   QuorumCommand,
@@ -21,10 +22,9 @@ import type {
 } from '../messages.ts'
 import { formatQuorumMessage, formatReplicaValue } from '../messages.ts'
 import { quorumLeaderMilestones, quorumMilestones } from '../milestones.ts'
-import { findClientOperation, recordOperationReturn } from '../operations.ts'
-import type { QuorumSettings } from '../quorum.ts'
+import { mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
+import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, listSiblingValues, type ReplicaValue } from '../versions.ts'
-import { mentionClientAtStart, mentionReplicas } from '../words.ts'
 import type { LeaderSchemeRequest } from './messages.ts'
 import { getTermLeader } from './terms.ts'
 

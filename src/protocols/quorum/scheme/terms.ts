@@ -1,5 +1,5 @@
 import type { QuorumNodeName } from '../messages.ts'
-import type { QuorumSettings } from '../quorum.ts'
+import type { QuorumSettings } from '../settings.ts'
 
 /** Returns the leader of a term. Leadership rotates through the key's replicas. */
 export function getTermLeader(key: string, term: number, { replicasOf }: QuorumSettings): QuorumNodeName {

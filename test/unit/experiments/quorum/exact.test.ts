@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { computeExactWars } from '../../../../src/experiments/quorum/exact.ts'
-import { binomialAtLeast, exponentialRoundTrip } from '../../../../src/experiments/quorum/exponential.ts'
-import { binomialCoefficient, quorumMissProbability } from '../../../../src/protocols/quorum/subsets.ts'
+import { computeExactWars } from '../../../../src/experiments/quorum/exactWars.ts'
+import { binomialAtLeast, exponentialRoundTrip } from '../../../../src/experiments/quorum/probability.ts'
+import { binomialCoefficient, quorumMissProbability } from '../../../../src/protocols/quorum/combinatorics.ts'
 
 const rate = fc.double({ min: -3, max: 3, noNaN: true }).map((power) => 10 ** power)
 const rates = fc.record({ W: rate, A: rate, R: rate, S: rate })

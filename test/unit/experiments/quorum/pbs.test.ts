@@ -2,12 +2,12 @@ import { describe, expect, test, vi } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
 import { delaySampler } from '../../../../src/engine/network/latency.ts'
 import { ExperimentCanceledError } from '../../../../src/experiments/experiment.ts'
-import { warsDelaysForFit } from '../../../../src/experiments/quorum/fits.ts'
+import { warsDelaysForFit } from '../../../../src/experiments/quorum/latencyFits.ts'
 import { QUORUM_SERIES } from '../../../../src/experiments/quorum/seriesNames.ts'
 import { simulateWars } from '../../../../src/experiments/quorum/wars.ts'
 import { loadExperiment } from '../../../../src/experiments/registry.ts'
 import { pointsNamed, runExperiment } from '../../../support/experiments.ts'
-import { expectErrors, experimentErrors } from '../../protocols/quorum/rejections.ts'
+import { expectErrors, experimentErrors } from '../../protocols/quorum/validationErrors.ts'
 
 // Disable the timeout, because a slow machine must run the same number of trials.
 vi.setConfig({ testTimeout: 0 })

@@ -1,21 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import {
-  hashRingKeyRadius,
-  layOutHashRing,
-  layOutHashRingKeys,
-  placeHashRingKeyLabels,
-} from '../../../../src/labs/chord/directory/beads.ts'
-import { layOutModuloBoxes, MODULO_BOX_HEADER_HEIGHT } from '../../../../src/labs/chord/directory/boxes.ts'
-import { buildLookupSystem, LOOKUP_SYSTEM_BITS, runLookupQuery } from '../../../../src/labs/chord/directory/designs.ts'
-import { type LookupMeasurement, measureLookupSystem } from '../../../../src/labs/chord/directory/measure.ts'
-import {
-  computeKeyPlacement,
-  generateDirectoryKeys,
-  narrateKeyPlacement,
-  pickRandomMembershipChange,
-} from '../../../../src/labs/chord/directory/moves.ts'
-import {
   canApplyMembershipChange,
   DEFAULT_DIRECTORY_STATE,
   formatDirectoryState,
@@ -24,9 +9,37 @@ import {
   type LookupFault,
   nodesAfterChanges,
   parseDirectoryState,
-} from '../../../../src/labs/chord/directory/place.ts'
-import { LOOKUP_DESIGN_STEPS, narrateLookupDesign } from '../../../../src/labs/chord/directory/scenes.ts'
-import { nodeByModuloHashing } from '../../../../src/protocols/chord/directory.ts'
+} from '../../../../src/labs/chord/pages/directory/directoryState.ts'
+import {
+  hashRingKeyRadius,
+  layOutHashRing,
+  layOutHashRingKeys,
+  placeHashRingKeyLabels,
+} from '../../../../src/labs/chord/pages/directory/keys/hashRingLayout.ts'
+import {
+  computeKeyPlacement,
+  generateDirectoryKeys,
+  narrateKeyPlacement,
+  pickRandomMembershipChange,
+} from '../../../../src/labs/chord/pages/directory/keys/keyPlacement.ts'
+import {
+  layOutModuloBoxes,
+  MODULO_BOX_HEADER_HEIGHT,
+} from '../../../../src/labs/chord/pages/directory/keys/moduloLayout.ts'
+import {
+  LOOKUP_DESIGN_STEPS,
+  narrateLookupDesign,
+} from '../../../../src/labs/chord/pages/directory/queries/designSteps.ts'
+import {
+  buildLookupSystem,
+  LOOKUP_SYSTEM_BITS,
+  runLookupQuery,
+} from '../../../../src/labs/chord/pages/directory/queries/lookupSystem.ts'
+import {
+  type LookupMeasurement,
+  measureLookupSystem,
+} from '../../../../src/labs/chord/pages/directory/queries/measureLookupSystem.ts'
+import { nodeByModuloHashing } from '../../../../src/protocols/chord/keyAssignment.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, read } from '../../../support/scenarios.ts'
 

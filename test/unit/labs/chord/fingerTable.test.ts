@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
+import { fingerIntervalPath, layOutIntervalLabels } from '../../../../src/labs/chord/layout/fingerIntervalLayout.ts'
 import {
   FINGER_TABLE_HEADING_HEIGHT,
   layOutFingerTable,
   layOutFixedFingerTable,
-} from '../../../../src/labs/chord/drawing/fingerTableLayout.ts'
-import { fingerIntervalPath, layOutIntervalLabels } from '../../../../src/labs/chord/drawing/intervalMarks.ts'
-import { layOutRingWithSidePanel } from '../../../../src/labs/chord/drawing/sidePanelLayout.ts'
-import { buildFingerTableModel, findFingerTableCompletion } from '../../../../src/labs/chord/picture/fingerTable.ts'
-import { findFingerTableOwner } from '../../../../src/labs/chord/picture/fingerTableOwner.ts'
-import { findRunPointerChanges } from '../../../../src/labs/chord/picture/runChanges.ts'
-import { frameFocus } from '../../../../src/scene/focus.ts'
+} from '../../../../src/labs/chord/layout/fingerTableLayout.ts'
+import { layOutRingWithSidePanel } from '../../../../src/labs/chord/layout/sidePanelLayout.ts'
+import { buildFingerTableModel, findFingerTableCompletion } from '../../../../src/labs/chord/model/fingerTable.ts'
+import { findFingerTableOwner } from '../../../../src/labs/chord/model/fingerTableOwner.ts'
+import { findRunPointerChanges } from '../../../../src/labs/chord/model/pointerChanges.ts'
+import { frameFocus } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const fingers80 = recordedChord(publicScenario('chord-fingers-80'))

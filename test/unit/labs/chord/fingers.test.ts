@@ -1,12 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
-import { FINGER_LABEL_SIZE, fingerLabelWidth } from '../../../../src/labs/chord/drawing/fingerMarks.ts'
-import { layOutChordRing } from '../../../../src/labs/chord/drawing/marks.ts'
-import { buildFingerRows, formatFingerStart, groupFingersByTarget } from '../../../../src/labs/chord/picture/fingers.ts'
+import { FINGER_LABEL_SIZE, fingerLabelWidth } from '../../../../src/labs/chord/layout/fingerArrows.ts'
+import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
+import {
+  buildFingerRows,
+  formatFingerStart,
+  groupFingersByTarget,
+} from '../../../../src/labs/chord/model/fingerRows.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { frameFocus } from '../../../../src/scene/focus.ts'
-import { pointOnCurve } from '../../../../src/scene/geometry.ts'
+import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const LAYERS = { keys: true, ownership: true, pointers: false, route: true, fingers: true } as const

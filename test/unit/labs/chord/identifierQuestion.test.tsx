@@ -1,8 +1,8 @@
 import { fireEvent, render, screen, within } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { createIdentifierField, parseIdentifierOrName } from '../../../../src/labs/dht/names.ts'
-import { useSession } from '../../../../src/store/session.ts'
-import { ActionForm } from '../../../../src/ui/ActionForm.tsx'
+import { createIdentifierField, parseIdentifierOrName } from '../../../../src/labs/dht/hashedNames.ts'
+import { useSession } from '../../../../src/store/session/session.ts'
+import { ActionForm } from '../../../../src/ui/controls/ActionForm.tsx'
 import { scenarioOf } from '../../app/testLab.ts'
 
 beforeEach(() => useSession.setState({ opened: undefined }))

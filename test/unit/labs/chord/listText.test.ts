@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatIdList } from '../../../../src/labs/chord/listText.ts'
+import { formatIdList } from '../../../../src/labs/chord/layout/formatIdList.ts'
 
 test('a list is truncated to the available width, but always keeps its first entry', () => {
   expect(formatIdList([], 12)).toBe('nil')

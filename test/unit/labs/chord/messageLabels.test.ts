@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { chordMessageSignature } from '../../../../src/labs/chord/compare/messageSignature.ts'
+import { chordMessageSignature } from '../../../../src/labs/chord/pages/variants/messageSignature.ts'
 import * as chord from '../../../../src/protocols/chord/messages.ts'
 import * as overlays from '../../../../src/protocols/overlays/messages.ts'
 

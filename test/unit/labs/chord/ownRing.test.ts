@@ -1,14 +1,19 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { chordLessons } from '../../../../src/labs/chord/lessons.ts'
-import { createStableRingScenario, minRingBits, parseNodeList, resizeRing } from '../../../../src/labs/chord/ownRing.ts'
-import { defaultContactNode, listJoinedChordNodes } from '../../../../src/labs/chord/picture/contacts.ts'
+import { defaultContactNode, listJoinedChordNodes } from '../../../../src/labs/chord/model/contacts.ts'
+import {
+  createStableRingScenario,
+  minRingBits,
+  parseNodeList,
+  resizeRing,
+} from '../../../../src/labs/chord/settings/customRing.ts'
 import { successorListRemedy } from '../../../../src/labs/chord/successorListRemedy.ts'
-import { nodesWithWrongPointers } from '../../../../src/protocols/chord/properties.ts'
-import { surveyRing } from '../../../../src/protocols/chord/survey.ts'
+import { nodesWithWrongPointers } from '../../../../src/protocols/chord/checks/properties.ts'
+import { surveyRing } from '../../../../src/protocols/chord/checks/ringSurvey.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
-import { usePlayer } from '../../../../src/store/player.ts'
-import { useSession } from '../../../../src/store/session.ts'
+import { usePlayer } from '../../../../src/store/player/player.ts'
+import { useSession } from '../../../../src/store/session/session.ts'
 import { publicScenario, publicScenarioNames, read, recordedChord } from '../../../support/scenarios.ts'
 
 const opened = () => useSession.getState().opened

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { ChordRingShapes } from '../../../../src/labs/chord/drawing/marks.ts'
-import { placeRingNote } from '../../../../src/labs/chord/drawing/placeNote.ts'
+import { placeRingNote } from '../../../../src/labs/chord/layout/placeRingNote.ts'
+import type { ChordRingShapes } from '../../../../src/labs/chord/layout/ringShapes.ts'
 
 const scene = { layout: { centre: { x: 0, y: 0 }, radius: 150, zoom: 1 } }
 const placeAmong = (messages: readonly object[]) =>

@@ -3,9 +3,9 @@ import { render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { parseScenario } from '../../../../src/engine/scenario/parse.ts'
-import { RingSettings } from '../../../../src/labs/chord/RingSettings.tsx'
+import { RingSettings } from '../../../../src/labs/chord/settings/RingSettings.tsx'
 import { scenarioFormats } from '../../../../src/protocols/registry.ts'
-import { useSession } from '../../../../src/store/session.ts'
+import { useSession } from '../../../../src/store/session/session.ts'
 
 const nodes = () => useSession.getState().opened.scenario.config.nodes
 const increaseBits = () => userEvent.click(screen.getAllByRole('button').at(-1))

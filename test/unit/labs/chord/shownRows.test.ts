@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { selectRingTableRows } from '../../../../src/labs/dht/shownRows.ts'
+import { selectRingTableRows } from '../../../../src/labs/dht/selectRingTableRows.ts'
 
 const ring = (count: number) => Array.from({ length: count }, (_, i) => 10 * i)
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { formatQueryShare } from '../../../../src/labs/chord/directory/scenes.ts'
-import { describeSuccessRateMethod } from '../../../../src/labs/chord/figure/Survivors.tsx'
+import { describeSuccessRateMethod } from '../../../../src/labs/chord/components/LookupSuccessNotice.tsx'
+import { formatQueryShare } from '../../../../src/labs/chord/pages/directory/queries/designSteps.ts'
 
 test('the note on surviving lookups says whether all lookups or only a sample were simulated', () => {
   expect(describeSuccessRateMethod({ complete: true })).not.toBe(describeSuccessRateMethod({ complete: false }))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { describeTypedNumber } from '../../../../src/labs/dht/names.ts'
+import { describeTypedNumber } from '../../../../src/labs/dht/hashedNames.ts'
 
 test('an error about a node typed in hexadecimal names both the input and the identifier', () => {
   expect(describeTypedNumber(' 0x2c ')).toEqual([expect.stringMatching(/0x2c.* 44\b/)])

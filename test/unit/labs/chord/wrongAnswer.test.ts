@@ -3,8 +3,8 @@ import {
   findCurrentWrongLookup,
   findLookupComparison,
   formatLookupProgress,
-} from '../../../../src/labs/chord/picture/lookups.ts'
-import { describeWrongLookup } from '../../../../src/labs/chord/picture/wrongAnswer.ts'
+} from '../../../../src/labs/chord/model/lookupComparison.ts'
+import { describeWrongLookup } from '../../../../src/labs/chord/model/wrongLookupResult.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 

@@ -5,12 +5,14 @@ import {
   aboveLimitError,
   aboveParameterError,
   unmetRequirementError,
-} from '../../../../src/experiments/parameterFault.ts'
-import { defaultParameterValues, validateParameters } from '../../../../src/experiments/values.ts'
-import { formatExperimentUrl, parseExperimentUrl } from '../../../../src/labs/experiments/address.ts'
-import { findPublishedValues, formatRelativeDeviation } from '../../../../src/labs/experiments/comparison.ts'
-import { buildExperimentCharts, formatExperimentRunTitle } from '../../../../src/labs/experiments/pictures.ts'
-import type { ExperimentJobStatus, ExperimentRunEntry } from '../../../../src/labs/experiments/runs.ts'
+} from '../../../../src/experiments/parameterErrors.ts'
+import { defaultParameterValues, validateParameters } from '../../../../src/experiments/parameterValues.ts'
+import { buildExperimentCharts, formatExperimentRunTitle } from '../../../../src/labs/experiments/model/charts.ts'
+import type {
+  ExperimentJobStatus,
+  ExperimentRunEntry,
+} from '../../../../src/labs/experiments/model/experimentRunsStore.ts'
+import { findPublishedValues, formatRelativeDeviation } from '../../../../src/labs/experiments/model/publishedValues.ts'
 import {
   describeRunParameters,
   formatExperimentDuration,
@@ -19,7 +21,8 @@ import {
   formatParameterName,
   formatParameterSetting,
   formatProgressAnnouncement,
-} from '../../../../src/labs/experiments/words.ts'
+} from '../../../../src/labs/experiments/model/text.ts'
+import { formatExperimentUrl, parseExperimentUrl } from '../../../../src/labs/experiments/model/urlState.ts'
 import { COIN_VALUES, coinExperiment, coinResult } from '../../../support/coin.ts'
 
 const other = { ...coinExperiment, name: 'chord/other' }

@@ -2,21 +2,21 @@ import { act, render, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { useState } from 'react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import type { ExperimentJob, ExperimentJobReport } from '../../../../src/experiments/job.ts'
-import { validateParameters } from '../../../../src/experiments/values.ts'
-import { parseExperimentUrl } from '../../../../src/labs/experiments/address.ts'
-import { formatRelativeDeviation } from '../../../../src/labs/experiments/comparison.ts'
-import { buildExperimentCharts, formatExperimentRunTitle } from '../../../../src/labs/experiments/pictures.ts'
-import { useExperimentRuns } from '../../../../src/labs/experiments/runs.ts'
-import { ExperimentWorkbench } from '../../../../src/labs/experiments/Workbench.tsx'
+import type { ExperimentJob, ExperimentJobReport } from '../../../../src/experiments/experimentJob.ts'
+import { validateParameters } from '../../../../src/experiments/parameterValues.ts'
+import { ExperimentWorkbench } from '../../../../src/labs/experiments/ExperimentWorkbench.tsx'
+import { buildExperimentCharts, formatExperimentRunTitle } from '../../../../src/labs/experiments/model/charts.ts'
+import { useExperimentRuns } from '../../../../src/labs/experiments/model/experimentRunsStore.ts'
+import { formatRelativeDeviation } from '../../../../src/labs/experiments/model/publishedValues.ts'
 import {
   formatParameterBounds,
   formatParameterError,
   formatParameterSetting,
   formatProgressAnnouncement,
-} from '../../../../src/labs/experiments/words.ts'
+} from '../../../../src/labs/experiments/model/text.ts'
+import { parseExperimentUrl } from '../../../../src/labs/experiments/model/urlState.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
-import { describeChart } from '../../../../src/ui/chart/picture.ts'
+import { describeChart } from '../../../../src/ui/chart/chartModel.ts'
 import { COIN_VALUES, coinExperiment, coinResult } from '../../../support/coin.ts'
 import { experimentPage as ui } from '../../locators/experiments.ts'
 
@@ -24,7 +24,7 @@ import { experimentPage as ui } from '../../locators/experiments.ts'
 const jobs = vi.hoisted(
   () => [] as { job: ExperimentJob; report: (report: ExperimentJobReport) => void; ended: boolean }[],
 )
-vi.mock('../../../../src/experiments/inWorker.ts', () => ({
+vi.mock('../../../../src/experiments/workerClient.ts', () => ({
   startInWorker: (job: ExperimentJob, report: (report: ExperimentJobReport) => void) => {
     const started = { job, report, ended: false }
     jobs.push(started)

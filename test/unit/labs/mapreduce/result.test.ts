@@ -1,11 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
-  parseWordCountInput,
-  urlSegmentForJob,
-  urlSegmentForOutput,
-} from '../../../../src/labs/mapreduce/result/brought.ts'
-import { createChunkSearcher, searchTextForWord } from '../../../../src/labs/mapreduce/result/find.ts'
+  createChunkSearcher,
+  searchTextForWord,
+} from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordSearch.ts'
 import {
   barScaleLimit,
   filterOutputPairs,
@@ -15,10 +13,18 @@ import {
   rankExactWords,
   sortOutputPairs,
   sortRankedWords,
-} from '../../../../src/labs/mapreduce/result/tally.ts'
-import { countWordsInChunks, createInlineWordCounter } from '../../../../src/protocols/mapreduce/countPieces.ts'
-import { normalizeWords } from '../../../../src/protocols/mapreduce/plainWords.ts'
-import { inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
+} from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordTables.ts'
+import {
+  parseWordCountInput,
+  urlSegmentForJob,
+  urlSegmentForOutput,
+} from '../../../../src/labs/mapreduce/pages/word-counts/inputUrl.ts'
+import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
+import { normalizeWords } from '../../../../src/protocols/mapreduce/data/normalizeWords.ts'
+import {
+  countWordsInChunks,
+  createInlineWordCounter,
+} from '../../../../src/protocols/mapreduce/data/parallelWordCount.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 const sourceOf = (data: Uint8Array) => ({

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 import {
-  DEFAULT_UPDATE_WORKLOAD,
-  formatUpdateWorkload,
-  parseUpdateWorkload,
-} from '../../../../src/labs/mapreduce/scan/address.ts'
-import { buildAccessTimeChart } from '../../../../src/labs/mapreduce/scan/chart.ts'
-import {
   breakEvenPercent,
   randomAccessSeconds,
   sequentialScanSeconds,
-} from '../../../../src/labs/mapreduce/scan/times.ts'
-import { describeAccessTimes } from '../../../../src/labs/mapreduce/scan/words.ts'
+} from '../../../../src/labs/mapreduce/pages/sequential-access/accessTimes.ts'
+import { buildAccessTimeChart } from '../../../../src/labs/mapreduce/pages/sequential-access/chart.ts'
+import { describeAccessTimes } from '../../../../src/labs/mapreduce/pages/sequential-access/comparisonText.ts'
+import {
+  DEFAULT_UPDATE_WORKLOAD,
+  formatUpdateWorkload,
+  parseUpdateWorkload,
+} from '../../../../src/labs/mapreduce/pages/sequential-access/urlState.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 
 test('R7, Doug Cutting’s terabyte (stuartsierra.com, 17 April 2008): updating 1% by random access takes 35 days, and a scan takes 5.6 hours', () => {

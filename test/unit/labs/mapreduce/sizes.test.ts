@@ -3,24 +3,28 @@ import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import { formatValuesToFit, truncateToCharCount, wrapToColumns } from '../../../../src/labs/mapreduce/drawing/fit.ts'
-import {
-  createScenarioFromDroppedText,
-  createScenarioFromText,
-  truncateToFitFigure,
-} from '../../../../src/labs/mapreduce/ownText.ts'
-import { planInputSplits } from '../../../../src/labs/mapreduce/picture/splits.ts'
 import {
   configuredSplitBytes,
   countSplitsOfFiles,
   findSplitSize,
   minWorkerCount,
   withWorkerCount,
-} from '../../../../src/labs/mapreduce/sizes.ts'
+} from '../../../../src/labs/mapreduce/jobSizes.ts'
+import {
+  formatValuesToFit,
+  truncateToCharCount,
+  wrapToColumns,
+} from '../../../../src/labs/mapreduce/layout/text/fitText.ts'
+import { planInputSplits } from '../../../../src/labs/mapreduce/model/inputSplits.ts'
+import {
+  createScenarioFromDroppedText,
+  createScenarioFromText,
+  truncateToFitFigure,
+} from '../../../../src/labs/mapreduce/textScenario.ts'
 import { type MapReduceConfig, workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
-import { jobInputFiles } from '../../../../src/protocols/mapreduce/input.ts'
-import { readSplitRecords } from '../../../../src/protocols/mapreduce/records.ts'
-import { inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
+import { jobInputFiles } from '../../../../src/protocols/mapreduce/data/inputFiles.ts'
+import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
+import { readSplitRecords } from '../../../../src/protocols/mapreduce/data/recordReader.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordJob, runOf } from './support.ts'

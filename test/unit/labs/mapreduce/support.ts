@@ -3,14 +3,18 @@ import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Step } from '../../../../src/engine/record/step.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { type JobFrameLayout, layOutJobFrame } from '../../../../src/labs/mapreduce/drawing/drawing.ts'
-import { type JobSection, layOutJob } from '../../../../src/labs/mapreduce/drawing/layout.ts'
-import { buildJobViewModel, countJobTasks, type JobViewModel } from '../../../../src/labs/mapreduce/picture/picture.ts'
+import { type JobFrameLayout, layOutJobFrame } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
+import { type JobSection, layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import {
+  buildJobViewModel,
+  countJobTasks,
+  type JobViewModel,
+} from '../../../../src/labs/mapreduce/model/jobViewModel.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../../src/protocols/mapreduce/state.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { frameFocus } from '../../../../src/scene/focus.ts'
+import { frameFocus } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 export interface RecordedJob {

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
-import { mapReduceLanes, mapReduceTaskBars } from '../../../../src/labs/mapreduce/timeline/bars.ts'
 import { findRecentHeartbeats, heartbeatSvgPath } from '../../../../src/labs/mapreduce/timeline/heartbeats.ts'
+import { mapReduceLanes, mapReduceTaskBars } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalStep, milestoneStep, type RecordedJob, recordJob, runOf, stepWhere } from './support.ts'
 

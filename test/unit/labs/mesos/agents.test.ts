@@ -1,10 +1,18 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { buildAgentCells } from '../../../../src/labs/mesos/agents/cells.ts'
-import { findAgentCellAt, getAgentCellBox, layOutAgentGrid } from '../../../../src/labs/mesos/agents/grid.ts'
-import { describeAgentCell, describeAgentMap, getAgentCellState } from '../../../../src/labs/mesos/agents/words.ts'
-import { describeAgentExecutors } from '../../../../src/labs/mesos/words.ts'
+import { buildAgentCells } from '../../../../src/labs/mesos/components/agent-map/cells.ts'
+import {
+  findAgentCellAt,
+  getAgentCellBox,
+  layOutAgentGrid,
+} from '../../../../src/labs/mesos/components/agent-map/grid.ts'
+import {
+  describeAgentCell,
+  describeAgentMap,
+  getAgentCellState,
+} from '../../../../src/labs/mesos/components/agent-map/summary.ts'
+import { describeAgentExecutors } from '../../../../src/labs/mesos/text.ts'
 import type { AgentState, MesosState } from '../../../../src/protocols/mesos/state.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, recordedMesos } from './support.ts'

@@ -7,9 +7,9 @@ import {
   placeRemainingTasks,
   previewTaskPlacement,
 } from '../../../../src/labs/mesos/answer/draft.ts'
-import { narrateOfferDraft } from '../../../../src/labs/mesos/answer/sentence.ts'
-import { findOpenManualOffers } from '../../../../src/labs/mesos/picture/answers.ts'
-import { describeFrameworkStatus } from '../../../../src/labs/mesos/words.ts'
+import { narrateOfferDraft } from '../../../../src/labs/mesos/answer/narration.ts'
+import { findOpenManualOffers } from '../../../../src/labs/mesos/model/openOffers.ts'
+import { describeFrameworkStatus } from '../../../../src/labs/mesos/text.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'
 

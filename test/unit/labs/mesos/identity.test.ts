@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { getActiveFrameworkStyles, getFrameworkFill } from '../../../../src/labs/mesos/identity.ts'
+import { getActiveFrameworkStyles, getFrameworkFill } from '../../../../src/labs/mesos/model/frameworkStyle.ts'
 import type { MesosState } from '../../../../src/protocols/mesos/state.ts'
 import { publicScenarioNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'

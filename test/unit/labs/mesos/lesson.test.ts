@@ -5,8 +5,8 @@ import {
   formatPlacementFeedback,
   isPlacementGoalMet,
 } from '../../../../src/labs/mesos/answer/goal.ts'
-import { findOpenManualOffers } from '../../../../src/labs/mesos/picture/answers.ts'
-import { locateKeySteps } from '../../../../src/scene/beats.ts'
+import { findOpenManualOffers } from '../../../../src/labs/mesos/model/openOffers.ts'
+import { locateKeySteps } from '../../../../src/scene/keyStepClaims.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { run } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'

@@ -4,14 +4,14 @@ import {
   averageHadoopAgentsNextMinute,
   type SharingHistory,
   simulateSharing,
-} from '../../../../src/labs/mesos/sharing/history.ts'
-import { STARVATION_REMEDIES } from '../../../../src/labs/mesos/sharing/load.ts'
+} from '../../../../src/labs/mesos/pages/sharing/history.ts'
+import { narrateSharingSnapshot } from '../../../../src/labs/mesos/pages/sharing/text.ts'
 import {
   DEFAULT_SHARING_URL_STATE,
   formatSharingUrl,
   parseSharingUrl,
-} from '../../../../src/labs/mesos/sharing/place.ts'
-import { narrateSharingSnapshot } from '../../../../src/labs/mesos/sharing/words.ts'
+} from '../../../../src/labs/mesos/pages/sharing/urlState.ts'
+import { STARVATION_REMEDIES } from '../../../../src/labs/mesos/pages/sharing/workload.ts'
 
 const alwaysContinue = async () => true
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { withAgentCount, withFrameworkCount } from '../../../../src/labs/mesos/sizes.ts'
-import type { MesosConfig } from '../../../../src/protocols/mesos/config.ts'
+import { withAgentCount, withFrameworkCount } from '../../../../src/labs/mesos/parameters/resizeCluster.ts'
+import type { MesosConfig } from '../../../../src/protocols/mesos/scenario/config.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 

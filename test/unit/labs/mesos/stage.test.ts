@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
-import { getAgentCellBox } from '../../../../src/labs/mesos/agents/grid.ts'
-import { type Box, layOutMesosStage } from '../../../../src/labs/mesos/drawing/layout.ts'
-import { findOpenManualOffers } from '../../../../src/labs/mesos/picture/answers.ts'
-import { getMesosParticipants } from '../../../../src/labs/mesos/picture/cast.ts'
-import { buildOfferDecisionRows } from '../../../../src/labs/mesos/picture/ledgerRows.ts'
-import { describeOfferDecision, explainOfferDecision } from '../../../../src/labs/mesos/words.ts'
+import { getAgentCellBox } from '../../../../src/labs/mesos/components/agent-map/grid.ts'
+import { type Box, layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
+import { buildOfferDecisionRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
+import { findOpenManualOffers } from '../../../../src/labs/mesos/model/openOffers.ts'
+import { getMesosParticipants } from '../../../../src/labs/mesos/model/participants.ts'
+import { describeOfferDecision, explainOfferDecision } from '../../../../src/labs/mesos/text.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import { formatResourceShare } from '../../../../src/protocols/mesos/resources.ts'
 import {
@@ -15,7 +15,7 @@ import {
   type MesosMasterState,
   type MesosState,
 } from '../../../../src/protocols/mesos/state.ts'
-import { pointOnCurve } from '../../../../src/scene/geometry.ts'
+import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, shortScenarioNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, overlap, publicRun, recordedMesos, WIDE_STAGE } from './support.ts'

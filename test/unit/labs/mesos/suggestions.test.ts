@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { useOfferAnswerDraft } from '../../../../src/labs/mesos/answer/draft.ts'
 import { mesosLessons } from '../../../../src/labs/mesos/lessons.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
-import { useSession } from '../../../../src/store/session.ts'
+import { useSession } from '../../../../src/store/session/session.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 // Moving to a step cancels the animation frame, and Node.js has no such function.

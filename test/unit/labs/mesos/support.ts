@@ -1,13 +1,13 @@
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { layOutMesosStage } from '../../../../src/labs/mesos/drawing/layout.ts'
-import { buildMesosShapes } from '../../../../src/labs/mesos/drawing/marks.ts'
-import { getMesosParticipants } from '../../../../src/labs/mesos/picture/cast.ts'
+import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
+import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
+import { getMesosParticipants } from '../../../../src/labs/mesos/model/participants.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import type { MesosState } from '../../../../src/protocols/mesos/state.ts'
-import { frameFocus } from '../../../../src/scene/focus.ts'
-import type { PixelRect } from '../../../../src/scene/geometry.ts'
+import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import type { PixelRect } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 export const recordedMesos = (scenario: Scenario) => recorded(mesosProtocol, scenario) as unknown as Recording<unknown>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getClusterUsage } from '../../../../src/labs/mesos/picture/usage.ts'
+import { getClusterUsage } from '../../../../src/labs/mesos/model/usage.ts'
 import { RESOURCE_KINDS } from '../../../../src/protocols/mesos/resources.ts'
 import { publicRun } from './support.ts'
 

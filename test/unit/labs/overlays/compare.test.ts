@@ -1,24 +1,30 @@
 import { expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { NEVER_YIELD } from '../../../../src/experiments/chord/ring.ts'
-import { createLookupScenario } from '../../../../src/labs/overlays/compare/asRun.ts'
-import { getPrefixRoutingChoice } from '../../../../src/labs/overlays/compare/choices.ts'
-import { getPercentCorrect } from '../../../../src/labs/overlays/compare/counts.ts'
-import { buildDhtNetworks, measureDhtMeans } from '../../../../src/labs/overlays/compare/field.ts'
+import { NEVER_YIELD } from '../../../../src/experiments/chord/ChordTestRing.ts'
+import { layOutCanDiagram } from '../../../../src/labs/overlays/pages/compare/layout/canDiagram.ts'
+import { layOutChordDiagram } from '../../../../src/labs/overlays/pages/compare/layout/chordDiagram.ts'
+import { layOutKademliaDiagram } from '../../../../src/labs/overlays/pages/compare/layout/kademliaDiagram.ts'
+import { layOutPrefixDiagram } from '../../../../src/labs/overlays/pages/compare/layout/prefixDiagram.ts'
+import { DHT_DESCRIPTIONS } from '../../../../src/labs/overlays/pages/compare/model/dhtDescriptions.ts'
+import { buildDhtNetworks, measureDhtMeans } from '../../../../src/labs/overlays/pages/compare/model/dhtNetworks.ts'
+import {
+  compareDhtLookups,
+  getLookupHopsAtStep,
+} from '../../../../src/labs/overlays/pages/compare/model/lookupComparison.ts'
+import { getPercentCorrect } from '../../../../src/labs/overlays/pages/compare/model/lookupMetrics.ts'
+import { createLookupScenario } from '../../../../src/labs/overlays/pages/compare/model/lookupScenario.ts'
+import {
+  describeDhtLookupStep,
+  narrateDhtComparison,
+} from '../../../../src/labs/overlays/pages/compare/model/narration.ts'
+import { getPrefixRoutingChoice } from '../../../../src/labs/overlays/pages/compare/model/routingChoice.ts'
 import {
   DEFAULT_DHT_COMPARE_STATE,
   formatDhtCompareUrl,
   parseDhtCompareUrl,
   withDhtCompareNodeCount,
-} from '../../../../src/labs/overlays/compare/place.ts'
-import { compareDhtLookups, getLookupHopsAtStep } from '../../../../src/labs/overlays/compare/race.ts'
-import { DHT_DESCRIPTIONS } from '../../../../src/labs/overlays/compare/readings.ts'
-import { layOutPrefixDiagram } from '../../../../src/labs/overlays/compare/sketch/prefix.ts'
-import { layOutChordDiagram } from '../../../../src/labs/overlays/compare/sketch/ring.ts'
-import { layOutKademliaDiagram } from '../../../../src/labs/overlays/compare/sketch/tree.ts'
-import { layOutCanDiagram } from '../../../../src/labs/overlays/compare/sketch/zones.ts'
-import { describeDhtLookupStep, narrateDhtComparison } from '../../../../src/labs/overlays/compare/words.ts'
+} from '../../../../src/labs/overlays/pages/compare/urlState.ts'
 import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { read } from '../../../support/scenarios.ts'

@@ -1,21 +1,25 @@
 import { describe, expect, test } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import { overlapGuaranteeConditions } from '../../../../src/labs/quorum/picture/chances.ts'
+import {
+  withQuorumConfig,
+  withQuorumSizes,
+  withReplicaCount,
+} from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
 import {
   formatOverlapOutcome,
   quorumOverlapOutcome,
   replicationGuaranteeOf,
-} from '../../../../src/labs/quorum/picture/promise.ts'
-import { displayedOperationsAt } from '../../../../src/labs/quorum/picture/shown.ts'
-import { quorumViolationLabel, violatingGets } from '../../../../src/labs/quorum/picture/violationText.ts'
-import { withQuorumConfig, withQuorumSizes, withReplicaCount } from '../../../../src/labs/quorum/sizes.ts'
-import { getPutVersion } from '../../../../src/protocols/quorum/judgement.ts'
-import { quorumProperties } from '../../../../src/protocols/quorum/properties.ts'
-import { quorumMissProbability } from '../../../../src/protocols/quorum/subsets.ts'
+} from '../../../../src/labs/quorum/model/guarantee.ts'
+import { overlapGuaranteeConditions } from '../../../../src/labs/quorum/model/stalenessText.ts'
+import { quorumViolationLabel, violatingGets } from '../../../../src/labs/quorum/model/violationText.ts'
+import { quorumMissProbability } from '../../../../src/protocols/quorum/combinatorics.ts'
+import { getPutVersion } from '../../../../src/protocols/quorum/invariants/checkOperation.ts'
+import { quorumProperties } from '../../../../src/protocols/quorum/invariants/properties.ts'
 import { coversVersion, isSamePut } from '../../../../src/protocols/quorum/versions.ts'
 import { publicScenario, publicScenarioNames, read } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
-import { layOutQuorumFrame, slowUnless } from './drawn.ts'
+import { layOutQuorumFrame, slowUnless } from './support.ts'
 
 const upTo = (max) => Array.from({ length: max }, (_, i) => i + 1)
 

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { outcomeOfVerdict } from '../../../../src/engine/explore/property.ts'
+import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
+import { historyOperationsOfKey, keysOfRecording } from '../../../../src/labs/quorum/history/historyOperations.ts'
 import {
   keyHistoryShapes,
   layOutKeyHistory,
   selectVisibleOperations,
-} from '../../../../src/labs/quorum/history/marks.ts'
-import { historyOperationsOfKey, keysOfRecording } from '../../../../src/labs/quorum/history/operations.ts'
-import { keyVerdictAt } from '../../../../src/labs/quorum/history/verdict.ts'
-import { describeHistoryInterval } from '../../../../src/labs/quorum/history/words.ts'
-import { quorumProperties } from '../../../../src/protocols/quorum/properties.ts'
+} from '../../../../src/labs/quorum/history/historyShapes.ts'
+import { describeHistoryInterval } from '../../../../src/labs/quorum/history/historyText.ts'
+import { keyVerdictAt } from '../../../../src/labs/quorum/history/keyVerdict.ts'
+import { quorumProperties } from '../../../../src/protocols/quorum/invariants/properties.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { get, put, quorumScenario, recordedQuorum } from '../../protocols/quorum/support.ts'
 

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { factsOfFrame, valueAtResultPath } from '../../../../src/engine/run/claim.ts'
-import { editQuorumSizes } from '../../../../src/labs/quorum/editSizes.ts'
+import { factsOfFrame, valueAtResultPath } from '../../../../src/engine/run/runFacts.ts'
+import { editQuorumSizes } from '../../../../src/labs/quorum/actions/editSizes.ts'
+import { withQuorumConfig } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { quorumLessons } from '../../../../src/labs/quorum/lessons.ts'
-import { withQuorumConfig } from '../../../../src/labs/quorum/sizes.ts'
 import { isQuorumSliderRun } from '../../../../src/labs/quorum/sliders/sliderRun.ts'
-import { loadBuiltInScenario } from '../../../../src/store/builtIn.ts'
-import { editScenario } from '../../../../src/store/editScenario.ts'
-import { useSession } from '../../../../src/store/session.ts'
+import { loadBuiltInScenario } from '../../../../src/store/loading/builtInScenarios.ts'
+import { editScenario } from '../../../../src/store/session/editScenario.ts'
+import { useSession } from '../../../../src/store/session/session.ts'
 import { publicText } from '../../../support/scenarios.ts'
 
 beforeAll(() => {

@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { readHistory } from '../../../../src/engine/check/readHistory.ts'
-import { decodeHistoryUrlState, historyUrlStateForText } from '../../../../src/labs/quorum/history/ownHistory.ts'
+import { readHistory } from '../../../../src/engine/linearizability/readHistory.ts'
+import {
+  decodeHistoryUrlState,
+  historyUrlStateForText,
+} from '../../../../src/labs/quorum/pages/history/userHistoryUrl.ts'
 import {
   checkHistoriesByKey,
   describeUserOperation,
   explainKeyViolation,
-} from '../../../../src/labs/quorum/history/ownOperations.ts'
+} from '../../../../src/labs/quorum/pages/history/userOperations.ts'
 
 const history = (...records) => records.map((record) => JSON.stringify(record)).join('\n')
 const of = (text, initial = null) => checkHistoriesByKey(readHistory(text).operations, initial)

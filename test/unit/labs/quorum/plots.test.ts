@@ -1,12 +1,12 @@
 import { describe, expect, test, vi } from 'vitest'
 import type { LatencyDistribution } from '../../../../src/engine/network/latency.ts'
-import { warsDelaysForFit } from '../../../../src/experiments/quorum/fits.ts'
+import { validateCliParameters } from '../../../../src/experiments/parameterValues.ts'
+import { warsDelaysForFit } from '../../../../src/experiments/quorum/latencyFits.ts'
 import { boundedStalenessExperiment } from '../../../../src/experiments/quorum/pbs.ts'
-import { validateCliParameters } from '../../../../src/experiments/values.ts'
-import { simulateWarsCurves, type WarsPlotRequest } from '../../../../src/labs/quorum/plots/curves.ts'
-import { meanOfLatency, stalenessExperimentLink, warsDelaysOf } from '../../../../src/labs/quorum/plots/delays.ts'
-import { readFreshnessChart, readLatencyChart } from '../../../../src/labs/quorum/plots/pictures.ts'
-import { layOutChart } from '../../../../src/ui/chart/layout.ts'
+import { readFreshnessChart, readLatencyChart } from '../../../../src/labs/quorum/panes/plots/charts.ts'
+import { simulateWarsCurves, type WarsPlotRequest } from '../../../../src/labs/quorum/panes/plots/curves.ts'
+import { meanOfLatency, stalenessExperimentLink, warsDelaysOf } from '../../../../src/labs/quorum/panes/plots/delays.ts'
+import { layOutChart } from '../../../../src/ui/chart/layOutChart.ts'
 
 // There is no timeout, so a slow machine runs the same trials.
 vi.setConfig({ testTimeout: 0 })

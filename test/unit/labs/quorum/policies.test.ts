@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { splitNodesByLine } from '../../../../src/labs/quorum/drawing/cutLine.ts'
-import { appliedValuesByReplica, findOutOfOrderReplicas } from '../../../../src/labs/quorum/picture/applied.ts'
-import {
-  formatUpdateOrder,
-  formatValueChanges,
-  leaderOfKeyAt,
-} from '../../../../src/labs/quorum/picture/schemeNotes.ts'
-import { letteredPartitionSides } from '../../../../src/labs/quorum/picture/sides.ts'
-import { layOutQuorumFrame, recordQuorumRun } from './drawn.ts'
+import { splitNodesByLine } from '../../../../src/labs/quorum/layout/splitByLine.ts'
+import { appliedValuesByReplica, findOutOfOrderReplicas } from '../../../../src/labs/quorum/model/appliedUpdates.ts'
+import { letteredPartitionSides } from '../../../../src/labs/quorum/model/partitionSides.ts'
+import { formatUpdateOrder, formatValueChanges, leaderOfKeyAt } from '../../../../src/labs/quorum/model/schemeNotes.ts'
+import { layOutQuorumFrame, recordQuorumRun } from './support.ts'
 
 const byName = <T extends { readonly name: string }>(marks: readonly T[], name: string): T => {
   const found = marks.find((mark) => mark.name === name)

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
+import { createReplicaCountEditor } from '../../../../src/labs/quorum/actions/replicaCountEditor.ts'
+import { withQuorumSizes, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { explainNoStalenessTable, replicationGuaranteeOf } from '../../../../src/labs/quorum/model/guarantee.ts'
 import {
   describeQuorumGuarantee,
   explainStaleReadChance,
   formatWholePercent,
   overlapGuaranteeConditions,
-} from '../../../../src/labs/quorum/picture/chances.ts'
-import { explainNoStalenessTable, replicationGuaranteeOf } from '../../../../src/labs/quorum/picture/promise.ts'
-import { createReplicaCountEditor } from '../../../../src/labs/quorum/replicaSlider.ts'
-import { withQuorumSizes, withReplicaCount } from '../../../../src/labs/quorum/sizes.ts'
+} from '../../../../src/labs/quorum/model/stalenessText.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { publicScenario, publicScenarioNames, validationErrors } from '../../../support/scenarios.ts'
 

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
-import { claimChecksPass, factsOfFrame } from '../../../../src/engine/run/claim.ts'
-import { replicaNameAt } from '../../../../src/labs/quorum/explore/pair.ts'
-import { MAX_SLIDER_N } from '../../../../src/labs/quorum/sizes.ts'
-import { layOutWorstCase } from '../../../../src/labs/quorum/sliders/layout.ts'
-import { buildSliderScenario, sliderSetupEndStep } from '../../../../src/labs/quorum/sliders/scenario.ts'
+import { claimChecksPass, factsOfFrame } from '../../../../src/engine/run/runFacts.ts'
+import { MAX_SLIDER_N } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { replicaNameAt } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
+import { buildSliderScenario, sliderSetupEndStep } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
   describeMajorityRule,
   describeOppositeSizes,
   formatStaleQuorumCount,
   formatWorstCaseHeadline,
   isWriteQuorumMajority,
-} from '../../../../src/labs/quorum/sliders/text.ts'
+} from '../../../../src/labs/quorum/sliders/sliderText.ts'
 import { sizesWithOppositeOutcome, worstCaseQuorums } from '../../../../src/labs/quorum/sliders/worstCase.ts'
-import { countQuorumPairs } from '../../../../src/protocols/quorum/subsets.ts'
+import { layOutWorstCase } from '../../../../src/labs/quorum/sliders/worstCaseLayout.ts'
+import { countQuorumPairs } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { locateKeySteps } from '../../../../src/scene/beats.ts'
+import { locateKeySteps } from '../../../../src/scene/keyStepClaims.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { layOutQuorumStage } from '../../../../src/labs/quorum/drawing/layout.ts'
-import { layOutQuorumShapes } from '../../../../src/labs/quorum/drawing/marks.ts'
-import { initialDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/picture/cast.ts'
+import { layOutQuorumShapes } from '../../../../src/labs/quorum/layout/quorumShapes.ts'
+import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayout.ts'
 import {
   displayedOperationsAt,
   latestVersionsOfKey,
   readQuorumOf,
   replicaFreshnessOf,
   writeQuorumOf,
-} from '../../../../src/labs/quorum/picture/shown.ts'
+} from '../../../../src/labs/quorum/model/displayedOperations.ts'
+import { initialDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
-import { frameFocus } from '../../../../src/scene/focus.ts'
-import { pointOnCurve } from '../../../../src/scene/geometry.ts'
+import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { get, put, quorumScenario, recordedQuorum } from '../../protocols/quorum/support.ts'
-import { slowUnless } from './drawn.ts'
+import { slowUnless } from './support.ts'
 
 const quorumNames = publicScenarioNames.filter((name) => name.startsWith('quorum-'))
 

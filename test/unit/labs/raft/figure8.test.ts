@@ -1,17 +1,21 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { FIGURE8_PARTS, parseFigure8Url } from '../../../../src/labs/raft/figure8/address.ts'
-import { buildFigure8Panel, findLastElection, getLogTerms } from '../../../../src/labs/raft/figure8/picture.ts'
+import {
+  buildFigure8Panel,
+  findLastElection,
+  getLogTerms,
+} from '../../../../src/labs/raft/pages/figure-8/panelModel.ts'
 import {
   FIGURE8_ENDINGS,
   FIGURE8_SCENARIOS,
   type Figure8RunsByRule,
   recordFigure8Runs,
-} from '../../../../src/labs/raft/figure8/runs.ts'
+} from '../../../../src/labs/raft/pages/figure-8/runs.ts'
 import {
   describeFigure8Consequence,
   describeFigure8EntryStatus,
   narrateFigure8Panel,
-} from '../../../../src/labs/raft/figure8/words.ts'
+} from '../../../../src/labs/raft/pages/figure-8/text.ts'
+import { FIGURE8_PARTS, parseFigure8Url } from '../../../../src/labs/raft/pages/figure-8/urlState.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 let stories: Figure8RunsByRule

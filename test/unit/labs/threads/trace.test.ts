@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { buildThreadsViewModel } from '../../../../src/labs/threads/picture.ts'
-import { threadTraceRows } from '../../../../src/labs/threads/trace/traceRows.ts'
+import { buildThreadsViewModel } from '../../../../src/labs/threads/model/threadsViewModel.ts'
+import { threadTraceRows } from '../../../../src/labs/threads/model/traceRows.ts'
 import { threadsProtocol } from '../../../../src/protocols/threads/protocol.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 

@@ -1,15 +1,23 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { DEFAULT_OWN_OR_RENT, formatOwnOrRentUrl, parseOwnOrRentUrl } from '../../../../src/labs/tiers/rent/address.ts'
-import { billTotal_ct, computeCapacityCosts } from '../../../../src/labs/tiers/rent/costs.ts'
-import { findIdleCardPosition } from '../../../../src/labs/tiers/rent/idlePlace.ts'
-import { applyLoadStroke, LOAD_PRESETS } from '../../../../src/labs/tiers/rent/loads.ts'
+import { billTotal_ct, computeCapacityCosts } from '../../../../src/labs/tiers/pages/own-or-rent/costs.ts'
+import { findIdleCardPosition } from '../../../../src/labs/tiers/pages/own-or-rent/idleCardPosition.ts'
+import { applyLoadStroke, LOAD_PRESETS } from '../../../../src/labs/tiers/pages/own-or-rent/loadProfiles.ts'
 import {
   CLOUD_SERVICE_MODELS,
   formatProviderManagedLayers,
   formatUserManagedLayers,
-} from '../../../../src/labs/tiers/rent/services.ts'
-import { describeBreakEven, describeLoadProfile, formatCapacityPercent } from '../../../../src/labs/tiers/rent/words.ts'
+} from '../../../../src/labs/tiers/pages/own-or-rent/serviceModels.ts'
+import {
+  describeBreakEven,
+  describeLoadProfile,
+  formatCapacityPercent,
+} from '../../../../src/labs/tiers/pages/own-or-rent/text.ts'
+import {
+  DEFAULT_OWN_OR_RENT,
+  formatOwnOrRentUrl,
+  parseOwnOrRentUrl,
+} from '../../../../src/labs/tiers/pages/own-or-rent/urlState.ts'
 
 const price = fc.integer({ min: 1, max: 20 })
 const plans = fc.record({

@@ -1,15 +1,18 @@
 import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { parseSoftwareStacksUrl, stackSelectionFromUrl } from '../../../../src/labs/tiers/stacks/address.ts'
+import { componentGridArea } from '../../../../src/labs/tiers/pages/software-stacks/componentGrid.ts'
+import { isComponentWorking, stoppedComponents } from '../../../../src/labs/tiers/pages/software-stacks/dependencies.ts'
 import {
   BIG_DATA_COMPONENTS,
   BIG_DATA_LAYERS,
   type BigDataStack,
   findBigDataComponent,
-} from '../../../../src/labs/tiers/stacks/parts.ts'
-import { componentGridArea } from '../../../../src/labs/tiers/stacks/plan.ts'
-import { isComponentWorking, stoppedComponents } from '../../../../src/labs/tiers/stacks/relations.ts'
-import { softwareStacksHeadline } from '../../../../src/labs/tiers/stacks/words.ts'
+} from '../../../../src/labs/tiers/pages/software-stacks/stackComponents.ts'
+import { softwareStacksHeadline } from '../../../../src/labs/tiers/pages/software-stacks/text.ts'
+import {
+  parseSoftwareStacksUrl,
+  stackSelectionFromUrl,
+} from '../../../../src/labs/tiers/pages/software-stacks/urlState.ts'
 
 const layersOf = (stack: BigDataStack) =>
   BIG_DATA_LAYERS.map((layer) =>

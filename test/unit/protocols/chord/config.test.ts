@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
-import { initialRingIdentifiers } from '../../../../src/protocols/chord/population.ts'
-import { hashNameToId } from '../../../../src/protocols/dht/naming.ts'
-import { validationErrorPaths } from '../../../support/faultPaths.ts'
+import { initialRingIdentifiers } from '../../../../src/protocols/chord/initialNodes.ts'
+import { hashNameToId } from '../../../../src/protocols/dht/nameHashing.ts'
 import {
   chordDocument,
   chordResult,
@@ -10,6 +9,7 @@ import {
   type Document,
   validationErrors,
 } from '../../../support/scenarios.ts'
+import { validationErrorPaths } from '../../../support/validationErrorPaths.ts'
 
 const validationErrorsFor = (config: Document) => validationErrors(chordDocument([], { config }))
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { runCorrectedChordWalk } from '../../../support/correctedWalk.ts'
+import { runCorrectedChordWalk } from '../../../support/correctedChordWalk.ts'
 import { chordResult, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const corrected = (actions: Parameters<typeof chordScenario>[0], config = {}) =>

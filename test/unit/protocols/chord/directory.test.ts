@@ -11,7 +11,7 @@ import {
   keysMovedByModuloHashing,
   nodeByModuloHashing,
   ownedKeyRange,
-} from '../../../../src/protocols/chord/directory.ts'
+} from '../../../../src/protocols/chord/keyAssignment.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { LECTURE_NODES } from '../../../support/scenarios.ts'
 

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import { outcomeOfVerdict } from '../../../../src/engine/explore/property.ts'
+import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
 import { resolveKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { StepStream } from '../../../../src/engine/record/stepStream.ts'
-import { hiddenChordProperties } from '../../../../src/labs/chord/hiddenProperties.ts'
-import { FingerTracker } from '../../../../src/protocols/chord/fingerTracker.ts'
-import { CircularIdSet } from '../../../../src/protocols/chord/idCircle.ts'
+import { hiddenChordProperties } from '../../../../src/labs/chord/model/hiddenProperties.ts'
+import { FingerTracker } from '../../../../src/protocols/chord/checks/fingerTracker.ts'
+import { CircularIdSet } from '../../../../src/protocols/chord/checks/idCircle.ts'
 import {
   chordMilestones,
   IDEAL_WITH_STALE_FINGERS,
   JOIN_COMPLETE,
   JOIN_COMPLETE_WITH_STALE_FINGERS,
   RING_STABILIZED,
-} from '../../../../src/protocols/chord/milestones.ts'
+} from '../../../../src/protocols/chord/narration/milestones.ts'
 import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'

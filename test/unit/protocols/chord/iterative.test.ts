@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { ChordTestRing, createPopulatedChordKernel } from '../../../../src/experiments/chord/ring.ts'
+import { ChordTestRing, createPopulatedChordKernel } from '../../../../src/experiments/chord/ChordTestRing.ts'
 import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { chordResult, chordRun, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 

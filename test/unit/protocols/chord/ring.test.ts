@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { outcomeOfVerdict } from '../../../../src/engine/explore/property.ts'
+import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
 import type { NodeStatus, World } from '../../../../src/engine/kernel/world.ts'
+import { chordProperties } from '../../../../src/protocols/chord/checks/properties.ts'
+import { findPrincipalNodes, surveyRing } from '../../../../src/protocols/chord/checks/ringSurvey.ts'
 import type { ChordMessage, ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { chordProperties } from '../../../../src/protocols/chord/properties.ts'
 import { emptyChordState } from '../../../../src/protocols/chord/state.ts'
-import { findPrincipalNodes, surveyRing } from '../../../../src/protocols/chord/survey.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
 /** Builds a ring from each node's successor, predecessor and keys. `down` lists the crashed nodes. */

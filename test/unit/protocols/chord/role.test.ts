@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { HandlerContext, StepNote } from '../../../../src/engine/kernel/role.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../../../src/protocols/chord/messages.ts'
-import { chordNodeRole } from '../../../../src/protocols/chord/role.ts'
+import { chordNodeRole } from '../../../../src/protocols/chord/node/role.ts'
 import { chordSettingsOf } from '../../../../src/protocols/chord/settings.ts'
 import { emptyChordState } from '../../../../src/protocols/chord/state.ts'
 import { chordScenario } from '../../../support/scenarios.ts'

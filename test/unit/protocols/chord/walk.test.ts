@@ -1,9 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
+import {
+  chordRouter,
+  liveChordMemberState,
+  measureChordLookups,
+} from '../../../../src/protocols/chord/checks/lookupStatistics.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { chordRouter, liveChordMemberState, measureChordLookups } from '../../../../src/protocols/chord/reach.ts'
 import { chordSettingsOf } from '../../../../src/protocols/chord/settings.ts'
-import { simulateDhtLookup } from '../../../../src/protocols/dht/walk.ts'
+import { simulateDhtLookup } from '../../../../src/protocols/dht/simulateLookup.ts'
 import { chordResult, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
 const SLIDE_29_NODES = [20, 32, 45, 80, 96, 112]

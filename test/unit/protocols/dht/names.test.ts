@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
-import { scenarioJsonSchema } from '../../../../src/cli/json-schema.ts'
+import { scenarioJsonSchema } from '../../../../src/cli/jsonSchema.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { serializeScenario } from '../../../../src/engine/scenario/parse.ts'
-import { widenIdentifiers, withIdentifierBits } from '../../../../src/protocols/dht/names.ts'
+import { widenIdentifiers, withIdentifierBits } from '../../../../src/protocols/dht/hashedNames.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { validationErrorPaths } from '../../../support/faultPaths.ts'
 import { accepts } from '../../../support/jsonSchema.ts'
 import { chordDocument, read, validationErrors } from '../../../support/scenarios.ts'
+import { validationErrorPaths } from '../../../support/validationErrorPaths.ts'
 
 const sha1 = (name, bits = 8) => createHash('sha1').update(name).digest().readUInt32BE(0) >>> (32 - bits)
 const run = (document) => simulate(getLoadedProtocol(document.lab), read(document))

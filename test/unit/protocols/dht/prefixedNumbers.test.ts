@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { scenarioJsonSchema } from '../../../../src/cli/json-schema.ts'
-import { run } from '../../../../src/cli/library.ts'
-import { parseIdOrHashName, validateIdOrName } from '../../../../src/labs/overlays/compare/place.ts'
-import { withIdentifierBits } from '../../../../src/protocols/dht/names.ts'
-import { hashNameToId } from '../../../../src/protocols/dht/naming.ts'
-import { validationErrorPaths } from '../../../support/faultPaths.ts'
+import { scenarioJsonSchema } from '../../../../src/cli/jsonSchema.ts'
+import { run } from '../../../../src/index.ts'
+import { parseIdOrHashName, validateIdOrName } from '../../../../src/labs/overlays/pages/compare/urlState.ts'
+import { withIdentifierBits } from '../../../../src/protocols/dht/hashedNames.ts'
+import { hashNameToId } from '../../../../src/protocols/dht/nameHashing.ts'
 import { accepts } from '../../../support/jsonSchema.ts'
 import { chordDocument, read } from '../../../support/scenarios.ts'
+import { validationErrorPaths } from '../../../support/validationErrorPaths.ts'
 
 test('Tapestry finds the roots of keys written in hexadecimal', async () => {
   const nodes = ['0x2c91', '0xb407', '0xb4e3', '0xb4e8', '0xb930']

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { classifyDatanodesByUsage, planBalancerRound } from '../../../../src/protocols/mapreduce/hdfs/balancer.ts'
-import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
+import { classifyDatanodesByUsage, planBalancerRound } from '../../../../src/protocols/hdfs/namenode/balancer.ts'
+import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
 import { validationErrors } from '../../../support/scenarios.ts'
 import { hdfs, NAMES, namenode, rackOf, WORKERS, write } from './hdfsSupport.ts'
 import {

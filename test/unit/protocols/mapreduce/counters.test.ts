@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { countInputSplits, inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
-import { countWords } from '../../../support/labCount.ts'
+import { countInputSplits, inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
+import { countWords } from '../../../support/referenceWordCount.ts'
 import { job, resultOf } from './support.ts'
 
 /** The two files of Hadoop's MapReduce tutorial, example WordCount v1.0. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { decodeFailure, encodeFailure } from '../../../../src/protocols/mapreduce/failureCodes.ts'
-import { formatJobFailure } from '../../../../src/protocols/mapreduce/failures.ts'
+import { decodeFailure, encodeFailure } from '../../../../src/protocols/mapreduce/text/failureCodes.ts'
+import { formatJobFailure } from '../../../../src/protocols/mapreduce/text/failures.ts'
 
 const file = 'a b.txt'
 const stopped = (line, limit) => ({ kind: 'functionStopped', name: 'map', line, limit })

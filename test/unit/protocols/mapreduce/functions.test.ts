@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/functions/readyJobs.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
 import type { MapInputMode } from '../../../../src/protocols/mapreduce/state.ts'
+import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
+import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { failureOf, job, outputPairs, publicJob, resultOf } from './support.ts'
 

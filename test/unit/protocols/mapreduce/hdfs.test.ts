@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import type { Address } from '../../../../src/engine/kernel/role.ts'
-import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import {
   chooseReplicaTargets,
   chooseSurplusReplicas,
   datanodeFreeBytes,
   type ReplicaPlacementRequest,
-} from '../../../../src/protocols/mapreduce/hdfs/placement.ts'
-import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
-import { reReplicateBlocks, reReplicationPriority } from '../../../../src/protocols/mapreduce/hdfs/upkeep.ts'
+} from '../../../../src/protocols/hdfs/namenode/replicaPlacement.ts'
+import { reReplicateBlocks, reReplicationPriority } from '../../../../src/protocols/hdfs/namenode/reReplication.ts'
+import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
+import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import { type MapReduceContext, mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
 import { type Document, validationErrors } from '../../../support/scenarios.ts'
 import { advanceSeconds, hdfs, NAMES, namenode, rackOf, WORKERS, write } from './hdfsSupport.ts'

@@ -1,4 +1,4 @@
-import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
+import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
 import { type Document, read } from '../../../support/scenarios.ts'
 
 /** Racks r1{0,1} r2{2,3} r3{4,5}, as in Hadoop's TestReplicationPolicy. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import { parseKeyGroups, parsePairs } from '../../../../src/protocols/mapreduce/data/pairs.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
-import { parseKeyGroups, parsePairs } from '../../../../src/protocols/mapreduce/pairs.ts'
 import { messageDataBytes } from '../../../../src/protocols/mapreduce/settings.ts'
 import type { MapAttempt } from '../../../../src/protocols/mapreduce/state.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'

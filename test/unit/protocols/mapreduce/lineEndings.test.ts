@@ -1,15 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { createChunkSearcher, searchTextForWord } from '../../../../src/labs/mapreduce/result/find.ts'
-import { countWordsInChunks, createInlineWordCounter } from '../../../../src/protocols/mapreduce/countPieces.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
+import {
+  createChunkSearcher,
+  searchTextForWord,
+} from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordSearch.ts'
+import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
+import {
+  countWordsInChunks,
+  createInlineWordCounter,
+} from '../../../../src/protocols/mapreduce/data/parallelWordCount.ts'
 import {
   endsWithinRecord,
   findLineStart,
   rangeReadBySplit,
   readSplitRecords,
-} from '../../../../src/protocols/mapreduce/records.ts'
-import { inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
+} from '../../../../src/protocols/mapreduce/data/recordReader.ts'
+import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { job, outputPairs, resultOf } from './support.ts'
 
 const TEXT = 'a b\r\nb\rc a\n\r\n\r\ra\n\rb b\r'

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
+import { encodeUtf8 } from '../../../../src/protocols/mapreduce/data/byteStrings.ts'
 import {
   formatReducerLetterRange,
   hadoopTextHash,
   javaStringHash,
   reducerForKey,
-} from '../../../../src/protocols/mapreduce/partition.ts'
-import { encodeUtf8 } from '../../../../src/protocols/mapreduce/text.ts'
+} from '../../../../src/protocols/mapreduce/data/partitioners.ts'
 
 describe('partitioners (R2: partition = hash(k′) mod n)', () => {
   test.each([

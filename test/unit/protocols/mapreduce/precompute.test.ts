@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { mapReduceUserCode } from '../../../../src/protocols/mapreduce/functions/precompute.ts'
-import { finishesWithinFuel } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
 import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
+import { mapReduceUserCode } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
+import { finishesWithinFuel } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { recorded } from '../../../support/scenarios.ts'
 import { job, resultOf } from './support.ts'
 

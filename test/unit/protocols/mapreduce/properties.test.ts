@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Address } from '../../../../src/engine/kernel/role.ts'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
+import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
 import { mapReduceProperties } from '../../../../src/protocols/mapreduce/properties.ts'
 import type { MapReduceState, MapReduceWorkerState } from '../../../../src/protocols/mapreduce/state.ts'
 import { publicJob, record } from './support.ts'

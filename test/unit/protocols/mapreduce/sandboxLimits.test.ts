@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { decodeFailure, encodeFailure } from '../../../../src/protocols/mapreduce/failureCodes.ts'
-import { checkMapOutputSize } from '../../../../src/protocols/mapreduce/functions/outputLimit.ts'
+import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
+import { decodeFailure, encodeFailure } from '../../../../src/protocols/mapreduce/text/failureCodes.ts'
+import { checkMapOutputSize } from '../../../../src/protocols/mapreduce/user-functions/outputLimit.ts'
 import {
   applyInSandbox,
   catchUserFunctionError,
   finishesWithinFuel,
   UserFunctionError,
-} from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
-import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
+} from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { failureOf, job, outputPairs, resultOf } from './support.ts'
 
 const FIRST = '(key, values) => values[0]'

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/functions/readyJobs.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
+import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
+import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { runPipe, simulatedOutput, withExportedJob } from '../../../support/exportedJob.ts'
 import { job, publicJob } from './support.ts'
 

@@ -5,7 +5,6 @@ import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { decodeFailure } from '../../../../src/protocols/mapreduce/failureCodes.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
 import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
 import type {
@@ -13,6 +12,7 @@ import type {
   MapReduceState,
   MapReduceWorkerState,
 } from '../../../../src/protocols/mapreduce/state.ts'
+import { decodeFailure } from '../../../../src/protocols/mapreduce/text/failureCodes.ts'
 import { scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
-import { buildOutputFileViewModels } from '../../../../src/labs/mapreduce/picture/outputs.ts'
-import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
+import { buildOutputFileViewModels } from '../../../../src/labs/mapreduce/model/outputFiles.ts'
+import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { job, outputPairs, record, resultOf } from './support.ts'
 
 beforeAll(() => loadSandbox())

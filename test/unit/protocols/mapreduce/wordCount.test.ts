@@ -1,15 +1,19 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { parseKeyGroups, parsePairs, serializeKeyGroups } from '../../../../src/protocols/mapreduce/pairs.ts'
-import { endsWithinRecord, rangeReadBySplit, readSplitRecords } from '../../../../src/protocols/mapreduce/records.ts'
-import { inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
-import { decodeUtf8, encodeUtf8 } from '../../../../src/protocols/mapreduce/text.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../../src/protocols/mapreduce/data/byteStrings.ts'
+import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
+import { parseKeyGroups, parsePairs, serializeKeyGroups } from '../../../../src/protocols/mapreduce/data/pairs.ts'
+import {
+  endsWithinRecord,
+  rangeReadBySplit,
+  readSplitRecords,
+} from '../../../../src/protocols/mapreduce/data/recordReader.ts'
 import {
   executeMapTask,
   executeReduceTask,
   sortAndGroupByKey,
   wordCountMap,
-} from '../../../../src/protocols/mapreduce/wordCount.ts'
+} from '../../../../src/protocols/mapreduce/data/taskExecution.ts'
 
 const shape = { map: 'words', combiner: true, partitioner: 'hash', reducers: 1 } as const
 

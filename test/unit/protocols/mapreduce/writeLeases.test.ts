@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { buildHdfsViewModel } from '../../../../src/labs/mapreduce/hdfs/picture/picture.ts'
-import { sampleFileText } from '../../../../src/protocols/mapreduce/hdfs/user.ts'
+import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
+import { sampleFileText } from '../../../../src/protocols/hdfs/client/userOperations.ts'
 import { type Document, read } from '../../../support/scenarios.ts'
 import { advanceSeconds, write } from './hdfsSupport.ts'
 import { finalState, messagesOf, milestoneStep, narrationOf, record, resultOf, stepOnLine } from './support.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import type { ScenarioAction } from '../../../../src/engine/scenario/scenario.ts'
-import { checkMesosPreconditions } from '../../../../src/protocols/mesos/objections.ts'
+import { checkMesosPreconditions } from '../../../../src/protocols/mesos/preconditions.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import { type Document, publicScenario, validationErrors } from '../../../support/scenarios.ts'
 import { mesosDocument, mesosScenario } from './support.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { optimizeTaskOrder, simulateTaskOrder } from '../../../../src/protocols/mesos/schedulers/plan.ts'
+import { optimizeTaskOrder, simulateTaskOrder } from '../../../../src/protocols/mesos/schedulers/globalPlan.ts'
 import { mesosScenario, run } from './support.ts'
 
 /** Messages take no time here, so all waiting is caused by the schedulers. */

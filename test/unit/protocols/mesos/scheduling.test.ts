@@ -9,7 +9,7 @@ import {
   subtractResources,
   sumResources,
 } from '../../../../src/protocols/mesos/resources.ts'
-import { createFrameworkTask, expandTaskNames } from '../../../../src/protocols/mesos/specs.ts'
+import { createFrameworkTask, expandTaskNames } from '../../../../src/protocols/mesos/scenario/specs.ts'
 import { mesosScenario, run } from './support.ts'
 
 const claim = (framework: string, cpus: number, mem_gb: number, weight = 1, rank = 0) => ({

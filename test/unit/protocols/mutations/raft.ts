@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { runModelCheck } from '../../../../src/engine/explore/check.ts'
-import { createModelCheckQuery } from '../../../../src/engine/explore/questionAt.ts'
+import { createModelCheckQuery } from '../../../../src/engine/checker/createQuery.ts'
+import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { raftProtocol } from '../../../../src/protocols/raft/protocol.ts'
 import twoAdds from '../../../cases/raft-two-adds.json'
 import { raftScenario } from '../../../support/raft.ts'

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { runModelCheck } from '../../../../src/engine/explore/check.ts'
-import { createModelCheckQuery, type ModelCheckOptions } from '../../../../src/engine/explore/questionAt.ts'
+import { createModelCheckQuery, type ModelCheckOptions } from '../../../../src/engine/checker/createQuery.ts'
+import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'

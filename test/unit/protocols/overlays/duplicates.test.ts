@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { runningLine } from '../../../../src/engine/record/step.ts'
-import { buildOverlayViewModel } from '../../../../src/labs/overlays/picture/picture.ts'
+import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
 import { OVERLAY_NAMES } from '../../../../src/protocols/overlays/config.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { overlayScenario, responsibleFor } from '../../../support/overlays.ts'

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { runModelCheck } from '../../../../src/engine/explore/check.ts'
-import { createModelCheckQuery } from '../../../../src/engine/explore/questionAt.ts'
+import { createModelCheckQuery } from '../../../../src/engine/checker/createQuery.ts'
+import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { simulateDhtLookup } from '../../../../src/protocols/dht/walk.ts'
-import { OVERLAYS_BY_NAME } from '../../../../src/protocols/overlays/byName.ts'
+import { simulateDhtLookup } from '../../../../src/protocols/dht/simulateLookup.ts'
 import { OVERLAY_NAMES } from '../../../../src/protocols/overlays/config.ts'
+import { OVERLAYS_BY_NAME } from '../../../../src/protocols/overlays/overlaysByName.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
-import { validationErrorPaths } from '../../../support/faultPaths.ts'
 import { overlayDocument, overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { read, validationErrors } from '../../../support/scenarios.ts'
+import { validationErrorPaths } from '../../../support/validationErrorPaths.ts'
 
 const NODES = [4, 36, 21, 52, 12, 43, 29, 60]
 const small = (overlay, more = {}) => ({ overlay, bits: 6, nodes: NODES, k: 2, leaves: 4, ...more })

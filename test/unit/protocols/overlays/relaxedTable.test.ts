@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { getKademliaColumns, layOutKademlia } from '../../../../src/labs/overlays/drawing/kademliaPlan.ts'
-import { buildOverlayViewModel } from '../../../../src/labs/overlays/picture/picture.ts'
+import { getKademliaColumns, layOutKademlia } from '../../../../src/labs/overlays/layout/kademliaLayout.ts'
+import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { recorded } from '../../../support/scenarios.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { dhtPathLengthExperiment } from '../../../../src/experiments/overlays/pathLength.ts'
-import { dhtTableSizeExperiment } from '../../../../src/experiments/overlays/state.ts'
-import { defaultParameterValues } from '../../../../src/experiments/values.ts'
-import { findPublishedValues } from '../../../../src/labs/experiments/comparison.ts'
+import { dhtTableSizeExperiment } from '../../../../src/experiments/overlays/tableSize.ts'
+import { defaultParameterValues } from '../../../../src/experiments/parameterValues.ts'
+import { findPublishedValues } from '../../../../src/labs/experiments/model/publishedValues.ts'
 import { overlayResult } from '../../../support/overlays.ts'
 
 test('5 Tapestry nodes can need one hop for each of 4 digits, although log4 5 is below 2', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { buildMerkleTree, getMerkleLeaf } from '../../../../src/protocols/quorum/anti-entropy/merkle.ts'
 import type { QuorumReplicaState } from '../../../../src/protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
-import { buildMerkleTree, getMerkleLeaf } from '../../../../src/protocols/quorum/sync/merkle.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import {
   findSteps,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { createReplicaPlacement } from '../../../../src/protocols/quorum/placement.ts'
 import type { Document } from '../../../support/scenarios.ts'
-import { expectErrors, scenarioErrors } from './rejections.ts'
 import { get, put, quorumDocument } from './support.ts'
+import { expectErrors, scenarioErrors } from './validationErrors.ts'
 
 const withConfig = (config: Document, actions: readonly Document[] = []) =>
   scenarioErrors(quorumDocument(actions, { config }))

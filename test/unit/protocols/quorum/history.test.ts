@@ -4,7 +4,7 @@ import {
   outcomeOfVerdict,
   type Property,
   type PropertyVerdict,
-} from '../../../../src/engine/explore/property.ts'
+} from '../../../../src/engine/checker/property.ts'
 import type { UserOperation, World } from '../../../../src/engine/kernel/world.ts'
 import type { QuorumState } from '../../../../src/protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest'
 import type { QuorumReplicaState } from '../../../../src/protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { type Document, publicScenario } from '../../../support/scenarios.ts'
-import { expectErrors, scenarioErrors } from './rejections.ts'
 import {
   findSteps,
   get,
@@ -15,6 +14,7 @@ import {
   recordedQuorum,
   replicaValues,
 } from './support.ts'
+import { expectErrors, scenarioErrors } from './validationErrors.ts'
 
 const leaderScenario = (actions: readonly Document[], config: Document = {}) =>
   quorumScenario(actions, { config: { scheme: 'leader', timeout_ms: 100, ...config } })

@@ -10,7 +10,7 @@ import {
   quorumMissProbability,
   toleratedFailures,
   worstMissProbability,
-} from '../../../../src/protocols/quorum/subsets.ts'
+} from '../../../../src/protocols/quorum/combinatorics.ts'
 
 const percent = (n: number) =>
   Array.from({ length: n }, (_, w) =>

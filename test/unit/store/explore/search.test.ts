@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, inject, test } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
+import { withLineVariant } from '../../../../src/features/model-check/codeMutations.ts'
+import { CounterexampleSearch } from '../../../../src/features/model-check/counterexampleSearch.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { BranchTree } from '../../../../src/store/branches.ts'
-import { withLineVariant } from '../../../../src/store/explore/bending.ts'
-import { CounterexampleSearch } from '../../../../src/store/explore/search.ts'
+import { BranchTree } from '../../../../src/store/session/branchTree.ts'
 import { publicScenario, read } from '../../../support/scenarios.ts'
 
 /** Runs the model checker as the page does. */

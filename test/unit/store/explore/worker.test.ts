@@ -1,5 +1,8 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from '../../../../src/store/explore/worker.ts'
+import type {
+  ModelCheckWorkerCommand,
+  ModelCheckWorkerReport,
+} from '../../../../src/features/model-check/modelCheckWorker.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 let hear: (report: ModelCheckWorkerReport) => void
@@ -8,7 +11,7 @@ const workerScope = Object.assign(new EventTarget(), { postMessage: (report: Mod
 // Not at the top level: if this file's tests are filtered out, no hook runs, and the stub would leak into other files.
 beforeAll(async () => {
   vi.stubGlobal('self', workerScope)
-  await import('../../../../src/store/explore/worker.ts')
+  await import('../../../../src/features/model-check/modelCheckWorker.ts')
 })
 afterAll(() => void vi.unstubAllGlobals())
 

@@ -1,9 +1,6 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { spreadPositions } from '../../../../src/ui/chart/labels.ts'
-import { layOutChart } from '../../../../src/ui/chart/layout.ts'
-import { LIGHT_THEME_COLORS } from '../../../../src/ui/chart/palette.ts'
 import {
   type ChartAxis,
   type ChartCurve,
@@ -14,14 +11,17 @@ import {
   formatChartSources,
   formatTickLabel,
   isVerticalLine,
-} from '../../../../src/ui/chart/picture.ts'
-import type { ChartLayoutOptions } from '../../../../src/ui/chart/placed.ts'
+} from '../../../../src/ui/chart/chartModel.ts'
+import { spreadPositions } from '../../../../src/ui/chart/labels.ts'
+import { layOutChart } from '../../../../src/ui/chart/layOutChart.ts'
+import type { ChartLayoutOptions } from '../../../../src/ui/chart/layoutTypes.ts'
+import { LIGHT_THEME_COLORS } from '../../../../src/ui/chart/palette.ts'
 import {
   findNearestReading,
   formatChartReading,
   getChartReadings,
   getReadingIndexForKey,
-} from '../../../../src/ui/chart/probe.ts'
+} from '../../../../src/ui/chart/readings.ts'
 import { createAxisScale } from '../../../../src/ui/chart/scales.ts'
 
 const LINEAR: ChartAxis = { label: 'share', scale: 'linear' }

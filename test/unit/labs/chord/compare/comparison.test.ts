@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
+import { describeBestSuccessors } from '../../../../../src/labs/chord/layout/bestSuccessors.ts'
+import { formatRingCount, formatRingMembers } from '../../../../../src/labs/chord/model/ringCycles.ts'
 import {
   type ComparedVariant,
   findActionPositions,
   getVariantInvariants,
   type VariantComparison,
   variantStepAt,
-} from '../../../../../src/labs/chord/compare/comparison.ts'
+} from '../../../../../src/labs/chord/pages/variants/variantComparison.ts'
 import {
   describeScriptPosition,
   describeVariantSummaries,
   describeVariantViolations,
   isRingCountViolated,
-} from '../../../../../src/labs/chord/compare/sentences.ts'
-import { describeBestSuccessors } from '../../../../../src/labs/chord/drawing/bestSuccessors.ts'
-import { formatRingCount, formatRingMembers } from '../../../../../src/labs/chord/picture/rings.ts'
-import { surveyRing } from '../../../../../src/protocols/chord/survey.ts'
+} from '../../../../../src/labs/chord/pages/variants/variantText.ts'
+import { surveyRing } from '../../../../../src/protocols/chord/checks/ringSurvey.ts'
 import { publicScenario } from '../../../../support/scenarios.ts'
 import { comparisonOf } from './support.ts'
 

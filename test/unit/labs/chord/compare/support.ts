@@ -1,6 +1,9 @@
 import type { Scenario } from '../../../../../src/engine/scenario/scenario.ts'
-import { compareVariants, type VariantComparison } from '../../../../../src/labs/chord/compare/comparison.ts'
-import { recordVariants, type VariantRun } from '../../../../../src/labs/chord/compare/recordVariants.ts'
+import { recordVariants, type VariantRun } from '../../../../../src/labs/chord/pages/variants/recordVariants.ts'
+import {
+  compareVariants,
+  type VariantComparison,
+} from '../../../../../src/labs/chord/pages/variants/variantComparison.ts'
 import { getLoadedProtocol, loadProtocol } from '../../../../../src/protocols/registry.ts'
 
 /** Records a scenario under the three variants. */

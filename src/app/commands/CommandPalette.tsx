@@ -1,0 +1,50 @@
+import { type ComponentType, useEffect, useState } from 'react'
+import type { Lab, LabCommand, LabWithContents } from '../../labs/lab.ts'
+import { useNotices } from '../../store/notices.ts'
+import { Dialog } from '../dialogs/Dialog.tsx'
+import { useDialogs } from '../dialogs/dialogStore.ts'
+import { loadLabsWithContents } from '../shell/labLoaders.ts'
+import styles from './CommandPalette.module.css'
+import type { PaletteListProps } from './PaletteList.tsx'
+
+interface Loaded {
+  readonly List: ComponentType<PaletteListProps>
+  readonly listed: readonly LabWithContents[]
+}
+
+/** The command palette. Its list and the cmdk library are loaded when it first opens. */
+export function CommandPalette({
+  labs,
+  commands,
+}: {
+  labs: readonly Lab[]
+  /** The commands of the current lab. */
+  commands: readonly LabCommand[] | undefined
+}) {
+  const isOpen = useDialogs(({ open }) => open === 'palette')
+  const close = useDialogs((dialogs) => dialogs.close)
+  const [loaded, setLoaded] = useState<Loaded>()
+
+  // React.lazy would cache a failed load, and the next opening would not try again.
+  useEffect(() => {
+    if (!isOpen || loaded !== undefined) return
+    Promise.all([import('./PaletteList.tsx'), loadLabsWithContents(labs)]).then(
+      ([{ PaletteList }, listed]) => setLoaded({ List: PaletteList, listed }),
+      () => {
+        close()
+        useNotices.getState().show({
+          kind: 'error',
+          title: 'Could not load the list of commands',
+          lines: ['Check your connection, then reload the page. Keyboard shortcuts still work.'],
+        })
+      },
+    )
+  }, [isOpen, loaded, labs, close])
+
+  if (!isOpen) return null
+  return (
+    <Dialog title="Commands" titleIsHidden className={styles.dialog} onClose={close}>
+      {loaded !== undefined && <loaded.List labs={loaded.listed} labCommands={commands} onDone={close} />}
+    </Dialog>
+  )
+}

@@ -1,0 +1,141 @@
+import { usePreferences } from '../../store/preferences.ts'
+import { type AppCommand, isRunActive, keyCommands } from './keyCommands.ts'
+
+/**
+ * True after a pointer press, and false after Tab. After a pointer press, Space and the arrow keys control the run even
+ * though the clicked control still has the focus. After Tab, they control the focused element.
+ */
+let wasPointerUsedLast = false
+
+/** Tracks whether the user navigates by pointer or by keyboard. Returns a cleanup function. */
+export function trackInputModality(): () => void {
+  const point = () => {
+    wasPointerUsedLast = true
+  }
+  const tab = ({ key }: KeyboardEvent) => {
+    if (key === 'Tab') wasPointerUsedLast = false
+  }
+  window.addEventListener('pointerdown', point, true)
+  window.addEventListener('keydown', tab, true)
+  return () => {
+    window.removeEventListener('pointerdown', point, true)
+    window.removeEventListener('keydown', tab, true)
+    wasPointerUsedLast = false
+  }
+}
+
+/** Returns the display label of a shortcut, such as "Ctrl K". */
+export function formatKeyName(key: string): string {
+  if (key.startsWith('Mod+')) return `${isMac() ? '⌘' : 'Ctrl'} ${formatKeyName(key.slice(4))}`
+  if (key.startsWith('Shift+')) return `Shift ${formatKeyName(key.slice(6))}`
+  return KEY_LABELS[key] ?? (key.length === 1 ? key.toUpperCase() : key)
+}
+
+const KEY_LABELS: Readonly<Record<string, string>> = {
+  ArrowRight: '→',
+  ArrowLeft: '←',
+  ' ': 'Space',
+  PageDown: 'Page Down',
+  PageUp: 'Page Up',
+  Escape: 'Esc',
+}
+
+function isMac(): boolean {
+  return /Mac|iPhone|iPad/.test(navigator.platform)
+}
+
+/** Returns the command for a key press, or undefined if a text field, dialog or other control should handle the key. */
+export function findCommandForKeyEvent(event: KeyboardEvent): AppCommand | undefined {
+  if (event.defaultPrevented || event.isComposing) return undefined
+  if ((event.ctrlKey || event.metaKey) && !event.altKey) {
+    const key = `Mod+${event.shiftKey ? 'Shift+' : ''}${event.key.toLowerCase()}`
+    // A text field has its own undo and redo.
+    const isTextUndo = isTyping(event.target) && /[zy]$/.test(key)
+    return isDialogOpen() || isTextUndo ? undefined : findCommandForKey(key, event)
+  }
+  if (isTyping(event.target) || isDialogOpen()) return undefined
+  if (isShiftedArrow(event))
+    return isHandledByControl(event) ? undefined : findCommandForKey(`Shift+${event.key}`, event)
+  if (hasModifier(event) || isHandledByControl(event)) return undefined
+  const key = mapSliderKey(event) ?? (event.key.length === 1 ? event.key.toLowerCase() : event.key)
+  if (isCharacter(key) && !usePreferences.getState().letterKeys) return undefined
+  return findCommandForKey(key, event)
+}
+
+function findCommandForKey(key: string, event: KeyboardEvent): AppCommand | undefined {
+  const bound = keyCommands.filter(({ keys }) => keys.includes(key))
+  const command = bound.find(({ enabled }) => enabled()) ?? bound[0]
+  return event.repeat && command?.repeats !== true ? undefined : command
+}
+
+/**
+ * Returns whether the key is a letter or symbol (Space is not). Users can disable these shortcuts, because voice
+ * control triggers them by mistake.
+ */
+function isCharacter(key: string): boolean {
+  return key.length === 1 && key !== ' '
+}
+
+function hasModifier(event: KeyboardEvent): boolean {
+  // On many keyboards `[` and `/` are typed with AltGr, which some systems report as Ctrl and Alt.
+  if (event.getModifierState('AltGraph') && isCharacter(event.key)) return false
+  // Shift only selects a different character on a character key. On any other key, it counts as a modifier.
+  return event.ctrlKey || event.altKey || event.metaKey || (event.shiftKey && !isCharacter(event.key))
+}
+
+/** Shift with an arrow key is a separate shortcut. */
+function isShiftedArrow({ key, shiftKey, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean {
+  return shiftKey && !ctrlKey && !altKey && !metaKey && key.startsWith('Arrow')
+}
+
+const TEXT_INPUT_SELECTOR =
+  'input:not([type=range], [type=checkbox], [type=radio], [type=button], [type=submit], [type=reset]), ' +
+  'textarea, select, [contenteditable]:not([contenteditable=false]), ' +
+  '[role=textbox], [role=searchbox], [role=combobox], [role=spinbutton]'
+
+function isTyping(target: EventTarget | null): boolean {
+  return target instanceof Element && target.closest(TEXT_INPUT_SELECTOR) !== null
+}
+
+const SPACE_ACTIVATED_SELECTOR =
+  'button, summary, input, [role=button], [role=checkbox], [role=radio], [role=switch], [role=tab], [role=option], [role=menuitem]'
+
+/** Returns whether the focused control handles this key itself. */
+function isHandledByControl({ key, target }: KeyboardEvent): boolean {
+  if (!(target instanceof Element)) return false
+  if (key === ' ')
+    return !wasPointerUsedLast && target.closest(SPACE_ACTIVATED_SELECTOR) !== null && !isSteppingSlider(target)
+  if (target.matches('input[type=range]')) return !isSteppingSlider(target) && SLIDER_KEYS.includes(key)
+  return key.startsWith('Arrow') && target.matches('input[type=radio]')
+}
+
+/**
+ * Returns whether the element is a slider whose keys the page overrides, because the scrubber would otherwise move by
+ * its own step size. A slider with `data-own-keys` keeps its keys, unless a run is open and the user last used the
+ * pointer.
+ */
+function isSteppingSlider(target: EventTarget | null): boolean {
+  if (!(target instanceof Element) || !target.matches('input[type=range]')) return false
+  return !target.matches('[data-own-keys]') || (wasPointerUsedLast && isRunActive())
+}
+
+const SLIDER_KEYS = ['ArrowRight', 'ArrowLeft', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'PageUp', 'PageDown']
+
+/** Returns whether the browser's default action would move the focused slider. */
+export function wouldMoveSlider(event: KeyboardEvent): boolean {
+  return isSteppingSlider(event.target) && SLIDER_KEYS.includes(event.key) && !hasModifier(event)
+}
+
+/** On a slider, Up acts as Right and Down acts as Left. */
+function mapSliderKey({ key, target }: KeyboardEvent): string | undefined {
+  if (!isSteppingSlider(target)) return undefined
+  return key === 'ArrowUp' ? 'ArrowRight' : key === 'ArrowDown' ? 'ArrowLeft' : undefined
+}
+
+const OPEN_DIALOG_SELECTOR =
+  'dialog[open], [role=dialog]:not(dialog, [hidden], [data-state=closed]), ' +
+  '[role=alertdialog]:not(dialog, [hidden], [data-state=closed]), [role=menu]:not([hidden], [data-state=closed])'
+
+function isDialogOpen(): boolean {
+  return document.querySelector(OPEN_DIALOG_SELECTOR) !== null
+}

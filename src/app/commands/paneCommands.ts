@@ -1,0 +1,31 @@
+import type { LabCommand, SidebarPane } from '../../labs/lab.ts'
+import { getVisibleRun } from '../../store/activeLayer.ts'
+import { useSidebar } from '../../store/sidebar.ts'
+import { useView } from '../../store/view.ts'
+
+/** Below this width, the panes are tabs that are all visible, so they need no commands. */
+const MIN_WIDTH_px = 900
+
+const view = () => useView.getState()
+
+/** Returns commands that bring a pane to the front or, in presenter mode, show it beside the figure. */
+export function createPaneCommands(panes: readonly SidebarPane[]): readonly LabCommand[] {
+  const canShow = ({ appliesTo }: SidebarPane) => {
+    const opened = getVisibleRun()
+    const isApplicable = opened !== undefined && (appliesTo?.(opened.scenario) ?? true)
+    return isApplicable && view().page === undefined && window.innerWidth >= MIN_WIDTH_px
+  }
+  const show = (pane: SidebarPane): LabCommand => ({
+    id: `pane-${pane.id}`,
+    title: `Show ${pane.label}`,
+    group: 'view',
+    run() {
+      view().showPane(pane.id)
+      useSidebar.getState().reveal(pane.id)
+    },
+    enabled: () =>
+      canShow(pane) &&
+      (view().presenting ? pane.showsInPresenterMode === true : pane.tabbed === true || pane.id === 'Checks'),
+  })
+  return panes.filter(({ tabbed, showsInPresenterMode }) => tabbed || showsInPresenterMode).map(show)
+}

@@ -1,0 +1,33 @@
+import { defaultFilter } from 'cmdk'
+import { COMMAND_GROUP_LABELS } from './commandGroups.ts'
+import type { AppCommand } from './keyCommands.ts'
+import { createGoToStepCommand } from './listCommands.ts'
+
+/**
+ * Returns the commands whose title, group or keywords contain every word of the query, best match first. A numeric
+ * query also offers to go to that step.
+ */
+export function searchCommands(commands: readonly AppCommand[], query: string): readonly AppCommand[] {
+  const trimmedQuery = query.trim()
+  if (trimmedQuery === '') return commands
+  const step = /^\d{1,9}$/.test(trimmedQuery)
+    ? [createGoToStepCommand(Number(trimmedQuery))].filter((item) => item.enabled())
+    : []
+  const scored = commands
+    // On its own, cmdk also matches letters scattered across a title, which gives irrelevant results.
+    .filter((command) => hasEveryWord(command, trimmedQuery))
+    .map((command) => ({
+      command,
+      score: defaultFilter(command.title, trimmedQuery, [COMMAND_GROUP_LABELS[command.group], command.keywords ?? '']),
+    }))
+    .sort((a, b) => b.score - a.score)
+  return [...step, ...scored.map(({ command }) => command)]
+}
+
+function hasEveryWord({ title, group, keywords = '' }: AppCommand, query: string): boolean {
+  const name = `${title} ${COMMAND_GROUP_LABELS[group]} ${keywords}`.toLowerCase()
+  return query
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => name.includes(word))
+}

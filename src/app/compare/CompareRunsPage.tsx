@@ -1,0 +1,105 @@
+import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import type { LabPageProps } from '../../labs/lab.ts'
+import { COMPARE_SIDES } from '../../store/compareSide.ts'
+import { useNotices } from '../../store/notices.ts'
+import { useSession } from '../../store/session/session.ts'
+import { UNDO_MERGE_WINDOW_ms } from '../../store/session/undoHistory.ts'
+import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { useUrlState } from '../../ui/page/useUrlState.ts'
+import { formatGroupedNumber } from '../../ui/timeline/timelineText.ts'
+import styles from './CompareRunsPage.module.css'
+import {
+  type CompareUrlState,
+  findCounterpartPath,
+  formatCompareUrlState,
+  parseCompareUrlState,
+} from './compareUrlState.ts'
+import { RunComparison } from './RunComparison.tsx'
+import { type BothSides, mapBothSides } from './runPairing.ts'
+import { useCompareSide } from './useCompareSide.ts'
+
+/**
+ * Shows two runs side by side. It uses the runs in the URL, or else the page's default runs, or else the open run and
+ * the run that it was derived from.
+ */
+export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPageProps) {
+  const [defaultPaths] = useState(() => runs ?? pathsFromSession(lab))
+  const read = useCallback(
+    (text: string) => parseCompareUrlState(text, defaultPaths ?? [`/${lab}`, `/${lab}`]),
+    [defaultPaths, lab],
+  )
+  const format = useCallback((state: CompareUrlState) => formatCompareUrlState(state, runs), [runs])
+  const [comparison, updateComparison] = useUrlState(urlState, saveUrlState, read, format)
+  // Write the runs to the URL, because someone who opens the link has a different session.
+  const writeRunsToUrl = useEffectEvent(() => (defaultPaths ? saveUrlState(format(read(''))) : notifyTooLarge()))
+  useEffect(() => {
+    if (urlState === '') writeRunsToUrl()
+  }, [urlState])
+  const [a, b] = [useCompareSide(comparison.paths[0]), useCompareSide(comparison.paths[1])]
+  const sides = useMemo(() => a.side && b.side && ([a.side, b.side] as const), [a.side, b.side])
+  const lastChoice_ms = useRef(Number.NEGATIVE_INFINITY)
+  const choose = (side: 0 | 1, path: string | undefined) => {
+    if (!fitsInLink(path)) return notifyTooLarge()
+    // Only the URL stores an edited side, so Back needs a history entry to restore it. A slider drag makes one entry.
+    if (performance.now() - lastChoice_ms.current > UNDO_MERGE_WINDOW_ms) history.pushState(null, '', location.href)
+    lastChoice_ms.current = performance.now()
+    updateComparison((old) => ({ ...old, paths: mapBothSides(old.paths, (kept, i) => (i === side ? path : kept)) }))
+  }
+  const linkError = a.error ?? b.error
+  const progress = a.progress ?? b.progress
+  if (linkError) {
+    return (
+      <div className={styles.wrong} role="alert">
+        <h1>
+          {COMPARE_SIDES[a.error ? 0 : 1]}: {linkError.title}
+        </h1>
+        <p>{linkError.lines.join(' ')}</p>
+        <a href={`#/${lab}`}>Open the lab</a>
+      </div>
+    )
+  }
+  return (
+    <div className={styles.page} data-projected>
+      <h1 className="visually-hidden">Compare two runs</h1>
+      {sides && (
+        <RunComparison
+          sides={sides}
+          requestedPosition={comparison.position}
+          onSeek={(position) => updateComparison((old) => ({ ...old, position }))}
+          onChoose={choose}
+        />
+      )}
+      {!sides && !progress && <p className={styles.progress}>Loading both runs…</p>}
+      {progress && (
+        <p className={styles.progress}>
+          Simulating: {formatGroupedNumber(progress.steps)} steps
+          <Button onClick={() => mapBothSides([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** Each path may use half of the maximum link length, minus the separators. */
+const fitsInLink = (path: string | undefined): path is string =>
+  path !== undefined && path.length < MAX_LINK_LENGTH / 2 - 100
+
+/**
+ * Returns the paths of the open run's counterpart and of the open run, or undefined if they are too large for a link.
+ */
+function pathsFromSession(lab: string): BothSides<string> | undefined {
+  const { opened, undoHistory } = useSession.getState()
+  if (opened?.scenario.lab !== lab) return [`/${lab}`, `/${lab}`]
+  const [a, b] = [findCounterpartPath(opened, undoHistory), formatLink(opened)]
+  return fitsInLink(a) && fitsInLink(b) ? [a, b] : undefined
+}
+
+function notifyTooLarge(): void {
+  useNotices.getState().show({
+    kind: 'error',
+    clearsOnNavigation: true,
+    title: 'This run is too large to compare',
+    lines: ['Both runs must fit into one link. Choose a smaller run.'],
+  })
+}

@@ -1,0 +1,61 @@
+import { useMemo, useRef } from 'react'
+import { type Address, sentenceToText } from '../../engine/kernel/role.ts'
+import type { LabViews } from '../../labs/lab.ts'
+import { frameCaption, openingCaption } from '../../scene/caption.ts'
+import type { CompareSideName } from '../../store/compareSide.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useView, ViewOverride } from '../../store/view.ts'
+import { StaticNarration } from '../../ui/narration/Narration.tsx'
+import { LaneSourceContext, useNodeChipStyle } from '../../ui/narration/useNodeChipStyle.ts'
+import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
+import styles from './CompareSide.module.css'
+import { useNodeBoxes } from './useNodeBoxes.ts'
+
+interface Props {
+  readonly name: CompareSideName
+  readonly views: LabViews
+  readonly opened: OpenRun
+  readonly waits: boolean
+  /** The nodes whose state differs in the other run. */
+  readonly marked: readonly Address[]
+}
+
+/** The narration and figure of one side. The figure has no buttons, as in presenter mode. */
+export function CompareSideStage({ name, views, opened, waits, marked }: Props) {
+  const view = useMemo(
+    () => ({ ...useView.getInitialState(), presenting: true, layers: views.compareView?.layers ?? {} }),
+    [views],
+  )
+  const stage = useRef<HTMLDivElement>(null)
+  const boxes = useNodeBoxes(stage, marked)
+  return (
+    <ViewOverride value={view}>
+      <LaneSourceContext value={views}>
+        <SideNarration name={name} opened={opened} waits={waits} />
+        <div className={styles.figure}>
+          {/* The figure is inert, because its actions would apply to the session's run instead of this side. */}
+          <div ref={stage} className={styles.stage} inert>
+            <FigureZoomContext value={1}>
+              <views.Stage />
+            </FigureZoomContext>
+          </div>
+          {boxes.map(({ node, ...place }) => (
+            <span key={node} className={styles.differs} style={place} data-differs={node} aria-hidden="true" />
+          ))}
+        </div>
+      </LaneSourceContext>
+    </ViewOverride>
+  )
+}
+
+function SideNarration({ name, opened, waits }: Pick<Props, 'name' | 'opened' | 'waits'>) {
+  const sentence = frameCaption(opened.frame, opened.protocol, openingCaption(opened.scenario))
+  return (
+    <>
+      <div className={styles.voice} data-waits={waits} aria-hidden="true">
+        <StaticNarration sentence={sentence} toneOf={useNodeChipStyle()} />
+      </div>
+      <p className="visually-hidden" aria-live="polite">{`${name}: ${sentenceToText(sentence)}`}</p>
+    </>
+  )
+}

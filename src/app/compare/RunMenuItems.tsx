@@ -1,0 +1,55 @@
+import { DropdownMenu } from 'radix-ui'
+import { useSession } from '../../store/session/session.ts'
+import { undoSnapshots } from '../../store/session/undoHistory.ts'
+import menu from '../../ui/menus/ContextMenu.module.css'
+import { BranchMenuItems } from '../../ui/timeline/controls/BranchMenuItems.tsx'
+import { formatRunStartPath } from './compareUrlState.ts'
+import type { CompareSide } from './useCompareSide.ts'
+
+/** Menu items for choosing the run of one side: a branch, an earlier edit or a built-in scenario. */
+export function CompareRunMenuItems({
+  side,
+  other,
+  onChoose,
+}: {
+  side: CompareSide
+  other: CompareSide
+  onChoose(path: string | undefined): void
+}) {
+  const undoHistory = useSession((session) => session.undoHistory)
+  const branched = [side.opened, other.opened].find(({ tree }) => tree.branches.length > 1)
+  const edited = undoSnapshots(undoHistory).filter(
+    ({ source, tree }) => source.builtIn === undefined && tree.branches.length === 1,
+  )
+  const groups = [
+    {
+      heading: 'Your earlier edits',
+      runs: edited.map((run) => ({ title: run.scenario.title, path: () => formatRunStartPath(run) })),
+    },
+    ...(side.lab.id === other.lab.id ? [side] : [side, other]).map(({ lab }) => ({
+      heading: `${lab.title} scenarios`,
+      runs: lab.scenarios.map(({ name, title }) => ({ title, path: () => `/${lab.id}/${name}` })),
+    })),
+  ].filter(({ runs }) => runs.length > 0)
+  return (
+    <>
+      {branched && (
+        <BranchMenuItems
+          opened={branched}
+          chosen={branched === side.opened ? branched.branch : undefined}
+          onChoose={(branch) => onChoose(formatRunStartPath({ ...branched, branch }))}
+        />
+      )}
+      {groups.map(({ heading, runs }) => (
+        <DropdownMenu.Group key={heading} aria-label={heading}>
+          <DropdownMenu.Label className={menu.title}>{heading}</DropdownMenu.Label>
+          {runs.map(({ title, path }, i) => (
+            <DropdownMenu.Item key={i} className={menu.item} onSelect={() => onChoose(path())}>
+              {title}
+            </DropdownMenu.Item>
+          ))}
+        </DropdownMenu.Group>
+      ))}
+    </>
+  )
+}

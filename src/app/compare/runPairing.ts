@@ -1,0 +1,121 @@
+import type { Recording } from '../../engine/record/recording.ts'
+import { isRoutineStep, type Step } from '../../engine/record/step.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../../protocols/registry.ts'
+import { alignRuns, type RunAlignment } from '../../scene/timeline/runAlignment.ts'
+import { longestCommonSubsequence, type MatchedIndexes } from './longestCommonSubsequence.ts'
+
+export type BothSides<T> = readonly [T, T]
+
+export const mapBothSides = <T, U>([a, b]: BothSides<T>, transform: (one: T, side: 0 | 1) => U): BothSides<U> => [
+  transform(a, 0),
+  transform(b, 1),
+]
+
+export interface ComparedRun {
+  readonly protocol: AnyProtocol
+  /** The scenario, including all user actions. */
+  readonly scenario: Scenario
+  readonly recording: Recording<unknown>
+}
+
+/** Two runs aligned on one timeline. */
+export interface RunPairing {
+  readonly alignment: RunAlignment
+  /** The positions at which both runs start the same action. */
+  readonly actions: readonly { readonly position: number; readonly label: string }[]
+  /** The ranges of positions (inclusive) in which the runs have different events. */
+  readonly divergences: readonly { readonly from: number; readonly to: number }[]
+}
+
+/** The total table size for matching two runs. This takes some tens of milliseconds. */
+const MAX_LCS_CELLS = 4_000_000
+
+/**
+ * Aligns two runs, even from different labs, at the actions that they share, identified by their marks. Between two
+ * such actions, it aligns equal events, so that one extra step on one side does not make all later steps differ.
+ */
+export function pairRuns(runs: BothSides<ComparedRun>): RunPairing {
+  const stops = mapBothSides(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
+  const events = mapBothSides(runs, ({ protocol }, side) => stops[side].map((step) => getEventKey(step, protocol)))
+  const actionStarts = mapBothSides(runs, ({ scenario }, side) => findActionStarts(stops[side], scenario.actions))
+  const shared = longestCommonSubsequence(
+    ...mapBothSides(actionStarts, (all) => all.map(({ name }) => name)),
+    MAX_LCS_CELLS,
+  ).map((match) => mapBothSides(match, (i, side) => actionStarts[side][i] as ActionStart))
+  const syncPoints = findSyncPoints(
+    events,
+    shared.map((action) => mapBothSides(action, ({ stop }) => stop)),
+  )
+  const alignment = alignRuns(
+    mapBothSides(stops, (steps, side) =>
+      [0, ...syncPoints.map((syncPoint) => syncPoint[side])].map((from, i, all) =>
+        steps.slice(from, all[i + 1]).map(({ index }) => index),
+      ),
+    ),
+  )
+  const actions = shared.map(([{ step, label }]) => ({ position: alignment.positionOf(0, step), label }))
+  const stepKeys = mapBothSides(stops, (steps, side) => steps.map(({ sent }, i) => `${events[side][i]} ${sent.length}`))
+  return { alignment, actions, divergences: findDivergences(alignment, stepKeys) }
+}
+
+/** Returns the index pairs at which the runs are aligned: the shared actions and the equal events between them. */
+function findSyncPoints(events: BothSides<readonly string[]>, actions: readonly MatchedIndexes[]): MatchedIndexes[] {
+  const ends = [...actions, mapBothSides(events, ({ length }) => length)]
+  return ends.flatMap((end, i) => {
+    const from = mapBothSides<number, number>(ends[i - 1] ?? [-1, -1], (stop) => stop + 1)
+    const between = mapBothSides(events, (all, side) => all.slice(from[side], end[side]))
+    const met = longestCommonSubsequence(...between, MAX_LCS_CELLS / ends.length).map((match) =>
+      mapBothSides(match, (stop, side) => from[side] + stop),
+    )
+    return i < actions.length ? [...met, end] : met
+  })
+}
+
+function findDivergences(alignment: RunAlignment, stepKeys: BothSides<readonly string[]>): RunPairing['divergences'] {
+  const divergences: { from: number; to: number }[] = []
+  const done: [number, number] = [0, 0]
+  for (let position = 1; position <= alignment.length; position++) {
+    const [a, b] = mapBothSides(stepKeys, (all, side) =>
+      alignment.isWaitingAt(side, position) ? undefined : all[done[side]++],
+    )
+    if (a === b) continue
+    const last = divergences.at(-1)
+    if (last?.to === position - 1) last.to = position
+    else divergences.push({ from: position, to: position })
+  }
+  return divergences
+}
+
+interface ActionStart {
+  readonly stop: number
+  readonly step: number
+  readonly name: string
+  readonly label: string
+}
+
+/**
+ * Returns the first non-background step of each action. A user action without a mark is treated as an ordinary event.
+ */
+function findActionStarts(stops: readonly Step<unknown>[], actions: readonly ScenarioAction[]): ActionStart[] {
+  const found = new Map<ScenarioAction, ActionStart>()
+  stops.forEach((step, stop) => {
+    const action = actions[step.action ?? -1]
+    if (action === undefined || found.has(action)) return
+    const { mark, mark_id, at_step, at_ms: _time, ...deed } = action
+    if (mark === undefined && at_step !== undefined) return
+    found.set(action, {
+      stop,
+      step: step.index,
+      name: mark_id ?? mark ?? JSON.stringify(deed),
+      label: mark ?? action.do,
+    })
+  })
+  return [...found.values()]
+}
+
+function getEventKey(step: Step<unknown>, protocol: AnyProtocol): string {
+  const { kind, node, from, input, messageId, lost } = step
+  const detail = kind === 'command' ? JSON.stringify(input) : messageId === null ? '' : protocol.label(input)
+  return [kind, node, from, lost, protocol.describeEvent?.(step) ?? detail].join(' ')
+}

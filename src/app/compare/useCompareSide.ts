@@ -1,0 +1,87 @@
+import { useEffect, useState } from 'react'
+import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
+import { LABS } from '../../labs/registry.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { recordInSlices } from '../../store/session/recordInSlices.ts'
+import { assertScenarioFitsPage, recordingStepLimit } from '../../store/session/session.ts'
+import { resolveLink } from '../../store/url/resolveLink.ts'
+import { loadLinkTarget, type OpenLinkError } from '../routing/linkTarget.ts'
+import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
+import type { ComparedRun } from './runPairing.ts'
+
+/** One of the two compared runs, recorded and with its lab's views. */
+export interface CompareSide extends ComparedRun {
+  readonly lab: LabWithContents
+  readonly views: LabViews
+  /** The run at the step that its link specifies. */
+  readonly opened: OpenRun
+}
+
+export interface CompareSideState {
+  /** The most recently recorded run. It stays on screen until the next one is ready. */
+  readonly side?: CompareSide | undefined
+  readonly error?: OpenLinkError
+  /** Present while the run is being recorded. `stop` ends the recording and uses the steps recorded so far. */
+  readonly progress?: { readonly steps: number; stop(): void }
+}
+
+/** Loads and records the run of a link, independently of the session. */
+export function useCompareSide(path: string): CompareSideState {
+  const [load, setLoad] = useState<CompareSideState>({})
+  useEffect(() => {
+    const controller = new AbortController()
+    const update = (changes: CompareSideState) => {
+      if (!controller.signal.aborted) setLoad(({ side }) => ({ side, ...changes }))
+    }
+    loadSide(path, controller.signal, update).then(update, (error: unknown) =>
+      update({
+        error: {
+          title: 'Could not show this run',
+          lines: [error instanceof Error ? error.message : String(error)],
+        },
+      }),
+    )
+    return () => controller.abort()
+  }, [path])
+  return load
+}
+
+async function loadSide(
+  path: string,
+  signal: AbortSignal,
+  update: (changes: CompareSideState) => void,
+): Promise<CompareSideState> {
+  const target = await loadLinkTarget(path, LABS)
+  if ('title' in target) return { error: target }
+  const { link, source } = target
+  const protocol = getLoadedProtocol(target.scenario.lab)
+  assertScenarioFitsPage(protocol, target.scenario)
+  const named = LABS.find(({ id }) => id === protocol.lab) as Lab
+  const [lab, views, place] = await Promise.all([
+    loadLabWithContents(named),
+    loadLabViews(named),
+    resolveLink(link, target.scenario, source.builtIn),
+  ])
+  if ('kind' in place) return { error: place }
+  signal.throwIfAborted()
+  const recorder = place.tree.recorder(place.branch)
+  const { recording } = recorder
+  await new Promise<void>((done, failed) => {
+    const stop = () => {
+      cancel()
+      done()
+    }
+    const cancel = recordInSlices(recorder, recordingStepLimit(protocol), {
+      onProgress: (isRecording) => (isRecording ? update({ progress: { steps: recording.length, stop } }) : done()),
+      onError: failed,
+    })
+    signal.addEventListener('abort', stop)
+  })
+  const { scenario } = place.tree.branch(place.branch)
+  const { length } = recording
+  const cursor = Math.min(place.cursor, length)
+  const shown = { length, cursor, frame: recording.frame(cursor), listing: protocol.listing(scenario) }
+  const opened = { ...place, ...shown, source, protocol, recording, isRecording: false }
+  return { side: { lab, views, protocol, scenario, recording, opened } }
+}

@@ -1,0 +1,46 @@
+import { useMemo } from 'react'
+import { useSession } from '../../store/session/session.ts'
+import styles from './AboutRunDialog.module.css'
+import { Dialog } from './Dialog.tsx'
+import { useDialogs } from './dialogStore.ts'
+
+/** Shows the results of the current run: the same values that `cli run` prints for the scenario. */
+export function AboutRunDialog() {
+  const open = useDialogs((dialogs) => dialogs.open === 'run')
+  return open ? <AboutRunContent /> : null
+}
+
+function AboutRunContent() {
+  const close = useDialogs((dialogs) => dialogs.close)
+  const opened = useSession((session) => session.opened)
+  const complete = opened?.recording.complete === true
+  const result = useMemo(
+    () => (opened !== undefined && complete ? opened.tree.recorder(opened.branch).result() : undefined),
+    [opened, complete],
+  )
+  if (opened === undefined) return null
+  return (
+    <Dialog title="About this run" onClose={close}>
+      {opened.scenario.summary !== '' && <p className={styles.words}>{opened.scenario.summary}</p>}
+      <p className={styles.words}>
+        The same scenario and random seed produce exactly this run on every computer. The fingerprint is a hash of all
+        steps, so you can use it to check that two runs are identical. The command-line tool prints the same
+        fingerprint.
+      </p>
+      <dl className={styles.facts}>
+        <dt>Scenario</dt>
+        <dd>{opened.scenario.title}</dd>
+        <dt>Seed</dt>
+        <dd>{opened.scenario.seed}</dd>
+        <dt>Steps</dt>
+        <dd>{opened.length.toLocaleString('en')}</dd>
+        <dt>Simulated time</dt>
+        <dd>{result === undefined ? 'Available when the run has ended' : `${result.time_us / 1000} ms`}</dd>
+        <dt>Fingerprint</dt>
+        <dd>
+          <code>{result?.hash ?? 'Available when the run has ended'}</code>
+        </dd>
+      </dl>
+    </Dialog>
+  )
+}

@@ -1,0 +1,102 @@
+import type { LegendEntry } from '../../labs/lab.ts'
+import { usePreferences } from '../../store/preferences.ts'
+import type { CommandGroup } from '../commands/commandGroups.ts'
+import { KeyCaps } from '../commands/KeyCaps.tsx'
+import { keyCommands } from '../commands/keyCommands.ts'
+import { ManualLinks } from '../ManualLinks.tsx'
+import { Dialog } from './Dialog.tsx'
+import { useDialogs } from './dialogStore.ts'
+import { FigureLegend } from './FigureLegend.tsx'
+import styles from './HelpDialog.module.css'
+
+const GROUPS: readonly { readonly group: CommandGroup; readonly title: string }[] = [
+  { group: 'steps', title: 'Stepping through a run' },
+  { group: 'view', title: 'View' },
+]
+
+/** Shows the keyboard shortcuts, the legend, and help on dragging and files. */
+export function HelpDialog({ signs }: { signs: readonly LegendEntry[] }) {
+  const isOpen = useDialogs(({ open }) => open === 'help')
+  const close = useDialogs((dialogs) => dialogs.close)
+  if (!isOpen) return null
+  return (
+    <Dialog title="Shortcuts and legend" className={styles.dialog} onClose={close}>
+      <ManualLinks className={styles.manual} />
+      <div className={styles.columns}>
+        <div>
+          {GROUPS.map(({ group, title }) => (
+            <section key={group} className={styles.part}>
+              <h3>{title}</h3>
+              <dl>
+                {keyCommands
+                  .filter((command) => command.group === group)
+                  .map(({ id, title: words, keys }) => (
+                    <div key={id}>
+                      <dt>{words}</dt>
+                      <dd>
+                        <KeyCaps keys={keys} />
+                      </dd>
+                    </div>
+                  ))}
+              </dl>
+              {group === 'steps' && (
+                <p>
+                  After you click a slider, the arrow keys still step through the run. To move a slider with the arrow
+                  keys, select it with Tab.
+                </p>
+              )}
+            </section>
+          ))}
+          <SingleKeyShortcutToggle />
+        </div>
+        <div>
+          <section className={styles.part}>
+            <h3>Legend</h3>
+            <FigureLegend own={signs} />
+          </section>
+          <section className={styles.part}>
+            <h3>Dragging</h3>
+            <p>
+              To drop a message, drag it off its path. To reorder two messages, drag one past the other. You can also
+              move a node along the Chord ring, or move a read quorum to other replicas. When you answer a Mesos offer,
+              you can drag a task onto an agent.
+            </p>
+            <p>
+              While you drag, the text above the figure previews the result. Press Esc to cancel. To use the keyboard
+              instead, choose Reorder or Move in the menu of a message or node, then press the arrow keys and Enter.
+            </p>
+          </section>
+          <section className={styles.part}>
+            <h3>Files</h3>
+            <p>
+              To open a scenario file, drop it anywhere on the page. “Save scenario as a file” saves the current branch,
+              including your own actions. Opening that file reproduces the same run.
+            </p>
+            <p>Drop a text file on the page to count its words with MapReduce.</p>
+            <p>Your data never leaves this device. When you share a link, the scenario is stored in the link itself.</p>
+            <p>
+              <a href="licenses.txt">Licenses</a> of the open-source packages that Clusterscope uses.
+            </p>
+          </section>
+        </div>
+      </div>
+    </Dialog>
+  )
+}
+
+function SingleKeyShortcutToggle() {
+  const letterKeys = usePreferences((preferences) => preferences.letterKeys)
+  const setLetterKeys = usePreferences((preferences) => preferences.setLetterKeys)
+  return (
+    <label className={styles.switch}>
+      <input type="checkbox" checked={letterKeys} onChange={(event) => setLetterKeys(event.target.checked)} />
+      <span>
+        Enable single-key shortcuts
+        <small>
+          Turn this off if you use voice control and it triggers shortcuts by mistake. The arrow keys, Space and Esc
+          always work.
+        </small>
+      </span>
+    </label>
+  )
+}

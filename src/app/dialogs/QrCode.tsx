@@ -1,0 +1,64 @@
+import { type ReactNode, useEffect, useState } from 'react'
+import { isLocalOnlyLink } from '../routing/links.ts'
+import styles from './QrCode.module.css'
+
+/** With a longer link, the squares of the QR code are too small to scan from the back of a lecture hall. */
+const MAX_QR_LINK_LENGTH = 600
+
+/** Returns the reason why an audience cannot open the link by QR code, or undefined if it can. */
+export function explainQrUnavailable(link: string | undefined): string | undefined {
+  if (link === undefined || link.length > MAX_QR_LINK_LENGTH)
+    return 'The link to this run is too long for a QR code. Show a built-in scenario instead, or save this one as a file and share the file.'
+  return isLocalOnlyLink(link)
+    ? 'This link works only on this computer. To show a QR code, open Clusterscope from a server that your audience can reach.'
+    : undefined
+}
+
+/** Shows the QR code of a link with a caption, or the reason why there is no code. */
+export function QrCode({
+  link,
+  className = '',
+  children,
+}: {
+  link: string | undefined
+  className?: string | undefined
+  children?: ReactNode
+}) {
+  const reason = explainQrUnavailable(link)
+  const path = useQrPath(reason === undefined ? link : undefined)
+  if (reason !== undefined) return <p>{reason}</p>
+  return (
+    path && (
+      <>
+        <svg
+          className={`${styles.code} ${className}`}
+          viewBox={`0 0 ${path.size} ${path.size}`}
+          role="img"
+          aria-label={`QR code for ${link}`}
+        >
+          <path d={path.d} />
+        </svg>
+        {children}
+      </>
+    )
+  )
+}
+
+interface QrPath {
+  readonly size: number
+  readonly d: string
+}
+
+/** Returns the dark squares of the link's QR code as one SVG path, or undefined until it is computed. */
+function useQrPath(link: string | undefined): QrPath | undefined {
+  const [code, setCode] = useState<QrPath>()
+  useEffect(() => {
+    if (link === undefined) return
+    void import('uqr').then(({ encode }) => {
+      const { data, size } = encode(link, { ecc: 'M', border: 2 })
+      const dark = data.flatMap((row, y) => row.flatMap((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : [])))
+      setCode({ size, d: dark.join('') })
+    })
+  }, [link])
+  return code
+}

@@ -1,0 +1,21 @@
+import { create } from 'zustand'
+import { usePlayer } from '../../store/player/player.ts'
+
+/** Identifies a dialog. At most one dialog is open at a time. */
+export type DialogName = 'palette' | 'help' | 'glossary' | 'run' | 'rename' | 'qr' | 'take-along' | `slides:${string}`
+
+interface DialogState {
+  readonly open: DialogName | undefined
+  show: (name: DialogName) => void
+  close: () => void
+}
+
+export const useDialogs = create<DialogState>()((set) => ({
+  open: undefined,
+  show: (open) => {
+    // Pause playback, because the dialog hides the run.
+    usePlayer.getState().pause()
+    set({ open })
+  },
+  close: () => set({ open: undefined }),
+}))

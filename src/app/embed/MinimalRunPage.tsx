@@ -1,0 +1,98 @@
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+import { type CSSProperties, type ReactNode, useEffect } from 'react'
+import type { LabViews } from '../../labs/lab.ts'
+import { keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { StepNarration } from '../../ui/narration/StepNarration.tsx'
+import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
+import { CompactScrubber, RunKeyStepTrack } from '../../ui/timeline/PresenterBar.tsx'
+import { formatGroupedNumber } from '../../ui/timeline/timelineText.ts'
+import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
+import { NoticeList } from '../shell/NoticeList.tsx'
+import { useApplyTheme } from '../shell/useTheme.ts'
+import { listenForEmbedControls } from './hostPageControl.ts'
+import styles from './MinimalRunPage.module.css'
+
+const PROGRESS_STYLE = { height: 5, dot: 5.5, thumb: 10 }
+
+interface Props {
+  /** The lab's views, or undefined until they are loaded. */
+  readonly views: LabViews | undefined
+  /** The logo and product name, shown at the end of the control bar. */
+  readonly home: ReactNode
+  /** Content shown instead of the run. */
+  readonly children?: ReactNode
+}
+
+/** Shows a run with only its narration, figure and step controls. */
+export function MinimalRunPage({ views, home, children }: Props) {
+  useApplyTheme()
+  useEffect(listenForEmbedControls, [])
+  const page = useView((view) => view.page)
+  // Use presenter mode to hide the figure's buttons. The home page exits that mode, so enter it again for each run.
+  useEffect(() => {
+    if (page === undefined) useView.getState().present(true)
+  }, [page])
+  const opened = useSession((session) => session.opened)
+  return (
+    <div className={styles.page}>
+      <NoticeList onlyErrors />
+      {children ?? (opened && views && <RunView opened={opened} views={views} home={home} />)}
+    </div>
+  )
+}
+
+function RunView({ opened, views, home }: { opened: OpenRun; views: LabViews; home: ReactNode }) {
+  const { cursor, length, recording, scenario } = opened
+  const { back, forward } = usePlayer.getState()
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const keySteps = isKeyStepMode ? keyStepsOfRun(opened) : []
+  const isAtEnd = recording.stopAfter(cursor) <= cursor
+  const run = useInertWhileNavigating()
+  return (
+    <LaneSourceContext value={views}>
+      <main ref={run} className={styles.run} data-ready="true" data-step={cursor} data-steps={length}>
+        <h1 className="visually-hidden">{scenario.title}</h1>
+        <SharedSvgDefs />
+        <div className={styles.voice}>
+          <StepNarration opened={opened} />
+        </div>
+        <div className={styles.figure}>
+          <views.Stage />
+        </div>
+        <footer className={styles.bar}>
+          <Button aria-label="Step back" title="Step back (←)" disabled={cursor === 0} onClick={back}>
+            <ChevronLeft size={22} strokeWidth={2.4} aria-hidden="true" />
+          </Button>
+          <Button
+            weight="solid"
+            className={styles.forward}
+            aria-label="Step forward"
+            title="Step forward (→)"
+            disabled={isAtEnd}
+            onClick={forward}
+          >
+            <ChevronRight size={22} strokeWidth={2.4} aria-hidden="true" />
+          </Button>
+          {keySteps.length > 0 ? (
+            <RunKeyStepTrack beats={keySteps} cursor={cursor} />
+          ) : (
+            <>
+              <p className={styles.count} style={{ '--digits': formatGroupedNumber(length).length } as CSSProperties}>
+                {/* If only background events remain, show the last step number, because there is nothing more to see. */}
+                <b>{formatGroupedNumber(isAtEnd ? length : cursor)}</b> of {formatGroupedNumber(length)}
+              </p>
+              <CompactScrubber opened={opened} look={PROGRESS_STYLE} />
+            </>
+          )}
+          {home}
+        </footer>
+      </main>
+    </LaneSourceContext>
+  )
+}

@@ -1,0 +1,210 @@
+import { getCssZoom, getViewportRect } from '../../ui/dom/cssZoom.ts'
+import { cloneSvgWithStyles, createSvgElement, toRgbColor } from './standaloneSvg.ts'
+
+/** The viewport position of the image's top left corner. */
+interface Origin {
+  readonly left: number
+  readonly top: number
+}
+
+/** Controls and screen reader text, which the image leaves out. */
+const EXCLUDED_SELECTOR =
+  '[data-control], [data-view-menu], [data-asks-why], [role="note"][data-explains], .visually-hidden, fieldset, [role="status"], dialog'
+
+/**
+ * Converts a DOM subtree to SVG. SVG elements are copied, canvases become images, and boxes and text are drawn at their
+ * positions on the page.
+ */
+export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
+  const group = createSvgElement('g', {})
+  const style = getComputedStyle(element)
+  if (style.display === 'none' || element.matches(EXCLUDED_SELECTOR)) return group
+  if (style.opacity !== '1') group.setAttribute('opacity', style.opacity)
+  const { left, top, width, height } = getViewportRect(element)
+  const [x, y] = [left - origin.left, top - origin.top]
+  if (element instanceof SVGSVGElement) {
+    const copy = cloneSvgWithStyles(element)
+    if (copy === undefined) return group
+    // Use a group, because a nested svg element would clip its content.
+    const inner = createSvgElement(
+      'g',
+      { transform: `translate(${x} ${y})${viewBoxScale(element)}` },
+      ...copy.childNodes,
+    )
+    for (const { name, value } of copy.attributes) {
+      if (!/^(?:width|height|viewBox|xmlns|x|y)$/.test(name)) inner.setAttribute(name, value)
+    }
+    group.append(inner)
+  } else if (element instanceof HTMLCanvasElement) {
+    if (width > 0) group.append(createSvgElement('image', { x, y, width, height, href: element.toDataURL() }))
+  } else {
+    if (style.visibility === 'visible')
+      for (const box of element.getClientRects()) group.append(...drawBox(getViewportRect(element, box), style, origin))
+    group.append(...drawBeforeMarker(element, style, origin))
+    for (const child of element.childNodes) {
+      if (child instanceof Element) group.append(convertDomToSvg(child, origin))
+      else if (child instanceof Text && style.visibility === 'visible')
+        group.append(...drawText(child, element, style, origin))
+    }
+  }
+  return group
+}
+
+/** Returns the scale transform for an svg element with its own viewBox, such as an icon. */
+function viewBoxScale(element: SVGSVGElement): string {
+  const { width, height } = element.viewBox.baseVal ?? { width: 0, height: 0 }
+  const box = element.getBoundingClientRect()
+  return width === 0 || height === 0 ? '' : ` scale(${Math.min(box.width / width, box.height / height)})`
+}
+
+const SIDES = ['top', 'right', 'bottom', 'left'] as const
+
+function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGElement[] {
+  const [x, y] = [box.left - origin.left, box.top - origin.top]
+  const { width, height } = box
+  if (width === 0 || height === 0) return []
+  // A highlight is a CSS gradient. Use its first visible color.
+  const highlightColor = style.backgroundImage
+    .match(/(?:rgba?|color)\([^)]+\)/g)
+    ?.find((item) => toRgbColor(item) !== 'none')
+  const fill = toRgbColor(highlightColor ?? style.backgroundColor)
+  const borders = SIDES.map((side) => {
+    const borderWidth = Number.parseFloat(style.getPropertyValue(`border-${side}-width`))
+    const kind = style.getPropertyValue(`border-${side}-style`)
+    const stroke = toRgbColor(style.getPropertyValue(`border-${side}-color`))
+    return {
+      side,
+      wide: kind === 'none' || stroke === 'none' ? 0 : borderWidth,
+      stroke,
+      isDashed: kind === 'dashed',
+    }
+  })
+  const [first] = borders
+  const isUniform = borders.every(({ wide, stroke }) => wide === first?.wide && stroke === first.stroke)
+  const edge = isUniform ? (first?.wide ?? 0) : 0
+  const corner = style.borderTopLeftRadius
+  const radius = corner.endsWith('%') ? Number.POSITIVE_INFINITY : Number.parseFloat(corner) || 0
+  const drawn: SVGElement[] = []
+  if (fill !== 'none' || edge > 0) {
+    drawn.push(
+      createSvgElement('rect', {
+        x: x + edge / 2,
+        y: y + edge / 2,
+        width: Math.max(0, width - edge),
+        height: Math.max(0, height - edge),
+        rx: Math.max(0, Math.min(radius, width / 2, height / 2) - edge / 2),
+        fill,
+        ...(edge > 0 && first ? { stroke: first.stroke, 'stroke-width': edge } : {}),
+        ...(edge > 0 && first?.isDashed ? { 'stroke-dasharray': `${3 * edge} ${2 * edge}` } : {}),
+      }),
+    )
+  }
+  // The underline of a changed value is an inset shadow, which takes up no space.
+  const [, under, thick] = style.boxShadow.match(/^(.+) 0px -([\d.]+)px 0px 0px inset$/) ?? []
+  if (under !== undefined)
+    drawn.push(
+      createSvgElement('rect', {
+        x,
+        y: y + height - Number(thick),
+        width,
+        height: Number(thick),
+        fill: toRgbColor(under),
+      }),
+    )
+  if (isUniform) return drawn
+  for (const { side, wide, stroke } of borders) {
+    if (wide === 0) continue
+    const isVertical = side === 'left' || side === 'right'
+    drawn.push(
+      createSvgElement('rect', {
+        x: side === 'right' ? x + width - wide : x,
+        y: side === 'bottom' ? y + height - wide : y,
+        width: isVertical ? wide : width,
+        height: isVertical ? height : wide,
+        fill: stroke,
+      }),
+    )
+  }
+  return drawn
+}
+
+/** Draws the `::before` marker of an element, such as the diamond in front of a key. */
+function drawBeforeMarker(element: Element, outer: CSSStyleDeclaration, origin: Origin): SVGElement[] {
+  const style = getComputedStyle(element, '::before')
+  const fill = toRgbColor(style.backgroundColor)
+  const [box] = element.getClientRects()
+  if (style.content !== '""' || style.position !== 'static' || fill === 'none' || box === undefined) return []
+  const [width, height] = [Number.parseFloat(style.width), Number.parseFloat(style.height)]
+  const x = box.left - origin.left + Number.parseFloat(outer.paddingLeft) + width / 2
+  const y = box.top - origin.top + box.height / 2
+  const rotation = style.transform === 'none' ? '' : ` ${style.transform}`
+  const transform = `translate(${x} ${y})${rotation}`
+  return [createSvgElement('rect', { x: -width / 2, y: -height / 2, width, height, fill, transform })]
+}
+
+let measureContext: CanvasRenderingContext2D | null | undefined
+
+/** One line of a text node, in viewport pixels. */
+interface TextLine {
+  readonly top: number
+  readonly height: number
+  left: number
+  right: number
+  words: string
+  /** False if a word continues on the next line, so that `words` is wider than the line. */
+  isComplete: boolean
+}
+
+function measureTextLines(text: Text, parent: Element): TextLine[] {
+  const lines: TextLine[] = []
+  const range = document.createRange()
+  for (const { 0: word, index } of text.data.matchAll(/\S+/g)) {
+    range.setStart(text, index)
+    range.setEnd(text, index + word.length)
+    // For the first word of a line, WebKit also reports an empty rectangle at the end of the line before.
+    const [first, ...others] = [...range.getClientRects()].filter(({ width }) => width > 0)
+    if (first === undefined) continue
+    const { left, right, top, height } = getViewportRect(parent, first)
+    const isComplete = others.length === 0
+    const line = lines.at(-1)
+    if (line === undefined || Math.abs(line.top - top) >= 2) {
+      lines.push({ left, right, top, height, words: word, isComplete })
+      continue
+    }
+    line.words += ` ${word}`
+    line.left = Math.min(line.left, left)
+    line.right = Math.max(line.right, right)
+    line.isComplete &&= isComplete
+  }
+  return lines
+}
+
+/** Draws a text node line by line, at the positions that the browser computed. */
+function drawText(text: Text, parent: Element, style: CSSStyleDeclaration, origin: Origin): SVGElement[] {
+  const lines = measureTextLines(text, parent)
+  if (lines.length === 0) return []
+  measureContext ??= document.createElement('canvas').getContext('2d')
+  if (measureContext == null) return []
+  measureContext.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`
+  const { fontBoundingBoxAscent: above, fontBoundingBoxDescent: below } = measureContext.measureText('x')
+  return lines.map(({ left, right, top, height, words, isComplete }) =>
+    createSvgElement(
+      'text',
+      {
+        x: left - origin.left,
+        y: top - origin.top + (height * above) / (above + below),
+        fill: toRgbColor(style.color),
+        'font-family': style.fontFamily,
+        'font-size': `${Number.parseFloat(style.fontSize) * getCssZoom(parent)}px`,
+        // Another viewer may shape the letters differently, so fix the line's width to make it meet the next part. Skip
+        // single words, because WebKit rounds their width up, which would swallow the following space.
+        ...(isComplete && words.includes(' ') && !/\S {2}/.test(text.data) ? { textLength: right - left } : {}),
+        'font-weight': style.fontWeight,
+        ...(style.fontStyle === 'normal' ? {} : { 'font-style': style.fontStyle }),
+        ...(style.letterSpacing === 'normal' ? {} : { 'letter-spacing': style.letterSpacing }),
+        ...(style.textDecorationLine === 'none' ? {} : { 'text-decoration': style.textDecorationLine }),
+      },
+      words,
+    ),
+  )
+}

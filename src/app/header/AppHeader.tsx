@@ -1,0 +1,87 @@
+import { MessageCircleQuestion, Monitor, Settings2 } from 'lucide-react'
+import type { LabViews, LabWithContents } from '../../labs/lab.ts'
+import { useSession } from '../../store/session/session.ts'
+import { type PageRoute, useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import parameterMenu from '../../ui/menus/ParameterMenu.module.css'
+import { Popup } from '../../ui/menus/Popup.tsx'
+import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
+import { Logo } from '../shell/Logo.tsx'
+import styles from './AppHeader.module.css'
+import { MainMenu, ShareMenu } from './CommandMenus.tsx'
+import { NavigationMenus } from './NavigationMenus.tsx'
+import { ScenarioPicker } from './ScenarioPicker.tsx'
+
+interface Props {
+  /** Undefined on the home page. */
+  readonly lab: LabWithContents | undefined
+  /** Undefined while a run is shown. */
+  readonly page: PageRoute | undefined
+  readonly views: LabViews | undefined
+}
+
+/** The bar at the top of every page: navigation on the left, commands on the right. */
+export function AppHeader({ lab, page, views }: Props) {
+  const isRun = lab !== undefined && page === undefined
+  const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
+  return (
+    <header className={styles.bar} data-part="header">
+      <a className={styles.brand} href="#/" aria-label="Clusterscope">
+        <Logo />
+        <span>Clusterscope</span>
+      </a>
+      <NavigationMenus lab={lab?.id} page={page} />
+      {lab && <ScenarioPicker lab={lab} page={page} />}
+      {views && !isChallenge && <SettingsMenu views={views} />}
+      <span className={styles.tools}>
+        {isRun && (
+          <>
+            <PredictButton />
+            <ShareMenu />
+            <Button weight="quiet" title="Presenter mode (P)" onClick={() => useView.getState().present(true)}>
+              <Monitor size={18} aria-hidden="true" />
+              <span className={styles.label}>Present</span>
+            </Button>
+          </>
+        )}
+        <MainMenu lab={isRun ? lab : undefined} />
+      </span>
+    </header>
+  )
+}
+
+function PredictButton() {
+  const predicting = useView((view) => view.predicting)
+  return (
+    <Button
+      weight="quiet"
+      aria-pressed={predicting}
+      title="Predict the next step before you see it (Q)"
+      onClick={() => useView.getState().predict(!predicting)}
+    >
+      <MessageCircleQuestion size={18} aria-hidden="true" />
+      <span className={styles.label}>Predict</span>
+    </Button>
+  )
+}
+
+/** The parameters of the scenario. On a narrow screen they are a pane of the sidebar instead. */
+function SettingsMenu({ views }: { views: LabViews }) {
+  const fields = useInertWhileNavigating<HTMLDivElement>()
+  return (
+    <Popup
+      trigger={
+        <Button weight="quiet" className={styles.settings} title="Change the parameters of this scenario">
+          <Settings2 size={18} aria-hidden="true" />
+          Settings
+        </Button>
+      }
+      side="bottom"
+      aria-label="Settings"
+    >
+      <div ref={fields} className={parameterMenu.parameters}>
+        <views.Parameters />
+      </div>
+    </Popup>
+  )
+}

@@ -1,0 +1,119 @@
+import { DropdownMenu } from 'radix-ui'
+import { useEffect, useState } from 'react'
+import type { LabWithContents } from '../../labs/lab.ts'
+import type { Topic } from '../../labs/topics.ts'
+import menu from '../../ui/menus/ContextMenu.module.css'
+import { useDialogs } from '../dialogs/dialogStore.ts'
+import { STOP_THUMBNAIL_SIZE, type StopThumbnail } from '../home/thumbnailData.ts'
+import { openNewScenario } from '../routing/newScenario.ts'
+import { openPath } from '../routing/openPath.ts'
+import { exportScenario, openFilePicker } from '../routing/scenarioFiles.ts'
+import { buildPickerSections, MAX_THUMBNAILS } from './pickerSections.ts'
+import styles from './ScenarioMenu.module.css'
+
+export interface ScenarioMenuProps {
+  readonly lab: LabWithContents
+  readonly topic: Topic | undefined
+  /** The name of the built-in scenario or the id of the page that is open. */
+  readonly current: string | undefined
+  /** True if a run is open, false if a page is open. */
+  readonly isRun: boolean
+}
+
+/** The content of the scenario picker. It starts with the lessons of the current topic. */
+export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) {
+  const showDialog = useDialogs((dialogs) => dialogs.show)
+  const thumbnails = useThumbnails()
+  return (
+    <DropdownMenu.Portal>
+      <DropdownMenu.Content
+        className={`${menu.menu} ${styles.gallery}`}
+        sideOffset={6}
+        align="start"
+        collisionPadding={8}
+      >
+        <DropdownMenu.RadioGroup className={styles.sections} value={current ?? ''}>
+          {topic &&
+            buildPickerSections(lab, topic).map(({ heading, entries }, section) => (
+              <DropdownMenu.Group key={heading} aria-label={heading}>
+                <DropdownMenu.Label className={menu.title}>{heading}</DropdownMenu.Label>
+                {entries.map(({ name, title: label, hint }, i) => (
+                  <DropdownMenu.RadioItem
+                    key={name}
+                    value={name}
+                    className={menu.item}
+                    data-entry={name}
+                    onSelect={() => openPath(`/${lab.id}/${name}`)}
+                  >
+                    {section === 0 && i < MAX_THUMBNAILS && (
+                      <MenuThumbnail picture={findThumbnail(`/${lab.id}/${name}`, thumbnails)} />
+                    )}
+                    {label}
+                    {hint && <span className={menu.hint}>{hint}</span>}
+                  </DropdownMenu.RadioItem>
+                ))}
+              </DropdownMenu.Group>
+            ))}
+        </DropdownMenu.RadioGroup>
+        <DropdownMenu.Separator className={menu.separator} />
+        <div className={styles.commands}>
+          <DropdownMenu.Item className={menu.item} onSelect={() => void openNewScenario(lab)}>
+            New scenario
+            <span className={menu.hint}>Build your own from scratch</span>
+          </DropdownMenu.Item>
+          {isRun && (
+            <DropdownMenu.Item className={menu.item} onSelect={() => showDialog('rename')}>
+              Rename…
+            </DropdownMenu.Item>
+          )}
+          <DropdownMenu.Item className={menu.item} onSelect={openFilePicker}>
+            Open a file…
+            <span className={menu.hint}>Or drop it on the page</span>
+          </DropdownMenu.Item>
+          {isRun && (
+            <DropdownMenu.Item className={menu.item} onSelect={exportScenario}>
+              Save scenario as a file
+              <span className={menu.hint}>Includes your actions in this run</span>
+            </DropdownMenu.Item>
+          )}
+        </div>
+      </DropdownMenu.Content>
+    </DropdownMenu.Portal>
+  )
+}
+
+type ThumbnailsByPath = Readonly<Record<string, StopThumbnail>>
+const NO_THUMBNAILS: ThumbnailsByPath = {}
+
+/** Loads the thumbnails of the lecture stops, keyed by path. */
+function useThumbnails(): ThumbnailsByPath {
+  const [thumbnails, setThumbnails] = useState(NO_THUMBNAILS)
+  useEffect(() => {
+    // If the thumbnails fail to load, the menu still shows its text.
+    void import('virtual:lecture-pictures').then(
+      (module) => setThumbnails(module.default),
+      () => {},
+    )
+  }, [])
+  return thumbnails
+}
+
+/** A page with several URL states uses the thumbnail of its first state. */
+function findThumbnail(path: string, thumbnails: ThumbnailsByPath): StopThumbnail | undefined {
+  return thumbnails[path] ?? Object.entries(thumbnails).find(([place]) => place.startsWith(`${path}/`))?.[1]
+}
+
+function MenuThumbnail({ picture }: { picture: StopThumbnail | undefined }) {
+  const { width, height } = STOP_THUMBNAIL_SIZE
+  return (
+    picture && (
+      <svg
+        className={styles.picture}
+        viewBox={`0 0 ${width} ${height}`}
+        aria-hidden="true"
+        // biome-ignore lint/security/noDangerouslySetInnerHtml: the build drew it; no text of a user's is in it
+        dangerouslySetInnerHTML={{ __html: picture.svg }}
+      />
+    )
+  )
+}

@@ -1,0 +1,56 @@
+import { ChevronDown } from 'lucide-react'
+import { DropdownMenu } from 'radix-ui'
+import { type ComponentType, useState } from 'react'
+import type { LabWithContents } from '../../labs/lab.ts'
+import { findTopic } from '../../labs/topics.ts'
+import { useNotices } from '../../store/notices.ts'
+import { useSession } from '../../store/session/session.ts'
+import type { PageRoute } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import type { ScenarioMenuProps } from './ScenarioMenu.tsx'
+import styles from './ScenarioPicker.module.css'
+
+/** The header's button with the title of the open scenario or page. Its menu is loaded when it is first opened. */
+export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: PageRoute | undefined }) {
+  const opened = useSession((session) => session.opened?.scenario.title)
+  const openedFrom = useSession((session) => session.opened?.source.builtIn)
+  const basedOn = useSession((session) => session.opened?.scenario.basedOn)
+  const entry = page?.kind === 'lab' ? lab.pages.find(({ id }) => id === page.id) : undefined
+  const title = entry?.title ?? opened
+  const source = entry?.id ?? openedFrom
+  // A custom scenario has its own title and is not marked as edited.
+  const isEdited =
+    source === undefined && (basedOn !== undefined || lab.scenarios.some((builtIn) => builtIn.title === title))
+  const [isOpen, setOpen] = useState(false)
+  const [Menu, setMenu] = useState<ComponentType<ScenarioMenuProps>>()
+  // React.lazy would cache a failed load and never try again.
+  const onOpenChange = (shouldOpen: boolean) => {
+    setOpen(shouldOpen)
+    if (!shouldOpen) return
+    import('./ScenarioMenu.tsx').then(
+      ({ ScenarioMenu }) => setMenu(() => ScenarioMenu),
+      () => {
+        setOpen(false)
+        useNotices.getState().show({
+          kind: 'error',
+          title: 'Could not load the list of scenarios',
+          lines: ['Check your connection, then reload the page.'],
+        })
+      },
+    )
+  }
+  return (
+    <DropdownMenu.Root modal={false} open={isOpen} onOpenChange={onOpenChange}>
+      <DropdownMenu.Trigger asChild>
+        <Button className={styles.picker} title="Scenarios" data-scenario-picker>
+          <span className={styles.title}>{title ?? 'Scenarios'}</span>
+          {isEdited && <small>edited</small>}
+          <ChevronDown size={16} aria-hidden="true" />
+        </Button>
+      </DropdownMenu.Trigger>
+      {isOpen && Menu && (
+        <Menu lab={lab} topic={findTopic(lab.id, source ?? basedOn)} current={source} isRun={entry === undefined} />
+      )}
+    </DropdownMenu.Root>
+  )
+}

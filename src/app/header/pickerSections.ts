@@ -1,0 +1,42 @@
+import type { LabWithContents } from '../../labs/lab.ts'
+import { findTopic, type Topic } from '../../labs/topics.ts'
+
+/** The number of entries in the first section that get a thumbnail. They fill one row. */
+export const MAX_THUMBNAILS = 4
+
+/** A built-in scenario or a page of a lab. */
+export interface PickerEntry {
+  /** The scenario's name or the page's id. */
+  readonly name: string
+  readonly title: string
+  readonly hint?: string
+}
+
+export interface PickerSection {
+  readonly heading: string
+  readonly entries: readonly PickerEntry[]
+}
+
+/**
+ * Returns the sections of the scenario picker: the lessons of the current topic in their groups, then its comparisons
+ * and experiments, then the lab's other topic.
+ */
+export function buildPickerSections(lab: LabWithContents, topic: Topic): PickerSection[] {
+  const pages = lab.pages.map(({ id, title, hint }) => ({ name: id, title, hint }))
+  const opening = pages.filter(({ name }) => topic.path === `/${lab.id}/${name}`)
+  const all = [
+    ...opening.map((entry) => ({ entry, heading: 'Start here' })),
+    ...lab.scenarios.map((entry) => ({ entry, heading: entry.group ?? `${topic.title} lessons` })),
+    ...pages
+      .filter((entry) => !opening.includes(entry))
+      .map((entry) => ({ entry, heading: 'Comparisons and experiments' })),
+  ].map((item) => ({ ...item, owner: findTopic(lab.id, item.entry.name) ?? topic }))
+  const ordered = [
+    ...all.filter(({ owner }) => owner === topic),
+    ...all.filter(({ owner }) => owner !== topic).map((item) => ({ ...item, heading: item.owner.title })),
+  ]
+  return [...new Set(ordered.map(({ heading }) => heading))].map((heading) => ({
+    heading,
+    entries: ordered.filter((item) => item.heading === heading).map(({ entry }) => entry),
+  }))
+}

@@ -1,0 +1,82 @@
+import pictures from 'virtual:home-pictures'
+import { Play } from 'lucide-react'
+import { TOPICS } from '../../labs/topics.ts'
+import { useStepKeys } from '../../ui/page/useStepKeys.ts'
+import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
+import { lectures } from '../lecture/lectures.ts'
+import { manualUrl } from '../manualUrl.ts'
+import { HomeActivities } from './HomeActivities.tsx'
+import styles from './HomePage.module.css'
+import { START_SCENARIO, TOPIC_CARDS, TOPIC_SUBTITLES } from './homeContent.ts'
+import { LectureCard } from './LectureCard.tsx'
+import { TopicCard } from './TopicCard.tsx'
+
+const START_URL = `#/chord/${START_SCENARIO}/0`
+
+/** The → key opens the first run. */
+const STEP_HANDLERS = {
+  forward: () => {
+    location.hash = START_URL
+  },
+}
+
+/** The home page: the first run, the two lectures, the core topics, then the rest. */
+export function HomePage() {
+  useStepKeys(STEP_HANDLERS)
+  return (
+    <main className={styles.page} tabIndex={-1} data-ready="true" data-home>
+      <SharedSvgDefs />
+      <section className={styles.top}>
+        <div className={styles.hero}>
+          <h1>
+            Step through distributed systems in your browser, <span>one message at a time.</span>
+          </h1>
+          <div className={styles.startRow}>
+            <a className={styles.start} href={START_URL}>
+              <Play size={16} fill="currentColor" aria-hidden="true" />
+              <span>
+                Start with <code>join(50)</code>
+              </span>
+            </a>
+            <p>Node 50 joins a Chord ring in {pictures.startSteps} steps.</p>
+          </div>
+        </div>
+        {lectures.map((lecture) => (
+          <LectureCard key={lecture.id} lecture={lecture} />
+        ))}
+      </section>
+      <section className={styles.core}>
+        <h2>Core topics</h2>
+        <p className={styles.manual}>
+          New here? Follow the <a href={manualUrl('tutorial')}>tutorial</a> or read the <a href={manualUrl()}>manual</a>
+          .
+        </p>
+        <ul>
+          {Object.entries(TOPIC_CARDS).map(([id, text]) => {
+            const topic = TOPICS.find((candidate) => candidate.id === id)
+            return topic && <TopicCard key={id} topic={topic} text={text} cover={pictures.covers[id] ?? ''} />
+          })}
+        </ul>
+      </section>
+      <section className={styles.strip}>
+        <h2>More topics</h2>
+        <ul>
+          {TOPICS.filter(({ isCore }) => !isCore).map(({ id, title, path }) => (
+            <li key={id}>
+              <a href={`#${path}`} data-topic={id}>
+                <b>{title}</b>
+                <small>{TOPIC_SUBTITLES[id]}</small>
+              </a>
+            </li>
+          ))}
+        </ul>
+      </section>
+      <section className={styles.strip}>
+        <h2>Make it yours</h2>
+        <ul>
+          <HomeActivities />
+        </ul>
+      </section>
+    </main>
+  )
+}

@@ -1,0 +1,86 @@
+import { createServer, type Plugin, type ViteDevServer } from 'vite'
+
+/** Maps each virtual module to its key in the result of `renderModules`. */
+const MODULES = { 'virtual:home-pictures': 'drawPictures', 'virtual:lecture-pictures': 'drawStops' } as const
+const RENDERER_PATH = '/src/app/home/renderThumbnails.tsx'
+
+/**
+ * A Vite plugin that renders the thumbnails for the home and lecture pages at build time, so that these pages need not
+ * load any lab. Each virtual module exports its thumbnails by name and imports the styles that they use.
+ */
+export function thumbnailsPlugin(): Plugin {
+  let drawn: ReturnType<typeof renderModules> | undefined
+  return {
+    name: 'home-pictures',
+    resolveId: (id) => (Object.hasOwn(MODULES, id) ? `\0${id}` : undefined),
+    async load(id) {
+      const draw = MODULES[id.slice(1) as keyof typeof MODULES]
+      if (!id.startsWith('\0') || draw === undefined) return undefined
+      drawn ??= renderModules()
+      return (await drawn)[draw]
+    },
+  }
+}
+
+/** Renders both modules together, because loading the labs takes longer than rendering. */
+async function renderModules(): Promise<Record<'drawPictures' | 'drawStops', string>> {
+  // This server only transforms modules. It opens no port and uses none of the site's plugins.
+  const server = await createServer({
+    configFile: false,
+    appType: 'custom',
+    logLevel: 'error',
+    server: { middlewareMode: true, hmr: false, ws: false, watch: null },
+    optimizeDeps: { noDiscovery: true },
+  })
+  try {
+    const drawing = (await server.ssrLoadModule(RENDERER_PATH)) as typeof import('./renderThumbnails.tsx')
+    const drawPictures = generateModuleCode(await drawing.renderHomeThumbnails(), [])
+    return {
+      drawPictures,
+      drawStops: generateModuleCode(await drawing.renderStopThumbnails(), await loadCssModules(server)),
+    }
+  } finally {
+    await server.close()
+  }
+}
+
+interface Style {
+  readonly file: string
+  /** Maps each class name to the scoped name that appears in the rendered markup. */
+  readonly classes: Readonly<Record<string, string>>
+}
+
+async function loadCssModules(server: ViteDevServer): Promise<Style[]> {
+  const files = [...server.environments.ssr.moduleGraph.idToModuleMap.keys()]
+  return Promise.all(
+    files
+      .filter((file) => file.endsWith('.module.css'))
+      .map(async (file) => ({
+        file,
+        classes: (await server.ssrLoadModule(file)).default as Style['classes'],
+      })),
+  )
+}
+
+/**
+ * Generates a module that reads each class name from its CSS module. If a class appeared only in a string, the build
+ * would consider it unused and drop the style.
+ */
+function generateModuleCode(pictures: object, styles: readonly Style[]): string {
+  const imports = styles.map(({ file }, i) => `import style${i} from ${JSON.stringify(file)}`)
+  const sources = new Map(
+    styles.flatMap(({ classes }, i) =>
+      Object.entries(classes).map(([name, scoped]) => [scoped, `\${style${i}[${JSON.stringify(name)}]}`]),
+    ),
+  )
+  // Use template literals, because a concatenation with this many parts would nest too deeply for the parser.
+  const codeOf = (value: unknown): string => {
+    if (typeof value === 'string')
+      return `\`${value.replace(/[`$\\]/g, '\\$&').replace(/_[\w-]+/g, (word) => sources.get(word) ?? word)}\``
+    if (Array.isArray(value)) return `[${value.map(codeOf).join()}]`
+    if (typeof value !== 'object' || value === null) return JSON.stringify(value)
+    const fields = Object.entries(value).map(([name, one]) => `${JSON.stringify(name)}:${codeOf(one)}`)
+    return `{${fields.join()}}`
+  }
+  return [...imports, `export default ${codeOf(pictures)}`].join('\n')
+}

@@ -1,0 +1,53 @@
+import type { ReactNode } from 'react'
+import type { LabViews } from '../../labs/lab.ts'
+import type { LayerLens } from '../../store/layerLens.ts'
+import { SessionOverride } from '../../store/session/session.ts'
+import { useView, ViewOverride } from '../../store/view.ts'
+import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
+import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+
+/**
+ * Adapts a lab's views to show one layer. Also returns a wrapper component whose children see the whole run again, as
+ * the invariants and parameters must.
+ */
+export function createLayerViews(lens: LayerLens, layerLabViews: LabViews, wholeRunViews: LabViews) {
+  const source = { ...wholeRunViews, glossary: { ...wholeRunViews.glossary, ...layerLabViews.glossary } }
+
+  function Whole({ children }: { children: ReactNode }) {
+    const selected = useView((view) => (view.selected === undefined ? undefined : lens.part.toGlobal(view.selected)))
+    return (
+      <SessionOverride value={undefined}>
+        <ViewOverride value={{ selected }}>
+          <LaneSourceContext value={source}>{children}</LaneSourceContext>
+        </ViewOverride>
+      </SessionOverride>
+    )
+  }
+
+  const views: LabViews = {
+    ...layerLabViews,
+    ...(!lens.hasBars && { bars: undefined }),
+    QuickSettings: undefined,
+    hiddenProperties: () => lens.hidden,
+    Parameters: () => (
+      <Whole>
+        <wholeRunViews.Parameters />
+      </Whole>
+    ),
+    panes: [
+      ...layerLabViews.panes.filter(({ id }) => lens.panes.includes(id)),
+      {
+        id: 'Checks',
+        label: 'Invariants',
+        kind: 'state',
+        showsInPresenterMode: true,
+        Content: () => (
+          <Whole>
+            <InvariantsPane hidden={lens.hidden} />
+          </Whole>
+        ),
+      },
+    ],
+  }
+  return { views, WholeRunScope: Whole }
+}

@@ -1,0 +1,144 @@
+import { create } from 'zustand'
+import { persist } from 'zustand/middleware'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { storageUnlessEmbedded } from '../../store/embedded.ts'
+import { useNotices } from '../../store/notices.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { useSession } from '../../store/session/session.ts'
+
+/** A run or page in a lecture's guided tour. */
+export interface LectureStop {
+  /** The URL path after the `#`, such as `/chord/chord-join-50`. */
+  readonly path: string
+  readonly question: string
+  /** The key steps, if the stop is a page. A run defines its own key steps. */
+  readonly beats?: readonly PageKeyStep[]
+}
+
+/** A key step of a page. Its `path` contains the page's parameter values. */
+export interface PageKeyStep extends Pick<ScenarioKeyStep, 'claim' | 'question' | 'notes'> {
+  readonly path: string
+}
+
+export interface LectureProgress {
+  /** The lecture's id in the URL. Undefined if no lecture is in progress. */
+  readonly lecture: string | undefined
+  /** The stops of the current lecture that have a page. */
+  readonly stops: readonly LectureStop[]
+  /** The index of the current stop. */
+  readonly at: number
+  /** The index of the page key step that was opened last. The user may have changed the page's values since. */
+  readonly beat: number
+}
+
+const NONE: LectureProgress = { lecture: undefined, stops: [], at: 0, beat: 0 }
+
+/** The lecture in progress in this browser tab. The state survives a reload. */
+export const useLecture = create<LectureProgress>()(
+  persist(() => NONE, {
+    name: 'clusterscope.lecture',
+    storage: storageUnlessEmbedded(() => sessionStorage),
+  }),
+)
+
+/** Starts a lecture at stop number `at`, in Key steps mode. Stepping past the end of a run opens the next stop. */
+export function startLecture(lecture: string, stops: readonly LectureStop[], at: number): void {
+  usePlayer.getState().setSteppingMode('beats')
+  useLecture.setState({ lecture, stops, at, beat: 0 })
+  open(stops[at], 0)
+}
+
+export function leaveLecture(): void {
+  useLecture.setState(NONE)
+}
+
+/**
+ * Returns the previous (-1) or next (1) stop. Returns undefined if there is no such stop or no lecture is in progress.
+ */
+export function adjacentLectureStop(direction: -1 | 1): LectureStop | undefined {
+  const { stops, at } = useLecture.getState()
+  return currentStop() && stops[at + direction]
+}
+
+/** Whether the page shows the last stop of the current lecture. */
+export function isLastLectureStop(): boolean {
+  return currentStop() !== undefined && adjacentLectureStop(1) === undefined
+}
+
+/** Whether the page shows a stop of the current lecture. */
+export const isInLecture = (): boolean => currentStop() !== undefined
+
+/** Returns the current stop, or undefined if the user has navigated away from it. */
+function currentStop(): LectureStop | undefined {
+  const { stops, at } = useLecture.getState()
+  const stop = stops[at]
+  if (stop === undefined) return undefined
+  const path = location.hash.slice(1)
+  return path === stop.path || path.startsWith(`${stop.path}/`) ? stop : undefined
+}
+
+/**
+ * Returns the key steps of the current page and the index of the current key step. Returns undefined outside a lecture
+ * page, and in All messages mode.
+ */
+export function currentPageKeySteps(): { readonly beats: readonly PageKeyStep[]; readonly now: number } | undefined {
+  const beats = currentStop()?.beats
+  if (beats === undefined || usePlayer.getState().steppingMode === 'events') return undefined
+  const shown = beats.findIndex(({ path }) => path === location.hash.slice(1))
+  return { beats, now: shown === -1 ? useLecture.getState().beat : shown }
+}
+
+export function goToPageKeyStep(beat: number): void {
+  const path = currentPageKeySteps()?.beats[beat]?.path
+  if (path === undefined) return
+  useLecture.setState({ beat })
+  useNotices.getState().clearStepNotices()
+  // Like stepping through a run, this adds no browser history entry.
+  location.replace(`#${path}`)
+}
+
+/** Returns the previous (-1) or next (1) key step of the current page. */
+export function adjacentPageKeyStep(direction: -1 | 1): PageKeyStep | undefined {
+  const page = currentPageKeySteps()
+  return page?.beats[page.now + direction]
+}
+
+export const LECTURE_END_TITLE = 'End of the lecture'
+
+/**
+ * Moves to the page's next (1) or previous (-1) key step, or else to the adjacent stop. Shows a notice at the end of
+ * the lecture.
+ */
+export function stepThroughLecture(direction: -1 | 1): void {
+  const page = currentPageKeySteps()
+  if (page?.beats[page.now + direction]) goToPageKeyStep(page.now + direction)
+  else if (direction > 0 && isLastLectureStop())
+    useNotices
+      .getState()
+      .show({ kind: 'info', clearsOnNavigation: true, clearsOnStep: true, title: LECTURE_END_TITLE, lines: [] })
+  else goToAdjacentLectureStop(direction)
+}
+
+/** Goes to the start of the next stop (1) or to the end of the previous stop (-1). */
+export function goToAdjacentLectureStop(direction: -1 | 1): void {
+  const stop = adjacentLectureStop(direction)
+  if (stop === undefined) return
+  const beat = direction < 0 && stop.beats ? stop.beats.length - 1 : 0
+  useLecture.setState(({ at }) => ({ at: at + direction, beat }))
+  if (direction < 0 && stop.beats === undefined) seekToEndOfNextRun()
+  open(stop, beat)
+}
+
+function open(stop: LectureStop | undefined, beat: number): void {
+  if (stop !== undefined) location.hash = stop.beats?.[beat]?.path ?? stop.path
+}
+
+/** Jumps to the end of the next run that opens, because stepping backward enters a run from its end. */
+function seekToEndOfNextRun(): void {
+  const before = useSession.getState().opened?.scenario
+  const stop = useSession.subscribe(({ opened }) => {
+    if (opened === undefined || opened.scenario === before || opened.isRecording) return
+    stop()
+    usePlayer.getState().seek(opened.length)
+  })
+}

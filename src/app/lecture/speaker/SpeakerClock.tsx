@@ -1,0 +1,94 @@
+import { useEffect, useState } from 'react'
+import { Button } from '../../../ui/controls/Button.tsx'
+import type { PresentationState } from './presentationState.ts'
+import styles from './SpeakerView.module.css'
+import {
+  computeKeyStepProgress,
+  computeScheduleLead,
+  formatElapsedTime,
+  formatScheduleLead,
+  formatTimeOfDay,
+} from './schedule.ts'
+import { usePlannedDuration } from './usePlannedDuration.ts'
+
+const MINUTE_ms = 60_000
+const MAX_PLANNED_MINUTES = 600
+
+/** Shows the elapsed time, the time of day, and whether the lecture is on schedule. */
+export function SpeakerClock({ shown }: { shown: PresentationState | undefined }) {
+  const now = useNow()
+  const countKeySteps = useKeyStepCounts()
+  const progress = shown && countKeySteps && computeKeyStepProgress(shown, countKeySteps)
+  const [start, setStart] = useState({ at_ms: now, done: progress?.done })
+  // A lecture may resume in the middle. Key steps from an earlier session do not count toward this session's time.
+  if (start.done === undefined && progress !== undefined) setStart({ ...start, done: progress.done })
+  const { minutes } = usePlannedDuration()
+  const planned_ms = minutes * MINUTE_ms
+  const elapsed_ms = now - start.at_ms
+  const ahead_ms = progress && computeScheduleLead(elapsed_ms, planned_ms, progress, start.done ?? 0)
+  const end_ms = start.at_ms + planned_ms
+  return (
+    <section className={styles.clock} aria-label="Clock">
+      <p className={styles.times}>
+        <time role="timer">{formatElapsedTime(elapsed_ms)}</time>
+        <span>
+          <b>{formatTimeOfDay(now)}</b>
+          Planned end: {formatTimeOfDay(end_ms)}
+        </span>
+      </p>
+      <progress max={planned_ms} value={Math.min(elapsed_ms, planned_ms)} aria-label="Elapsed time" />
+      {ahead_ms !== undefined && (
+        <div className={styles.due} title="Progress through the lecture">
+          <i style={{ left: `${Math.min(100, (100 * (elapsed_ms + ahead_ms)) / planned_ms)}%` }} />
+        </div>
+      )}
+      <p className={styles.pacing}>
+        {ahead_ms !== undefined && (
+          <>
+            <b>{formatScheduleLead(ahead_ms)}.</b> At this pace, you will finish at {formatTimeOfDay(end_ms - ahead_ms)}
+            .
+          </>
+        )}
+      </p>
+      <p className={styles.plan}>
+        <label>
+          Planned length
+          <input
+            type="number"
+            min={1}
+            max={MAX_PLANNED_MINUTES}
+            defaultValue={minutes}
+            onChange={({ target }) => {
+              if (target.validity.valid && target.value !== '')
+                usePlannedDuration.setState({ minutes: target.valueAsNumber })
+            }}
+            onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
+          />
+          min
+        </label>
+        <Button onClick={() => setStart({ at_ms: Date.now(), done: progress?.done })}>Restart the timer</Button>
+      </p>
+    </section>
+  )
+}
+
+function useNow(): number {
+  const [now, setNow] = useState(Date.now)
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), 250)
+    return () => clearInterval(timer)
+  }, [])
+  return now
+}
+
+/**
+ * Returns a function that gives the number of key steps of the lecture stop at a path, or undefined until the counts
+ * are loaded.
+ */
+function useKeyStepCounts(): ((path: string) => number) | undefined {
+  const [counts, setCounts] = useState<Readonly<Record<string, { readonly beats: number }>>>()
+  useEffect(() => {
+    void import('virtual:lecture-pictures').then(({ default: pictures }) => setCounts(pictures))
+  }, [])
+  return counts && ((path) => counts[path]?.beats ?? 1)
+}

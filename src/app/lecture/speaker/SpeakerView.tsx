@@ -1,0 +1,184 @@
+import { useEffect } from 'react'
+import { parseClaim } from '../../../scene/keyStepClaims.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { StaticNarration } from '../../../ui/narration/Narration.tsx'
+import { KeyCaps } from '../../commands/KeyCaps.tsx'
+import { findCommandForKeyEvent, trackInputModality } from '../../commands/keyEvents.ts'
+import { QrCode } from '../../dialogs/QrCode.tsx'
+import { useApplyTheme } from '../../shell/useTheme.ts'
+import { LECTURE_END_TITLE } from '../lectureStore.ts'
+import { PresentationMirror } from './PresentationMirror.tsx'
+import {
+  buildSpeakerOutline,
+  countReachedKeySteps,
+  findUpcomingItem,
+  type PresentationState,
+} from './presentationState.ts'
+import { SpeakerClock } from './SpeakerClock.tsx'
+import styles from './SpeakerView.module.css'
+import { type PresentationWindow, usePresentationWindow } from './usePresentationWindow.ts'
+
+/** The speaker view, for a second screen. It shows the audience's view, the notes, the next key step and a timer. */
+export function SpeakerView() {
+  useApplyTheme()
+  const { name, shown, run } = usePresentationWindow()
+  useForwardedKeys(run)
+  useEffect(() => {
+    document.title = 'Speaker view · Clusterscope'
+  }, [])
+  return (
+    <main className={styles.speaker} data-ready={shown !== undefined}>
+      <h1 className="visually-hidden">Speaker view</h1>
+      <div className={styles.stage}>
+        <SpeakerHeader shown={shown} />
+        <div className={styles.screen}>
+          {name === undefined ? (
+            <NoPresentationMessage shown={shown} />
+          ) : (
+            shown && <PresentationMirror key={name} name={name} link={shown.link} />
+          )}
+        </div>
+        {shown && <Notes shown={shown} />}
+        {shown && <KeyStepOutline shown={shown} />}
+      </div>
+      <div className={styles.side}>
+        <SpeakerClock shown={shown} />
+        {shown && <NextPreview shown={shown} name={name} />}
+        {shown && <QrSection shown={shown} run={run} />}
+        <dl className={styles.keys}>
+          {SHORTCUT_HINTS.map(({ keys, words }) => (
+            <div key={words}>
+              <dt>
+                <KeyCaps keys={keys} />
+              </dt>
+              <dd>{words}</dd>
+            </div>
+          ))}
+        </dl>
+      </div>
+    </main>
+  )
+}
+
+const SHORTCUT_HINTS = [
+  { keys: ['ArrowLeft', 'ArrowRight'], words: 'Back, forward' },
+  { keys: ['r'], words: 'QR code' },
+  { keys: ['Shift+ArrowRight'], words: 'Next message (Key steps mode)' },
+  { keys: ['b'], words: 'Key steps / All messages' },
+] as const
+
+/** Forwards the step shortcuts and the QR code shortcut to the presentation window. */
+function useForwardedKeys(run: PresentationWindow['run']): void {
+  useEffect(() => {
+    const unwatch = trackInputModality()
+    const press = (event: KeyboardEvent) => {
+      const command = findCommandForKeyEvent(event)
+      if (command === undefined || (command.group !== 'steps' && command.id !== 'qr')) return
+      event.preventDefault()
+      run(command.id)
+    }
+    window.addEventListener('keydown', press)
+    return () => {
+      unwatch()
+      window.removeEventListener('keydown', press)
+    }
+  }, [run])
+}
+
+function SpeakerHeader({ shown }: { shown: PresentationState | undefined }) {
+  const { lecture, beats = [], pace } = shown ?? {}
+  const title = shown?.title ?? lecture?.stops[lecture.at]?.question
+  return (
+    <p className={styles.head}>
+      <b>{title ?? 'Clusterscope'}</b>
+      {shown && beats.length > 0 && (
+        <>
+          <span>
+            Key step {countReachedKeySteps(shown)} of {beats.length}
+          </span>
+          <span className={styles.pace}>Mode: {pace === 'beats' ? 'Key steps' : 'All messages'}</span>
+        </>
+      )}
+    </p>
+  )
+}
+
+/** Shown instead of the mirror when no presentation window is open. */
+function NoPresentationMessage({ shown }: { shown: PresentationState | undefined }) {
+  const hash = shown?.link === undefined ? '' : new URL(shown.link).hash
+  return (
+    <div className={styles.closed} role="status">
+      <p>{shown ? 'The presentation window was closed.' : 'No presentation window is open.'}</p>
+      <Button weight="solid" onClick={() => window.open(`./${hash}`, '_blank', 'popup,width=1440,height=900')}>
+        {shown ? 'Reopen the presentation' : 'Open a presentation window'}
+      </Button>
+    </div>
+  )
+}
+
+const plainTone = () => 'plain' as const
+
+/** The headline of an upcoming key step. */
+function Headline({ words }: { words: string }) {
+  const nodes = Array.from(words.matchAll(/\[([^\]]+)\]/g), ([, node = '']) => node)
+  return <StaticNarration sentence={parseClaim(words, nodes)} toneOf={plainTone} />
+}
+
+function Notes({ shown }: { shown: PresentationState }) {
+  const beat = shown.beats[countReachedKeySteps(shown) - 1]?.beat
+  return (
+    <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
+      {beat?.question && <p className={styles.ask}>Ask the class: {beat.question}</p>}
+      {shown.claim && <StaticNarration sentence={shown.claim} toneOf={plainTone} />}
+      {beat?.notes && <p className={styles.say}>{beat.notes}</p>}
+    </section>
+  )
+}
+
+/** A row with the key steps of the run, followed by the next lecture stop. */
+function KeyStepOutline({ shown }: { shown: PresentationState }) {
+  return (
+    <ol className={styles.line} aria-label="Key steps">
+      {buildSpeakerOutline(shown).map(({ name, tense, isStop }) => (
+        <li key={name} data-tense={tense} data-stop={isStop} aria-current={tense === 'now' ? 'step' : undefined}>
+          <span>{name}</span>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+function NextPreview({ shown, name }: { shown: PresentationState; name: string | undefined }) {
+  const next = findUpcomingItem(shown)
+  return (
+    <section className={styles.next} aria-label="Next">
+      <h2>{next?.kind === 'stop' ? 'Next in the lecture' : 'Next key step'}</h2>
+      <div className={styles.coming}>
+        {next ? (
+          <Headline words={next.words} />
+        ) : (
+          <p>{shown.lecture ? LECTURE_END_TITLE : 'There are no more key steps.'}</p>
+        )}
+        {name !== undefined && shown.ahead !== undefined && (
+          <div className={styles.ahead}>
+            <PresentationMirror key={name} name={name} link={shown.ahead} isAhead />
+          </div>
+        )}
+      </div>
+    </section>
+  )
+}
+
+function QrSection({ shown, run }: { shown: PresentationState; run: PresentationWindow['run'] }) {
+  return (
+    <section className={styles.code} aria-label="QR code">
+      <QrCode link={shown.link} className={styles.modules}>
+        <div>
+          <h2>QR code for this step</h2>
+          <p>Students can scan it and continue on their own.</p>
+          <Button onClick={() => run('qr')}>{shown.isQrFullScreen ? 'Hide from audience' : 'Show to audience'}</Button>
+        </div>
+      </QrCode>
+    </section>
+  )
+}

@@ -1,0 +1,18 @@
+import { useNotices } from '../../../store/notices.ts'
+
+/** Identifies this window among the open windows of the app. */
+export const WINDOW_ID = Math.random().toString(36).slice(2)
+
+let speakerWindow: Window | null = null
+
+/** Opens the speaker view in a new window, or brings that window to the front. */
+export function openSpeakerView(): void {
+  if (speakerWindow !== null && !speakerWindow.closed) return speakerWindow.focus()
+  speakerWindow = window.open(`?speaker=${WINDOW_ID}`, '_blank', 'popup,width=1440,height=900')
+  if (speakerWindow !== null) return
+  useNotices.getState().show({
+    kind: 'error',
+    title: 'The browser blocked the speaker view',
+    lines: ['Allow pop-up windows for this page, then try again.'],
+  })
+}

@@ -1,0 +1,96 @@
+import { getVisibleRun } from '../../../store/activeLayer.ts'
+import { currentKeyStepClaim, keyStepsOfRun } from '../../../store/player/keySteps.ts'
+import { usePlayer } from '../../../store/player/player.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { formatLink } from '../../../store/url/link.ts'
+import { useView } from '../../../store/view.ts'
+import { keyCommands } from '../../commands/keyCommands.ts'
+import { useDialogs } from '../../dialogs/dialogStore.ts'
+import { useCaptureState } from '../../export/useCaptureState.ts'
+import { getCurrentLink, toAbsoluteLink } from '../../routing/links.ts'
+import { adjacentLectureStop, adjacentPageKeyStep, currentPageKeySteps, useLecture } from '../lectureStore.ts'
+import { WINDOW_ID } from './openSpeakerView.ts'
+import type { PresentationState } from './presentationState.ts'
+import { type MirroredViewState, openSpeakerChannel } from './speakerChannel.ts'
+
+/**
+ * Sends this window's state to the speaker view once that view requests it, and runs the commands that it forwards.
+ * Returns a cleanup function.
+ */
+export function publishPresentation(): () => void {
+  let hasSubscriber = false
+  const publish = () => {
+    if (hasSubscriber && !useCaptureState.getState().isCapturing)
+      channel.send({ kind: 'shown', from: WINDOW_ID, shown: getPresentationState(), look: getMirroredViewState() })
+  }
+  const channel = openSpeakerChannel((message) => {
+    if (!('to' in message)) return
+    if (message.kind === 'who' && message.to === '') return channel.send({ kind: 'here', from: WINDOW_ID })
+    if (message.to !== WINDOW_ID) return
+    if (message.kind === 'run') return runForwardedCommand(message.command)
+    hasSubscriber = true
+    if (message.kind === 'present' && useView.getState().page === undefined) useView.getState().present(true)
+    publish()
+  })
+  const leave = () => channel.send({ kind: 'left', from: WINDOW_ID })
+  const arrive = () => channel.send({ kind: 'here', from: WINDOW_ID })
+  window.addEventListener('pagehide', leave)
+  window.addEventListener('pageshow', arrive)
+  arrive()
+  const unsubscribers = [useSession, usePlayer, useView, useLecture, useDialogs, useCaptureState].map((store) =>
+    store.subscribe(publish),
+  )
+  return () => {
+    for (const stop of unsubscribers) stop()
+    window.removeEventListener('pagehide', leave)
+    window.removeEventListener('pageshow', arrive)
+    channel.close()
+  }
+}
+
+function runForwardedCommand(id: string): void {
+  // Ignore commands during an export, or a step would be missing from the captured images.
+  if (useCaptureState.getState().isCapturing) return
+  const { open, close } = useDialogs.getState()
+  close()
+  // A second press closes the QR code.
+  if (id === open) return
+  const command = keyCommands.find((command) => command.id === id)
+  // Only this window knows whether B answers a question or switches the mode.
+  const sameKeyCommands = keyCommands.filter(({ group, keys }) => group === 'steps' && keys[0] === command?.keys[0])
+  const enabledCommand = [command, ...sameKeyCommands].find((item) => item?.enabled())
+  enabledCommand?.run()
+}
+
+function getPresentationState(): PresentationState {
+  const { page } = useView.getState()
+  const opened = page === undefined ? getVisibleRun() : undefined
+  const pageKeySteps = page && currentPageKeySteps()
+  const ahead = findNextPath(opened)
+  return {
+    title: opened?.scenario.title,
+    link: getCurrentLink(),
+    ahead: ahead && toAbsoluteLink(ahead),
+    isQrFullScreen: useDialogs.getState().open === 'qr',
+    pace: usePlayer.getState().steppingMode,
+    cursor: opened?.cursor ?? pageKeySteps?.now ?? 0,
+    beats: opened ? keyStepsOfRun(opened) : (pageKeySteps?.beats.map((beat, step) => ({ step, beat })) ?? []),
+    claim: opened && currentKeyStepClaim(opened),
+    lecture: adjacentLectureStop(-1) || adjacentLectureStop(1) ? useLecture.getState() : undefined,
+  }
+}
+
+/** Returns the path of the next key step of the run or page, or else of the next lecture stop. */
+function findNextPath(run: OpenRun | undefined): string | undefined {
+  const beat = run && keyStepsOfRun(run).find(({ step }) => step > run.cursor)
+  if (beat) return formatLink({ ...run, cursor: beat.step }, undefined, usePlayer.getState().steppingMode)
+  const stop = adjacentLectureStop(1)
+  return adjacentPageKeyStep(1)?.path ?? stop?.beats?.[0]?.path ?? stop?.path
+}
+
+function getMirroredViewState(): MirroredViewState {
+  const { selected, presenting, predicting, posedQuestion, pane, narrationOverride, followedWord, layers } =
+    useView.getState()
+  return { selected, presenting, predicting, posedQuestion, pane, narrationOverride, followedWord, layers }
+}

@@ -1,0 +1,40 @@
+import type { useView } from '../../../store/view.ts'
+import type { PresentationState } from './presentationState.ts'
+
+type View = ReturnType<typeof useView.getState>
+
+/** The parts of the view state that a mirror copies from the presentation window. */
+export type MirroredViewState = Pick<
+  View,
+  'selected' | 'presenting' | 'predicting' | 'posedQuestion' | 'pane' | 'narrationOverride' | 'followedWord' | 'layers'
+>
+
+/**
+ * A message between windows of this app. It never leaves the origin. Each presentation window has an ID, so that it is
+ * not confused with another open window.
+ */
+export type SpeakerMessage =
+  /** "here" announces a newly opened window or answers `who`. "left" announces that a window is closing. */
+  | { readonly kind: 'here' | 'left'; readonly from: string }
+  | {
+      readonly kind: 'shown'
+      readonly from: string
+      readonly shown: PresentationState
+      readonly look: MirroredViewState
+    }
+  /** An empty `to` addresses all windows. */
+  | { readonly kind: 'who' | 'present' | 'show'; readonly to: string }
+  | { readonly kind: 'run'; readonly to: string; readonly command: string }
+
+const CHANNEL_NAME = 'clusterscope.speaker'
+
+export interface SpeakerChannel {
+  send: (message: SpeakerMessage) => void
+  close: () => void
+}
+
+export function openSpeakerChannel(onMessage: (message: SpeakerMessage) => void): SpeakerChannel {
+  const channel = new BroadcastChannel(CHANNEL_NAME)
+  channel.onmessage = ({ data }: MessageEvent<SpeakerMessage>) => onMessage(data)
+  return { send: (message) => channel.postMessage(message), close: () => channel.close() }
+}

@@ -1,0 +1,51 @@
+import { useCallback, useEffect, useRef, useState } from 'react'
+import type { PresentationState } from './presentationState.ts'
+import { openSpeakerChannel, type SpeakerChannel } from './speakerChannel.ts'
+
+/** The speaker view's connection to the presentation window. */
+export interface PresentationWindow {
+  /** The window's ID, or undefined if no presentation window is open. */
+  readonly name: string | undefined
+  /** The last state that the window sent. */
+  readonly shown: PresentationState | undefined
+  /** Runs the command with this ID in the presentation window. */
+  readonly run: (command: string) => void
+}
+
+/** Connects to the window that opened the speaker view. If that window closes, connects to the next one that opens. */
+export function usePresentationWindow(): PresentationWindow {
+  const [name, setName] = useState<string>()
+  const [shown, setShown] = useState<PresentationState>()
+  const channel = useRef<SpeakerChannel>(undefined)
+  useEffect(() => {
+    let followed: string | undefined
+    const follow = (next: string | undefined) => {
+      followed = next
+      // Store the ID in the URL, so that the connection survives a reload.
+      if (next !== undefined) history.replaceState(null, '', `?speaker=${next}`)
+      setName(next)
+    }
+    const opened = openSpeakerChannel((message) => {
+      if (message.kind === 'here' && followed === undefined) {
+        follow(message.from)
+        opened.send({ kind: 'present', to: message.from })
+      } else if (message.kind === 'shown' && (followed ?? message.from) === message.from) {
+        follow(message.from)
+        setShown(message.shown)
+      } else if (message.kind === 'left' && followed === message.from) {
+        follow(undefined)
+      }
+    })
+    channel.current = opened
+    const opener = new URLSearchParams(location.search).get('speaker') ?? ''
+    opened.send({ kind: opener === '' ? 'who' : 'present', to: opener })
+    return opened.close
+  }, [])
+  const run = useCallback(
+    (command: string) => {
+      if (name !== undefined) channel.current?.send({ kind: 'run', to: name, command })
+    },
+    [name],
+  )
+  return { name, shown, run }
+}

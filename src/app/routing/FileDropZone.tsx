@@ -1,0 +1,87 @@
+import { FileJson } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import styles from './FileDropZone.module.css'
+import { openFiles, setFileInput } from './scenarioFiles.ts'
+
+/**
+ * Accepts scenario files, histories and text files. The user can drop them anywhere on the page or choose them through
+ * the hidden input that `openFilePicker` clicks. Render it once per page.
+ */
+export function FileDropZone() {
+  const isOver = useFileDrop(openFiles)
+  return (
+    <>
+      <input
+        ref={setFileInput}
+        type="file"
+        accept=".json,application/json,.txt,text/plain,.jsonl,.ndjson,.edn,.log"
+        hidden
+        aria-label="Scenario file"
+        onChange={(event) => {
+          const files = [...(event.target.files ?? [])]
+          // Reset the input, so that the user can choose the same file again after editing it.
+          event.target.value = ''
+          void openFiles(files)
+        }}
+      />
+      {isOver && (
+        <div className={styles.target}>
+          <div className={styles.frame}>
+            <FileJson size={32} aria-hidden="true" />
+            <p>Drop a scenario file, a history to check, or a text file for word count</p>
+          </div>
+        </div>
+      )}
+    </>
+  )
+}
+
+/** Passes dropped files to the callback. Returns whether files are currently being dragged over the page. */
+function useFileDrop(onFiles: (files: readonly File[]) => Promise<void>): boolean {
+  const [isOver, setOver] = useState(false)
+  useEffect(() => {
+    // The dragenter event of an element fires before the dragleave event of its parent, so the drag has left the page
+    // when the two counts are equal.
+    let depth = 0
+    const over = (event: DragEvent) => {
+      if (!hasFiles(event)) return
+      // Without this, the browser would leave the page and show the file.
+      event.preventDefault()
+      if (event.dataTransfer) event.dataTransfer.dropEffect = 'copy'
+    }
+    const enter = (event: DragEvent) => {
+      if (!hasFiles(event)) return
+      event.preventDefault()
+      depth++
+      setOver(true)
+    }
+    const leave = (event: DragEvent) => {
+      if (!hasFiles(event)) return
+      depth = Math.max(0, depth - 1)
+      if (depth === 0) setOver(false)
+    }
+    const drop = (event: DragEvent) => {
+      if (!hasFiles(event)) return
+      event.preventDefault()
+      depth = 0
+      setOver(false)
+      void onFiles([...(event.dataTransfer?.files ?? [])])
+    }
+    window.addEventListener('dragenter', enter)
+    window.addEventListener('dragover', over)
+    window.addEventListener('dragleave', leave)
+    window.addEventListener('drop', drop)
+    return () => {
+      window.removeEventListener('dragenter', enter)
+      window.removeEventListener('dragover', over)
+      window.removeEventListener('dragleave', leave)
+      window.removeEventListener('drop', drop)
+    }
+  }, [onFiles])
+  return isOver
+}
+
+/** Returns false if the user drags text or a link. */
+function hasFiles({ dataTransfer }: DragEvent): boolean {
+  return dataTransfer !== null && [...dataTransfer.types].includes('Files')
+}

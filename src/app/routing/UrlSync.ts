@@ -1,0 +1,317 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { Lab } from '../../labs/lab.ts'
+import { useNotices } from '../../store/notices.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { steppingModeForLink } from '../../store/player/steppingMode.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+import { entryToUndo, type UndoEntry } from '../../store/session/undoHistory.ts'
+import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
+import { repairLinkPath } from '../../store/url/repairLinkPath.ts'
+import { type PageRoute, useView } from '../../store/view.ts'
+import { loadLabWithContents } from '../shell/labLoaders.ts'
+import { loadLinkTarget } from './linkTarget.ts'
+import { stopPlayback } from './openScenario.ts'
+import { startNavigation } from './pendingNavigation.ts'
+import { showLinkTarget } from './showLinkTarget.ts'
+
+/** Browsers limit URL updates to about 100 in 10 to 30 seconds. */
+const URL_WRITE_INTERVAL_ms = 300
+
+const HOME_PATH = '/'
+const LECTURE_PATH = /^\/(lecture-[12])$/
+
+/**
+ * Keeps the URL and the session in sync, in both directions. Moving within a run replaces the current history entry.
+ * Opening another scenario or branch adds an entry, so that the Back button returns to the previous one.
+ */
+export class UrlSync {
+  readonly #labs: readonly Lab[]
+  #stop: () => void = () => {}
+  /** The last valid path that was written to the URL or opened from it. */
+  #writtenPath: string | undefined
+  /** The run that `#writtenPath` refers to, or that the pending write will refer to. */
+  #syncedRun: OpenRun | undefined
+  /** The ID of the layer that is shown, or undefined for the whole run. */
+  #layer: string | undefined
+  #writeTimer: ReturnType<typeof setTimeout> | undefined
+  /** Incremented for each navigation, so that a slow load cannot overwrite a later one. */
+  #navigationId = 0
+  #loading = false
+  /** True while this class changes the session itself, so that it ignores its own changes. */
+  #isApplyingUrl = false
+  #warned: Scenario | undefined
+  /** The open scenario if it is too large for a link, and its placeholder path. */
+  #unlinked: { readonly path: string; readonly scenario: Scenario } | undefined
+  /** The path that was most recently requested. */
+  #requestedPath: string | undefined
+  /** The latest undo entry at the time of the last URL write. */
+  #lastUndoEntry: UndoEntry | undefined
+
+  constructor(labs: readonly Lab[]) {
+    this.#labs = labs
+  }
+
+  start(): void {
+    const navigated = () => {
+      const path = getPathFromUrl()
+      // Back fires both popstate and hashchange, so ignore the duplicate. While a link is loading, `#writtenPath` is
+      // still the previous path, and Back may return to it.
+      if (path === (this.#loading ? this.#requestedPath : this.#writtenPath)) return
+      void this.#open(path)
+    }
+    const flush = () => this.flush()
+    window.addEventListener('popstate', navigated)
+    window.addEventListener('hashchange', navigated)
+    window.addEventListener('pagehide', flush)
+    const unsubscribe = [
+      useSession.subscribe(({ opened }, before) => {
+        if (opened?.scenario !== before.opened?.scenario) useNotices.getState().clearPageNotices()
+        if (opened?.tree !== before.opened?.tree || opened?.cursor !== before.opened?.cursor) {
+          useNotices.getState().clearStepNotices()
+        }
+        this.#onRunChange(opened)
+      }),
+      usePlayer.subscribe(({ steppingMode }, before) => {
+        if (steppingMode !== before.steppingMode && !this.#loading && useView.getState().page === undefined)
+          this.#writeSoon()
+      }),
+      useView.subscribe(({ page, lens }, before) => {
+        if (lens !== before.lens) this.#onLayerChange(lens?.id)
+        if (getPageKey(page) !== getPageKey(before.page)) useNotices.getState().clearPageNotices()
+      }),
+    ]
+    this.#stop = () => {
+      window.removeEventListener('popstate', navigated)
+      window.removeEventListener('hashchange', navigated)
+      window.removeEventListener('pagehide', flush)
+      for (const end of unsubscribe) end()
+    }
+    void this.#open(getPathFromUrl())
+  }
+
+  stop(): void {
+    this.#navigationId++
+    this.#stop()
+    clearTimeout(this.#writeTimer)
+  }
+
+  /** Performs the pending URL write immediately. */
+  flush(): void {
+    if (this.#writeTimer === undefined) return
+    clearTimeout(this.#writeTimer)
+    this.#writeTimer = undefined
+    if (this.#syncedRun !== undefined && !this.#hasUrlChanged()) this.#write('replace', this.#syncedRun)
+  }
+
+  /**
+   * Returns whether the URL has changed and the browser has not fired the event yet. That URL must not be overwritten.
+   */
+  #hasUrlChanged(): boolean {
+    return this.#writtenPath !== undefined && getPathFromUrl() !== this.#writtenPath
+  }
+
+  // ---- From the URL to the session
+
+  /** Opens a path. This supersedes any scenario that is still loading, for example from a file. */
+  #open(found: string): Promise<void> {
+    return startNavigation(() => this.#openPath(found))
+  }
+
+  async #openPath(found: string): Promise<void> {
+    const navigationId = ++this.#navigationId
+    this.#requestedPath = found
+    clearTimeout(this.#writeTimer)
+    this.#writeTimer = undefined
+    const path = found.length > MAX_LINK_LENGTH ? found : repairLinkPath(found)
+    if (path === HOME_PATH) return this.#openHome()
+    const lecture = LECTURE_PATH.exec(path)?.[1]
+    if (lecture !== undefined) return this.#openPage({ kind: 'lecture', id: lecture }, path)
+    if (this.#restoreUnlinkedRun(path)) return
+    this.#loading = true
+    const page = await this.#findLabPage(path)
+    if (navigationId !== this.#navigationId) return
+    if (page !== undefined) return this.#openPage(page, path)
+    const target = await loadLinkTarget(path, this.#labs)
+    if (navigationId !== this.#navigationId) return
+    const shown =
+      'title' in target ? target : await showLinkTarget(target, (show) => this.#applyIfCurrent(navigationId, show))
+    if (navigationId !== this.#navigationId) return
+    this.#loading = false
+    const { opened } = useSession.getState()
+    // If no run is open, the lab's first scenario or the home page is better than an empty page.
+    const fallback = this.#fallbackPath(path)
+    if (opened === undefined) await this.#open(path === fallback ? HOME_PATH : fallback)
+    else if ('title' in shown && useView.getState().page?.kind === 'home') this.#openHome()
+    if ('title' in shown) {
+      const { title, lines, canRetry } = shown
+      const action = canRetry ? { label: 'Try again', run: () => void this.#open(path) } : undefined
+      useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, title, lines, action })
+    }
+    if (opened === undefined || useView.getState().page !== undefined) return
+    this.#syncedRun = opened
+    // Make the URL match the screen: the last step if the linked step does not exist, or the previous run if the link
+    // failed. A renumbered step keeps its old URL until the user moves, because that URL still leads to it.
+    if ('title' in shown || !shown.hasMoved) this.#write('replace', opened)
+    else this.#replace(path)
+  }
+
+  /** Applies a link's change to the session, unless a later navigation has started. Returns whether it was applied. */
+  #applyIfCurrent(navigationId: number, show: () => void): boolean {
+    if (navigationId !== this.#navigationId) return false
+    this.#isApplyingUrl = true
+    show()
+    this.#isApplyingUrl = false
+    this.#syncedRun = useSession.getState().opened
+    return true
+  }
+
+  #openHome(): void {
+    this.#openPage({ kind: 'home' }, HOME_PATH)
+  }
+
+  /** The current run stays open behind the page. */
+  #openPage(page: PageRoute, path: string): void {
+    this.#loading = false
+    stopPlayback()
+    useView.getState().showPage(page)
+    this.#replace(path)
+  }
+
+  /** Replaces the path in the URL without adding a history entry. */
+  #replace(path: string): void {
+    if (path !== getPathFromUrl()) history.replaceState(null, '', `#${path}`)
+    this.#writtenPath = getPathFromUrl()
+  }
+
+  /** Returns the lab page for a path of the form `/LAB/PAGE/…`. */
+  async #findLabPage(path: string): Promise<PageRoute | undefined> {
+    if (path.length > MAX_LINK_LENGTH) return undefined
+    const [, lab = '', id = '', ...rest] = path.split('/')
+    const named = this.#labs.find((candidate) => candidate.id === lab)
+    // Ignore a load error here. The code that loads the rest of the lab reports it.
+    const contents = named && (await loadLabWithContents(named).catch(() => undefined))
+    return contents?.pages.some((page) => page.id === id) ? { kind: 'lab', lab, id, rest: rest.join('/') } : undefined
+  }
+
+  /** Writes the state of a lab page to the URL. Does nothing if another page is now shown. */
+  savePageState(lab: string, id: string, rest: string): void {
+    const { page } = useView.getState()
+    if (page?.kind !== 'lab' || page.lab !== lab || page.id !== id || page.rest === rest) return
+    if (this.#hasUrlChanged()) return
+    const path = `/${lab}/${id}${rest === '' ? '' : `/${rest}`}`
+    useView.getState().showPage({ ...page, rest })
+    this.#replace(path)
+  }
+
+  /**
+   * If the path is the placeholder of the open scenario that is too large for a link, shows that run again and returns
+   * true.
+   */
+  #restoreUnlinkedRun(path: string): boolean {
+    const { opened } = useSession.getState()
+    if (opened === undefined || path !== this.#unlinked?.path) return false
+    if (opened.scenario !== this.#unlinked.scenario) return false
+    this.#syncedRun = opened
+    this.#writtenPath = path
+    this.#loading = false
+    useView.getState().showPage(undefined)
+    return true
+  }
+
+  /** Returns the fallback for an invalid link: the lab that it names, or else the home page. */
+  #fallbackPath(path: string): string {
+    const named = path.split('/')[1]
+    return this.#labs.some(({ id }) => id === named) ? `/${named}` : HOME_PATH
+  }
+
+  // ---- From the session to the URL
+
+  #onRunChange(opened: OpenRun | undefined): void {
+    if (opened === undefined || this.#isApplyingUrl) return
+    const before = this.#syncedRun
+    const isOtherRun =
+      before === undefined ||
+      opened.scenario !== before.scenario ||
+      opened.tree !== before.tree ||
+      opened.branch !== before.branch
+    if (this.#loading) {
+      // The user opened another run while a link was loading. The newer request wins.
+      if (!isOtherRun) return
+      this.#navigationId++
+      this.#loading = false
+    }
+    if (isOtherRun) {
+      this.flush()
+      this.#syncedRun = opened
+      const isFirst = before === undefined && this.#writtenPath !== HOME_PATH
+      this.#write(isFirst || this.#isStillEditing() ? 'replace' : 'push', opened)
+    } else {
+      this.#syncedRun = opened
+      // The end of a recording can add key steps, which changes whether the link must include the mode.
+      const hasEnded = before.isRecording && !opened.isRecording
+      const isBehindPage = useView.getState().page !== undefined
+      if (!isBehindPage && (opened.cursor !== before.cursor || hasEnded)) this.#writeSoon()
+    }
+  }
+
+  #writeSoon(): void {
+    this.#writeTimer ??= setTimeout(() => this.flush(), URL_WRITE_INTERVAL_ms)
+  }
+
+  /** Entering or leaving a layer adds a history entry. */
+  #onLayerChange(layer: string | undefined): void {
+    this.flush()
+    this.#layer = layer
+    const { opened } = useSession.getState()
+    if (opened === undefined || this.#isApplyingUrl || useView.getState().page !== undefined) return
+    this.#syncedRun = opened
+    this.#write('push', opened)
+  }
+
+  /** Edits in quick succession, such as a slider drag, form one undo entry and therefore one history entry. */
+  #isStillEditing(): boolean {
+    const last = entryToUndo(useSession.getState().undoHistory)
+    return last !== undefined && last !== this.#lastUndoEntry && last.before === this.#lastUndoEntry?.before
+  }
+
+  #write(mode: 'push' | 'replace', opened: OpenRun): void {
+    const path = this.#pathOf(opened)
+    this.#lastUndoEntry = entryToUndo(useSession.getState().undoHistory)
+    try {
+      if (mode === 'push' && path !== getPathFromUrl()) history.pushState(null, '', `#${path}`)
+      this.#replace(path)
+    } catch {
+      // The browser is throttling URL updates. Try again later with the current step.
+      this.#writtenPath = getPathFromUrl()
+      this.#writeTimer ??= setTimeout(() => this.flush(), 10 * URL_WRITE_INTERVAL_ms)
+    }
+  }
+
+  #pathOf(opened: OpenRun): string {
+    const path = formatLink(opened, this.#layer, steppingModeForLink(opened))
+    if (path !== undefined) return path
+    if (this.#warned !== opened.scenario) {
+      this.#warned = opened.scenario
+      useNotices.getState().show({
+        kind: 'info',
+        title: 'This scenario is too large for a link',
+        lines: ['You will lose it if you reload the page. To keep or share it, save it as a file.'],
+      })
+    }
+    const placeholderPath = `/${opened.scenario.lab}`
+    this.#unlinked = { path: placeholderPath, scenario: opened.scenario }
+    return placeholderPath
+  }
+}
+
+function getPathFromUrl(): string {
+  const path = location.hash.slice(1)
+  return path === '' ? HOME_PATH : path
+}
+
+/** Identifies a page, ignoring its URL state. Returns undefined while a run is shown. */
+function getPageKey(page: PageRoute | undefined): string | undefined {
+  if (page === undefined || page.kind === 'home') return page?.kind
+  return page.kind === 'lab' ? `${page.lab}/${page.id}` : page.id
+}

@@ -1,0 +1,111 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
+import type { Lab, LabWithContents } from '../../labs/lab.ts'
+import { loadProtocol } from '../../protocols/registry.ts'
+import { isEmbedded } from '../../store/embedded.ts'
+import type { LayerLens } from '../../store/layerLens.ts'
+import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
+import { attachScenarioFiles } from '../../store/loading/scenarioFiles.ts'
+import { scenariosAlwaysInKeySteps } from '../../store/player/steppingMode.ts'
+import type { ScenarioSource } from '../../store/session/openRun.ts'
+import { type ParsedLink, parseLink } from '../../store/url/link.ts'
+import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
+
+/** The loaded scenario and layer that a link points to. */
+export interface LinkTarget {
+  readonly link: ParsedLink
+  readonly scenario: Scenario
+  readonly source: ScenarioSource
+  /** False if the link names only a lab or a scenario. The run then opens at the start of the lesson. */
+  readonly hasStep: boolean
+  readonly lens?: LayerLens
+}
+
+/** The reason why a link cannot be opened, as text for a notice. */
+export interface OpenLinkError {
+  readonly title: string
+  readonly lines: readonly string[]
+  /** True after a network failure, when a retry may succeed. */
+  readonly canRetry?: boolean
+}
+
+const LAB_LOAD_ERROR: OpenLinkError = {
+  title: 'Could not load the lab for this link',
+  lines: ['Check your connection.'],
+  canRetry: true,
+}
+
+/** Loads the scenario that a link points to, together with its protocol and views. */
+export async function loadLinkTarget(path: string, labs: readonly Lab[]): Promise<LinkTarget | OpenLinkError> {
+  const target = await loadRun(path, labs)
+  if ('title' in target || target.link.layer === undefined) return target
+  const { lab, layer } = target.link
+  const named = (wanted: string | undefined) => labs.find(({ id }) => id === wanted) as Lab
+  try {
+    const lenses = (await named(lab).loadLenses?.()) ?? []
+    const lens = lenses.find(({ id }) => id === layer)
+    const known = lenses.map(({ id }) => id).join(', ') || 'none'
+    if (lens === undefined)
+      return { title: `There is no layer named “${layer}”`, lines: [`Layers in this run: ${known}.`] }
+    await loadLabViews(named(lens.lab))
+    return { ...target, lens }
+  } catch {
+    return LAB_LOAD_ERROR
+  }
+}
+
+async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget | OpenLinkError> {
+  const named = labs.find(({ id }) => id === path.split('/')[1])
+  let lab: LabWithContents | undefined
+  try {
+    if (named !== undefined)
+      [lab] = await Promise.all([loadLabWithContents(named), loadProtocol(named.id), loadLabViews(named)])
+  } catch {
+    return LAB_LOAD_ERROR
+  }
+  const parsed = parseLink(path)
+  if (!parsed.ok) return parsed.problem
+  const { link } = parsed
+  if (lab === undefined) {
+    const titles = labs.map(({ id, title }) => `${title} (${id})`)
+    return { title: `There is no lab named “${link.lab}”`, lines: [`Available labs: ${titles.join(', ')}.`] }
+  }
+  for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenariosAlwaysInKeySteps.add(name)
+  const hasStep = Boolean(path.split('/')[3])
+  if (link.scenario.kind === 'own') {
+    const own = await attachScenarioFiles(await withOriginalKeySteps(link.scenario.scenario))
+    if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }
+    return { link, hasStep, scenario: own.scenario, source: { builtIn: undefined } }
+  }
+  const first = (isEmbedded && lab.firstInEmbed) || lab.firstScenario
+  const name = link.scenario.kind === 'first' ? first : link.scenario.name
+  const file = lab.scenarios.find((scenario) => scenario.name === name)
+  if (file === undefined) return unknownScenarioError(lab, name)
+  const loaded = await loadBuiltInScenario(file.name)
+  if (!loaded.ok) return { title: `Could not load “${file.title}”`, lines: loaded.lines, canRetry: true }
+  return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file.name } }
+}
+
+/** An edited scenario from a link inherits the key steps of the built-in scenario that it is based on. */
+async function withOriginalKeySteps(scenario: Scenario): Promise<Scenario> {
+  if (scenario.basedOn === undefined) return scenario
+  const original = await loadBuiltInScenario(scenario.basedOn)
+  const keySteps = scenario.beats ?? (original.ok ? original.scenario.beats : undefined)
+  return keySteps ? { ...scenario, beats: keySteps } : scenario
+}
+
+function unknownScenarioError(lab: LabWithContents, name: string): OpenLinkError {
+  const names = findSimilarNames(
+    name,
+    lab.scenarios.map((scenario) => scenario.name),
+  )
+  const titles = lab.scenarios.flatMap((scenario) => (names.includes(scenario.name) ? [`“${scenario.title}”`] : []))
+  return {
+    title: `There is no scenario named “${name}”`,
+    lines: [
+      titles.length > 0
+        ? formatSuggestions(titles)
+        : `The scenario menu at the top lists all scenarios of the lab “${lab.title}”.`,
+    ],
+  }
+}

@@ -1,0 +1,132 @@
+import { useEffect } from 'react'
+import type { Lab } from '../../labs/lab.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { useNotices } from '../../store/notices.ts'
+import { steppingModeForLink } from '../../store/player/steppingMode.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+import { formatLink } from '../../store/url/link.ts'
+import { type PageRoute, useView } from '../../store/view.ts'
+import { openPath, setLinkFlush } from './openPath.ts'
+import { UrlSync } from './UrlSync.ts'
+
+let sync: UrlSync | undefined
+
+/** Opens the current URL and then keeps the URL in sync with the page. Call it once, in the top-level component. */
+export function useUrlSync(labs: readonly Lab[]): void {
+  useEffect(() => {
+    const started = new UrlSync(labs)
+    sync = started
+    setLinkFlush(() => started.flush())
+    started.start()
+    return () => {
+      started.stop()
+      sync = undefined
+      setLinkFlush(undefined)
+    }
+  }, [labs])
+}
+
+export const openBuiltInScenario = (lab: string, name: string): void => openPath(`/${lab}/${name}`)
+
+/** Opens a page of a lab. `rest` is the state that the page keeps in the URL. */
+export const openLabPage = (lab: string, id: string, rest = ''): void =>
+  openPath(`/${lab}/${id}${rest === '' ? '' : `/${rest}`}`)
+
+/** Saves the state of a lab page in the URL without adding a history entry. */
+export function savePageStateInUrl(lab: string, id: string, rest: string): void {
+  sync?.savePageState(lab, id, rest)
+}
+
+/**
+ * Returns the absolute URL of the current view, or undefined if nothing is open or the scenario is too large for a
+ * link.
+ */
+export function getCurrentLink(): string | undefined {
+  const { page, lens } = useView.getState()
+  const { opened } = useSession.getState()
+  const path =
+    page === undefined ? opened && formatLink(opened, lens?.id, steppingModeForLink(opened)) : formatPagePath(page)
+  return path === undefined ? undefined : toAbsoluteLink(path)
+}
+
+function formatPagePath(page: PageRoute): string {
+  if (page.kind === 'lab') return ['', page.lab, page.id, ...(page.rest === '' ? [] : [page.rest])].join('/')
+  return page.kind === 'home' ? '/' : `/${page.id}`
+}
+
+/** Returns the absolute URL for a path. The URL always opens the full app, never the embedded player. */
+export function toAbsoluteLink(path: string): string {
+  const page = new URL(location.href)
+  page.hash = ''
+  page.searchParams.delete('embed')
+  return `${page.href}#${path}`
+}
+
+/** Returns whether the link works only on this computer. */
+export function isLocalOnlyLink(link: string): boolean {
+  const { protocol, hostname } = new URL(link)
+  return protocol === 'file:' || /^(?:localhost|127\..*|\[::1\])$/.test(hostname)
+}
+
+/** Copies the link to the current step to the clipboard and shows a confirmation. */
+export const copyStepLink = () => copyForCurrentStep('link', (link) => link)
+
+/** Copies an iframe tag that embeds the current step to the clipboard and shows a confirmation. */
+export const copyEmbedCode = () => copyForCurrentStep('embed code', formatEmbedCode)
+
+function formatEmbedCode(link: string, { scenario }: OpenRun): string {
+  const url = link.replace(/(\?[^#]*)?#/, (_, query) => `${query ? `${query}&` : '?'}embed#`)
+  const [src, title] = [url, `Clusterscope: ${scenario.title}`].map((text) =>
+    text.replaceAll('&', '&amp;').replaceAll('"', '&quot;'),
+  )
+  return `<iframe src="${src}" title="${title}" width="800" height="500" style="border: 0"></iframe>`
+}
+
+async function copyForCurrentStep(
+  itemName: string,
+  formatText: (link: string, opened: OpenRun) => string,
+): Promise<void> {
+  const { show } = useNotices.getState()
+  const { opened } = useSession.getState()
+  const link = getCurrentLink()
+  if (opened === undefined) return
+  if (link === undefined) {
+    show({
+      kind: 'error',
+      title: 'This scenario is too large for a link',
+      lines: ['Save the scenario as a file and share the file instead.'],
+    })
+    return
+  }
+  await copyAndNotify(
+    itemName,
+    formatText(link, opened),
+    `${opened.scenario.title || 'this scenario'} at step ${formatStepNumber(opened.recording, opened.cursor)}`,
+  )
+}
+
+/** Copies the link to a page that is not a run. The confirmation uses `description` to say what the link opens. */
+export const copyPageLink = (description: string) =>
+  copyAndNotify('link', getCurrentLink() ?? location.href, description)
+
+async function copyAndNotify(itemName: string, text: string, description: string): Promise<void> {
+  const { show } = useNotices.getState()
+  try {
+    await navigator.clipboard.writeText(text)
+    show({
+      kind: 'info',
+      title: `Copied the ${itemName}`,
+      lines: [
+        `It opens ${description}.`,
+        ...(isLocalOnlyLink(location.href) ? ['The link works only on this computer.'] : []),
+      ],
+    })
+  } catch {
+    show({
+      kind: 'error',
+      title: 'The browser blocked access to the clipboard',
+      lines: [`Select the ${itemName} below and copy it:`, text],
+    })
+  }
+}

@@ -1,0 +1,29 @@
+import type { LabContents } from '../../labs/lab.ts'
+import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
+import { useNotices } from '../../store/notices.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { useSession } from '../../store/session/session.ts'
+import { openScenario } from './openScenario.ts'
+import { startNavigation } from './pendingNavigation.ts'
+
+/** Opens an almost empty custom scenario. Actions that the user performs at the end of the run are added to it. */
+export function openNewScenario({ blankScenario }: Pick<LabContents, 'blankScenario'>): Promise<void> {
+  return startNavigation(async (isCurrent) => {
+    const loaded = await loadBuiltInScenario(blankScenario)
+    if (!isCurrent()) return
+    if (!loaded.ok) {
+      useNotices.getState().show({ kind: 'error', title: 'Could not create a new scenario', lines: loaded.lines })
+      return
+    }
+    usePlayer.getState().setSteppingMode('events')
+    await openScenario(loaded.scenario, { builtIn: undefined })
+  })
+}
+
+/** Renames the open scenario, which turns it into a custom scenario. */
+export function renameScenario(title: string): void {
+  useSession.getState().edit((before) => {
+    const { basedOn: _, ...old } = before
+    return { ...old, title }
+  })
+}

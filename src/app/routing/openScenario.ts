@@ -1,0 +1,74 @@
+import { realignUserActions } from '../../engine/run/realignActions.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { setActiveLayer } from '../../store/activeLayer.ts'
+import { useNotices } from '../../store/notices.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { ScenarioSource } from '../../store/session/openRun.ts'
+import { type SessionPosition, useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { finishNavigation } from './pendingNavigation.ts'
+
+/** Finishes all animations and stops playback, so that the page can show something else. */
+export function stopPlayback(): void {
+  usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
+}
+
+/**
+ * Shows the warnings of the scenario that was just opened from a file or a link.
+ *
+ * @param source the JSON text of the file.
+ */
+export async function showScenarioWarnings(source?: string): Promise<void> {
+  const tree = useSession.getState().opened?.tree
+  // The scenario is open and works even if this module cannot be loaded.
+  const loaded = await import('./warningNotice.ts').catch(() => undefined)
+  loaded?.showWarningNotice(tree, source)
+}
+
+/**
+ * Opens a scenario. If it cannot be run, keeps the current content and shows an error.
+ *
+ * @returns whether the step given by `place` exists, or undefined if the scenario cannot be run.
+ */
+export async function openScenario(
+  scenario: Scenario,
+  source: ScenarioSource,
+  place?: SessionPosition,
+): Promise<{ readonly stepExists: boolean } | undefined> {
+  stopPlayback()
+  try {
+    // The branch tree of a link was built from the unchanged scenario, so its actions must not be moved.
+    const placed = place?.tree
+      ? { scenario, strays: [] }
+      : realignUserActions(getLoadedProtocol(scenario.lab), scenario)
+    // A layer applies only to the runs of one lab, so leave it.
+    setActiveLayer(undefined)
+    const opening = useSession.getState().open(placed.scenario, source, place)
+    // The selected node and the followed word belong to the previous scenario.
+    useView.getState().select(undefined)
+    useView.getState().followWord(undefined)
+    useView.getState().showPage(undefined)
+    finishNavigation()
+    const opened = await opening
+    if (placed.strays.length > 0 && useSession.getState().opened?.scenario === placed.scenario) {
+      useNotices.getState().show({
+        kind: 'info',
+        clearsOnNavigation: true,
+        title: 'Could not reproduce the saved run exactly',
+        lines: placed.strays.map(
+          ({ at_step }) =>
+            `The action at step ${at_step} was saved after an event that no longer occurs, so its effect may differ.`,
+        ),
+      })
+    }
+    return opened
+  } catch (error) {
+    useNotices.getState().show({
+      kind: 'error',
+      title: `Could not run ${scenario.title === '' ? 'this scenario' : `“${scenario.title}”`}`,
+      lines: [error instanceof Error ? error.message : String(error)],
+    })
+    return undefined
+  }
+}

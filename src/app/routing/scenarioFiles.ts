@@ -1,0 +1,165 @@
+import { type ScenarioParseResult, serializeScenario, validateScenario } from '../../engine/scenario/parse.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { LABS } from '../../labs/registry.ts'
+import { readScenario } from '../../protocols/readScenario.ts'
+import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
+import { readTextFile } from '../../store/loading/readTextFile.ts'
+import { attachScenarioFiles } from '../../store/loading/scenarioFiles.ts'
+import { useNotices } from '../../store/notices.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { downloadFile } from '../../ui/dom/download.ts'
+import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
+import { openLabPage } from './links.ts'
+import { showScenarioWarnings, stopPlayback } from './openScenario.ts'
+import { openStoredScenario } from './openStoredScenario.ts'
+import { startNavigation } from './pendingNavigation.ts'
+
+/** The size limit for any file, chosen to allow large histories. Scenarios have their own limit. */
+const MAX_FILE_BYTES = 64_000_000
+
+let fileInput: HTMLInputElement | undefined
+
+/** Registers the hidden input that `openFilePicker` clicks. */
+export function setFileInput(input: HTMLInputElement | null): void {
+  fileInput = input ?? undefined
+}
+
+/** Lets the user choose a scenario or text file, then opens it. */
+export function openFilePicker(): void {
+  fileInput?.click()
+}
+
+/**
+ * Opens the first of the files. It can be a scenario file, a text for the lab that processes text, or a file that a lab
+ * page can read. On any error, the current content stays on screen.
+ */
+export async function openFiles(files: readonly File[]): Promise<void> {
+  const [file, ...others] = files
+  if (file !== undefined) await startNavigation((isCurrent) => openFile(file, others, isCurrent))
+}
+
+async function openFile(file: File, others: readonly File[], isCurrent: () => boolean): Promise<void> {
+  const { show, clearPageNotices } = useNotices.getState()
+  // Dismiss the errors about the previous file.
+  clearPageNotices()
+  const showError = (lines: readonly string[]) =>
+    show({ kind: 'error', clearsOnNavigation: true, title: `Could not open ${file.name}`, lines })
+  let text: string
+  let parsed: ScenarioParseResult | PageRoute
+  try {
+    const route = await findPageForFile(file)
+    if (route !== undefined) return isCurrent() ? openLabPage(route.lab, route.page, route.rest) : undefined
+    text = await readTextFile(file, MAX_FILE_BYTES)
+  } catch (error) {
+    return showError([
+      (error as Error).message,
+      'Choose a scenario file (such as join.json), a text file, or a history of reads and writes.',
+    ])
+  }
+  try {
+    parsed = (await findPageForText(file.name, text)) ?? (await parseScenarioOrText(file, text))
+  } catch (error) {
+    return showError([
+      error instanceof RangeError
+        ? error.message
+        : 'Could not load the lab for this file. Check your connection, then try again.',
+    ])
+  }
+  if (!isCurrent()) return
+  if ('page' in parsed) openLabPage(parsed.lab, parsed.page, parsed.rest)
+  else {
+    if (!parsed.ok) return showError(formatErrorLines(parsed.faults))
+    const attached = await attachScenarioFiles(parsed.scenario)
+    if (!isCurrent()) return
+    if (!attached.ok) return showError(attached.lines)
+    const isEdit = !isScenarioFile(file, text) && replaceInput(attached.scenario)
+    if (!isEdit && !(await openStoredScenario(attached.scenario, isCurrent))) return
+    await showScenarioWarnings(isScenarioFile(file, text) ? text : undefined)
+  }
+  if (others.length === 0) return
+  const skipped = others.map(({ name }) => name).join(', ')
+  show({
+    kind: 'info',
+    title: `Opened ${file.name}`,
+    lines: [`You can open only one file at a time. These files were ignored: ${skipped}.`],
+  })
+}
+
+/**
+ * If a run of the same lab is open, applies the dropped text as an edit, so that Undo can restore the run. Returns
+ * whether the edit was applied.
+ */
+function replaceInput(scenario: Scenario): boolean {
+  const { opened, edit } = useSession.getState()
+  if (opened?.scenario.lab !== scenario.lab || useView.getState().page !== undefined) return false
+  stopPlayback()
+  useView.getState().followWord(undefined)
+  return edit(() => scenario, 0, 'text').length === 0
+}
+
+/** A lab page and its URL state. */
+interface PageRoute {
+  readonly lab: string
+  readonly page: string
+  readonly rest: string
+}
+
+/** Finds a lab page that reads the file directly. */
+async function findPageForFile(file: File): Promise<PageRoute | undefined> {
+  const { page } = useView.getState()
+  for (const lab of await loadLabsWithContents(LABS)) {
+    for (const { id, urlStateForFile } of lab.pages) {
+      const rest = await urlStateForFile?.(file, page?.kind === 'lab' && page.lab === lab.id && page.id === id)
+      if (rest !== undefined) return { lab: lab.id, page: id, rest }
+    }
+  }
+  return undefined
+}
+
+/** Finds a lab page that can show this text. Returns undefined for a scenario and for word count input. */
+async function findPageForText(name: string, text: string): Promise<PageRoute | undefined> {
+  for (const lab of await loadLabsWithContents(LABS)) {
+    for (const { id, urlStateForText } of lab.pages) {
+      const rest = await urlStateForText?.(name, text)
+      if (rest !== undefined) return { lab: lab.id, page: id, rest }
+    }
+  }
+  return undefined
+}
+
+const hasJsonNameOrType = ({ name, type }: File) => /\.json$/i.test(name) || type === 'application/json'
+
+/** Any other text is treated as the input of a job. */
+const isScenarioFile = (file: File, text: string) => hasJsonNameOrType(file) || /^\s*\{/.test(text)
+
+function parseScenarioOrText(file: File, text: string): Promise<ScenarioParseResult> {
+  return isScenarioFile(file, text) ? readScenario(text) : createScenarioFromText(file.name, text)
+}
+
+/** Creates a scenario with the text as its input, in the lab that processes text. */
+async function createScenarioFromText(name: string, text: string): Promise<ScenarioParseResult> {
+  const lab = (await loadLabsWithContents(LABS)).find(({ readsText }) => readsText)
+  if (lab === undefined) return readScenario(text)
+  const [views] = await Promise.all([loadLabViews(lab), loadProtocol(lab.id)])
+  const { scenario: current, source } = useSession.getState().opened ?? {}
+  const isBuiltIn = source?.builtIn !== undefined
+  const created = views.createTextScenario?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
+  return created === undefined ? readScenario(text) : validateScenario(created, scenarioFormats)
+}
+
+/** Downloads the scenario of the current branch, including the user's actions. Opening the file reproduces the run. */
+export function exportScenario(): void {
+  const { opened } = useSession.getState()
+  if (opened === undefined) return
+  const { scenario } = opened.tree.branch(opened.branch)
+  downloadFile(formatFileName(scenario.title), 'application/json', serializeScenario(scenario))
+}
+
+/** Turns a title into a file name. For example, "Join: 50 through 15" becomes `join-50-through-15.json`. */
+export function formatFileName(title: string, extension = 'json'): string {
+  const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
+  const slug = Array.from(words.join('-')).slice(0, 60).join('').replace(/-$/, '')
+  return `${slug === '' ? 'scenario' : slug}.${extension}`
+}

@@ -1,0 +1,152 @@
+import type { Recording } from '../../engine/record/recording.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { setActiveLayer } from '../../store/activeLayer.ts'
+import { useNotices } from '../../store/notices.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { applyLinkedSteppingMode, goToLessonStart, openLesson } from '../../store/player/steppingMode.ts'
+import type { SessionSnapshot } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+import { findStepByEventHash } from '../../store/url/eventHash.ts'
+import { resolveLink, upgradeV1Link } from '../../store/url/resolveLink.ts'
+import { useView } from '../../store/view.ts'
+import { isInLecture } from '../lecture/lectureStore.ts'
+import type { LinkTarget, OpenLinkError } from './linkTarget.ts'
+import { openScenario, showScenarioWarnings, stopPlayback } from './openScenario.ts'
+import { finishNavigation } from './pendingNavigation.ts'
+
+export interface ShowLinkResult {
+  /** Whether the linked step now has a different number. */
+  readonly hasMoved: boolean
+}
+
+/**
+ * Shows the run and step that a link points to. If the run is already open, only moves to that branch and step. If the
+ * link is invalid, returns the error and changes nothing.
+ *
+ * @param applyIfCurrent runs the given update unless a later navigation has started, and returns whether it did.
+ */
+export async function showLinkTarget(
+  target: LinkTarget,
+  applyIfCurrent: (show: () => void) => boolean,
+): Promise<ShowLinkResult | OpenLinkError> {
+  const { link, scenario, source } = target
+  const matchesTarget = (state: SessionSnapshot) => isInSnapshot(target, state)
+  const { opened, undoHistory } = useSession.getState()
+  const isOpen = opened !== undefined && matchesTarget(opened)
+  const isInUndoHistory =
+    opened && undoHistory.entries.some(({ before, after }) => matchesTarget(before) || matchesTarget(after))
+  const place =
+    isOpen || isInUndoHistory
+      ? { ...(await upgradeV1Link(link, source.builtIn, scenario)), hasUnmatchedActions: false }
+      : await resolveLink(link, scenario, source.builtIn)
+  if ('kind' in place) return place
+  const { cursor, event, hasUnmatchedActions } = place
+  let opening: ReturnType<typeof openScenario> | undefined
+  const wasApplied = applyIfCurrent(() => {
+    if ('tree' in place) opening = openScenario(place.scenario, source, place)
+    else {
+      stopPlayback()
+      if (!isOpen) useSession.getState().restoreSnapshot(matchesTarget)
+      useSession.getState().switchTo(link.branch)
+      useSession.getState().goTo(cursor)
+      useView.getState().showPage(undefined)
+      finishNavigation()
+    }
+    // If the run fails to open, the previous run stays on screen, and that run may have no layers.
+    if (useSession.getState().opened?.scenario.lab === scenario.lab) setActiveLayer(target.lens)
+  })
+  const failedToOpen = opening !== undefined && (await opening) === undefined
+  const { recording, cursor: reached } = useSession.getState().opened ?? {}
+  if (!wasApplied || failedToOpen || recording === undefined) return { hasMoved: false }
+  const hasUserInput = source.builtIn === undefined || link.branches.length > 0
+  if (opening !== undefined && hasUserInput) void showScenarioWarnings()
+  const found = await findLinkedStep(event, cursor, recording)
+  const now = useSession.getState().opened
+  // The user has opened another run in the meantime, so show no notice.
+  if (now?.recording !== recording) return { hasMoved: false }
+  if (found !== undefined && found !== cursor && now.cursor === reached)
+    applyIfCurrent(() => useSession.getState().goTo(found))
+  await setMode(target)
+  if (found === undefined || hasUnmatchedActions) notifyRunChanged(found === undefined ? cursor : undefined)
+  else if (found > recording.length) notifyStepMissing(found)
+  return { hasMoved: link.usesV1Numbering && found !== undefined && found !== link.cursor }
+}
+
+async function setMode({ link, hasStep }: LinkTarget): Promise<void> {
+  if (hasStep) return applyLinkedSteppingMode(link.pace)
+  // A presenter in Key steps mode keeps that mode even in a short run. A lecture keeps either mode.
+  const isPresentingKeySteps = useView.getState().presenting && usePlayer.getState().steppingMode === 'beats'
+  return isInLecture() || isPresentingKeySteps ? goToLessonStart() : openLesson()
+}
+
+/**
+ * Returns the step of an event as soon as it is recorded, or undefined if the run has no such event. If no event is
+ * given, returns the expected step, which may be beyond the end of the run.
+ */
+async function findLinkedStep(
+  event: string | undefined,
+  expected: number,
+  recording: Recording<unknown>,
+): Promise<number | undefined> {
+  await waitUntilRecorded(recording, expected)
+  if (event === undefined || event === 'x') return expected
+  const found = findStepByEventHash(recording, event, expected)
+  if (found !== undefined) return found
+  await waitUntilRecorded(recording, Number.POSITIVE_INFINITY)
+  return findStepByEventHash(recording, event, expected)
+}
+
+/** Waits until the recording reaches the step, stops, or is replaced by another run. */
+function waitUntilRecorded(recording: Recording<unknown>, step: number): Promise<void> {
+  return new Promise((resolve) => {
+    const isDone = () => {
+      const { opened } = useSession.getState()
+      return recording.length >= step || opened?.recording !== recording || !opened.isRecording
+    }
+    if (isDone()) return resolve()
+    const stop = useSession.subscribe(() => {
+      if (!isDone()) return
+      stop()
+      resolve()
+    })
+  })
+}
+
+/** Returns whether the link points into the snapshot's branch tree. */
+function isInSnapshot({ link, scenario, source }: LinkTarget, state: SessionSnapshot): boolean {
+  if (source.builtIn !== state.source.builtIn) return false
+  if (source.builtIn === undefined && !isSameJson(scenario, state.scenario)) return false
+  return isSameJson(link.branches, state.tree.origins.slice(0, link.branches.length))
+}
+
+/** Scenarios and actions are plain JSON parsed by the same schema, so comparing their JSON text is enough. */
+function isSameJson(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b)
+}
+
+/** @param step the step that is shown instead of a linked step that no longer exists. */
+function notifyRunChanged(step: number | undefined): void {
+  const { cursor = 0, recording } = useSession.getState().opened ?? {}
+  useNotices.getState().show({
+    kind: 'info',
+    clearsOnNavigation: true,
+    title: 'Could not reproduce the linked run exactly',
+    lines: [
+      step === undefined
+        ? 'Manual actions, such as a crash, may now happen at a different step.'
+        : `The link points to an event that no longer occurs. You are seeing step ${recording ? formatStepNumber(recording, cursor) : cursor} instead.`,
+    ],
+  })
+}
+
+function notifyStepMissing(step: number): void {
+  const { length } = useSession.getState().opened ?? { length: 0 }
+  useNotices.getState().show({
+    kind: 'error',
+    clearsOnNavigation: true,
+    clearsOnStep: true,
+    title: `This run has no step ${step}`,
+    lines: [`The run has only ${length} ${length === 1 ? 'step' : 'steps'}. Showing the last step instead.`],
+    action: { label: 'Go to step 0', run: () => usePlayer.getState().seek(0) },
+  })
+}

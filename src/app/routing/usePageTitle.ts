@@ -1,0 +1,36 @@
+import { useEffect, useRef } from 'react'
+import type { LabWithContents } from '../../labs/lab.ts'
+import { useSession } from '../../store/session/session.ts'
+import { type PageRoute, useView } from '../../store/view.ts'
+
+/**
+ * Sets the document title, so that history entries can be told apart. When the page changes and the focused element was
+ * unmounted, moves the focus to the new page.
+ */
+export function usePageTitle(shown: PageRoute | undefined, lab: LabWithContents | undefined): void {
+  const scenario = useSession((session) => session.opened?.scenario.title)
+  const page = shown === undefined ? lab?.id : shown.kind === 'lab' ? `${shown.lab}/${shown.id}` : shown.kind
+  const layer = useView((view) => view.lens?.title)
+  const title = formatDocumentTitle(shown, lab, layer === undefined ? scenario : `${layer} · ${scenario}`)
+  const before = useRef(page)
+  useEffect(() => {
+    document.title = title
+  }, [title])
+  useEffect(() => {
+    if (before.current !== undefined && before.current !== page && document.activeElement === document.body) {
+      document.querySelector('main')?.focus({ preventScroll: true })
+    }
+    before.current = page
+  }, [page])
+}
+
+function formatDocumentTitle(
+  shown: PageRoute | undefined,
+  lab: LabWithContents | undefined,
+  scenario: string | undefined,
+): string {
+  if (shown?.kind === 'lecture') return `${shown.id.replace('lecture-', 'Lecture ')} · Clusterscope`
+  const page = shown?.kind === 'lab' ? lab?.pages.find(({ id }) => id === shown.id)?.title : scenario
+  const names = shown?.kind === 'home' || lab === undefined ? [] : [page, lab.title]
+  return [...names.filter(Boolean), 'Clusterscope'].join(' · ')
+}

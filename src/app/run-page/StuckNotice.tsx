@@ -1,0 +1,56 @@
+import { useMemo } from 'react'
+import { sentenceToText } from '../../engine/kernel/role.ts'
+import type { LabViews } from '../../labs/lab.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import styles from './StuckNotice.module.css'
+import { useViolationMessage } from './useViolationMessage.ts'
+
+/**
+ * At the end of a run, reports any violated invariant or unfinished work, with the reason and a suggested fix. Shows
+ * nothing if all work finished. An error in the user's own part of the scenario is shown at every step.
+ */
+export function StuckNotice({ opened, views, presenting }: { opened: OpenRun; views: LabViews; presenting: boolean }) {
+  const { frame, recording, protocol, tree, branch, cursor } = opened
+  const isAtEnd = recording.complete && recording.stopAfter(cursor) <= cursor
+  const { scenario } = tree.branch(branch)
+  const { complete, length } = recording
+  const userError = useMemo(
+    () => (complete ? protocol.userCodeFailure?.(recording.frame(length)) : undefined),
+    [complete, protocol, recording, length],
+  )
+  const atEnd = useMemo(
+    () => (isAtEnd ? (protocol.stuck?.(frame, scenario) ?? []) : []),
+    [isAtEnd, protocol, frame, scenario],
+  )
+  const [first, ...others] = userError === undefined ? atEnd : [userError]
+  const violation = useViolationMessage(opened, isAtEnd, views.describeViolation)
+  const labRemedy = first && views.remedy?.(opened)
+  const remedy = labRemedy ?? first?.remedy
+  const applyRemedy = () => {
+    if (labRemedy) return labRemedy.run()
+    // Start playback, because the user wants to see the effect of the fix.
+    if (first?.remedy && performAction(first.remedy.actions)) usePlayer.getState().play()
+  }
+  return (
+    // Always mounted, because screen readers announce only additions to an existing live region.
+    <div className={styles.stuck} role="status" data-stuck={(first || violation) && 'true'}>
+      {(first || violation) && (
+        <p>
+          {violation && <span className={violation.isBroken ? styles.broken : undefined}>{violation.says} </span>}
+          {first && sentenceToText(first.says).replace(/[.]?$/, '.')}
+          {others.length > 0 &&
+            ` There ${others.length === 1 ? 'is 1 more problem' : `are ${others.length} more problems`}.`}
+          {presenting && remedy && ` ${remedy.label}.`}
+        </p>
+      )}
+      {!presenting && remedy && (
+        <Button className={styles.remedy} onClick={applyRemedy}>
+          {remedy.label}
+        </Button>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,104 @@
+import { CircleX, Info, X } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
+import { type Notice, useNotices } from '../../store/notices.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import styles from './NoticeList.module.css'
+
+/** Further lines are only counted, because nobody fixes that many errors at once. */
+const MAX_LINES = 12
+/** The time to read an informational notice that has no action. Other notices stay until they are dismissed. */
+const AUTO_DISMISS_ms = 6000
+
+/**
+ * Shows error and information notices. Both live regions are always mounted, because screen readers announce only
+ * additions to an existing region. Mount it between the header and the page, where it takes up space on a phone.
+ *
+ * @param onlyErrors hides the informational notices.
+ */
+export function NoticeList({ onlyErrors = false }: { onlyErrors?: boolean }) {
+  const notices = useNotices(({ notices }) => notices)
+  const ofKind = (kind: Notice['kind']) =>
+    notices
+      .filter((notice) => notice.kind === kind)
+      .map((notice) => <NoticeCard key={notice.id} notice={notice} />)
+      // Put the newest notice on top, where it is never scrolled out of view.
+      .reverse()
+  return (
+    <section className={styles.notices} aria-label="Notices">
+      <div aria-live="assertive" aria-relevant="additions">
+        {ofKind('error')}
+      </div>
+      <div aria-live="polite" aria-relevant="additions">
+        {!onlyErrors && ofKind('info')}
+      </div>
+    </section>
+  )
+}
+
+function NoticeCard({ notice }: { notice: Notice }) {
+  const dismiss = useNotices((state) => state.dismiss)
+  const { id, kind, title, lines, action, isPersistent } = notice
+  const card = useAutoDismiss(kind === 'info' && action === undefined && !isPersistent, () => dismiss(id))
+  const more = lines.length - MAX_LINES
+  const isList = lines.length > 3
+  return (
+    <article ref={card} className={styles.card} data-kind={kind}>
+      {kind === 'error' ? (
+        <CircleX className={styles.icon} size={24} aria-hidden="true" />
+      ) : (
+        <Info className={styles.icon} size={24} aria-hidden="true" />
+      )}
+      <div className={styles.text}>
+        <h2>
+          {kind === 'error' && <span className="visually-hidden">Error: </span>}
+          {title}
+        </h2>
+        {lines.length > 0 && (
+          // A long list scrolls, so it must be reachable by keyboard.
+          <div className={styles.lines} {...(isList && { tabIndex: 0, role: 'group', 'aria-label': title })}>
+            {lines.slice(0, MAX_LINES).map((line, i) => (
+              <p key={i}>{line}</p>
+            ))}
+            {more > 0 && <p>… and {more} more</p>}
+          </div>
+        )}
+        {action !== undefined && (
+          <Button
+            className={styles.action}
+            onClick={() => {
+              dismiss(id)
+              action.run()
+            }}
+          >
+            {action.label}
+          </Button>
+        )}
+      </div>
+      <Button weight="quiet" className={styles.dismiss} aria-label={`Dismiss: ${title}`} onClick={() => dismiss(id)}>
+        <X size={18} aria-hidden="true" />
+      </Button>
+    </article>
+  )
+}
+
+/** Calls `onDismiss` after a delay, as soon as the element is neither hovered nor focused. */
+function useAutoDismiss(isEnabled: boolean, onDismiss: () => void) {
+  const element = useRef<HTMLElement>(null)
+  const [isExpired, setExpired] = useState(false)
+  useEffect(() => {
+    if (!isEnabled) return
+    const timer = setTimeout(() => setExpired(true), AUTO_DISMISS_ms)
+    return () => clearTimeout(timer)
+  }, [isEnabled])
+  useEffect(() => {
+    if (!isExpired) return
+    const dismissIfIdle = () => {
+      const card = element.current
+      if (card?.matches(':hover') !== true && card?.contains(document.activeElement) !== true) onDismiss()
+    }
+    dismissIfIdle()
+    const timer = setInterval(dismissIfIdle, 1000)
+    return () => clearInterval(timer)
+  }, [isExpired, onDismiss])
+  return element
+}

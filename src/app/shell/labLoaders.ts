@@ -1,0 +1,77 @@
+import { useEffect, useState } from 'react'
+import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
+import { COMPARE_PAGE_ID } from '../../store/compareSide.ts'
+import { useNotices } from '../../store/notices.ts'
+
+/** Loads the run page that all labs share. */
+export const loadLabRunPage = () => import('../run-page/LabRunPage.tsx')
+
+/** A per-lab resource that is loaded on first use and then cached. */
+class LazyLabResource<Part> {
+  readonly #loaded = new Map<Lab, Part>()
+  readonly #fetch: (lab: Lab) => Promise<Part>
+
+  constructor(fetch: (lab: Lab) => Promise<Part>) {
+    this.#fetch = fetch
+  }
+
+  /** Rejects if loading fails. The next call tries again. */
+  async load(lab: Lab): Promise<Part> {
+    const part = this.#loaded.get(lab) ?? (await this.#fetch(lab))
+    this.#loaded.set(lab, part)
+    return part
+  }
+
+  loaded(lab: Lab): Part | undefined {
+    return this.#loaded.get(lab)
+  }
+}
+
+const viewsResource = new LazyLabResource<LabViews>(async (lab) => {
+  const [loaded, { GOAL_PANE }] = await Promise.all([lab.load(), loadLabRunPage()])
+  return { ...loaded, panes: [GOAL_PANE, ...loaded.panes] }
+})
+const COMPARE_PAGE_ENTRY = {
+  id: COMPARE_PAGE_ID,
+  title: 'Compare two runs',
+  hint: 'Any two scenarios, branches or settings, side by side',
+}
+const contentsResource = new LazyLabResource<LabWithContents>(async (lab) => {
+  const contents = await lab.loadContents()
+  return { ...lab, ...contents, pages: [...contents.pages, COMPARE_PAGE_ENTRY] }
+})
+
+export const loadLabViews = (lab: Lab): Promise<LabViews> => viewsResource.load(lab)
+
+/** Loads a lab together with its list of scenarios and pages. */
+export const loadLabWithContents = (lab: Lab): Promise<LabWithContents> => contentsResource.load(lab)
+
+export const loadLabsWithContents = (labs: readonly Lab[]): Promise<LabWithContents[]> =>
+  Promise.all(labs.map(loadLabWithContents))
+
+/** Returns a lab's views, or undefined until they are loaded. Code that opens a scenario loads them first. */
+export const useLabViews = (lab: Lab | undefined): LabViews | undefined => useLabResource(viewsResource, lab)
+
+/** Returns a lab with its scenarios and pages, or undefined until they are loaded. Opening a URL loads them first. */
+export const useLabWithContents = (lab: Lab | undefined): LabWithContents | undefined =>
+  useLabResource(contentsResource, lab)
+
+function useLabResource<Part>(resource: LazyLabResource<Part>, lab: Lab | undefined): Part | undefined {
+  const [, setLoaded] = useState(false)
+  const part = lab && resource.loaded(lab)
+  useEffect(() => {
+    // The scenario was not opened from a URL. For example, the user dropped a file.
+    if (lab !== undefined && part === undefined) {
+      resource.load(lab).then(
+        () => setLoaded((old) => !old),
+        () =>
+          useNotices.getState().show({
+            kind: 'error',
+            title: `Could not load the lab “${lab.title}”`,
+            lines: ['Check your connection, then reload the page.'],
+          }),
+      )
+    }
+  }, [resource, lab, part])
+  return part
+}

@@ -1,0 +1,48 @@
+import { useEffect, useSyncExternalStore } from 'react'
+import { usePreferences } from '../../store/preferences.ts'
+import { usePresenterZoom } from '../../store/presenterZoom.ts'
+import { useView } from '../../store/view.ts'
+
+const DARK_MEDIA_QUERY = '(prefers-color-scheme: dark)'
+
+const subscribe = (onChange: () => void) => {
+  const query = matchMedia(DARK_MEDIA_QUERY)
+  query.addEventListener('change', onChange)
+  return () => query.removeEventListener('change', onChange)
+}
+
+/** Returns the user's preferred theme, or the system theme if the user has no preference. */
+function useEffectiveTheme(): 'light' | 'dark' {
+  const theme = usePreferences((preferences) => preferences.theme)
+  const systemIsDark = useSyncExternalStore(subscribe, () => matchMedia(DARK_MEDIA_QUERY).matches)
+  if (theme !== 'system') return theme
+  return systemIsDark ? 'dark' : 'light'
+}
+
+/**
+ * Writes the theme, presenter mode and zoom to the root element, where the design tokens read them. Call it once per
+ * page.
+ */
+export function useApplyTheme(): void {
+  const theme = useEffectiveTheme()
+  const presenting = useView((view) => view.presenting)
+  const zoom = usePresenterZoom()
+  useEffect(() => {
+    document.documentElement.dataset.theme = theme
+  }, [theme])
+  useEffect(() => {
+    const root = document.documentElement
+    if (presenting) root.dataset.mode = 'presenter'
+    else delete root.dataset.mode
+  }, [presenting])
+  useEffect(() => {
+    document.documentElement.style.setProperty('--zoom', String(zoom))
+  }, [zoom])
+}
+
+/** Switches between light and dark, even if the current preference is the system theme. */
+export function toggleTheme(): void {
+  const { theme, setTheme } = usePreferences.getState()
+  const isDark = theme === 'dark' || (theme === 'system' && matchMedia(DARK_MEDIA_QUERY).matches)
+  setTheme(isDark ? 'light' : 'dark')
+}

@@ -1,0 +1,49 @@
+import { createRoot } from 'react-dom/client'
+import { validateScenario } from '../../engine/scenario/parse.ts'
+import { withScenarioFiles } from '../../engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { LABS } from '../../labs/registry.ts'
+import { prepareScenario } from '../../protocols/prepareScenario.ts'
+import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import styles from '../embed/MinimalRunPage.module.css'
+import { MinimalRunPage } from '../embed/MinimalRunPage.tsx'
+import { openScenario } from '../routing/openScenario.ts'
+import { Logo } from '../shell/Logo.tsx'
+import { readStandaloneRun } from './standaloneRun.ts'
+import '../styles/tokens.css'
+import '../styles/base.css'
+
+const PRODUCT_NAME = (
+  <p className={styles.home}>
+    <Logo />
+    <span>Clusterscope</span>
+  </p>
+)
+const root = createRoot(document.getElementById('root') as HTMLElement)
+
+/** Shows the run stored in this page. It fetches and stores nothing, so the file works from any location. */
+async function start(): Promise<void> {
+  const run = readStandaloneRun()
+  if (run === undefined) throw new Error('This file contains no run. To create one, choose “Export…” in Clusterscope.')
+  const { lab } = run.scenario
+  await loadProtocol(lab)
+  const checked = validateScenario(run.scenario, scenarioFormats)
+  if (!checked.ok) throw new Error(formatErrorLines(checked.faults).join('\n'))
+  const scenario = withScenarioFiles(checked.scenario, run.files)
+  await prepareScenario(scenario, { now: () => performance.now() })
+  const views = await LABS.find(({ id }) => id === lab)?.load()
+  root.render(<MinimalRunPage views={views} home={PRODUCT_NAME} />)
+  usePlayer.getState().setSteppingMode(run.pace)
+  await openScenario(scenario, { builtIn: undefined }, { cursor: run.step })
+}
+
+start().catch((error: Error) =>
+  root.render(
+    <MinimalRunPage views={undefined} home={PRODUCT_NAME}>
+      <main className={styles.other}>
+        <p role="alert">{error.message}</p>
+      </main>
+    </MinimalRunPage>,
+  ),
+)

@@ -1,0 +1,41 @@
+import { useSession } from '../../store/session/session.ts'
+import { openPath } from '../routing/openPath.ts'
+import type { TryItContext, TryItExample, TryItFeature } from './tryItFeatures.ts'
+
+/**
+ * An entry of the "Try it" tab for the current run. If `start` is absent, the description explains why it cannot start.
+ */
+export interface TryItEntry {
+  readonly description: string
+  readonly start?: () => void
+}
+
+/** Returns undefined if the lab does not have the feature. */
+export function planTryItEntry(feature: TryItFeature, context: TryItContext): TryItEntry | undefined {
+  const plan = feature.plan(context)
+  if (plan === undefined) return undefined
+  if ('start' in plan) return { description: feature.description, start: plan.start }
+  const examples: Readonly<Record<string, string>> = context.views.tryIt?.examples ?? {}
+  const name = examples[feature.id]
+  const example =
+    name === undefined ? feature.example : { lab: context.opened.scenario.lab, name, notice: 'Opens another scenario.' }
+  if (example === undefined) return { description: plan.obstacle }
+  return {
+    description: `${feature.description} ${example.notice}`,
+    start: () => startInExample(feature, context, example),
+  }
+}
+
+function startInExample(feature: TryItFeature, context: TryItContext, { lab, name, step }: TryItExample): void {
+  const unsubscribe = useSession.subscribe(({ opened }) => {
+    if (opened === undefined || opened.tree === context.opened.tree || opened.isRecording) return
+    unsubscribe()
+    // Wait, because a run that has just opened first moves to its first key step.
+    setTimeout(() => {
+      const now = useSession.getState().opened
+      const plan = now?.source.builtIn === name ? feature.plan({ ...context, opened: now }) : undefined
+      if (plan !== undefined && 'start' in plan) plan.start()
+    })
+  })
+  openPath(`/${lab}/${name}${step === undefined ? '' : `/${step}`}`)
+}

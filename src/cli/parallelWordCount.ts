@@ -1,0 +1,62 @@
+import { availableParallelism } from 'node:os'
+import { Worker } from 'node:worker_threads'
+import {
+  type ChunkResult,
+  type ChunkWordCounts,
+  countWordsInChunks,
+  createInlineWordCounter,
+  TEXT_CHUNK_BYTES,
+  type TextSource,
+  transferablesOfCountTask,
+  type WordCountOptions,
+  type WordCountTask,
+  WorkerRequestQueue,
+} from '../protocols/mapreduce/data/parallelWordCount.ts'
+import type { WordCountTable } from '../protocols/mapreduce/data/wordCountTable.ts'
+import type { WordCountWorkerTask } from './wordCountWorker.ts'
+
+/** Additional threads would only wait for the thread that reads the file. */
+const MAX_THREADS = 8
+
+/** Counts words on all cores. Returns undefined if the text is not valid UTF-8. */
+export async function countWordsInParallel(
+  source: TextSource,
+  settings: WordCountOptions,
+  progress: (share: number) => void,
+): Promise<WordCountTable | undefined> {
+  if (source.size <= TEXT_CHUNK_BYTES)
+    return countWordsInChunks({ ...source, isText: true }, [createInlineWordCounter(settings)])
+  const workers = Array.from({ length: Math.min(MAX_THREADS, availableParallelism()) }, newWorker)
+  try {
+    return await countWordsInChunks(
+      source,
+      workers.map((worker) => connectWorker(worker, settings)),
+      progress,
+    )
+  } finally {
+    await Promise.all(workers.map((worker) => worker.terminate()))
+  }
+}
+
+function connectWorker(worker: Worker, settings: WordCountOptions) {
+  const thread = new WorkerRequestQueue<WordCountTask, ChunkResult<ChunkWordCounts>>((task) => {
+    const message: WordCountWorkerTask = { ...task, how: settings }
+    worker.postMessage(message, transferablesOfCountTask(task))
+  })
+  worker.on('message', thread.onReply)
+  worker.on('error', thread.onError)
+  return thread.request
+}
+
+/**
+ * The package contains the worker as JavaScript. When running from source, the worker must first register the
+ * TypeScript loader.
+ */
+function newWorker(): Worker {
+  if (!import.meta.url.endsWith('.ts')) return new Worker(new URL('countThread.js', import.meta.url))
+  const [tsx, code] = ['tsx/esm/api', './wordCountWorker.ts'].map((name) => import.meta.resolve(name))
+  return new Worker(`import('${tsx}').then(({ register }) => { register(); return import('${code}') })`, {
+    eval: true,
+    execArgv: [],
+  })
+}

@@ -1,0 +1,61 @@
+import type { Protocol } from '../run/protocol.ts'
+import { ScenarioRun } from '../run/run.ts'
+import { actionsUpTo, type Scenario } from '../scenario/scenario.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckSpec } from './modelCheckSpec.ts'
+import type { ModelCheckQuery } from './stateSpace.ts'
+
+/** The model checker options that a user chooses. The protocol supplies all other settings. */
+export type ModelCheckOptions = Pick<
+  ModelCheckQuery<unknown, unknown, unknown, unknown>,
+  'property' | 'bounds' | 'settles'
+>
+
+/**
+ * Returns the unscripted actions that may happen, and whether operations run one at a time. If the scenario has a `may`
+ * field, even an empty one, that field replaces the protocol's defaults.
+ */
+export function defaultSearchSettings<S, M, T, C>(
+  protocol: Protocol<S, M, T, C>,
+  scenario: Scenario,
+  property: string | undefined,
+): Pick<ModelCheckSpec<S, M, T>, 'may' | 'settles' | 'first' | 'move'> {
+  const { may } = scenario
+  return may === undefined ? (protocol.modelCheckSpec?.(scenario, property, DEFAULT_MODEL_CHECK_BOUNDS) ?? {}) : { may }
+}
+
+/**
+ * Creates the query whether a run can violate a property, starting from `step`. The page and the command line both use
+ * it.
+ */
+export function createModelCheckQuery<S, M, T, C>(
+  protocol: Protocol<S, M, T, C>,
+  scenario: Scenario,
+  step: number,
+  options: ModelCheckOptions,
+): ModelCheckQuery<S, M, T, C> {
+  const { may, first, settles: settlesByDefault = false } = defaultSearchSettings(protocol, scenario, options.property)
+  // If messages may be lost or duplicated, each message must be a separate transition.
+  const { losses = 0, duplicates = 0 } = options.bounds ?? {}
+  const settles = settlesByDefault && losses + duplicates === 0
+  const fullScenario = { ...scenario, ...(may && { may }) }
+  const run = new ScenarioRun(
+    protocol,
+    first ? { ...fullScenario, actions: actionsUpTo(fullScenario, step) } : fullScenario,
+  )
+  run.toEnd(step)
+  if (first === undefined) return { protocol, scenario: fullScenario, run, settles, ...options }
+  // Finish the pending user actions first, because they could restart the timers.
+  while (run.stepUserAction());
+  const stop = { ...first, at_step: run.kernel.steps }
+  const before = actionsUpTo(fullScenario, Math.min(step, stop.at_step))
+  run.add(stop, before.length)
+  while (run.stepUserAction() || run.kernel.step());
+  return {
+    protocol,
+    scenario: { ...fullScenario, actions: [...before, stop] },
+    run,
+    settles,
+    areTimersStopped: true,
+    ...options,
+  }
+}

@@ -1,0 +1,27 @@
+import type { ModelCheckResult, SearchLimit } from './modelChecker.ts'
+
+export const formatCount = (count: number, one: string, many = `${one}s`): string =>
+  `${count.toLocaleString('en')} ${count === 1 ? one : many}`
+
+const LIMIT_REASONS: Readonly<Record<SearchLimit, string>> = {
+  states: 'the search reached its state limit',
+  depth: 'the search reached its depth limit',
+  memory: 'the search reached its memory limit',
+  settling: 'an operation did not finish',
+  timers: 'the search reached its limit on the number of timeouts',
+}
+
+/** Describes the result of a search that found no violation. The text claims no more than the search has checked. */
+export function formatNoViolation(explored: ModelCheckResult): string {
+  const { outcome, states, limit, temporarilyFalse, waitsForTimers } = explored
+  if (outcome !== 'holds') {
+    const reason = limit === undefined ? 'the search is not finished' : LIMIT_REASONS[limit]
+    const finding = temporarilyFalse
+      ? 'The invariant can become false, and it is not known whether it always becomes true again'
+      : 'The result is unknown'
+    return `${finding}: ${reason} (${formatCount(states, 'state')} checked).`
+  }
+  const reachable = formatCount(states, 'reachable state')
+  if (temporarilyFalse) return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`
+  return `No violation in the ${reachable}.${waitsForTimers ? ' The search limits the number of timeouts, so some runs were not checked.' : ''}`
+}

@@ -1,0 +1,337 @@
+import type { Address } from '../kernel/role.ts'
+import type { CheckerScript } from './checkerScript.ts'
+import { LivenessGraph } from './livenessGraph.ts'
+import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
+import { createStateSpace, type ModelCheckQuery } from './stateSpace.ts'
+import {
+  budgetUsed,
+  decodeTransition,
+  encodeTransition,
+  FIRST_SCRIPT_SLOT,
+  HISTORY_SLOT,
+  MAX_BUDGET_COUNT,
+  type StateVector,
+  type TransitionKind,
+} from './stateVector.ts'
+import type { StateVectorCodec } from './stateVectorCodec.ts'
+import type { SuccessorGenerator, SuccessorState, TraceTransition } from './successorGenerator.ts'
+import type { SymmetryReducer } from './symmetryReducer.ts'
+import { VerdictCache } from './verdictCache.ts'
+import { VisitedStateSet } from './visitedStates.ts'
+
+/** For each bound, the kind of transition that counts against it. */
+const SPENT_ON = { losses: 'drop', duplicates: 'duplicate', crashes: 'crash', rounds: 'fire' } as const
+
+/**
+ * Why a search has no verdict. `settling`: an operation never finished. `timers`: a liveness property depends on timers
+ * that the bounds do not let fire.
+ */
+export type SearchLimit = 'states' | 'depth' | 'memory' | 'settling' | 'timers'
+
+/** The result of a search so far. */
+export interface ModelCheckResult {
+  /**
+   * `holds`: the search finished, and no run within the bounds on faults and timeouts violates the property.
+   * `bounded`: the search stopped at a `limit`. `hasUnfinishedWork`: it was paused.
+   */
+  readonly outcome: 'violated' | 'holds' | 'bounded' | 'unfinished'
+  readonly states: number
+  /** The number of transitions on the longest path searched, or on the shortest counterexample. */
+  readonly depth: number
+  /** The name of the violated property, or else of the property that was requested. */
+  readonly property?: string
+  /**
+   * The search covered every state within the bounds, but some states have work left that needs more periodic timer
+   * events.
+   */
+  readonly waitsForTimers?: true
+  readonly limit?: SearchLimit
+  /** A liveness property is false in some state, but the search has found no state in which it stays false. */
+  readonly temporarilyFalse?: true
+}
+
+/** A state whose transitions are being tried. One state of a large system has thousands, so a search can pause here. */
+interface Expansion {
+  readonly stateIndex: number
+  readonly row: StateVector
+  /** The transitions, as two lists of the same length. */
+  readonly kinds: readonly TransitionKind[]
+  readonly targets: readonly number[]
+  tried: number
+  isEnd: boolean
+}
+
+/** A sequence of transitions that starts at the initial state of a search. */
+export interface ModelCheckTrace<M, T> {
+  readonly transitions: readonly TraceTransition<M, T>[]
+  /** The outcomes of `choose`, in call order. */
+  readonly choices: readonly number[]
+  /** The addresses of all nodes in the search. Operation ids are derived from the indices in this list. */
+  readonly addresses: readonly Address[]
+}
+
+/**
+ * An explicit-state model checker that runs the same roles as the simulation and the recorder. It tries every order of
+ * events breadth first, so the first violation that it finds has a shortest counterexample.
+ *
+ * The transitions are: any message in flight arrives; a work timer fires; a scripted action starts, provided that its
+ * node is not waiting for a reply. A timeout fires only when no pending message or work could produce the reply. When
+ * no timeout is pending either, periodic timers and failure detectors fire. Messages are lost and nodes crash as often
+ * as the bounds allow. Messages in flight to a node that crashes are lost.
+ */
+export class ModelChecker<S, M, T, C> {
+  readonly #query: ModelCheckQuery<S, M, T, C>
+  #bounds: ModelCheckBounds
+  readonly #memory: MemoryBudget
+  readonly #script: CheckerScript
+  readonly #stateCodec: StateVectorCodec<S, M, T, C>
+  readonly #successors: SuccessorGenerator<S, M, T, C>
+  readonly #symmetry: SymmetryReducer<S, M, T, C>
+  readonly #seen = new VisitedStateSet()
+  /** The breadth-first queue, indexed like `#seen`. An entry is cleared when its state is expanded. */
+  readonly #queue: (StateVector | undefined)[] = []
+  #nextToExpand = 0
+  #expansion: Expansion | undefined
+  /** Whether some path ended with work left that needs periodic timers, which the bounds do not let fire again. */
+  #isLimitedByTimers = false
+  #depth = 0
+  #levelEnd = 1
+  #violation: { readonly place: number; readonly property: string } | undefined
+  readonly #verdicts: VerdictCache<S, M, T, C>
+  /** Defined if the property is a liveness property. */
+  readonly #recovery: LivenessGraph | undefined
+  #wasFalse = false
+  #isOutOfMemory = false
+
+  /**
+   * Throws a MemoryLimitError if the first state alone exceeds the memory limit.
+   *
+   * @param onWork called often, also during construction. It may throw a MemoryLimitError to end the search.
+   */
+  constructor(query: ModelCheckQuery<S, M, T, C>, onWork?: () => void) {
+    const { protocol, scenario, property, bounds } = query
+    const properties = protocol.suite.properties.filter(({ name, kind }) =>
+      property === undefined ? kind === 'always' : name === property,
+    )
+    if (properties.length === 0) throw new Error(`Unknown invariant: ${property}`)
+    this.#query = query
+    this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
+    this.#memory = new MemoryBudget(this.#bounds.memory, onWork)
+    const { script, stateCodec, successors, symmetry } = createStateSpace(query, this.#memory)
+    this.#script = script
+    this.#stateCodec = stateCodec
+    this.#successors = successors
+    this.#symmetry = symmetry
+    this.#verdicts = new VerdictCache(query, properties, stateCodec, this.#memory)
+    if (properties.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
+      this.#recovery = new LivenessGraph()
+      this.#isLimitedByTimers = query.areTimersStopped === true
+      // The page shows every step, so a property that is false only during an operation is temporarily false too.
+      successors.onIntermediate = (row) => {
+        this.#wasFalse ||= this.#verdicts.findFalse(row) !== null
+      }
+    }
+    this.#add(this.#stateCodec.start, -1, 0)
+  }
+
+  get progress(): Pick<ModelCheckResult, 'states' | 'depth'> {
+    return { states: this.#seen.size, depth: this.#depth }
+  }
+
+  /**
+   * Searches until there is an outcome, or until `shouldPause` returns true. `shouldPause` is called after each
+   * transition.
+   */
+  search(shouldPause?: () => boolean): ModelCheckResult {
+    if (this.#isOutOfMemory) return this.#result('bounded', 'memory')
+    try {
+      return this.#search(shouldPause)
+    } catch (error) {
+      if (!(error instanceof MemoryLimitError)) throw error
+      this.#isOutOfMemory = true
+      return this.#result('bounded', 'memory')
+    }
+  }
+
+  #search(shouldPause?: () => boolean): ModelCheckResult {
+    while (this.#violation === undefined) {
+      if (this.#expansion !== undefined) {
+        this.#tryNext(this.#expansion)
+        if (this.#violation === undefined && shouldPause?.()) return this.#result('unfinished')
+        continue
+      }
+      const row = this.#queue[this.#nextToExpand]
+      if (row === undefined) return this.#conclude()
+      if (this.#nextToExpand === this.#levelEnd) {
+        this.#depth++
+        this.#levelEnd = this.#queue.length
+      }
+      if (this.#depth >= this.#bounds.depth) return this.#result('bounded', 'depth')
+      if (this.#seen.size >= this.#bounds.states) return this.#result('bounded', 'states')
+      this.#queue[this.#nextToExpand] = undefined
+      this.#memory.release(ESTIMATED_HEAP_BYTES.queuedRow(row.length))
+      this.#expansion = this.#beginExpansion(row, this.#nextToExpand++)
+    }
+    return this.#result('violated')
+  }
+
+  /** Returns the outcome once every reachable state has been expanded. */
+  #conclude(): ModelCheckResult {
+    if (this.#successors.hasUnfinishedAction) return this.#result('bounded', 'settling')
+    if (this.#recovery === undefined) return this.#result('holds')
+    const trapped = this.#recovery.findTrapped(['true', 'waiting'])
+    if (trapped !== undefined) {
+      this.#setViolation(trapped, this.#query.property as string)
+      return this.#result('violated')
+    }
+    this.#isLimitedByTimers ||= this.#recovery.findTrapped(['true']) !== undefined
+    return this.#isLimitedByTimers ? this.#result('bounded', 'timers') : this.#result('holds')
+  }
+
+  /** Raises the depth and state limits, so that the search can resume where it stopped. */
+  raiseLimits(bounds: Pick<ModelCheckBounds, 'depth' | 'states'>): void {
+    this.#bounds = { ...this.#bounds, ...bounds }
+  }
+
+  /** Returns the shortest trace to a state that violates the property. */
+  counterexampleTrace(): ModelCheckTrace<M, T> {
+    const transitions: TraceTransition<M, T>[] = []
+    const choices: number[] = []
+    let row = this.#stateCodec.start
+    for (const event of this.#violation === undefined ? [] : this.#seen.pathTo(this.#violation.place)) {
+      const { kind, branch, what } = decodeTransition(event)
+      const next = this.#successors.after(row, kind, what)[branch] as SuccessorState
+      transitions.push(...this.#successors.describeTransitions(row, kind, what, next))
+      choices.push(...next.choices)
+      row = next.row
+    }
+    return { transitions, choices, addresses: this.#script.addresses }
+  }
+
+  #result(outcome: ModelCheckResult['outcome'], limit?: SearchLimit): ModelCheckResult {
+    const states = this.#seen.size
+    if (this.#violation !== undefined) {
+      const { place, property } = this.#violation
+      return { outcome, states, depth: this.#seen.pathTo(place).length, property }
+    }
+    const { property } = this.#query
+    const isComplete = outcome === 'holds' || limit === 'timers'
+    return {
+      outcome,
+      ...this.progress,
+      ...(property !== undefined && { property }),
+      ...(isComplete && this.#isLimitedByTimers && { waitsForTimers: true }),
+      ...(limit !== undefined && { limit }),
+      ...(this.#wasFalse && { temporarilyFalse: true }),
+    }
+  }
+
+  #setViolation(stateIndex: number, property: string): void {
+    this.#violation ??= { place: stateIndex, property }
+    this.#memory.removeLimit()
+  }
+
+  /** Adds a state if it is new, and returns its index among the visited states. */
+  #add(row: StateVector, before: number, event: number): number {
+    const { size } = this.#seen
+    const stateIndex = this.#seen.add(this.#symmetry.hashOf(row), before, event)
+    if (stateIndex < size) return stateIndex
+    // A copy has no spare capacity, which can be larger than the state vector itself.
+    this.#queue.push(row.slice())
+    this.#memory.allocate(ESTIMATED_HEAP_BYTES.state + ESTIMATED_HEAP_BYTES.queuedRow(row.length))
+    const falseProperty = this.#verdicts.findFalse(row)
+    if (falseProperty === null) this.#recovery?.addState('true')
+    else if (this.#recovery === undefined) this.#setViolation(stateIndex, falseProperty)
+    else {
+      this.#wasFalse = true
+      this.#recovery.addState(this.#query.areTimersStopped || this.#needsTimers(row) ? 'waiting' : 'false')
+    }
+    return stateIndex
+  }
+
+  #beginExpansion(row: StateVector, stateIndex: number): Expansion | undefined {
+    // If the properties depend only on operation results, they cannot change after every operation has returned.
+    if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return undefined
+    const kinds: TransitionKind[] = []
+    const targets: number[] = []
+    this.#tryAll(row, (kind, target) => {
+      kinds.push(kind)
+      targets.push(target)
+    })
+    return { stateIndex, row, kinds, targets, tried: 0, isEnd: true }
+  }
+
+  #tryNext(expansion: Expansion): void {
+    const { stateIndex, row, kinds, targets } = expansion
+    const kind = kinds[expansion.tried]
+    if (kind === undefined) return this.#endExpansion(expansion)
+    const target = targets[expansion.tried++] as number
+    const successors = this.#successors.after(row, kind, target)
+    for (let branch = 0; branch < successors.length; branch++) {
+      const next = this.#add(
+        (successors[branch] as SuccessorState).row,
+        stateIndex,
+        encodeTransition(kind, branch, target),
+      )
+      // A state still counts as terminal if its only transitions are crashes or lead back to the same state.
+      if (next === stateIndex || kind === 'crash') continue
+      expansion.isEnd = false
+      if (this.#recovery === undefined || this.#recovery.statusOf(stateIndex) === 'true') continue
+      this.#recovery.addEdge(stateIndex, next)
+      this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
+    }
+  }
+
+  #endExpansion({ stateIndex, row, isEnd }: Expansion): void {
+    this.#expansion = undefined
+    if (!isEnd) return
+    // A liveness property must hold in every terminal state.
+    if (this.#recovery?.statusOf(stateIndex) === 'false') this.#setViolation(stateIndex, this.#query.property as string)
+    else this.#isLimitedByTimers ||= this.#needsTimers(row)
+  }
+
+  /** Whether work is left for periodic timers that the bounds do not let fire again. */
+  #needsTimers(row: StateVector): boolean {
+    const isStopped = this.#stateCodec.timersOf(row).periodic.length > 0 && !this.#hasBudget(row, 'rounds')
+    return isStopped && this.#query.protocol.hasUnfinishedWork?.(this.#stateCodec.worldOf(row)) === true
+  }
+
+  #tryAll(row: StateVector, tryOne: (kind: TransitionKind, target: number) => void): void {
+    const messages = row.slice(this.#stateCodec.messagesAt)
+    const immediate = messages.find((message) => this.#stateCodec.takesNoTime(message))
+    if (immediate !== undefined) return tryOne('deliver', immediate)
+    const distinct = messages.filter((message, i) => message !== messages[i - 1])
+    for (const message of distinct) tryOne('deliver', message)
+    if (this.#hasBudget(row, 'losses')) for (const message of distinct) tryOne('drop', message)
+    if (this.#hasBudget(row, 'duplicates')) for (const message of distinct) tryOne('duplicate', message)
+    const timers = this.#stateCodec.timersOf(row)
+    for (const timer of timers.work) tryOne('fire', timer)
+    this.#script.parts.forEach(({ node, actions }, part) => {
+      const isIdle = node === undefined || !this.#stateCodec.histories.isBusy(row[HISTORY_SLOT] as number, node)
+      if ((row[FIRST_SCRIPT_SLOT + part] as number) < actions.length && isIdle) tryOne('act', part)
+    })
+    for (const i of this.#script.may.keys()) tryOne('may', i)
+    if (this.#hasBudget(row, 'crashes')) for (const i of this.#script.addresses.keys()) tryOne('crash', i)
+    if (messages.length > 0) return
+    if (timers.work.length === 0) for (const timer of timers.timeout) tryOne('fire', timer)
+    if (timers.timeout.length > 0) return
+    if (timers.watch.length > 0 && !this.#query.settles) tryOne('watch', 0)
+    if (this.#hasBudget(row, 'rounds')) for (const timer of timers.periodic) tryOne('fire', timer)
+  }
+
+  /** Whether the bound allows one more transition of its kind. */
+  #hasBudget(row: StateVector, bound: keyof typeof SPENT_ON): boolean {
+    return budgetUsed(row, SPENT_ON[bound]) < Math.min(this.#bounds[bound], MAX_BUDGET_COUNT)
+  }
+
+  #isAllAnswered(row: StateVector): boolean {
+    const { operations } = this.#stateCodec.histories.get(row[HISTORY_SLOT] as number)
+    return (
+      this.#script.may.length === 0 &&
+      this.#script.parts.every(({ actions }, part) => row[FIRST_SCRIPT_SLOT + part] === actions.length) &&
+      operations.length > 0 &&
+      operations.every(({ returned_us }) => returned_us !== undefined)
+    )
+  }
+}

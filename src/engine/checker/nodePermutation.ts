@@ -1,0 +1,98 @@
+import type { Address } from '../kernel/role.ts'
+import type { HandlerInput, NodeTransitionCache } from './nodeTransitions.ts'
+import type { OperationHistoryTable } from './operationHistories.ts'
+
+/**
+ * At most this many symmetric nodes are permuted, because the number of permutations is the factorial of their count.
+ */
+const MAX_SYMMETRIC_NODES = 4
+
+/**
+ * Applies one permutation of node addresses to the parts of a state. If the nodes are interchangeable, the permuted
+ * state behaves like the original.
+ */
+export class NodePermutation<S, M, T, C> {
+  readonly #names: ReadonlyMap<Address, Address>
+  readonly #cells: NodeTransitionCache<S, M, T, C>
+  readonly #histories: OperationHistoryTable
+  readonly #known = { cells: [] as number[], inputs: [] as number[], histories: [] as number[] }
+  /** The index of each node after the permutation. */
+  readonly nodeIndices: readonly number[]
+
+  constructor(
+    names: ReadonlyMap<Address, Address>,
+    cells: NodeTransitionCache<S, M, T, C>,
+    histories: OperationHistoryTable,
+  ) {
+    this.#names = names
+    this.#cells = cells
+    this.#histories = histories
+    this.nodeIndices = cells.addresses.map((address) => cells.indexOfNode(names.get(address) ?? address) as number)
+  }
+
+  cell(number: number): number {
+    return memoized(this.#known.cells, number, () => {
+      const { state, timers, ...rest } = this.#cells.snapshots.get(number)
+      const renamed = timers.map((timer) => this.input(timer))
+      return this.#cells.numberOf({ ...rest, state: this.#rename(state) as S | undefined, timers: renamed })
+    })
+  }
+
+  input(number: number): number {
+    return memoized(this.#known.inputs, number, () => {
+      const input = this.#rename(this.#cells.inputs.get(number)) as HandlerInput<M, T, C>
+      const newIndex = (at: number) => this.nodeIndices[at] as number
+      const moved = { ...input, to: newIndex(input.to), ...('from' in input ? { from: newIndex(input.from) } : {}) }
+      return this.#cells.inputs.numberOf(moved as HandlerInput<M, T, C>)
+    })
+  }
+
+  history(number: number): number {
+    return memoized(this.#known.histories, number, () => {
+      const { entries } = this.#histories.get(number)
+      return this.#histories.numberOf(
+        entries.map(({ operation, ...rest }) => ({
+          ...rest,
+          operation: {
+            ...operation,
+            node: this.#names.get(operation.node) ?? operation.node,
+            description: this.#rename(operation.description),
+            result: this.#rename(operation.result),
+            judgement: this.#rename(operation.judgement),
+          },
+        })),
+      )
+    })
+  }
+
+  #rename(value: unknown): unknown {
+    if (typeof value === 'string') return this.#names.get(value) ?? value
+    if (typeof value !== 'object' || value === null) return value
+    if (Array.isArray(value)) {
+      const items = value.map((item) => this.#rename(item))
+      // A list of permuted addresses is treated as a set, so its order is normalized.
+      return items.every((item) => this.#names.has(item as Address)) ? items.sort(byText) : items
+    }
+    return Object.fromEntries(Object.entries(value).map(([name, inner]) => [this.#rename(name), this.#rename(inner)]))
+  }
+}
+
+const byText = (a: unknown, b: unknown) => (String(a) < String(b) ? -1 : 1)
+
+function memoized(known: number[], number: number, find: () => number): number {
+  const found = known[number] ?? find()
+  known[number] = found
+  return found
+}
+
+/** Returns the permutations of the symmetric nodes as address mappings, including the identity. */
+export function addressPermutations(symmetricNodes: readonly Address[]): ReadonlyMap<Address, Address>[] {
+  const permuted = symmetricNodes.slice(0, MAX_SYMMETRIC_NODES)
+  return permutationsOf(permuted).map((order) => new Map(permuted.map((name, i) => [name, order[i] as Address])))
+}
+
+/** Returns all permutations of a short list. */
+export function permutationsOf<V>(items: readonly V[]): V[][] {
+  if (items.length === 0) return [[]]
+  return items.flatMap((first, i) => permutationsOf(items.toSpliced(i, 1)).map((rest) => [first, ...rest]))
+}

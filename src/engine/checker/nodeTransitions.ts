@@ -1,0 +1,261 @@
+import type { Address, Behavior, HandlerContext, OperationId, Role, TimerId } from '../kernel/role.ts'
+import type { NodeStatus } from '../kernel/world.ts'
+import { produceNextState } from '../record/draft.ts'
+import { canonicalText } from '../text/canonical.ts'
+import { InternTable } from './internTable.ts'
+import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
+import type { ModelCheckSpec } from './modelCheckSpec.ts'
+
+/** A message in flight. */
+export interface MessageInput<M> {
+  readonly kind: 'message'
+  /** The index of the sending node. `to` is the index of the receiving node. */
+  readonly from: number
+  readonly to: number
+  readonly message: M
+}
+
+/** A pending timer. */
+export interface TimerInput<T> {
+  readonly kind: 'timer'
+  readonly to: number
+  readonly timer: T
+  readonly isForeground: boolean
+  /** The timer's id in the node's state, if the timer was set before the search started. */
+  readonly handle?: TimerId
+}
+
+/** An event that a node's handler receives. */
+export type HandlerInput<M, T, C> =
+  | MessageInput<M>
+  | TimerInput<T>
+  | { readonly kind: 'command'; readonly to: number; readonly command: C }
+  | { readonly kind: 'recover'; readonly to: number }
+
+/** Everything that belongs to one node in a model checker state: its status, its state and its pending timers. */
+export interface NodeSnapshot<S> {
+  readonly status: NodeStatus | 'absent'
+  readonly state: S | undefined
+  /** The interned ids of the pending timers, in ascending order. */
+  readonly timers: readonly number[]
+  /** The number of operations that this node has started. */
+  readonly begun: number
+}
+
+/** A handler's effect on a user operation: starting it or replying to it. */
+export type OperationEffect =
+  | { readonly do: 'begin'; readonly operation: OperationId; readonly description: unknown }
+  | { readonly do: 'reply'; readonly operation: OperationId; readonly result: unknown }
+
+/** The result of one input at one node, for one combination of random choices. */
+export interface NodeTransition {
+  /** A unique id of this transition. */
+  readonly number: number
+  /** The interned id of the node's snapshot after the transition. */
+  readonly snapshot: number
+  /** The interned ids of the sent messages, in sending order. */
+  readonly sent: readonly number[]
+  readonly effects: readonly OperationEffect[]
+  /** The outcomes of `choose`, in call order. */
+  readonly choices: readonly number[]
+}
+
+/** Timers that are set during a search get ids from this number upward. */
+const FIRST_TIMER_ID = 2 ** 32
+/** Operations that start during a search get ids that are greater than every other number in a state. */
+const FIRST_OPERATION_ID = 2 ** 40
+const OPERATION_IDS_PER_NODE = 2 ** 20
+/**
+ * Returns the id of the `count`th operation that a node starts during a search. The id does not depend on events at
+ * other nodes.
+ */
+export const checkerOperationId = (index: number, count: number): OperationId =>
+  FIRST_OPERATION_ID + index * OPERATION_IDS_PER_NODE + count
+
+export const isCheckerOperationId = (value: unknown): boolean => typeof value === 'number' && value > FIRST_OPERATION_ID
+
+/**
+ * If a random choice has more outcomes than this, only the first is tried. Such choices are delays, and the model
+ * checker does not model time.
+ */
+export const MAX_CHOICE_OUTCOMES = 12
+const MAX_DISTINCT_INPUTS = 2 ** 23
+
+/**
+ * Computes and caches the transitions of single nodes. A handler depends only on its node's snapshot and its input, so
+ * it runs once for each such pair, and the result is reused in every global state.
+ */
+export class NodeTransitionCache<S, M, T, C> {
+  readonly snapshots: InternTable<NodeSnapshot<S>>
+  readonly inputs: InternTable<HandlerInput<M, T, C>>
+  readonly memory: MemoryBudget
+  readonly addresses: readonly Address[]
+  readonly #nodeIndices: ReadonlyMap<Address, number>
+  readonly #behavior: Behavior<S, M, T, C>
+  readonly #spec: ModelCheckSpec<S, M, T>
+  readonly #steps = new Map<number, readonly NodeTransition[]>()
+  #count = 0
+
+  constructor(
+    behavior: Behavior<S, M, T, C>,
+    addresses: readonly Address[],
+    spec: ModelCheckSpec<S, M, T>,
+    memory: MemoryBudget,
+  ) {
+    this.snapshots = new InternTable(memory)
+    this.inputs = new InternTable(memory)
+    this.memory = memory
+    this.#behavior = behavior
+    this.addresses = addresses
+    this.#nodeIndices = new Map(addresses.map((address, index) => [address, index]))
+    this.#spec = spec
+  }
+
+  /** Returns the node's index in a state vector, or undefined for an unknown address. */
+  indexOfNode(address: Address): number | undefined {
+    return this.#nodeIndices.get(address)
+  }
+
+  numberOf({ status, state, timers, begun }: NodeSnapshot<S>): number {
+    const canonical = state && this.#spec.canonicalState?.(state)
+    const set = timers.filter((timer) => !this.#neverFires(timer)).sort((a, b) => a - b)
+    const snapshot = { status, state: canonical ?? state, timers: set, begun }
+    return this.snapshots.numberOf(snapshot)
+  }
+
+  #neverFires(timer: number): boolean {
+    const input = this.inputs.get(timer) as TimerInput<T>
+    return this.#spec.classifyTimer?.(input.timer) === 'never'
+  }
+
+  /**
+   * Returns every possible transition of a node for this input. The list is empty if the node cannot receive the input.
+   */
+  steps(snapshot: number, input: number): readonly NodeTransition[] {
+    const key = snapshot * MAX_DISTINCT_INPUTS + input
+    let steps = this.#steps.get(key)
+    if (steps === undefined) {
+      steps = this.#tryAll(this.snapshots.get(snapshot), this.inputs.get(input), input)
+      this.#steps.set(key, steps)
+      this.memory.allocate(
+        steps.reduce<number>(
+          (sum, { sent }) => sum + ESTIMATED_HEAP_BYTES.localStep(sent.length),
+          ESTIMATED_HEAP_BYTES.cacheEntry,
+        ),
+      )
+    }
+    return steps
+  }
+
+  #tryAll(snapshot: NodeSnapshot<S>, input: HandlerInput<M, T, C>, number: number): readonly NodeTransition[] {
+    const steps = new Map<string, NodeTransition>()
+    let choices: number[] | undefined = []
+    while (choices !== undefined) {
+      const tried = this.#run(snapshot, input, number, choices)
+      if (tried === undefined) return []
+      const { step, counts } = tried
+      const text = canonicalText([step.snapshot, step.sent, step.effects])
+      if (!steps.has(text)) steps.set(text, { ...step, number: this.#count++ })
+      choices = nextChoices(step.choices, counts)
+    }
+    return [...steps.values()]
+  }
+
+  #run(snapshot: NodeSnapshot<S>, input: HandlerInput<M, T, C>, number: number, given: readonly number[]) {
+    const { to } = input
+    const self = this.addresses[to] as Address
+    let { status, state, timers, begun } = snapshot
+    if (input.kind === 'command' && (status === 'absent' || status === 'stopped')) {
+      state = this.#behavior.spawn(self, input.command)
+      status = 'up'
+    } else if (input.kind === 'recover' && status === 'crashed') status = 'up'
+    else if (status !== 'up' || input.kind === 'recover') return undefined
+    if (state === undefined) return undefined
+    const pendingTimers = [...timers]
+    if (input.kind === 'timer') pendingTimers.splice(pendingTimers.indexOf(number), 1)
+    const sent: number[] = []
+    const effects: OperationEffect[] = []
+    const { ignoresOperations } = this.#spec
+    const choices: number[] = []
+    const counts: number[] = []
+    let stops = false
+    const context: HandlerContext<M, T> = {
+      self,
+      send: (address, message) => {
+        const receiver = this.#nodeIndices.get(address)
+        if (receiver !== undefined)
+          sent.push(this.inputs.numberOf({ kind: 'message', from: to, to: receiver, message }))
+      },
+      setTimer: (timer, _delay, kind) => {
+        const set = this.inputs.numberOf({ kind: 'timer', to, timer, isForeground: kind === 'foreground' })
+        pendingTimers.push(set)
+        return FIRST_TIMER_ID + set
+      },
+      cancelTimer: (handle) => {
+        const index = pendingTimers.findIndex(
+          (timer) => timer + FIRST_TIMER_ID === handle || this.#handleOf(timer) === handle,
+        )
+        if (index >= 0) pendingTimers.splice(index, 1)
+      },
+      choose: (count) => {
+        const choice = given[choices.length] ?? 0
+        choices.push(choice)
+        counts.push(count > MAX_CHOICE_OUTCOMES ? 1 : count)
+        return choice
+      },
+      begin: (description) => {
+        if (ignoresOperations) return checkerOperationId(to, 0)
+        begun++
+        const operation = checkerOperationId(to, begun)
+        effects.push({ do: 'begin', operation, description })
+        return operation
+      },
+      reply: (operation, result) => {
+        if (!ignoresOperations) effects.push({ do: 'reply', operation, result })
+      },
+      stop: () => {
+        stops = true
+      },
+    }
+    const after = produceNextState(state, (draft) =>
+      handle(this.#behavior.role(self), draft, input, this.addresses, context),
+    )
+    const next = {
+      status: stops ? ('stopped' as const) : status,
+      state: after,
+      timers: stops ? [] : pendingTimers,
+      begun,
+    }
+    return { step: { snapshot: this.numberOf(next), sent, effects, choices }, counts }
+  }
+
+  #handleOf(timer: number): TimerId | undefined {
+    const input = this.inputs.get(timer)
+    return input.kind === 'timer' ? input.handle : undefined
+  }
+}
+
+function handle<S, M, T, C>(
+  role: Role<S, M, T, C>,
+  draft: S,
+  input: HandlerInput<M, T, C>,
+  addresses: readonly Address[],
+  context: HandlerContext<M, T>,
+): void {
+  switch (input.kind) {
+    case 'message':
+      return role.onMessage(draft, input.message, addresses[input.from] as Address, context)
+    case 'timer':
+      return role.onTimer(draft, input.timer, context)
+    case 'command':
+      return role.onCommand(draft, input.command, context)
+    case 'recover':
+      return role.onRecover?.(draft, context)
+  }
+}
+
+/** Returns the next combination of choices, counting like an odometer, or undefined after the last combination. */
+function nextChoices(choices: readonly number[], counts: readonly number[]): number[] | undefined {
+  const last = choices.findLastIndex((choice, i) => choice + 1 < (counts[i] as number))
+  return last < 0 ? undefined : [...choices.slice(0, last), (choices[last] as number) + 1]
+}

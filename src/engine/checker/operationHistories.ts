@@ -1,0 +1,112 @@
+import type { Address, OperationId } from '../kernel/role.ts'
+import type { UserOperation } from '../kernel/world.ts'
+import { canonicalText } from '../text/canonical.ts'
+import { InternTable } from './internTable.ts'
+import type { MemoryBudget } from './memoryBudget.ts'
+import type { OperationEffect } from './nodeTransitions.ts'
+
+/** An operation as the model checker stores it. */
+interface Entry {
+  /** The operation's id in node states. It does not depend on the order of earlier events. */
+  readonly name: OperationId
+  /** The operations that had returned when this operation started. */
+  readonly after: readonly OperationId[]
+  readonly operation: UserOperation
+}
+
+/** The user operations and their results, in one of the orders that can produce them. */
+export interface OperationHistorySnapshot {
+  readonly entries: readonly Entry[]
+  readonly operations: readonly UserOperation[]
+}
+
+/**
+ * Interns the operation histories of all paths in a search. Two histories are equal if they have the same results and
+ * the same operations returned before others started, because a client can observe nothing else.
+ */
+export class OperationHistoryTable {
+  readonly #known: InternTable<OperationHistorySnapshot>
+  readonly start: number
+
+  readonly #relevantResult: (operation: UserOperation) => unknown
+
+  /** @param relevantResult Returns the part of an operation's result that matters later. */
+  constructor(
+    operations: readonly UserOperation[],
+    memory: MemoryBudget,
+    relevantResult: (operation: UserOperation) => unknown = ({ result, judgement }) => [result, judgement],
+  ) {
+    this.#known = new InternTable(memory)
+    this.#relevantResult = relevantResult
+    this.start = this.numberOf(operations.map((operation) => ({ name: operation.id, after: [], operation })))
+  }
+
+  get(history: number): OperationHistorySnapshot {
+    return this.#known.get(history)
+  }
+
+  isDone(history: number, name: OperationId): boolean {
+    const entry = this.get(history).entries.find((entry) => entry.name === name)
+    return entry !== undefined && entry.operation.returned_us !== undefined
+  }
+
+  /** Whether an operation at this node has not yet returned. */
+  isBusy(history: number, node: Address): boolean {
+    return this.get(history).operations.some(
+      (operation) => operation.node === node && operation.returned_us === undefined,
+    )
+  }
+
+  /**
+   * Returns the id of the history after applying a handler's effects.
+   * @param evaluate Evaluates the result of an operation that returns, given the operations at that time.
+   */
+  after(
+    history: number,
+    node: Address,
+    effects: readonly OperationEffect[],
+    evaluate: (operation: UserOperation, operations: readonly UserOperation[]) => unknown,
+  ): number {
+    let { entries } = this.get(history)
+    for (const effect of effects) {
+      // Times are logical: they count all calls and returns so far.
+      const returned = entries.filter(({ operation }) => operation.returned_us !== undefined)
+      const now_us = entries.length + returned.length + 1
+      if (effect.do === 'begin') {
+        const operation: UserOperation = {
+          id: entries.length + 1,
+          node,
+          description: effect.description,
+          invoked_us: now_us,
+          returned_us: undefined,
+          result: undefined,
+          judgement: undefined,
+        }
+        entries = [...entries, { name: effect.operation, after: returned.map(({ name }) => name), operation }]
+        continue
+      }
+      const index = entries.findIndex(({ name }) => name === effect.operation)
+      const entry = entries[index]
+      if (entry === undefined || entry.operation.returned_us !== undefined) continue
+      const answered: UserOperation = { ...entry.operation, returned_us: now_us, result: effect.result }
+      const operations = entries.map(({ operation }) => operation)
+      const operation = { ...answered, judgement: evaluate(answered, operations) }
+      entries = entries.with(index, { ...entry, operation })
+    }
+    return this.numberOf(entries)
+  }
+
+  numberOf(entries: readonly Entry[]): number {
+    const text = canonicalText(
+      entries
+        .map(({ name, after, operation }) => [
+          name,
+          after.toSorted((a, b) => a - b),
+          operation.description,
+          operation.returned_us === undefined ? null : this.#relevantResult(operation),
+        ])
+        .sort(([a], [b]) => (a as number) - (b as number)),
+    )
+    return this.#known.numberOf({ entries, operations: entries.map(({ operation }) => operation) }, text)
+  }
+}

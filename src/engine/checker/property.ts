@@ -1,0 +1,145 @@
+import type { Milestone } from '../kernel/milestone.ts'
+import type { StepEvent } from '../kernel/observer.ts'
+import type { Address } from '../kernel/role.ts'
+import type { LiveWorld, World } from '../kernel/world.ts'
+
+/** The result of checking a property in one state. */
+export interface PropertyVerdict {
+  readonly holds: boolean
+  /** The nodes or keys at which the property is false. */
+  readonly where?: readonly Address[]
+  /** The reason why a false result is not a violation: an assumption of the property is not yet met. */
+  readonly outside?: string
+  /** The result is unknown, because there is nothing to check or the check would take too long. */
+  readonly isUndecided?: true
+  /** The result is undecided only because there is nothing to check, so it meets an expectation of `holds`. */
+  readonly isVacuous?: true
+}
+
+export const VERDICT_HOLDS: PropertyVerdict = { holds: true }
+
+/** Returns a verdict that is neither a success nor a violation. `why` is a short reason, such as "no gets yet". */
+export const undecidedVerdict = (why: string): PropertyVerdict => ({ holds: false, outside: why, isUndecided: true })
+
+/** Returns the verdict for a statement about all keys, reads or nodes when there are none. */
+export const vacuousVerdict = (why: string): PropertyVerdict => ({ ...undecidedVerdict(why), isVacuous: true })
+
+export const VERDICT_UNDECIDED: PropertyVerdict = undecidedVerdict('undecided')
+
+/** The verdict of a property that belongs to another protocol of the same lab. Results omit such properties. */
+export const VERDICT_NOT_APPLICABLE: PropertyVerdict = undecidedVerdict('does not apply to this protocol')
+
+/**
+ * The verdict while one action crashes several nodes, one per step. The crashes count as simultaneous, so the states
+ * between them are not checked.
+ */
+export const VERDICT_DURING_CRASHES: PropertyVerdict = undecidedVerdict('not checked while nodes are crashing')
+
+export type PropertyOutcome = 'holds' | 'violated' | 'undecided'
+
+export function outcomeOfVerdict({ holds, isUndecided }: PropertyVerdict): PropertyOutcome {
+  if (isUndecided) return 'undecided'
+  return holds ? 'holds' : 'violated'
+}
+
+/** Returns a verdict that holds if the list of offending nodes or keys is empty. */
+export function holdsUnless(where: readonly Address[]): PropertyVerdict {
+  return where.length === 0 ? VERDICT_HOLDS : { holds: false, where }
+}
+
+/** An invariant or liveness property of the whole system. It is evaluated after every step. */
+export interface Property {
+  /** The name that scenarios and results use, such as `OrderedRing`. */
+  readonly name: string
+  /** The name shown on the page. */
+  readonly label: string
+  /** A one-sentence definition of the property, with its source. */
+  readonly meaning: string
+  /** The noun for the entries of a verdict's `where`, such as "key". By default they are nodes. */
+  readonly offenderNoun?: string
+  /**
+   * `always`: an invariant, which must hold in every state. `eventually`: a liveness property, which may be temporarily
+   * false.
+   */
+  readonly kind: 'always' | 'eventually'
+  /** For an `eventually` property: whether it must hold in every state of a run with this configuration. */
+  readonly alwaysIn?: (config: unknown) => boolean
+  /**
+   * Whether the property stays violated once it is violated. If so, a run that ends without a violation needs no check
+   * of earlier steps.
+   */
+  readonly isViolationPermanent?: true
+  /** The milestone for a step after which the property holds again. */
+  readonly restored?: Milestone | MilestoneRule
+  /** The milestone for a step after which the property no longer holds, unless the step has its own milestone. */
+  readonly lost?: MilestoneRule
+}
+
+/** A step that has changed the verdict of a property. */
+export interface VerdictChange {
+  readonly event: StepEvent
+  /** The latest event, up to this one, that started or stopped a node, or partitioned or healed the network. */
+  readonly topologyChange: StepEvent | undefined
+  readonly config: unknown
+  /** Whether the property with this name holds after the step. */
+  holds(property: string): boolean
+}
+
+/** Chooses the milestone of a step, if it has one. */
+export type MilestoneRule = (change: VerdictChange) => Milestone | undefined
+
+/** Whether a verdict counts as a violation of the property in a run with this configuration. */
+export function isPropertyViolated(
+  { kind, alwaysIn }: Property,
+  { holds, outside }: PropertyVerdict,
+  config: unknown,
+): boolean {
+  return !holds && outside === undefined && (kind === 'always' || alwaysIn?.(config) === true)
+}
+
+/**
+ * The properties of a protocol and the functions that check them. They are checked together, because they read the same
+ * data.
+ */
+export interface PropertySuite<S> {
+  readonly properties: readonly Property[]
+  /** Returns the verdicts in the order of `properties`. */
+  check(world: World<S>): readonly PropertyVerdict[]
+  /** Returns the verdict of one property without evaluating the others. */
+  checkProperty(world: World<S>, name: string): PropertyVerdict
+  /** Creates a checker that follows a run step by step, for systems so large that checking the whole state is slow. */
+  createIncrementalChecker?(world: LiveWorld<S>): IncrementalChecker
+}
+
+/**
+ * Checks properties during a run, at a cost that depends only on what changed. It reports whether each property holds;
+ * only `check` reports the offending nodes. Node states must not be mutated in place while it is in use.
+ */
+export interface IncrementalChecker {
+  /** Called when a message is sent. `ended` is called when the message is no longer in flight. */
+  sent(message: unknown): void
+  ended(message: unknown): void
+  /** Returns the verdicts for the current state, without `where`. */
+  verdicts(): readonly PropertyVerdict[]
+}
+
+/** Creates a suite whose properties share one summary of the world, which `survey` computes. */
+export function createPropertySuite<S, V>(
+  survey: (world: World<S>) => V,
+  properties: readonly (Property & { readonly check: (survey: V) => PropertyVerdict })[],
+  createIncrementalChecker?: (world: LiveWorld<S>) => IncrementalChecker,
+): PropertySuite<S> {
+  return {
+    properties,
+    ...(createIncrementalChecker === undefined ? {} : { createIncrementalChecker }),
+    check(world) {
+      const view = survey(world)
+      return properties.map((property) => property.check(view))
+    },
+    checkProperty(world, name) {
+      const property = properties.find((property) => property.name === name)
+      if (property === undefined) throw new Error(`Unknown invariant: ${name}`)
+      return property.check(survey(world))
+    },
+  }
+}

@@ -1,0 +1,47 @@
+import { formatCount } from './formatResult.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
+import type { ModelCheckQuery } from './stateSpace.ts'
+
+/** The bounds of a search, which are reported with every result. */
+export interface ReportedSearchBounds {
+  /** The general bounds and the protocol's own bounds, such as `terms`. */
+  readonly values: ModelCheckBounds & Readonly<Record<string, number>>
+  /**
+   * A sentence about the bounds that select the runs to check. It omits the limits on states, depth and memory, which
+   * matter only when reached.
+   */
+  readonly text: string
+}
+
+const CRASH_VERBS = ['crash', 'fail']
+
+export function describeSearchBounds<S, M, T, C>(
+  query: Omit<ModelCheckQuery<S, M, T, C>, 'run'>,
+): ReportedSearchBounds {
+  const { protocol, scenario, property, settles, areTimersStopped } = query
+  const bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...query.bounds }
+  const {
+    ownBounds = [],
+    restrictions = [],
+    move = 'operation',
+  } = protocol.modelCheckSpec?.(scenario, property, bounds) ?? {}
+  const { crashes, losses, duplicates, rounds } = bounds
+  const atMost = (count: number, one: string, many = `${one}s`) =>
+    count === 0 ? `no ${many}` : `at most ${formatCount(count, one, many)}`
+  const canCrashFreely = scenario.may?.some((action) => CRASH_VERBS.includes(action.do))
+  const extra = scenario.actions.some((action) => CRASH_VERBS.includes(action.do)) ? 'extra ' : ''
+  const parts = [
+    ...ownBounds.map(({ value, unit }) => atMost(value, unit)),
+    canCrashFreely ? 'any number of crashes' : atMost(crashes, `${extra}crash`, `${extra}crashes`),
+    ...(losses + duplicates === 0
+      ? ['no lost or duplicated messages']
+      : [atMost(losses, 'lost message'), atMost(duplicates, 'duplicated message')]),
+    ...(areTimersStopped ? [] : [atMost(rounds, 'periodic timer event')]),
+    ...(settles ? [`one ${move} at a time`] : []),
+    ...restrictions,
+  ]
+  return {
+    values: { ...bounds, ...Object.fromEntries(ownBounds.map(({ name, value }) => [name, value])) },
+    text: `The search assumes ${parts.join(', ')}.`,
+  }
+}

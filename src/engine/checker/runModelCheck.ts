@@ -1,0 +1,140 @@
+import { isSameData } from '../record/difference.ts'
+import { type Scenario, type ScenarioAction, toScenarioDocument } from '../scenario/scenario.ts'
+import { formatCount, formatNoViolation } from './formatResult.ts'
+import { MemoryLimitError } from './memoryBudget.ts'
+import { ModelChecker, type ModelCheckResult } from './modelChecker.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS } from './modelCheckSpec.ts'
+import { MAX_CHOICE_OUTCOMES } from './nodeTransitions.ts'
+import { describeSearchBounds, type ReportedSearchBounds } from './reportedBounds.ts'
+import type { ModelCheckQuery } from './stateSpace.ts'
+import { traceToScenario } from './traceToScenario.ts'
+
+/** The result of a model check, as the `runModelCheck` command prints it. */
+export interface ModelCheckReport extends ModelCheckResult {
+  /** The outcome and the bounds within which it is valid, in one line. */
+  readonly summary: string
+  readonly bounds: ReportedSearchBounds['values']
+  /** Describes which runs the search covers and which it omits, one sentence per rule. */
+  readonly rules: readonly string[]
+  /** A scenario that reproduces the violation event by event, or null if no violation was found. */
+  readonly counterexample: ReturnType<typeof toScenarioDocument> | null
+}
+
+/** Called often during a search. It may throw a MemoryLimitError to end the search with `bounded`. */
+export type ModelCheckProgressListener = (progress: Pick<ModelCheckResult, 'states' | 'depth'>) => void
+
+/** Searches all orders of events until it finds a violation, covers every reachable state, or reaches a limit. */
+export function runModelCheck<S, M, T, C>(
+  query: ModelCheckQuery<S, M, T, C>,
+  onProgress?: ModelCheckProgressListener,
+): ModelCheckReport {
+  const { explored, counterexample = null } = search(query, onProgress)
+  const { outcome, ...details } = explored
+  const bounds = describeSearchBounds(query)
+  const finding =
+    outcome === 'violated'
+      ? `${explored.property} is violated after ${formatCount(explored.depth, 'transition')}.`
+      : formatNoViolation(explored)
+  return {
+    outcome,
+    summary: `${finding} ${bounds.text}`,
+    bounds: bounds.values,
+    ...details,
+    rules: describeSearchRules(query),
+    counterexample,
+  }
+}
+
+function search<S, M, T, C>(
+  query: ModelCheckQuery<S, M, T, C>,
+  onProgress?: ModelCheckProgressListener,
+): { readonly explored: ModelCheckResult; readonly counterexample?: ModelCheckReport['counterexample'] } {
+  const start = { states: 0, depth: 0 }
+  let checker: ModelChecker<S, M, T, C> | undefined
+  const report = () => {
+    onProgress?.(checker?.progress ?? start)
+    return false
+  }
+  try {
+    checker = new ModelChecker(query, report)
+  } catch (error) {
+    if (!(error instanceof MemoryLimitError)) throw error
+    const { property } = query
+    return { explored: { outcome: 'bounded', ...start, ...(property && { property }), limit: 'memory' } }
+  }
+  const result = checker.search(report)
+  if (result.outcome !== 'violated') return { explored: result }
+  return { explored: result, counterexample: toScenarioDocument(buildCounterexample(query, checker, result)) }
+}
+
+/**
+ * Builds a scenario that reproduces the violation found by the model checker and expects the property to be violated.
+ */
+export function buildCounterexample<S, M, T, C>(
+  query: ModelCheckQuery<S, M, T, C>,
+  checker: ModelChecker<S, M, T, C>,
+  { property }: ModelCheckResult,
+): Scenario {
+  const { may: _may, beats: _beats, ...scenario } = traceToScenario(query, checker.counterexampleTrace()).scenario
+  const found = query.protocol.suite.properties.find(({ name }) => name === property)
+  return {
+    ...scenario,
+    title: `${scenario.title}: counterexample to “${found?.label}”`.slice(0, 120),
+    summary: `This is the shortest run of “${scenario.title}” that violates the invariant “${found?.label}”. The model checker ${query.settles ? 'ran the operations one at a time, in every possible order' : 'tried every order of events'}.`,
+    expect: [{ property: property as string, outcome: 'violated' }],
+  }
+}
+
+/** Returns sentences that describe which runs a search covers and which it omits. */
+export function describeSearchRules<S, M, T, C>({
+  protocol,
+  scenario,
+  property,
+  bounds,
+  settles,
+}: Omit<ModelCheckQuery<S, M, T, C>, 'run'>): string[] {
+  const { may = [] } = scenario
+  const {
+    symmetricNodes = [],
+    rules = [],
+    may: usual,
+    mayDescription,
+  } = protocol.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
+  const { losses, duplicates, crashes, rounds } = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
+  const times = (count: number, one: string, many: string) => (count === 1 ? `one ${one}` : `${count} ${many}`)
+  const faultLimits = [
+    ...(losses > 0 ? [times(losses, 'message is lost', 'messages are lost')] : []),
+    ...(duplicates > 0 ? [times(duplicates, 'message is duplicated', 'messages are duplicated')] : []),
+    ...(crashes > 0 ? [times(crashes, 'node crashes', 'nodes crash')] : []),
+  ]
+  return [
+    settles
+      ? 'Each action finishes before the next one starts, and its messages arrive in the order in which they were sent.'
+      : 'Any message in flight may arrive next. A node may start an action whenever it is not waiting for a reply.',
+    ...(may.length === 0
+      ? []
+      : [
+          `These actions may happen at any time and any number of times: ${(isSameData(may, usual) && mayDescription) || may.map(describeAction).join(', ')}.`,
+        ]),
+    'A request times out only when its reply can no longer arrive.',
+    rounds === 0
+      ? 'Periodic timers, which start regular work such as heartbeats, never fire.'
+      : `Periodic timers fire only when no message is in flight, and at most ${rounds === 1 ? 'once' : `${rounds} times`} in total.`,
+    faultLimits.length === 0
+      ? 'No message is lost and no node crashes, unless the scenario says so.'
+      : `At most ${faultLimits.join(', ')}. Messages in flight to a crashed node are lost.`,
+    ...(settles === true ? ['If an action cannot finish, the search continues without waiting for it.'] : []),
+    'Equivalent states are counted as one. For example, a late reply to a completed operation does not create a new state.',
+    ...(symmetricNodes.length > 1
+      ? [
+          `Nodes ${symmetricNodes.join(', ')} are interchangeable. Two states count as one if they differ only by swapping these nodes.`,
+        ]
+      : []),
+    `If a random value, such as a message delay, has more than ${MAX_CHOICE_OUTCOMES} possible outcomes, the search tries only one of them.`,
+    ...rules,
+  ]
+}
+
+/** For example `stabilize (any node)` or `join (node 31)`. */
+const describeAction = ({ do: verb, node }: ScenarioAction) =>
+  node === undefined ? verb : `${verb} (${node === 'all' ? 'any node' : `node ${node}`})`

@@ -1,0 +1,61 @@
+import type { Protocol } from '../run/protocol.ts'
+import { instructionsForAction, type ScenarioRun } from '../run/run.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { CheckerScript } from './checkerScript.ts'
+import { MemoryBudget } from './memoryBudget.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
+import { NodeTransitionCache } from './nodeTransitions.ts'
+import { StateVectorCodec } from './stateVectorCodec.ts'
+import { SuccessorGenerator } from './successorGenerator.ts'
+import { SymmetryReducer } from './symmetryReducer.ts'
+
+/** The input of a model check. */
+export interface ModelCheckQuery<S, M, T, C> {
+  readonly protocol: Protocol<S, M, T, C>
+  readonly scenario: Scenario
+  /**
+   * The run, paused at the step where the search starts. The search first lets the nodes finish starting. The caller
+   * must not advance the run.
+   */
+  readonly run: ScenarioRun<S, M, T, C>
+  /** The name of the property to check. By default, all invariants are checked. */
+  readonly property?: string
+  readonly bounds?: Partial<ModelCheckBounds>
+  /** Whether each action finishes before the next starts, so that only the order of whole operations varies. */
+  readonly settles?: boolean
+  /** Whether the timers were stopped before the search. If so, liveness properties cannot be decided. */
+  readonly areTimersStopped?: boolean
+}
+
+/** The states that are reachable from a run, with everything that a search needs to traverse them. */
+export interface StateSpace<S, M, T, C> {
+  readonly script: CheckerScript
+  readonly stateCodec: StateVectorCodec<S, M, T, C>
+  readonly successors: SuccessorGenerator<S, M, T, C>
+  readonly symmetry: SymmetryReducer<S, M, T, C>
+}
+
+export function createStateSpace<S, M, T, C>(
+  query: ModelCheckQuery<S, M, T, C>,
+  memory = new MemoryBudget(),
+): StateSpace<S, M, T, C> {
+  const { protocol, scenario, run, property, bounds, settles = false } = query
+  const spec = protocol.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
+  const { kernel } = run
+  // The nodes' startup steps cannot be postponed, so they run before the search.
+  while (run.isIntervening) run.step()
+  const planned = run.planned.filter((action) => spec.isOrderingOnly?.(action) !== true)
+  const script = new CheckerScript(planned, scenario.may ?? [], kernel.addresses, (action) =>
+    Array.from(instructionsForAction(action, protocol, scenario, kernel), (item) =>
+      'node' in item ? [item.node] : [],
+    ).flat(),
+  )
+  const nodeTransitions = new NodeTransitionCache(protocol.behavior(scenario), script.addresses, spec, memory)
+  const stateCodec = new StateVectorCodec(nodeTransitions, kernel, script, spec)
+  return {
+    script,
+    stateCodec,
+    successors: new SuccessorGenerator(protocol, scenario, spec, script, stateCodec, settles),
+    symmetry: new SymmetryReducer(stateCodec, spec.symmetricNodes ?? []),
+  }
+}

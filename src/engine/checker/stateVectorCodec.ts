@@ -1,0 +1,190 @@
+import type { Kernel } from '../kernel/kernel.ts'
+import type { Address } from '../kernel/role.ts'
+import type { Microseconds } from '../kernel/time.ts'
+import type { UserOperation } from '../kernel/world.ts'
+import { type NetworkPartition, partitionSeparates } from '../network/partition.ts'
+import type { ScenarioAction } from '../scenario/scenario.ts'
+import type { CheckerScript } from './checkerScript.ts'
+import { InternTable } from './internTable.ts'
+import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
+import type { MessageInput, NodeSnapshot, NodeTransitionCache, TimerInput } from './nodeTransitions.ts'
+import { OperationHistoryTable } from './operationHistories.ts'
+import { FIRST_SCRIPT_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
+import { AccessTrackedWorld } from './trackedWorld.ts'
+
+/** Each action that reads the clock advances it by this amount, so that later puts have later timestamps. */
+const TICK_us = 1000
+
+/**
+ * Encodes the initial state as a state vector, and decodes the integers of any state vector into nodes, messages and
+ * timers.
+ */
+export class StateVectorCodec<S, M, T, C> {
+  readonly nodeTransitions: NodeTransitionCache<S, M, T, C>
+  readonly histories: OperationHistoryTable
+  readonly partitions = new InternTable<NetworkPartition | undefined>()
+  /** The actions that read the clock, such as a put. */
+  readonly timed = new Set<ScenarioAction>()
+  /** The index of the first node in a state vector. `messagesAt` is the index of the first message. */
+  readonly nodesAt: number
+  readonly messagesAt: number
+  /** The initial state of the search. */
+  readonly start: StateVector
+  readonly #config: unknown
+  readonly #start_us: Microseconds
+  readonly #script: CheckerScript
+  readonly #spec: ModelCheckSpec<S, M, T>
+
+  constructor(
+    cells: NodeTransitionCache<S, M, T, C>,
+    kernel: Kernel<S, M, T, C>,
+    script: CheckerScript,
+    spec: ModelCheckSpec<S, M, T>,
+  ) {
+    this.nodeTransitions = cells
+    this.histories = new OperationHistoryTable(kernel.operations, cells.memory, spec.relevantResult)
+    this.#script = script
+    this.#spec = spec
+    this.#config = kernel.config
+    this.#start_us = kernel.now_us
+    this.nodesAt = FIRST_SCRIPT_SLOT + script.parts.length
+    this.messagesAt = this.nodesAt + cells.addresses.length
+    this.start = this.#read(kernel)
+  }
+
+  #read(kernel: Kernel<S, M, T, C>): StateVector {
+    const { inputs, addresses } = this.nodeTransitions
+    const timers = new Map<Address, number[]>()
+    const messages: number[] = []
+    kernel.eachPending((event) => {
+      const to = this.nodeTransitions.indexOfNode(event.to) as number
+      if (event.kind === 'message') {
+        const from = this.nodeTransitions.indexOfNode(event.from) as number
+        messages.push(inputs.numberOf({ kind: 'message', from, to, message: event.message as M }))
+        return
+      }
+      const { handle, ...set } = event
+      // Keep the timer's id only if the node's state refers to it. Otherwise the timer is equal to the same timer set
+      // later.
+      const name = containsNumber(kernel.state(event.to), handle) ? { handle } : {}
+      const timer = inputs.numberOf({ ...set, ...name, to, timer: event.timer as T })
+      timers.set(event.to, [...(timers.get(event.to) ?? []), timer])
+    })
+    const nodes = addresses.map((address) =>
+      this.nodeTransitions.numberOf({
+        status: kernel.status(address) ?? 'absent',
+        state: kernel.state(address),
+        timers: timers.get(address) ?? [],
+        begun: 0,
+      }),
+    )
+    const partition = this.partitions.numberOf(kernel.networkPartition)
+    const parts = this.#script.parts.map(() => 0)
+    return [this.histories.start, 0, partition, ...parts, ...nodes, ...messages.sort((a, b) => a - b)]
+  }
+
+  node(vector: StateVector, nodeIndex: number): NodeSnapshot<S> {
+    return this.nodeTransitions.snapshots.get(vector[this.nodesAt + nodeIndex] as number)
+  }
+
+  message(number: number): MessageInput<M> {
+    return this.nodeTransitions.inputs.get(number) as MessageInput<M>
+  }
+
+  address(nodeIndex: number): Address {
+    return this.nodeTransitions.addresses[nodeIndex] as Address
+  }
+
+  /** Only actions that read the clock advance it. Otherwise the time would distinguish states that are equivalent. */
+  timeOf(vector: StateVector): Microseconds {
+    let ticks = 0
+    this.#script.parts.forEach(({ actions }, part) => {
+      for (let i = 0; i < (vector[FIRST_SCRIPT_SLOT + part] as number); i++)
+        if (this.timed.has(actions[i] as ScenarioAction)) ticks++
+    })
+    return this.#start_us + ticks * TICK_us
+  }
+
+  /** Returns the state as a `World` that properties and protocols can read. */
+  worldOf(
+    vector: StateVector,
+    operations: readonly UserOperation[] = this.histories.get(vector[HISTORY_SLOT] as number).operations,
+  ): AccessTrackedWorld<S> {
+    const cells = new Map<Address, NodeSnapshot<S>>()
+    this.nodeTransitions.addresses.forEach((address, nodeIndex) => {
+      const cell = this.node(vector, nodeIndex)
+      if (cell.status !== 'absent') cells.set(address, cell)
+    })
+    return new AccessTrackedWorld({
+      config: this.#config,
+      now_us: this.timeOf(vector),
+      networkPartition: this.partitions.get(vector[PARTITION_SLOT] as number),
+      cells,
+      operations,
+      messages: () =>
+        vector.slice(this.messagesAt).map((number) => {
+          const { from, to, message } = this.message(number)
+          return { from: this.address(from), to: this.address(to), message }
+        }),
+    })
+  }
+
+  /** Returns the pending timers, grouped by category. */
+  timersOf(vector: StateVector): Record<Exclude<TimerCategory, 'never'>, number[]> {
+    const timers: Record<Exclude<TimerCategory, 'never'>, number[]> = {
+      work: [],
+      timeout: [],
+      periodic: [],
+      watch: [],
+    }
+    for (let at = this.nodesAt; at < this.messagesAt; at++) {
+      for (const timer of this.nodeTransitions.snapshots.get(vector[at] as number).timers) {
+        const kind = timers[this.timingOf(timer) as Exclude<TimerCategory, 'never'>]
+        if (!kind.includes(timer)) kind.push(timer)
+      }
+    }
+    return timers
+  }
+
+  timingOf(timer: number): TimerCategory {
+    const input = this.nodeTransitions.inputs.get(timer) as TimerInput<T>
+    return this.#spec.classifyTimer?.(input.timer) ?? (input.isForeground ? 'timeout' : 'periodic')
+  }
+
+  /** Whether a message is delivered at once: a node sends it to itself, or it is only a confirmation. */
+  takesNoTime(number: number): boolean {
+    const { from, to, message } = this.message(number)
+    return from === to || this.#spec.arrivesImmediately?.(message) === true
+  }
+
+  isHeartbeat(number: number): boolean {
+    return this.#spec.isHeartbeat?.(this.message(number).message) === true
+  }
+
+  /** Whether a message can reach its receiver and still have an effect. */
+  matters(number: number, vector: StateVector): boolean {
+    const { from, to, message } = this.message(number)
+    const receiver = this.node(vector, to)
+    if (receiver.status !== 'up') return false
+    if (partitionSeparates(this.partitions.get(vector[PARTITION_SLOT] as number), this.address(from), this.address(to)))
+      return false
+    const { isMessageRelevant } = this.#spec
+    if (isMessageRelevant === undefined) return true
+    const [sender, history] = [this.node(vector, from), vector[HISTORY_SLOT] as number]
+    return isMessageRelevant(message, sender.state as S, receiver.state as S, (operation) =>
+      this.histories.isDone(history, operation),
+    )
+  }
+
+  /** Removes the messages that cannot arrive or can no longer have an effect. */
+  withoutIrrelevantMessages(vector: StateVector): StateVector {
+    const relevant = vector.slice(this.messagesAt).filter((message) => this.matters(message, vector))
+    return [...vector.slice(0, this.messagesAt), ...relevant]
+  }
+}
+
+/** Whether a value contains this number at any depth. */
+function containsNumber(value: unknown, number: number): boolean {
+  if (typeof value !== 'object' || value === null) return value === number
+  return Object.values(value).some((inner) => containsNumber(inner, number))
+}

@@ -1,0 +1,151 @@
+import type { Kernel, PendingKernelEvent } from '../kernel/kernel.ts'
+import { noopObserver } from '../kernel/observer.ts'
+import type { Address, OperationId } from '../kernel/role.ts'
+import { partitionSeparates } from '../network/partition.ts'
+import { ScenarioRun } from '../run/run.ts'
+import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
+import { canonicalText } from '../text/canonical.ts'
+import type { ModelCheckTrace } from './modelChecker.ts'
+import { checkerOperationId, isCheckerOperationId } from './nodeTransitions.ts'
+import type { ModelCheckQuery } from './stateSpace.ts'
+import type { TraceTransition } from './successorGenerator.ts'
+
+/**
+ * Converts a model checker trace into a scenario. The scenario repeats the run up to the start of the search, and then
+ * performs each transition as a user action. It ends there, so that no later event can repair the violation.
+ */
+export function traceToScenario<S, M, T, C>(
+  query: ModelCheckQuery<S, M, T, C>,
+  trace: ModelCheckTrace<M, T>,
+): { readonly scenario: Scenario; readonly steps: number } {
+  const { protocol, scenario, settles } = query
+  const { steps } = query.run.kernel
+  const planned = new Set(query.run.planned)
+  const before = scenario.actions.filter((action) =>
+    action.at_step === undefined ? !planned.has(action) : action.at_step < steps,
+  )
+  const choices = trace.choices.length === 0 ? [] : [...choicesBeforeSearch(query), ...trace.choices]
+  const start: Scenario = { ...scenario, actions: before, ...(choices.length > 0 ? { choices } : {}) }
+  // The trace may continue past the scenario's end time.
+  const run = new ScenarioRun(
+    protocol,
+    start.until_ms === undefined ? start : { ...start, until_ms: Number.MAX_SAFE_INTEGER },
+  )
+  run.toEnd(steps)
+  const { kernel } = run
+  const translator = new TraceTranslator(kernel, trace.addresses, protocol.label)
+  const actions = [...before]
+  // Turn off random loss and duplication, because the trace lists all of its own faults.
+  if (scenario.network.loss + scenario.network.duplication > 0) {
+    kernel.execute({ do: 'steady' })
+    actions.push({ do: 'steady', at_step: steps })
+  }
+  /** An action that has no effect here produces no step, so it is omitted. */
+  const perform = (wanted: ScenarioAction) => {
+    const action: ScenarioAction = { ...wanted, at_step: kernel.steps }
+    run.add(action, actions.length)
+    if (!run.stepUserAction()) return
+    actions.push(action)
+    while (run.stepUserAction());
+    while (settles === true && !run.isSettled && run.step());
+  }
+  for (const transition of trace.transitions) {
+    perform(translator.actionOf(transition))
+    // The model checker permanently discards messages to a crashed or unreachable node, so the replay must drop them
+    // too.
+    if (transition.do === 'act' && DISCONNECTING_ACTIONS.includes(transition.action.do) && settles !== true)
+      for (const message of translator.lost()) perform({ do: 'drop', message })
+  }
+  return { scenario: { ...start, actions, until_ms: kernel.now_us / 1000 }, steps: kernel.steps }
+}
+
+/** After one of these actions, a message in flight may be unable to reach its receiver. */
+const DISCONNECTING_ACTIONS = ['crash', 'fail', 'partition']
+
+/** Returns the random choices that the nodes made before the search started. */
+function choicesBeforeSearch<S, M, T, C>({ protocol, scenario, run }: ModelCheckQuery<S, M, T, C>): number[] {
+  const choices: number[] = []
+  const replay = new ScenarioRun(protocol, scenario)
+  replay.kernel.attach({ ...noopObserver<S>(), chose: (choice) => choices.push(choice) })
+  replay.toEnd(run.kernel.steps)
+  return choices
+}
+
+/**
+ * Translates the model checker's messages, timers and operation ids to those of a real run, which numbers operations in
+ * starting order.
+ */
+class TraceTranslator<S, M, T, C> {
+  readonly #kernel: Kernel<S, M, T, C>
+  readonly #label: (message: M) => string
+  readonly #first: number
+  readonly #addresses: readonly Address[]
+
+  constructor(kernel: Kernel<S, M, T, C>, addresses: readonly Address[], label: (message: M) => string) {
+    this.#addresses = addresses
+    this.#kernel = kernel
+    this.#label = label
+    this.#first = kernel.operations.length
+  }
+
+  actionOf(transition: TraceTransition<M, T>): ScenarioAction {
+    switch (transition.do) {
+      case 'act':
+        return transition.action
+      case 'fire':
+        return { do: 'fire', node: transition.node, timer: this.#translated(transition.timer) }
+      default:
+        return { do: transition.do, message: this.#find(transition) }
+    }
+  }
+
+  /** Returns the messages that would be lost if they arrived now. */
+  lost(): number[] {
+    const { networkPartition } = this.#kernel
+    const lost: number[] = []
+    this.#kernel.eachPending((event) => {
+      if (event.kind !== 'message') return
+      const isDown = this.#kernel.status(event.to) !== 'up'
+      if (isDown || partitionSeparates(networkPartition, event.from, event.to)) lost.push(event.id)
+    })
+    return lost
+  }
+
+  /**
+   * Finds a message in flight by its content. Falls back to its label, because request numbers may differ from those in
+   * the model checker.
+   */
+  #find({ from, to, message }: { from: Address; to: Address; message: M }): number {
+    const between: Extract<PendingKernelEvent, { kind: 'message' }>[] = []
+    this.#kernel.eachPending((event) => {
+      if (event.kind === 'message' && event.from === from && event.to === to) between.push(event)
+    })
+    const text = canonicalText(this.#translated(message))
+    const label = this.#label(message)
+    const found =
+      between.find((item) => canonicalText(item.message) === text) ??
+      between.find((item) => this.#label(item.message as M) === label)
+    if (found === undefined) throw new Error(`No message ${label} is in flight from ${from} to ${to}`)
+    return found.id
+  }
+
+  #translated(value: unknown): unknown {
+    if (isCheckerOperationId(value)) return this.#operations.get(value as number) ?? value
+    if (typeof value !== 'object' || value === null) return value
+    if (Array.isArray(value)) return value.map((item) => this.#translated(item))
+    return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, this.#translated(inner)]))
+  }
+
+  /** Maps model checker ids to real ids, for each operation that has started since the start of the trace. */
+  get #operations(): ReadonlyMap<OperationId, OperationId> {
+    const { operations } = this.#kernel
+    const counts = new Map<unknown, number>()
+    return new Map(
+      operations.slice(this.#first).map(({ id, node }) => {
+        const count = (counts.get(node) ?? 0) + 1
+        counts.set(node, count)
+        return [checkerOperationId(this.#addresses.indexOf(node), count), id]
+      }),
+    )
+  }
+}

@@ -1,0 +1,67 @@
+import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
+import { isPropertyViolated, type Property } from './property.ts'
+import type { ModelCheckQuery } from './stateSpace.ts'
+import { HISTORY_SLOT, type StateVector } from './stateVector.ts'
+import type { StateVectorCodec } from './stateVectorCodec.ts'
+import { StateVectorHash, VisitedStateSet } from './visitedStates.ts'
+
+/** Evaluates properties once for all states that differ only in parts that the properties do not read. */
+export class VerdictCache<S, M, T, C> {
+  readonly #query: ModelCheckQuery<S, M, T, C>
+  readonly #properties: readonly Property[]
+  readonly #stateCodec: StateVectorCodec<S, M, T, C>
+  readonly #memory: MemoryBudget
+  /** A verdict is the name of the first property that is false, or null if none is. */
+  readonly #byHistory = new Map<number, string | null>()
+  readonly #nodeStates = new VisitedStateSet()
+  /** Indexed like `#nodeStates`. Undefined: the verdict depends on the messages in flight too. */
+  readonly #byNodes: (string | null | undefined)[] = []
+
+  constructor(
+    query: ModelCheckQuery<S, M, T, C>,
+    properties: readonly Property[],
+    stateCodec: StateVectorCodec<S, M, T, C>,
+    memory: MemoryBudget,
+  ) {
+    this.#query = query
+    this.#properties = properties.map((property) => ({ ...property, kind: 'always' }))
+    this.#stateCodec = stateCodec
+    this.#memory = memory
+  }
+
+  /** Whether the properties are known to hold because of the history of operations alone. */
+  holdsByHistory(vector: StateVector): boolean {
+    return this.#byHistory.get(vector[HISTORY_SLOT] as number) === null
+  }
+
+  /** Returns the name of the first property that is false in a state, or null. */
+  findFalse(vector: StateVector): string | null {
+    const history = vector[HISTORY_SLOT] as number
+    const byHistory = this.#byHistory.get(history)
+    if (byHistory !== undefined) return byHistory
+    const index = this.#indexOfNodes(vector)
+    const byNodes = this.#byNodes[index]
+    if (byNodes !== undefined) return byNodes
+    const { protocol, scenario } = this.#query
+    const world = this.#stateCodec.worldOf(vector)
+    const verdict =
+      this.#properties.find((property) =>
+        isPropertyViolated(property, protocol.suite.checkProperty(world, property.name), scenario.config),
+      )?.name ?? null
+    if (world.wereMessagesRead) return verdict
+    if (world.wereNodesRead) this.#byNodes[index] = verdict
+    else this.#byHistory.set(history, verdict)
+    return verdict
+  }
+
+  #indexOfNodes(vector: StateVector): number {
+    const hash = new StateVectorHash()
+    for (let at = 0; at < this.#stateCodec.messagesAt; at++) hash.add(at, vector[at] as number)
+    const index = this.#nodeStates.add(hash, -1, 0)
+    if (index === this.#byNodes.length) {
+      this.#byNodes.push(undefined)
+      this.#memory.allocate(ESTIMATED_HEAP_BYTES.state)
+    }
+    return index
+  }
+}

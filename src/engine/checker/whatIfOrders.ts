@@ -1,0 +1,122 @@
+import type { MessageId } from '../kernel/instruction.ts'
+import type { Milestone } from '../kernel/milestone.ts'
+import { noopObserver } from '../kernel/observer.ts'
+import { type Address, type StepNote, sentenceToText } from '../kernel/role.ts'
+import { inputKindOf } from '../run/eventNames.ts'
+import type { Protocol } from '../run/protocol.ts'
+import { ScenarioRun } from '../run/run.ts'
+import { actionsUpTo, type Scenario } from '../scenario/scenario.ts'
+import { permutationsOf } from './nodePermutation.ts'
+import { isPropertyViolated } from './property.ts'
+
+/** A message in flight whose position in the delivery order is varied. */
+export interface ReorderedMessage {
+  readonly id: MessageId
+  readonly from: Address
+  readonly to: Address
+  /** The label on the message capsule. */
+  readonly label: string
+  /** The protocol's name for this kind of message, such as `read`. */
+  readonly kind: string
+}
+
+/** The outcome of one delivery order. */
+export interface DeliveryOrderOutcome {
+  readonly order: readonly MessageId[]
+  /** The narration of each delivery, in the same order. An entry is empty if the handler produces no narration. */
+  readonly finds: readonly string[]
+  /** The milestones reached until the end of the run, such as "get returns v1". */
+  readonly milestones: readonly Milestone[]
+  /** The names of the properties that are violated at the end. */
+  readonly broken: readonly string[]
+}
+
+/** The maximum number of messages to reorder. The number of orders is the factorial of this number. */
+export const MAX_REORDERED_MESSAGES = 5
+/** A run that has not settled after this many steps is evaluated in its current state. */
+const MAX_STEPS = 5_000
+
+/**
+ * Runs every order in which the messages in flight at a step can arrive (the what-if feature). Messages that are sent
+ * later keep the scenario's normal delays. Background messages such as heartbeats are reordered only if at most one
+ * other message is in flight.
+ */
+export class DeliveryOrderSearch<S, M, T, C> {
+  /** The messages that are reordered, sorted by arrival time. */
+  readonly messages: readonly ReorderedMessage[]
+  /** The number of other messages in flight. They keep the scenario's normal delays. */
+  readonly others: number
+  readonly total: number
+  readonly #protocol: Protocol<S, M, T, C>
+  readonly #scenario: Scenario
+  readonly #step: number
+  readonly #orders: Iterator<ReorderedMessage[]>
+
+  constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, step: number) {
+    this.#protocol = protocol
+    this.#scenario = { ...scenario, actions: actionsUpTo(scenario, step) }
+    this.#step = step
+    const { kernel } = this.#runToStep()
+    const behavior = protocol.behavior(scenario)
+    const all: (ReorderedMessage & { readonly due_us: number; readonly isAwaited: boolean })[] = []
+    kernel.eachPending((event) => {
+      if (event.kind !== 'message' || event.from === event.to) return
+      const { id, from, to, due_us } = event
+      const message = event.message as M
+      const isAwaited = behavior.isBackground?.(message) !== true
+      all.push({ id, from, to, label: protocol.label(message), kind: inputKindOf(message), due_us, isAwaited })
+    })
+    all.sort((a, b) => a.due_us - b.due_us || a.id - b.id)
+    const awaited = all.filter(({ isAwaited }) => isAwaited)
+    this.messages = (awaited.length > 1 ? awaited : all)
+      .slice(0, MAX_REORDERED_MESSAGES)
+      .map(({ id, from, to, label, kind }) => ({ id, from, to, label, kind }))
+    this.others = all.length - this.messages.length
+    const allOrders = permutationsOf(this.messages)
+    this.total = allOrders.length
+    this.#orders = allOrders.values()
+  }
+
+  /** Runs the next order and returns its outcome, or undefined after the last order. */
+  next(): DeliveryOrderOutcome | undefined {
+    const { done, value } = this.#orders.next()
+    return done ? undefined : this.#follow(value.map(({ id }) => id))
+  }
+
+  #runToStep(): ScenarioRun<S, M, T, C> {
+    const run = new ScenarioRun(this.#protocol, this.#scenario)
+    run.toEnd(this.#step)
+    return run
+  }
+
+  #follow(order: readonly MessageId[]): DeliveryOrderOutcome {
+    const run = this.#runToStep()
+    const { kernel } = run
+    const milestones: Milestone[] = []
+    const finds: string[] = []
+    const sentences: string[] = []
+    const announce = ({ says, milestone }: StepNote) => {
+      if (says !== undefined) sentences.push(sentenceToText(says))
+      if (milestone !== undefined) milestones.push(milestone)
+    }
+    const ended = (_: MessageId, lost?: string) => lost !== undefined && sentences.push('the message is lost')
+    kernel.attach({ ...noopObserver<S>(), explain: announce, announce, ended })
+    for (const message of order) {
+      run.add({ do: 'deliver', message, at_step: kernel.steps }, this.#scenario.actions.length)
+      run.step()
+      finds.push(sentences.splice(0).join('. '))
+    }
+    kernel.attach({ ...noopObserver<S>(), announce })
+    const end = kernel.steps + MAX_STEPS
+    while (!run.isSettled && kernel.steps < end && run.step());
+    const { suite } = this.#protocol
+    const verdicts = suite.check(kernel)
+    const broken = suite.properties.filter((property, i) => {
+      const verdict = verdicts[i]
+      return (
+        verdict !== undefined && isPropertyViolated({ ...property, kind: 'always' }, verdict, this.#scenario.config)
+      )
+    })
+    return { order, finds, milestones, broken: broken.map(({ name }) => name) }
+  }
+}

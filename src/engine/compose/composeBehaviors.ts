@@ -1,0 +1,87 @@
+import type { Address, Behavior, HandlerContext, Role, Sentence, StepNote } from '../kernel/role.ts'
+import { inputKindOf } from '../run/eventNames.ts'
+import type { ListingProcedure } from '../run/protocol.ts'
+import type { PartContext, PartEnvelope, ProtocolPart } from './protocolPart.ts'
+
+type AnyBehavior = Behavior<unknown, unknown, unknown, unknown>
+
+/** Combines several protocols into one behavior. Each role runs unchanged and receives a `PartContext`. */
+export function composeBehaviors(
+  behaviors: ReadonlyMap<ProtocolPart, AnyBehavior>,
+  isBackgroundHandover: (command: unknown) => boolean,
+): Behavior<unknown, PartEnvelope, unknown, unknown> {
+  const members = [...behaviors].map(([part, behavior]) => ({
+    part,
+    behaviour: behavior,
+    role: roleOf(part, behavior),
+  }))
+  type Member = (typeof members)[number]
+  const memberByName = (name: string) => members.find(({ part }) => part.name === name) as Member
+  return {
+    role: (address) => (members.find(({ part }) => part.toLocal(address) !== undefined) as Member).role,
+    spawn: () => undefined,
+    transit({ part: name, body, isHandover }, network, from, to) {
+      const { part, behaviour } = memberByName(name)
+      if (isHandover || behaviour.transit === undefined) return network.delay()
+      return behaviour.transit(body, network, part.toLocal(from) as Address, part.toLocal(to) as Address)
+    },
+    isBackground: ({ part, body, isHandover }) =>
+      isHandover ? isBackgroundHandover(body) : memberByName(part).behaviour.isBackground?.(body) === true,
+  }
+}
+
+function roleOf(part: ProtocolPart, behavior: AnyBehavior): Role<unknown, PartEnvelope, unknown, unknown> {
+  const localRole = ({ self }: HandlerContext<PartEnvelope, unknown>) => behavior.role(part.toLocal(self) as Address)
+  return {
+    onMessage(state, { body, isHandover }, from, ctx) {
+      if (isHandover) localRole(ctx).onCommand(state, body, contextOf(part, ctx))
+      else localRole(ctx).onMessage(state, body, part.toLocal(from) as Address, contextOf(part, ctx))
+    },
+    onTimer: (state, timer, ctx) => localRole(ctx).onTimer(state, timer, contextOf(part, ctx)),
+    onCommand: (state, command, ctx) => localRole(ctx).onCommand(state, command, contextOf(part, ctx)),
+    onRecover: (state, ctx) => localRole(ctx).onRecover?.(state, contextOf(part, ctx)),
+  }
+}
+
+function contextOf(part: ProtocolPart, ctx: HandlerContext<PartEnvelope, unknown>): PartContext<unknown, unknown> {
+  const { explain, announce } = ctx
+  return {
+    self: part.toLocal(ctx.self) as Address,
+    send: (to, body) => ctx.send(part.toGlobal(to), { kind: inputKindOf(body), part: part.name, body }),
+    handOver: (other, to, body) =>
+      ctx.send(other.toGlobal(to), { kind: body.do, part: other.name, body, isHandover: true }),
+    setTimer: (timer, delay_us, kind) => ctx.setTimer(timer, delay_us, kind),
+    cancelTimer: (id) => ctx.cancelTimer(id),
+    choose: (count) => ctx.choose(count),
+    begin: (description) => ctx.begin(description),
+    reply: (operation, result) => ctx.reply(operation, result),
+    stop: () => ctx.stop(),
+    ...(explain && { explain: (note) => explain(toGlobalNote(part, note)) }),
+    ...(announce && { announce: (note) => announce(toGlobalNote(part, note)) }),
+  }
+}
+
+function toGlobalNote<N extends StepNote>(part: ProtocolPart, note: N): N {
+  const { line, says, sends } = note
+  const outerNode = (local: Address) => ({
+    node: part.toGlobal(local),
+    ...(part.labelOf && { label: part.labelOf(local) }),
+  })
+  const renamed = (sentence: Sentence) =>
+    sentence.map((item) => (typeof item === 'object' && 'node' in item ? outerNode(item.node) : item))
+  return {
+    ...note,
+    ...(line && { line: `${part.name}/${line}` }),
+    ...(says && { says: renamed(says) }),
+    ...(sends && { sends: renamed(sends) }),
+  }
+}
+
+/** Prefixes the procedure names and line ids of a listing with the part's name, to make them unique among all parts. */
+export function prefixListing({ name }: ProtocolPart, listing: readonly ListingProcedure[]): ListingProcedure[] {
+  return listing.map((item) => ({
+    ...item,
+    name: `${name}/${item.name}`,
+    lines: item.lines.map((line) => ({ ...line, id: `${name}/${line.id}` })),
+  }))
+}

@@ -1,0 +1,197 @@
+import type { StepEvent } from '../kernel/observer.ts'
+import { type Address, type Sentence, type StepNote, sentenceToText } from '../kernel/role.ts'
+import { type NarrationLabels, narrateStep } from '../record/narrate.ts'
+import { RecordedStep, type StepExplainer } from '../record/recordedStep.ts'
+import { type OperationRecord, Recording } from '../record/recording.ts'
+import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../record/step.ts'
+import { type PartEnvelope, type ProtocolPart, toPartOperation } from './protocolPart.ts'
+
+/** Selects the part of a composed run to display. */
+export interface PartSelection {
+  readonly part: ProtocolPart
+  /** If the part contains several systems, returns whether a message or timer belongs to the selected system. */
+  readonly has?: (input: unknown) => boolean
+}
+
+/** Within one part, a step of another part appears only as time passing. */
+const OTHER_PART_EVENT: StepEvent = {
+  kind: 'advance',
+  node: null,
+  from: null,
+  input: 0,
+  messageId: null,
+  timerSeq: null,
+}
+
+export const isOtherPartEvent = (event: StepEvent): boolean =>
+  event instanceof RecordedStep && event.event === OTHER_PART_EVENT
+
+/**
+ * Projects the recording of a composed run onto one part. The result uses the part's local addresses, messages and
+ * pseudocode lines, and shows each handover as a command. Steps, messages and operations keep their numbers, so a
+ * cursor refers to the same moment in both recordings. The verdicts are also unchanged.
+ */
+export class PartProjection implements StepExplainer<unknown> {
+  readonly #whole: Recording<unknown>
+  readonly #own: Recording<unknown>
+  readonly #part: ProtocolPart
+  readonly #has: PartSelection['has']
+  readonly #names: NarrationLabels
+  readonly #nodes: readonly Address[]
+  readonly #read = { messages: 0, timers: 0, operations: 0 }
+  /** The records that had not ended when they were copied, and so may need an update. */
+  #open: { messages: MessageRecord[]; timers: TimerRecord[]; operations: OperationRecord[] } = {
+    messages: [],
+    timers: [],
+    operations: [],
+  }
+
+  constructor(whole: Recording<unknown>, { part, has }: PartSelection, names: NarrationLabels) {
+    this.#whole = whole
+    this.#part = part
+    this.#has = has
+    this.#names = names
+    this.#own = new Recording(whole.bookkeeping)
+    this.#own.initialVerdicts = whole.initialVerdicts
+    this.#nodes = whole.addressesAt(0).filter((node) => part.toLocal(node) !== undefined)
+    for (const node of this.#nodes) this.#own.addNode(this.#toLocal(node), whole.stateAt(node, 0), 0)
+  }
+
+  /**
+   * Returns the projected recording. It is always the same object, extended to the current length of the full
+   * recording.
+   */
+  recording(): Recording<unknown> {
+    const [whole, own] = [this.#whole, this.#own]
+    if (own.length < whole.length) {
+      this.#readMessages()
+      this.#readTimers()
+      this.#readOperations()
+      for (const step of whole.steps.slice(own.length)) this.#readStep(step)
+    }
+    own.complete = whole.complete
+    return own
+  }
+
+  notesOf(step: RecordedStep<unknown>): readonly StepNote[] {
+    const original = this.#whole.step(step.index) as Step<unknown>
+    if (!isOtherPartEvent(step) || !step.isRoutine) return original.notes.map((note) => toLocalNote(this.#part, note))
+    const [first] = sentenceToText(narrateStep(original, this.#names)).split(/\.(?: |$)/)
+    return [{ routine: true, says: [`Meanwhile, in another layer: ${first}`] }]
+  }
+
+  #toLocal(address: Address): Address {
+    return this.#part.toLocal(address) as Address
+  }
+
+  #readMessages(): void {
+    const open = this.#open.messages
+    for (const record of open) {
+      const { dueAt_us, earlierPlans, endStep, lost } = this.#whole.message(record.id) as MessageRecord
+      Object.assign(record, { dueAt_us, endStep, lost }, earlierPlans && { earlierPlans })
+    }
+    for (const record of this.#whole.messages.slice(this.#read.messages)) {
+      const { part, body, isHandover } = record.message as PartEnvelope
+      if (part !== this.#part.name || isHandover || this.#has?.(body) === false) continue
+      const own = { ...record, from: this.#toLocal(record.from), to: this.#toLocal(record.to), message: body }
+      this.#own.addMessage(own)
+      open.push(own)
+    }
+    this.#read.messages = this.#whole.messages.length
+    this.#open.messages = open.filter(({ endStep }) => endStep === Infinity)
+  }
+
+  #readTimers(): void {
+    const open = this.#open.timers
+    for (const record of open) record.endStep = (this.#whole.timer(record.seq) as TimerRecord).endStep
+    for (const record of this.#whole.timers.slice(this.#read.timers)) {
+      if (!this.#nodes.includes(record.node)) continue
+      const own = { ...record, node: this.#toLocal(record.node) }
+      this.#own.addTimer(own)
+      open.push(own)
+    }
+    this.#read.timers = this.#whole.timers.length
+    this.#open.timers = open.filter(({ endStep }) => endStep === Infinity)
+  }
+
+  #readOperations(): void {
+    const all = this.#whole.operationRecords
+    const begun = all.slice(this.#read.operations).filter(({ operation }) => this.#nodes.includes(operation.node))
+    const open = [...this.#open.operations, ...begun]
+    for (const { operation, invokedStep } of begun)
+      this.#own.setOperation(toPartOperation(this.#part, operation), invokedStep)
+    for (const { operation, returnedStep } of open)
+      this.#own.setOperation(toPartOperation(this.#part, operation), returnedStep)
+    this.#read.operations = all.length
+    this.#open.operations = open.filter(({ returnedStep }) => returnedStep === Infinity)
+  }
+
+  #readStep(step: Step<unknown>): void {
+    const sent = step.sent.filter((id) => this.#own.message(id) !== undefined)
+    const event = this.#eventOf(step, sent.length > 0)
+    const isHere = event !== OTHER_PART_EVENT
+    const own = new RecordedStep(
+      event,
+      step.index,
+      step.time_us,
+      isHere && event.kind !== 'command' ? step.causedBy : null,
+      this,
+    )
+    own.verdicts = step.verdicts
+    own.networkPartition = step.networkPartition?.map((group) =>
+      group.flatMap((node) => this.#part.toLocal(node) ?? []),
+    )
+    // The nodes of a machine crash one after another, and the step of the last crash narrates all of them.
+    const isNarrated = isHere || (step.kind === 'crash' && step.milestone !== undefined)
+    own.isRoutine = !isNarrated || isRoutineStep(step)
+    if (isNarrated) own.milestone = step.milestone
+    if (isHere) {
+      const { before, after, statusBefore, statusAfter, lost } = step
+      Object.assign(own, {
+        before,
+        after,
+        statusBefore,
+        statusAfter,
+        lost,
+        sent,
+        sendsMore: sent.length < step.sent.length,
+      })
+    }
+    const node = this.#nodes.indexOf(step.node as Address)
+    if (node >= 0) this.#own.changeNode(node, step)
+    this.#own.endStep(own)
+  }
+
+  #eventOf({ kind, node, from, input, messageId, timerSeq }: StepEvent, sends: boolean): StepEvent {
+    if (node !== null && !this.#nodes.includes(node)) return OTHER_PART_EVENT
+    const event = { kind, node: node === null ? null : this.#toLocal(node), from, input, messageId, timerSeq }
+    const record = messageId === null ? undefined : this.#own.message(messageId)
+    if (record !== undefined) return { ...event, from: record.from, input: record.message }
+    const isSelected = sends || this.#has === undefined
+    if (messageId === null)
+      return isSelected || (kind !== 'timer' && kind !== 'command') || this.#has?.(input) ? event : OTHER_PART_EVENT
+    if (kind !== 'message' || !isSelected) return OTHER_PART_EVENT
+    const { kind: verb, body } = input as PartEnvelope
+    return {
+      ...event,
+      kind: 'command',
+      from: null,
+      messageId: null,
+      input: { do: verb, ...(body as object) },
+    }
+  }
+}
+
+function toLocalNote(part: ProtocolPart, note: StepNote): StepNote {
+  const { line, says, sends } = note
+  const renamed = (sentence: Sentence) =>
+    sentence.map((item) =>
+      typeof item === 'object' && 'node' in item ? { node: part.toLocal(item.node) ?? item.node } : item,
+    )
+  return {
+    ...note,
+    ...(line && { line: line.slice(part.name.length + 1) }),
+    ...(says && { says: renamed(says) }),
+    ...(sends && { sends: renamed(sends) }),
+  }
+}

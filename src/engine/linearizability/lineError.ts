@@ -1,0 +1,18 @@
+import { type ValidationError, withSpellingSuggestions } from '../scenario/validationError.ts'
+
+/** A validation error in one line of a history. Its `path` is the field within that line, or empty. */
+export interface LineValidationError extends ValidationError {
+  readonly line: number
+}
+
+/** Sorts validation errors by line, and puts the line number in front of each path. */
+export function formatLineErrors(errors: readonly LineValidationError[]): ValidationError[] {
+  const located = errors
+    .toSorted((a, b) => a.line - b.line)
+    .map(({ line, path, text, spelling }) => ({
+      path: path === '' ? `line ${line}` : `line ${line}: ${path}`,
+      text,
+      ...(spelling && { spelling }),
+    }))
+  return withSpellingSuggestions(located)
+}

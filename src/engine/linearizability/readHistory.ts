@@ -1,0 +1,162 @@
+import * as v from 'valibot'
+import { describeJsonSyntaxError } from '../scenario/jsonSyntaxError.ts'
+import { isObject, strictObjectSchema, unionByShape, withDescription } from '../scenario/schemaHelpers.ts'
+import { errorsFromSchemaIssues, type ValidationError, validationError } from '../scenario/validationError.ts'
+import {
+  EdnJsonSyntaxError,
+  readEdnOrJsonValues,
+  readFirstEdnOrJsonValue,
+  type ValueWithLine,
+} from '../text/ednJsonReader.ts'
+import { LongNumber, rankTimes } from '../text/longNumber.ts'
+import { isHistoryEvent, pairHistoryEvents } from './historyEvents.ts'
+import type { ParsedHistoryOperation, RawHistoryOperation } from './historyOperation.ts'
+import { isHistoryTable, readHistoryTable } from './historyTable.ts'
+import { formatLineErrors, type LineValidationError } from './lineError.ts'
+
+/** Size limits for a history, which must fit in memory. */
+export const HISTORY_LIMITS = { bytes: 64_000_000, operations: 200_000 } as const
+
+export type ReadHistoryResult =
+  | { readonly ok: true; readonly operations: readonly ParsedHistoryOperation[] }
+  | { readonly ok: false; readonly faults: readonly ValidationError[] }
+
+/**
+ * Parses a history of registers. The text has either one JSON object per operation, or two events per operation in
+ * JSON, EDN or the table format of `history.txt`. Reports all validation errors at once.
+ */
+export function readHistory(text: string): ReadHistoryResult {
+  const errors: LineValidationError[] = []
+  const records = parseRecords(text, errors)
+  const areEvents = isHistoryEvent(records[0]?.value)
+  const maxRecords = HISTORY_LIMITS.operations * (areEvents ? 2 : 1)
+  if (records.length > maxRecords) {
+    return {
+      ok: false,
+      faults: [validationError(areEvents ? 'events' : 'operations', `at most ${maxRecords}`, records.length)],
+    }
+  }
+  const operations = areEvents ? pairHistoryEvents(records, errors) : parseOperations(records, errors)
+  return errors.length > 0 ? { ok: false, faults: formatLineErrors(errors) } : { ok: true, operations }
+}
+
+/** Guesses from the first record whether a text is a history. */
+export function looksLikeHistory(text: string): boolean {
+  if (isHistoryTable(text)) return true
+  try {
+    const first = readFirstEdnOrJsonValue(text, EDN_START.test(text) ? 'edn' : 'json')
+    return isObject(first) && ('do' in first || 'f' in first) && ('call' in first || 'type' in first)
+  } catch {
+    return false
+  }
+}
+
+/** Detects EDN: after opening brackets and comments, EDN has a keyword or a tag, and JSON has neither. */
+const EDN_START = /^(?:[\s,[({]|;.*)*[:#]\S/
+
+/** Matches a number that may have more digits than a JavaScript number can hold. */
+const LONG_NUMBER = /\d[\d.]{15}/
+
+/** Parses the text into a list of records with their line numbers. */
+function parseRecords(text: string, errors: LineValidationError[]): ValueWithLine[] {
+  if (isHistoryTable(text)) return readHistoryTable(text, errors)
+  try {
+    if (EDN_START.test(text)) return readEdnOrJsonValues(text, 'edn')
+    // The text is a JSON array, or its objects span several lines.
+    if (/^\s*(?:\[|\{\s*\n)/.test(text)) return readEdnOrJsonValues(text, 'json')
+  } catch (error) {
+    if (!(error instanceof EdnJsonSyntaxError)) throw error
+    errors.push({ line: error.line, path: '', text: error.message })
+    return []
+  }
+  const hasLong = LONG_NUMBER.test(text)
+  return text.split('\n').flatMap((line, i): ValueWithLine[] => {
+    if (line.trim() === '') return []
+    try {
+      const value = JSON.parse(line) as unknown
+      return [
+        { line: i + 1, value: hasLong && LONG_NUMBER.test(line) ? readEdnOrJsonValues(line, 'json')[0]?.value : value },
+      ]
+    } catch {
+      errors.push({
+        line: i + 1,
+        path: '',
+        text: `invalid JSON: ${describeJsonSyntaxError(line, { hasLines: false })}`,
+      })
+      return []
+    }
+  })
+}
+
+const scalar = v.union(
+  [
+    v.pipe(v.string(), v.maxLength(1000, 'at most 1000 characters')),
+    v.pipe(v.number(), v.finite()),
+    v.boolean(),
+    v.instance(LongNumber),
+  ],
+  'a string, a number, true or false',
+)
+const maybeNil = v.nullable(scalar)
+const time = v.union([v.pipe(v.number(), v.finite()), v.instance(LongNumber)], 'a number')
+
+const common = {
+  client: v.optional(scalar),
+  key: v.optional(withDescription('Each key is checked for linearizability separately.', scalar), ''),
+  ok: v.optional(v.boolean()),
+  call: withDescription('The time at which the operation was invoked, in any unit.', time),
+  return: withDescription(
+    'The time at which the operation returned, or null if its outcome is unknown.',
+    v.nullable(time),
+  ),
+}
+
+/** Some files write every field on every line, so `expect: null` is allowed for puts and gets. */
+const noExpectedValue = v.optional(v.null('null, because only a cas operation has an expected value'))
+
+const operationSchema = unionByShape(
+  [
+    v.variant('do', [
+      strictObjectSchema({ do: v.literal('put'), value: scalar, expect: noExpectedValue, ...common }),
+      strictObjectSchema({ do: v.literal('get'), value: maybeNil, expect: noExpectedValue, ...common }),
+      strictObjectSchema({ do: v.literal('cas'), expect: maybeNil, value: scalar, ...common }),
+    ]),
+  ],
+  'an object',
+  (value) => (isObject(value) ? 0 : undefined),
+)
+
+/** Parses a history that has one record per operation. */
+function parseOperations(records: readonly ValueWithLine[], errors: LineValidationError[]): ParsedHistoryOperation[] {
+  const found = records.flatMap(({ line, value }) => {
+    const parsed = v.safeParse(operationSchema, value)
+    const lineErrors = [...(parsed.success ? [] : errorsFromSchemaIssues(parsed.issues)), ...validateTimes(value)]
+    errors.push(...lineErrors.map((error) => ({ ...error, line })))
+    return parsed.success && lineErrors.length === 0 ? [{ line, given: parsed.output as RawHistoryOperation }] : []
+  })
+  const times = found.map(({ given }) => [given.call, given.return ?? given.call] as const)
+  const positions = hasLongNumber(times.flat()) ? rankTimes(times.flat()) : (times.flat() as number[])
+  return found.map(({ line, given }, i) => ({
+    line,
+    given,
+    call: positions[2 * i] as number,
+    return: given.return === null ? null : (positions[2 * i + 1] as number),
+    // A failed compare-and-set still gives information: the register did not hold the expected value.
+    isVoid: given.ok === false && given.return !== null && given.do !== 'cas',
+  }))
+}
+
+const hasLongNumber = (times: readonly unknown[]) => times.some((time) => time instanceof LongNumber)
+
+/** Checks that an operation does not return before its call. This check runs even if the record has other errors. */
+function validateTimes(document: unknown): ValidationError[] {
+  if (!isObject(document)) return []
+  const { call, return: end } = document
+  if (!v.is(time, call) || !v.is(time, end)) return []
+  const [first, last] = hasLongNumber([call, end]) ? rankTimes([call, end]) : [call, end]
+  return (last as number) >= (first as number)
+    ? []
+    : [validationError('return', `a time at or after the call time ${textOf(call)}`, end)]
+}
+
+const textOf = (value: number | LongNumber) => (typeof value === 'number' ? String(value) : value.text)

@@ -1,0 +1,109 @@
+import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
+import { actionsUpTo } from '../scenario/scenario.ts'
+import { eventName, eventNames, messageName, messageNames, type RunTrace } from './eventNames.ts'
+import type { Protocol } from './protocol.ts'
+import { ScenarioRun } from './run.ts'
+import { traceScenario } from './runTrace.ts'
+
+/**
+ * Realigning needs a separate run for each action. If there are more actions than this, they all keep their step
+ * numbers.
+ */
+const MAX_REALIGNED_ACTIONS = 200
+
+/** A run is searched for at most this many steps. */
+const MAX_STEPS = 600_000
+
+export interface RealignedScenario {
+  readonly scenario: Scenario
+  /**
+   * The actions whose event or message no longer exists. They keep their original numbers, as far as the run's length
+   * allows.
+   */
+  readonly strays: readonly ScenarioAction[]
+}
+
+/**
+ * A user action refers to a step, and possibly a message, by number. If it also has the name of that event or message,
+ * this function updates the numbers to match the names in the current run.
+ *
+ * @param before The scenario before an edit. An action at the end of the old run moves to the end of the new run. An
+ * action on a message that no longer exists will be removed, so the other actions are realigned without it.
+ * @returns The same scenario object if all actions are already aligned.
+ */
+export function realignUserActions<S, M, T, C>(
+  protocol: Protocol<S, M, T, C>,
+  scenario: Scenario,
+  before?: Scenario,
+): RealignedScenario {
+  const namedActions = scenario.actions
+    .filter(({ at_event, message_name }) => at_event !== undefined || message_name !== undefined)
+    .sort((a, b) => stepOf(a) - stepOf(b))
+  const last = namedActions.at(-1)
+  if (last === undefined || namedActions.length > MAX_REALIGNED_ACTIONS || stepOf(last) > MAX_STEPS) {
+    return { scenario, strays: [] }
+  }
+  const asWritten = traceScenario(protocol, scenario, stepOf(last) + 1)
+  if (namedActions.every((action) => isAligned(action, asWritten))) return { scenario, strays: [] }
+  const realigned = new Map<ScenarioAction, ScenarioAction | undefined>(
+    namedActions.map((action) => [action, undefined]),
+  )
+  const strays: ScenarioAction[] = []
+  // Actions are realigned in step order. Each is located in a run that includes all earlier realigned actions.
+  const withRealigned = (leftOut: readonly ScenarioAction[] = []) => ({
+    ...scenario,
+    actions: scenario.actions
+      .flatMap((action) => (realigned.has(action) ? (realigned.get(action) ?? []) : action))
+      .filter((action) => !leftOut.includes(action)),
+  })
+  for (const action of namedActions) {
+    const run = traceScenario(
+      protocol,
+      withRealigned(before && strays.filter(({ message }) => message !== undefined)),
+      MAX_STEPS,
+    )
+    const comesLast = before !== undefined && action.message === undefined && endsAt(protocol, before, stepOf(action))
+    const found = realignAction(comesLast ? { ...action, at_step: run.steps.length, at_event: undefined } : action, run)
+    realigned.set(action, found.action)
+    if (found.isStray) strays.push(found.action)
+  }
+  return { scenario: withRealigned(), strays }
+}
+
+/** Returns a user action with `at_event` and `message_name` set to their names in the given run. */
+export function withEventNames(action: ScenarioAction, run: RunTrace): ScenarioAction {
+  const { at_event: _, message_name: __, ...plain } = action
+  const [at_event, message_name] = namesOf(action, run)
+  return { ...plain, ...(at_event && { at_event }), ...(message_name && { message_name }) } as ScenarioAction
+}
+
+/** Whether the run would have ended by this step without the user actions from this step onward. */
+function endsAt<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario, step: number): boolean {
+  return new ScenarioRun(protocol, { ...scenario, actions: actionsUpTo(scenario, step) }).toEnd(step + 1)
+}
+
+function stepOf({ at_step }: ScenarioAction): number {
+  return at_step ?? 0
+}
+
+function namesOf(action: ScenarioAction, run: RunTrace): readonly (string | undefined)[] {
+  const { message } = action
+  return [eventName(run, stepOf(action)), message === undefined ? undefined : messageName(run, Number(message))]
+}
+
+function isAligned(action: ScenarioAction, run: RunTrace): boolean {
+  const [at_event, message_name] = namesOf(action, run)
+  return at_event === action.at_event && message_name === action.message_name
+}
+
+function realignAction(action: ScenarioAction, run: RunTrace): { action: ScenarioAction; isStray: boolean } {
+  const event = action.at_event === undefined ? stepOf(action) : eventNames(run).indexOf(action.at_event) + 1
+  const isGone = event === 0 && action.at_event !== undefined
+  const at_step = Math.min(isGone ? stepOf(action) : event, run.steps.length)
+  if (action.message === undefined) return { action: withEventNames({ ...action, at_step }, run), isStray: isGone }
+  const message = run.messages[messageNames(run).indexOf(String(action.message_name))]
+  if (message === undefined) return { action: { ...action, at_step }, isStray: true }
+  // An action can be applied to a message only while the message is in flight.
+  const stepInFlight = Math.max(message.sentStep, Math.min(at_step, message.endStep - 1))
+  return { action: withEventNames({ ...action, at_step: stepInFlight, message: message.id }, run), isStray: false }
+}

@@ -1,0 +1,90 @@
+import {
+  outcomeOfVerdict,
+  type PropertyOutcome,
+  type PropertySuite,
+  type PropertyVerdict,
+  VERDICT_NOT_APPLICABLE,
+} from '../checker/property.ts'
+import type { StepEvent } from '../kernel/observer.ts'
+import type { World } from '../kernel/world.ts'
+import type { ScenarioKeyStep } from '../scenario/scenario.ts'
+import type { Protocol } from './protocol.ts'
+
+/** The data that key steps and goals are checked against: the result fields that `run` prints, and the last `event`. */
+export type RunFacts = Readonly<Record<string, unknown>>
+
+/** Returns the facts at one frame of a recording. */
+export function factsOfFrame<S>(
+  protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
+  frame: World<S> & {
+    readonly verdicts: readonly PropertyVerdict[]
+    readonly last: EventFacts | undefined
+  },
+): RunFacts {
+  return factsOfWorld(protocol, frame, frame.verdicts, frame.last)
+}
+
+type EventFacts = Pick<StepEvent, 'kind' | 'node' | 'from'>
+
+/** Returns the facts of a run that is not recorded. */
+export function factsOfWorld<S>(
+  protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
+  world: World<S>,
+  verdicts: readonly PropertyVerdict[],
+  last: EventFacts | undefined,
+): RunFacts {
+  const { kind, node, from } = last ?? {}
+  const properties = outcomesByName(protocol.suite, verdicts)
+  return { time_us: world.now_us, ...protocol.result(world), properties, event: { kind, node, from } }
+}
+
+export function outcomesByName<S>(
+  { properties }: PropertySuite<S>,
+  verdicts: readonly PropertyVerdict[],
+): Record<string, PropertyOutcome> {
+  return Object.fromEntries(
+    properties.flatMap(({ name }, i) =>
+      verdicts[i] === VERDICT_NOT_APPLICABLE ? [] : [[name, outcomeOfVerdict(verdicts[i] as PropertyVerdict)]],
+    ),
+  )
+}
+
+/** Whether all checks of a key step or goal condition pass. */
+export function claimChecksPass({ check }: Pick<ScenarioKeyStep, 'check'>, facts: RunFacts): boolean {
+  return check.every(({ path, equals }) => matchesExpected(valueAtResultPath(facts, path.split('.')) ?? null, equals))
+}
+
+/** Returns the value at a path in a run's result, or undefined if the path does not exist. */
+export function valueAtResultPath(value: unknown, [part, ...rest]: readonly string[]): unknown {
+  if (part === undefined) return value
+  if (typeof value !== 'object' || value === null) return undefined
+  if (Array.isArray(value)) {
+    if (part === 'length') return valueAtResultPath(value.length, rest)
+    const item = itemOf(value, part)
+    // A name may contain a dot, such as the task attempt m2.0.
+    return item === undefined && rest.length > 0
+      ? valueAtResultPath(itemOf(value, `${part}.${rest[0]}`), rest.slice(1))
+      : valueAtResultPath(item, rest)
+  }
+  return valueAtResultPath(Object.hasOwn(value, part) ? value[part as keyof typeof value] : undefined, rest)
+}
+
+/** Finds an item by its `id` or `name`. If the items have neither, `part` is a zero-based index. */
+function itemOf(list: readonly unknown[], part: string): unknown {
+  const nameOf = (item: unknown) => {
+    const { id, name } = Object(item) as { id?: unknown; name?: unknown }
+    return id ?? name
+  }
+  return nameOf(list[0]) === undefined ? list[Number(part)] : list.find((item) => String(nameOf(item)) === part)
+}
+
+function matchesExpected(found: unknown, expected: unknown): boolean {
+  if (typeof expected === 'number' && typeof found === 'number') {
+    const decimals = /\.(\d+)$/.exec(String(expected))?.[1]?.length ?? 0
+    return Math.abs(found - expected) <= 0.5 * 10 ** -decimals
+  }
+  if (Array.isArray(expected) && Array.isArray(found)) {
+    return expected.length === found.length && expected.every((item, i) => matchesExpected(found[i], item))
+  }
+  return found === expected
+}

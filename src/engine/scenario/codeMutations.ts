@@ -1,0 +1,65 @@
+import type { Scenario } from './scenario.ts'
+import { formatDocumentPath, type ValidationError, validationError } from './validationError.ts'
+
+/** A pseudocode line that a user may disable or replace with a variant. */
+export interface CodeMutation {
+  /** The line's id in the listing, in the form `procedure.line`. */
+  readonly line: string
+  /**
+   * Whether the line may be disabled. Some lines can only be replaced, because the remaining code makes no sense
+   * without them.
+   */
+  readonly canDisable?: true
+  /** The line's variants by name, each with its text for the listing: `{ "closed": "if x ∈ (n, succ]" }`. */
+  readonly instead?: Readonly<Record<string, string>>
+}
+
+/** Describes which pseudocode lines a scenario disables or replaces. */
+export interface CodeVariant {
+  /** Whether a line is enabled. */
+  has(line: string): boolean
+  /** Returns the name of the line's selected variant, or undefined for the original line. */
+  formOf(line: string): string | undefined
+}
+
+/** Roles should query the result once, when they are created, because a handler runs millions of times. */
+export function codeVariantOf({ without = [], instead = {} }: Pick<Scenario, 'without' | 'instead'>): CodeVariant {
+  const disabled = new Set(without)
+  const forms = new Map(Object.entries(instead))
+  return { has: (line) => !disabled.has(line), formOf: (line) => forms.get(line) }
+}
+
+/** Validates the lines that a scenario disables (`without`) or replaces (`instead`). */
+export function validateCodeMutations(
+  { without, instead }: { readonly without?: unknown; readonly instead?: unknown },
+  mutations: readonly CodeMutation[],
+): ValidationError[] {
+  const unknownLine = (path: string, got: unknown, allowed: readonly CodeMutation[]) => {
+    const lines = allowed.map(({ line }) => line)
+    return validationError(path, `one of ${lines.join(', ')}`, got, lines)
+  }
+  const removable = mutations.filter(({ canDisable: canGo }) => canGo)
+  const disabled = Array.isArray(without) ? (without as readonly unknown[]) : []
+  const replaced = typeof instead === 'object' && instead !== null ? Object.entries(instead) : []
+  return [
+    ...disabled.flatMap((line, i) =>
+      removable.some((mutation) => mutation.line === line)
+        ? []
+        : [unknownLine(formatDocumentPath(['without', i]), line, removable)],
+    ),
+    ...replaced.flatMap(([line, form]) => {
+      const forms = mutations.find((mutation) => mutation.line === line)?.instead
+      if (forms === undefined)
+        return [
+          unknownLine(
+            'instead',
+            line,
+            mutations.filter((mutation) => mutation.instead !== undefined),
+          ),
+        ]
+      const isKnown = typeof form === 'string' && Object.hasOwn(forms, form)
+      const path = formatDocumentPath(['instead', line])
+      return isKnown ? [] : [validationError(path, `one of ${Object.keys(forms).join(', ')}`, form, Object.keys(forms))]
+    }),
+  ]
+}

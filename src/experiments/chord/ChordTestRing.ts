@@ -1,0 +1,175 @@
+import { Kernel } from '../../engine/kernel/kernel.ts'
+import { RandomStream } from '../../engine/kernel/random.ts'
+import type { LatencyDistribution } from '../../engine/network/latency.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
+import type { ChordConfig } from '../../protocols/chord/config.ts'
+import { chordInitialNodesInSlices } from '../../protocols/chord/initialNodes.ts'
+import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../protocols/chord/messages.ts'
+import { chordProtocol } from '../../protocols/chord/protocol.ts'
+import { drawDistinctIntegers, ITEMS_PER_SLICE } from '../../protocols/dht/distinctIntegers.ts'
+import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
+import type { DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
+
+export type ChordKernel = Kernel<ChordState, ChordMessage, ChordTimer, ChordCommand>
+
+/** The ring settings that an experiment specifies. The rest come from `DEFAULT_TEST_RING_CONFIG`. */
+export type ChordTestRingConfig = Partial<ChordConfig> & { readonly nodes: ChordNodes }
+type ChordNodes = Extract<ChordConfig['nodes'], { readonly count: number }>
+
+/** Yields to the event loop during a long computation. `share` is the progress from 0 to 1. */
+export type YieldControl = (share: number) => Promise<void>
+
+export const NEVER_YIELD: YieldControl = async () => {}
+
+/** Returns the seed for ring number `index` of an experiment. Different experiment seeds give different rings. */
+export function seedForRing(seed: number, index: number): number {
+  return seed * 100_003 + index
+}
+
+export const DEFAULT_TEST_RING_CONFIG: Omit<ChordConfig, 'nodes'> = {
+  bits: 32,
+  keys: {},
+  successors: 1,
+  replicas: 1,
+  virtualNodes: 1,
+  variant: 'paper',
+  routing: 'finger',
+  mode: 'recursive',
+  maintenance: 'manual',
+}
+
+/** The note for a result whose path length metrics are 0 because no lookup was answered. */
+export const NO_LOOKUP_ANSWERED_NOTE =
+  'No lookup was answered, so the path length could not be measured and is shown as 0.'
+
+/** The result of one lookup. */
+export interface ChordLookupStats {
+  readonly owner: DhtId | null
+  /** The number of forwardings on the path to the key's predecessor. The last hop, to the owner, is not counted. */
+  readonly forwardings: number
+  /** The number of times that a dead node was contacted on that path. */
+  readonly timeouts: number
+}
+
+/**
+ * Creates a kernel with all nodes of a ring, in the state in which a scenario would start. It checks no invariants,
+ * because the experiments compare the answers with the live nodes themselves.
+ */
+export async function createPopulatedChordKernel(
+  config: ChordTestRingConfig,
+  seed: number,
+  yieldControl: YieldControl = NEVER_YIELD,
+  latency_ms: LatencyDistribution = 10,
+): Promise<ChordKernel> {
+  const fullConfig: ChordConfig = { ...DEFAULT_TEST_RING_CONFIG, ...config }
+  const scenario: Scenario = {
+    schema: SCENARIO_SCHEMA_VERSION,
+    lab: 'chord',
+    title: '',
+    summary: '',
+    seed,
+    network: { latency_ms, loss: 0, duplication: 0 },
+    config: fullConfig,
+    actions: [],
+    expect: [],
+  }
+  const kernel: ChordKernel = new Kernel(chordProtocol.behavior(scenario), scenario.network, seed)
+  const slices = countBuildSlices(fullConfig)
+  let done = 0
+  for (const member of chordInitialNodesInSlices(fullConfig, new RandomStream(seed, 'workload'))) {
+    if (member !== undefined) kernel.addNode(...member)
+    if (member === undefined || kernel.addresses.length % ITEMS_PER_SLICE === 0) await yieldControl(++done / slices)
+  }
+  return kernel
+}
+
+/**
+ * Returns the number of work slices needed to build a ring. Every node and every key is processed twice: generated,
+ * then added.
+ */
+function countBuildSlices({ nodes, virtualNodes, keys }: ChordConfig): number {
+  const ids = (nodes as ChordNodes).count * virtualNodes
+  return Math.ceil((2 * (ids + (typeof keys.count === 'number' ? keys.count : 0))) / ITEMS_PER_SLICE)
+}
+
+/** Builds a ring for an experiment to run on. */
+export async function buildChordTestRing(
+  config: ChordTestRingConfig,
+  seed: number,
+  yieldControl: YieldControl = NEVER_YIELD,
+): Promise<ChordTestRing> {
+  return new ChordTestRing(await createPopulatedChordKernel(config, seed, yieldControl), seed)
+}
+
+/** A simulated Chord ring for experiments, with the list of its live nodes. */
+export class ChordTestRing {
+  readonly kernel: ChordKernel
+  readonly random: RandomStream
+  /** The live nodes in ascending order. */
+  live: DhtId[]
+
+  constructor(kernel: ChordKernel, seed: number) {
+    this.kernel = kernel
+    this.random = new RandomStream(seed, 'choices')
+    this.live = [...(kernel.addresses as readonly DhtId[])]
+  }
+
+  /** Returns a random live node. */
+  randomNode(): DhtId {
+    return this.live[this.random.below(this.live.length)] as DhtId
+  }
+
+  randomIdentifier(bits = DEFAULT_TEST_RING_CONFIG.bits): DhtId {
+    return this.random.below(2 ** bits)
+  }
+
+  /** Returns the live node that owns a key. */
+  ownerOf(key: DhtId): DhtId {
+    return this.live[findKeyOwnerIndex(key, this.live)] as DhtId
+  }
+
+  crash(id: DhtId): void {
+    this.live.splice(findKeyOwnerIndex(id, this.live), 1)
+    this.kernel.execute({ do: 'crash', node: id })
+  }
+
+  /** Crashes `count` randomly chosen nodes. */
+  async crashRandomNodes(count: number, yieldControl: YieldControl): Promise<void> {
+    const indexes = drawDistinctIntegers(count, this.live.length, this.random)
+    let crashed = 0
+    for (const index of indexes) {
+      this.kernel.execute({ do: 'crash', node: this.live[index] as DhtId })
+      if (++crashed % ITEMS_PER_SLICE === 0) await yieldControl(crashed / count)
+    }
+    this.live = this.live.filter((_, index) => !indexes.has(index))
+  }
+
+  /** Runs one lookup to completion. No other lookup may be in progress. */
+  lookup(from: DhtId, key: DhtId): ChordLookupStats {
+    this.startLookup(from, key)
+    const { kernel } = this
+    while (!kernel.settled) kernel.step()
+    const found = toChordLookupStats(kernel.operations[kernel.operations.length - 1]?.result)
+    kernel.forgetOperations()
+    return found
+  }
+
+  /** Starts a lookup. It becomes the kernel's last operation. */
+  startLookup(from: DhtId, key: DhtId): void {
+    this.kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })
+  }
+}
+
+/** Converts the result of a lookup operation. An unanswered lookup has no owner. */
+export function toChordLookupStats(result: unknown): ChordLookupStats {
+  const answer = result as DhtLookupResult | undefined
+  if (answer === undefined || answer.owner === null) {
+    return { owner: null, forwardings: 0, timeouts: answer?.timeouts ?? 0 }
+  }
+  // The path includes the owner, and the hop to the owner is not a forwarding.
+  return {
+    owner: answer.owner,
+    forwardings: Math.max(0, answer.path.length - 2),
+    timeouts: answer.timeouts ?? 0,
+  }
+}

@@ -1,0 +1,236 @@
+import * as v from 'valibot'
+import { RandomStream } from '../../engine/kernel/random.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
+import { mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
+import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
+import { mapReduceFormat } from '../../protocols/mapreduce/format.ts'
+import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
+import { formatFailureCode } from '../../protocols/mapreduce/text/failureCodes.ts'
+import {
+  createYieldControl,
+  type Experiment,
+  type ExperimentControl,
+  type ExperimentParameter,
+  getNumberParameter,
+  type ParameterValues,
+} from '../experiment.ts'
+import { aboveLimitError, unmetRequirementError } from '../parameterErrors.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { cumulativeDistribution } from '../statistics.ts'
+
+export const SORT_BENCHMARK_SOURCE = 'Dean and Ghemawat 2004, sections 5.3 to 5.5'
+/** The defaults are one fortieth of the paper's 1,746 workers, 15,000 map tasks and 4,000 reduce tasks. */
+const PARAMETERS: readonly ExperimentParameter[] = [
+  integerParameter('maps', 'Number of map tasks. Each takes 22 s.', 375, 1000),
+  integerParameter('reducers', 'Number of reducers. Each takes 230 s after the map phase.', 100, 100),
+  integerParameter('workers', 'Number of workers. Each runs one map task and one reducer at a time.', 44, 200, 2),
+  integerParameter('slow', 'Number of stragglers: workers that take 4.7 times as long as the others.', 1, 200, 0),
+  integerParameter(
+    'killed',
+    'Number of workers that crash. A crashed worker loses its tasks and restarts immediately.',
+    0,
+    200,
+    0,
+  ),
+  integerParameter('killedAt_s', 'Time of the crashes, in seconds after the job starts.', 180, 10_000),
+  {
+    kind: 'switch',
+    name: 'speculative',
+    meaning: 'Whether the master starts backup tasks for stragglers.',
+    default: true,
+  },
+  SEED_PARAMETER,
+]
+const DONE = { name: 'reduces done', label: 'Reducers finished' }
+/** The number of killed workers that corresponds to the paper's 200 at this scale. */
+export const SCALED_KILLED_WORKERS = 5
+
+/** The job times in the paper, each with the equivalent parameter values at this scale. */
+const PAPER_RESULTS = [
+  {
+    name: 'as usual',
+    label: 'Paper: normal run',
+    value: 891,
+    when: { speculative: true, slow: 1, killed: 0 },
+  },
+  {
+    name: 'without backups',
+    label: 'Paper: no backup tasks',
+    value: 1283,
+    when: { speculative: false, slow: 1, killed: 0 },
+  },
+  {
+    name: '200 of 1,746 workers killed',
+    label: 'Paper: 200 of 1,746 workers crash',
+    value: 933,
+    when: { speculative: true, slow: 1, killed: SCALED_KILLED_WORKERS },
+  },
+] as const
+const LATEST_s = Math.max(...PAPER_RESULTS.map(({ value }) => value))
+
+/**
+ * Creates an experiment that runs a scaled-down version of the paper's sort job. `defaults` overrides the default
+ * parameter values.
+ */
+export function createSortExperiment(
+  own: Pick<Experiment, 'name' | 'title' | 'summary' | 'sweeps'>,
+  defaults: ParameterValues = {},
+): Experiment {
+  return {
+    ...own,
+    parameters: PARAMETERS.map(
+      (parameter) => ({ ...parameter, default: defaults[parameter.name] ?? parameter.default }) as ExperimentParameter,
+    ),
+    figures: {
+      makespan_s: 'Job time: seconds from submission until the last reducer finishes.',
+      backups: 'Number of backup tasks started.',
+      rerunMaps: 'Number of map tasks re-executed because their output was lost.',
+    },
+    published: PAPER_RESULTS.map(({ value, when }) => ({
+      figure: 'makespan_s',
+      value,
+      source: SORT_BENCHMARK_SOURCE,
+      when: { maps: 375, reducers: 100, workers: 44, ...when },
+      note: 'The simulated job is 40 times smaller than the job in the paper. The task durations come from figure 3 of the paper.',
+    })),
+    charts: [
+      {
+        title: 'Reducers finished over time',
+        x: { label: 'Time since submission (s)', scale: 'linear', from: 0 },
+        y: { label: 'Fraction of reducers finished', scale: 'linear', from: 0, to: 1 },
+        kind: 'line',
+        shows: [DONE.name, ...PAPER_RESULTS.map(({ name }) => name)],
+      },
+    ],
+    validate(values) {
+      if (getNumberParameter(values, 'maps') < MIN_MAPS) {
+        const expected = `at least ${MIN_MAPS}, because fewer map tasks produce too little data to keep a reducer busy for ${REDUCE_s} s`
+        return [unmetRequirementError('maps', expected, values.maps)]
+      }
+      const maxKilled = getNumberParameter(values, 'workers') - getNumberParameter(values, 'slow') - 1
+      return getNumberParameter(values, 'killed') > Math.max(0, maxKilled)
+        ? [
+            aboveLimitError(
+              'killed',
+              `${Math.max(0, maxKilled)} with these numbers of workers and stragglers`,
+              values.killed,
+            ),
+          ]
+        : []
+    },
+    async run(values, control) {
+      const { summary, reduces_s } = await runSortJob(values, control)
+      return {
+        name: own.name,
+        parameters: values,
+        summary,
+        series: [{ ...DONE, points: cumulativeDistribution(reduces_s, LATEST_s) }],
+        reference: PAPER_RESULTS.map(({ name, label, value }) => ({
+          name,
+          label,
+          source: SORT_BENCHMARK_SOURCE,
+          points: [
+            [value, 0],
+            [value, 1],
+          ],
+        })),
+      }
+    },
+  }
+}
+
+const [MAP_s, REDUCE_s, SLOWNESS] = [22, 230, 4.7] as const
+/** The time that all tasks would take in sequence, with the default parameters. */
+export const SORT_TOTAL_WORK_s = 375 * MAP_s + 100 * REDUCE_s
+/** Workers that are not stragglers are faster or slower by up to this fraction. */
+const SPEED_VARIATION = 0.05
+const STEPS_PER_YIELD = 2000
+
+interface SortOutcome {
+  readonly summary: Readonly<Record<string, number>>
+  /** The time at which each reduce task finished. */
+  readonly reduces_s: readonly number[]
+}
+
+/** Runs the job in the simulation engine, with the real scheduler, heartbeats and backup tasks. */
+async function runSortJob(values: ParameterValues, control: ExperimentControl): Promise<SortOutcome> {
+  const run = new ScenarioRun(mapReduceProtocol, sortScenario(values))
+  const yieldControl = createYieldControl(control)
+  const tasks = getNumberParameter(values, 'maps') + getNumberParameter(values, 'reducers')
+  while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD)) {
+    const { job } = mapReduceClusterOf(run.kernel).master
+    await yieldControl(job === null ? 0 : Math.min(1, (job.mapsDone + job.reducesDone) / tasks))
+  }
+  const { job } = mapReduceClusterOf(run.kernel).master
+  if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
+  const timesOf = (operation: number) => run.kernel.operations[operation - 1]
+  const start_us = timesOf(job.operation)?.invoked_us ?? 0
+  const endOf = (operation: number) => ((timesOf(operation)?.returned_us ?? 0) - start_us) / 1e6
+  const attempts = [...job.maps, ...job.reduces].flatMap((task) => task.attempts)
+  return {
+    summary: {
+      makespan_s: endOf(job.operation),
+      backups: attempts.filter(({ backup }) => backup).length,
+      rerunMaps: job.maps.flatMap((map) => map.attempts.slice(1)).filter(({ backup }) => !backup).length,
+    },
+    reduces_s: job.reduces.map(({ attempts, winner }) => endOf(attempts[winner?.attempt ?? 0]?.operation ?? 0)),
+  }
+}
+
+function sortScenario(values: ParameterValues): Scenario {
+  const [maps, reducers, workers, slow, killed, killedAt_s, seed] = (
+    ['maps', 'reducers', 'workers', 'slow', 'killed', 'killedAt_s', 'seed'] as const
+  ).map((name) => getNumberParameter(values, name)) as [number, number, number, number, number, number, number]
+  const random = new RandomStream(seed, 'workload')
+  const names = Array.from({ length: workers }, (_, i) => `w${i + 1}`)
+  const line = `${oneKeyPerReducer(reducers).join(' ')}\n`
+  // The bytes that each reducer fetches: one key with its count from every map task.
+  const fetched = maps * (KEY_LETTERS + 4)
+  const config = {
+    // The leading space shifts each line, because a line that starts exactly at a split boundary belongs to the
+    // previous split.
+    input: { text: ` ${line.repeat(maps)}` },
+    split_bytes: line.length,
+    block_bytes: line.length,
+    reducers,
+    replication: Math.min(3, workers),
+    workers: names.map((name, i) => ({
+      name,
+      slots: 1,
+      speed: i < slow ? 1 / SLOWNESS : 1 + SPEED_VARIATION * (2 * random.float() - 1),
+    })),
+    speculative: values.speculative,
+    slowstart: 0.05,
+    costs: {
+      task_start_s: MAP_s,
+      reduce_mb_s: fetched / (REDUCE_s - MAP_s) / 1e6,
+      map_mb_s: 1e6,
+      read_mb_s: 1e6,
+    },
+  }
+  // Stragglers are never killed.
+  const victims = names.slice(slow, slow + killed)
+  const actions = [
+    { do: 'submit' },
+    ...victims.map((node) => ({ do: 'crash', node, at_ms: 1000 * killedAt_s })),
+    ...victims.map((node) => ({ do: 'recover', node, at_ms: 1000 * killedAt_s + 1000 })),
+  ]
+  const network = { latency_ms: 0.1 }
+  const document = { schema: SCENARIO_SCHEMA_VERSION, lab: 'mapreduce', title: 'Sort', seed, network, config, actions }
+  return v.parse(mapReduceFormat.schema, document) as Scenario
+}
+
+const KEY_LETTERS = 5
+/** With fewer map tasks, `reduce_mb_s` would be below the lowest rate that a scenario allows, 1 byte per second. */
+const MIN_MAPS = Math.ceil((REDUCE_s - MAP_s) / (KEY_LETTERS + 4))
+
+/** Finds one key for each reducer, so that all reducers have the same amount of work. */
+function oneKeyPerReducer(reducers: number): readonly string[] {
+  const keys = new Map<number, string>()
+  for (let i = 10 ** (KEY_LETTERS - 1); keys.size < reducers; i++) {
+    const reducer = reducerForKey(String(i), 'hash', reducers)
+    if (!keys.has(reducer)) keys.set(reducer, String(i))
+  }
+  return [...keys.values()]
+}

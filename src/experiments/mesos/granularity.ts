@@ -1,0 +1,123 @@
+import { group } from 'd3-array'
+import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { unmetRequirementError } from '../parameterErrors.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean } from '../statistics.ts'
+import {
+  cpuSecondsLostInCrashes,
+  createGranularityWorkload,
+  type GranularityJob,
+  granularityActions,
+  LARGE_JOB_FRAMEWORK,
+  SMALL_JOB_FRAMEWORK,
+  TASK_SLOTS_PER_AGENT,
+} from './granularityWorkload.ts'
+import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
+import { mesosExperimentScenario, runAndCollectAttempts, type TimedTaskAttempt } from './runCluster.ts'
+
+const TASK_DURATIONS_s = [10, 20, 50, 100, 200]
+/**
+ * Compares coarse-grained with fine-grained sharing. The same jobs are divided into a few long tasks or many short
+ * tasks (CS162 slide 52).
+ */
+export const taskGranularityExperiment: Experiment = {
+  name: 'mesos/grain',
+  title: 'Coarse-grained vs. fine-grained sharing',
+  summary:
+    'Splits large jobs into either a few long tasks or many short tasks. Measures how long the small jobs of a second framework must wait, and how much work is lost when agents crash.',
+  parameters: [
+    {
+      kind: 'number',
+      name: 'task_s',
+      meaning: 'Task granularity: the duration of each task of a large job, in seconds.',
+      default: 10,
+      min: 1,
+      max: 10_000,
+    },
+    {
+      kind: 'number',
+      name: 'job_s',
+      meaning: 'Size of a large job: the number of seconds for which it keeps all agents busy.',
+      default: 200,
+      min: 10,
+      max: 10_000,
+    },
+    integerParameter('jobs', 'Number of large jobs. A small job arrives every 15 s.', 5, 50),
+    integerParameter('agents', 'Number of agents. Each agent runs four tasks at a time.', 20, 500),
+    integerParameter(
+      'crashes',
+      'Number of times that an agent crashes during the run. Each crashed agent recovers after one minute.',
+      10,
+      100,
+      0,
+    ),
+    SEED_PARAMETER,
+  ],
+  figures: {
+    meanWait_s: 'Average time from a small job’s arrival to the start of its first task, in seconds.',
+    meanSmall_s: 'Average time from a small job’s arrival to its completion, in seconds.',
+    meanLarge_s: 'Average time from a large job’s arrival to its completion, in seconds.',
+    lost_s: 'Work lost in crashes, in CPU-seconds.',
+  },
+  charts: [{ ...JOB_COMPLETION_CHART, title: 'Completion times of small jobs (CDF)' }],
+  sweeps: [
+    {
+      title: 'Delay of small jobs vs. task granularity',
+      parameter: 'task_s',
+      values: TASK_DURATIONS_s,
+      figures: [
+        { figure: 'meanSmall_s', name: 'until it is done', label: 'until the job finishes' },
+        { figure: 'meanWait_s', name: 'until its first task starts', label: 'until the first task starts' },
+      ],
+      x: { label: 'Task duration in large jobs (s)', scale: 'log10' },
+      y: { label: 'Mean time after arrival (s)', scale: 'linear', from: 0 },
+      reference: [],
+    },
+    {
+      title: 'Work lost in crashes vs. task granularity',
+      parameter: 'task_s',
+      values: TASK_DURATIONS_s,
+      figures: [{ figure: 'lost_s', name: 'measured' }],
+      x: { label: 'Task duration in large jobs (s)', scale: 'log10' },
+      y: { label: 'Lost work (CPU-seconds)', scale: 'linear', from: 0 },
+      reference: [],
+    },
+  ],
+  validate(values) {
+    const work_s = getNumberParameter(values, 'agents') * TASK_SLOTS_PER_AGENT * getNumberParameter(values, 'job_s')
+    const minTask_s = Math.ceil(work_s / MESOS_LIMITS.tasks)
+    return getNumberParameter(values, 'task_s') < minTask_s
+      ? [unmetRequirementError('task_s', `at least ${minTask_s} for jobs of this size`, values.task_s)]
+      : []
+  },
+  async run(values, control) {
+    const load = createGranularityWorkload(values)
+    const { large, small, crashes } = load
+    const cluster = {
+      agents: { count: getNumberParameter(values, 'agents'), cpus: TASK_SLOTS_PER_AGENT, mem_gb: TASK_SLOTS_PER_AGENT },
+      frameworks: [{ name: LARGE_JOB_FRAMEWORK }, { name: SMALL_JOB_FRAMEWORK }],
+    }
+    const scenario = mesosExperimentScenario(cluster, granularityActions(load), getNumberParameter(values, 'seed'))
+    const tasks = [...large, ...small].reduce((sum, job) => sum + job.tasks, 0)
+    const attempts = await runAndCollectAttempts(scenario, tasks, createYieldControl(control))
+    const byJob = group(attempts, ({ task }) => task.slice(0, task.indexOf('.')))
+    const timesOf = (jobs: readonly GranularityJob[], at: (all: readonly TimedTaskAttempt[]) => number) =>
+      jobs.map(({ name, at_s }) => at(byJob.get(name) ?? []) - at_s)
+    const firstStart = (all: readonly TimedTaskAttempt[]) => Math.min(...all.map(({ started_s }) => started_s))
+    const lastEnd = (all: readonly TimedTaskAttempt[]) => Math.max(...all.map(({ ended_s }) => ended_s))
+    const small_s = timesOf(small, lastEnd)
+    return {
+      name: taskGranularityExperiment.name,
+      parameters: values,
+      summary: {
+        meanWait_s: arithmeticMean(timesOf(small, firstStart)),
+        meanSmall_s: arithmeticMean(small_s),
+        meanLarge_s: arithmeticMean(timesOf(large, lastEnd)),
+        lost_s: cpuSecondsLostInCrashes(attempts, crashes),
+      },
+      series: [jobCompletionSeries(small_s)],
+      reference: [],
+    }
+  },
+}

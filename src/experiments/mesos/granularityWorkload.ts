@@ -1,0 +1,98 @@
+import { RandomStream } from '../../engine/kernel/random.ts'
+import { getNumberParameter, type ParameterValues } from '../experiment.ts'
+import type { MesosActionInput, TimedTaskAttempt } from './runCluster.ts'
+
+export const TASK_SLOTS_PER_AGENT = 4
+export const LARGE_JOB_FRAMEWORK = 'Hadoop'
+export const SMALL_JOB_FRAMEWORK = 'Spark'
+
+/** Large jobs arrive at this multiple of their duration, which leaves a pause of a quarter of that duration. */
+const JOB_INTERVAL_FACTOR = 1.25
+/** A crashed agent recovers after this time. */
+const DOWNTIME_s = 60
+/** The arrival interval and the size of the small jobs. */
+const SMALL_JOB = { every_s: 15, tasks: 4, task_s: 5 }
+
+export interface GranularityJob {
+  readonly name: string
+  readonly framework: string
+  readonly at_s: number
+  readonly tasks: number
+  readonly task_s: number
+}
+
+/** Returns the large jobs. Their total work is the same at every granularity. */
+function largeJobs(values: ParameterValues): GranularityJob[] {
+  const job_s = getNumberParameter(values, 'job_s')
+  const work_s = job_s * getNumberParameter(values, 'agents') * TASK_SLOTS_PER_AGENT
+  const tasks = Math.max(1, Math.round(work_s / getNumberParameter(values, 'task_s')))
+  return Array.from({ length: getNumberParameter(values, 'jobs') }, (_, i) => ({
+    name: `large ${i + 1}`,
+    framework: LARGE_JOB_FRAMEWORK,
+    at_s: 1 + i * job_s * JOB_INTERVAL_FACTOR,
+    tasks,
+    task_s: work_s / tasks,
+  }))
+}
+
+function smallJobs(end_s: number): GranularityJob[] {
+  const { every_s, tasks, task_s } = SMALL_JOB
+  return Array.from({ length: Math.floor(end_s / every_s) }, (_, i) => ({
+    name: `small ${i + 1}`,
+    framework: SMALL_JOB_FRAMEWORK,
+    at_s: 3 + i * every_s,
+    tasks,
+    task_s,
+  }))
+}
+
+interface Crash {
+  readonly agent: string
+  readonly at_s: number
+}
+
+/** The jobs that arrive at the cluster, and the agent crashes. */
+export interface GranularityWorkload {
+  readonly large: readonly GranularityJob[]
+  readonly small: readonly GranularityJob[]
+  readonly crashes: readonly Crash[]
+}
+
+export function createGranularityWorkload(values: ParameterValues): GranularityWorkload {
+  const end_s = getNumberParameter(values, 'jobs') * getNumberParameter(values, 'job_s') * JOB_INTERVAL_FACTOR
+  return { large: largeJobs(values), small: smallJobs(end_s), crashes: crashesOf(values, end_s) }
+}
+
+/** Spreads the crashes evenly over the run. Each crash hits a random agent. */
+function crashesOf(values: ParameterValues, end_s: number): Crash[] {
+  const random = new RandomStream(getNumberParameter(values, 'seed'), 'workload')
+  const count = getNumberParameter(values, 'crashes')
+  return Array.from({ length: count }, (_, i) => ({
+    agent: `S${random.below(getNumberParameter(values, 'agents')) + 1}`,
+    at_s: Math.round(((i + 0.5) * end_s) / count),
+  }))
+}
+
+export function granularityActions({ large, small, crashes }: GranularityWorkload): MesosActionInput[] {
+  const submissions = [...large, ...small].map(({ name, framework, at_s, tasks, task_s }) => ({
+    do: 'submit' as const,
+    at_ms: at_s * 1000,
+    framework,
+    task: { name: `${name}.1`, job: name, cpus: 1, mem_gb: 1, count: tasks, duration_s: task_s },
+  }))
+  const faults = crashes.flatMap(({ agent, at_s }) => [
+    { do: 'crash' as const, node: agent, at_ms: at_s * 1000 },
+    { do: 'recover' as const, node: agent, at_ms: (at_s + DOWNTIME_s) * 1000 },
+  ])
+  return [...submissions, ...faults].sort((a, b) => a.at_ms - b.at_ms)
+}
+
+/** Returns the work that running tasks had done when their agents crashed. */
+export function cpuSecondsLostInCrashes(attempts: readonly TimedTaskAttempt[], crashes: readonly Crash[]): number {
+  const lost = crashes.flatMap(({ agent, at_s }) =>
+    attempts
+      .filter((attempt) => attempt.agent === agent && attempt.started_s < at_s && at_s < attempt.ended_s)
+      .map(({ started_s }) => at_s - started_s),
+  )
+  return lost.reduce((sum, one) => sum + one, 0)
+}

@@ -1,0 +1,59 @@
+import * as v from 'valibot'
+import type { World } from '../../engine/kernel/world.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
+import { mesosProtocol } from '../../protocols/mesos/protocol.ts'
+import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
+import type { mesosActionSchema, mesosConfigSchema } from '../../protocols/mesos/scenario/config.ts'
+import { mesosFormat } from '../../protocols/mesos/scenario/format.ts'
+import type { MesosState } from '../../protocols/mesos/state.ts'
+
+/** The cluster settings that an experiment specifies. Omitted settings get the same defaults as in a scenario file. */
+export type MesosConfigInput = v.InferInput<typeof mesosConfigSchema>
+export type MesosActionInput = v.InferInput<typeof mesosActionSchema>
+
+/**
+ * Builds a scenario that is validated only against the schema, because an experiment may have more tasks than the page
+ * can show.
+ */
+export function mesosExperimentScenario(
+  config: MesosConfigInput,
+  actions: readonly MesosActionInput[],
+  seed: number,
+): Scenario {
+  const document = { schema: SCENARIO_SCHEMA_VERSION, lab: 'mesos', title: 'An experiment', seed, config, actions }
+  return v.parse(mesosFormat.schema, document) as Scenario
+}
+
+export interface TimedTaskAttempt {
+  readonly framework: string
+  readonly task: string
+  readonly agent: string
+  readonly started_s: number
+  /** Infinity if the task's agent was lost. */
+  readonly ended_s: number
+}
+
+const STEPS_PER_YIELD = 500
+
+/** Runs a scenario with `tasks` tasks to the end, and returns their attempts in the order in which they started. */
+export async function runAndCollectAttempts(
+  scenario: Scenario,
+  tasks: number,
+  yieldControl: (share: number) => Promise<void>,
+): Promise<readonly TimedTaskAttempt[]> {
+  const run = new ScenarioRun(mesosProtocol, scenario)
+  while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD))
+    await yieldControl(Math.min(1, collectAttempts(run.kernel).length / tasks))
+  return collectAttempts(run.kernel)
+}
+
+function collectAttempts({ operations }: World<MesosState>): TimedTaskAttempt[] {
+  return operations.flatMap(({ description, invoked_us, returned_us }) => {
+    const operation = description as MesosOperationDescription
+    if (operation.of !== 'task') return []
+    const { framework, task, agent } = operation
+    const ended_s = returned_us === undefined ? Number.POSITIVE_INFINITY : returned_us / 1e6
+    return [{ framework, task, agent, started_s: invoked_us / 1e6, ended_s }]
+  })
+}

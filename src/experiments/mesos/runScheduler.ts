@@ -1,0 +1,127 @@
+import type { Microseconds } from '../../engine/kernel/time.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
+import { mesosProtocol } from '../../protocols/mesos/protocol.ts'
+import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
+import type { MesosConfig, SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
+import { toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
+import type { FrameworkState } from '../../protocols/mesos/state.ts'
+import {
+  getSchedulerLoad,
+  jobArrivalTimes,
+  type SchedulerWorkload,
+  schedulerWorkloadScenario,
+} from './schedulerWorkloads.ts'
+
+/** The four architectures in the order of the lecture (CS162 slides 48 to 57). Shared state is a later addition. */
+export const SCHEDULER_ARCHITECTURES = [
+  'static',
+  'global',
+  'mesos',
+  'sharedState',
+] as const satisfies SchedulerArchitecture[]
+
+/** A time interval during which a framework holds a machine. */
+export interface MachineInterval {
+  readonly machine: string
+  readonly framework: string
+  readonly from_us: Microseconds
+  readonly to_us: Microseconds
+}
+
+export interface ScheduledTaskRun extends MachineInterval {
+  /** The time at which the task arrived and began to wait. */
+  readonly arrived_us: Microseconds
+}
+
+/** A task placement that failed because the machine was already taken. */
+export interface PlacementConflict {
+  readonly machine: string
+  readonly framework: string
+  readonly at_us: Microseconds
+}
+
+/** The result of running a workload under one architecture. */
+export interface SchedulerRunResult {
+  readonly scheduler: SchedulerArchitecture
+  readonly load: SchedulerWorkload['load']
+  readonly machines: readonly string[]
+  readonly tasks: readonly ScheduledTaskRun[]
+  /** The tasks that count toward the mean waiting time. */
+  readonly awaited: readonly ScheduledTaskRun[]
+  /** The intervals during which a machine is in an offer and unavailable to other frameworks. */
+  readonly locked: readonly MachineInterval[]
+  readonly conflicts: readonly PlacementConflict[]
+  readonly figures: SchedulerMetrics
+}
+
+export interface SchedulerMetrics {
+  /** The total task time divided by (machines × makespan). */
+  readonly utilization: number
+  readonly meanWait_s: number
+  /** The time from the arrival of the first task to the end of the last task. */
+  readonly makespan_s: number
+  /**
+   * The number of scheduling decisions. Depending on the architecture, a decision is a plan, a placed job, an answered
+   * offer or a commit.
+   */
+  readonly decisions: number
+  readonly conflicts: number
+}
+
+/** Runs a workload in the simulation engine under one architecture. */
+export function runSchedulerWorkload(
+  scheduler: SchedulerArchitecture,
+  workload: SchedulerWorkload,
+): SchedulerRunResult {
+  const scenario = schedulerWorkloadScenario(scheduler, workload)
+  const run = new ScenarioRun(mesosProtocol, scenario)
+  run.toEnd()
+  const arrivals = jobArrivalTimes(workload)
+  const tasks: ScheduledTaskRun[] = []
+  const locked: MachineInterval[] = []
+  const conflicts: PlacementConflict[] = []
+  let answers = 0
+  for (const { description, invoked_us, returned_us, result } of run.kernel.operations) {
+    const operation = description as MesosOperationDescription
+    const span = { from_us: invoked_us, to_us: returned_us ?? run.kernel.now_us }
+    if (operation.of === 'task') {
+      const framework = run.kernel.state(operation.framework) as FrameworkState
+      const arrived_us = arrivals.get(framework.tasks[operation.task]?.job ?? '') ?? 0
+      tasks.push({ machine: operation.agent, framework: operation.framework, arrived_us, ...span })
+    } else if (operation.of === 'offer') {
+      const answer = result as { conflicts?: readonly { agent: string }[] } | undefined
+      if (answer !== undefined) answers++
+      for (const { agent } of answer?.conflicts ?? [])
+        conflicts.push({ machine: agent, framework: operation.framework, at_us: span.to_us })
+      if (scheduler === 'mesos' && span.to_us > span.from_us)
+        for (const machine of Object.keys(operation.resources))
+          locked.push({ machine, framework: operation.framework, ...span })
+    }
+  }
+  const jobs = new Set(tasks.map(({ framework, arrived_us }) => `${framework} ${arrived_us}`)).size
+  const decisions = { static: jobs, global: 1, mesos: answers, sharedState: answers }[scheduler]
+  const { batch } = getSchedulerLoad(workload.load)
+  const awaited = tasks.filter(({ framework }) => framework !== batch)
+  const machines = toAgentSpecs((scenario.config as MesosConfig).agents).map(({ name }) => name)
+  return {
+    scheduler,
+    load: workload.load,
+    machines,
+    tasks,
+    awaited,
+    locked,
+    conflicts,
+    figures: { ...measure(tasks, awaited, machines.length), decisions, conflicts: conflicts.length },
+  }
+}
+
+function measure(tasks: readonly ScheduledTaskRun[], awaited: readonly ScheduledTaskRun[], machines: number) {
+  const sum = (all: readonly ScheduledTaskRun[], of: (task: ScheduledTaskRun) => number) =>
+    all.reduce((total, task) => total + of(task), 0)
+  const makespan_us = Math.max(...tasks.map(({ to_us }) => to_us))
+  return {
+    utilization: sum(tasks, ({ from_us, to_us }) => to_us - from_us) / (machines * makespan_us),
+    meanWait_s: sum(awaited, ({ arrived_us, from_us }) => from_us - arrived_us) / awaited.length / 1e6,
+    makespan_s: makespan_us / 1e6,
+  }
+}

@@ -1,0 +1,61 @@
+import type { ExperimentAxis, ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
+import { COMPARED_DHTS, type ComparedDhtName, comparedDhtTitle } from './dhtAdapters.ts'
+
+const SIZES = Array.from({ length: 9 }, (_, i) => 2 ** (i + 4))
+
+/** A formula from a paper, as a function of the swept parameter. */
+export interface TheoreticalCurve {
+  readonly name: string
+  readonly label?: string
+  /** The overlays whose measured metric is compared with this formula. */
+  readonly overlays?: readonly ComparedDhtName[]
+  readonly source: string
+  at(x: number): number
+}
+
+/** Repeats the descriptions of shared metrics for all five DHTs, with the DHT's name as a prefix of each key. */
+export const describeMetricsPerDht = (meanings: Readonly<Record<string, string>>): Record<string, string> =>
+  Object.fromEntries(
+    COMPARED_DHTS.flatMap((name) => Object.entries(meanings).map(([figure, meaning]) => [name + figure, meaning])),
+  )
+
+export const dhtComparisonChart = (title: string, x: ExperimentAxis, share: string): ExperimentChartSpec => ({
+  title,
+  x,
+  y: { label: share, scale: 'linear', from: 0 },
+  kind: 'line',
+  shows: COMPARED_DHTS.map(comparedDhtTitle),
+})
+
+export type SweptParameter = Pick<ParameterSweep, 'parameter' | 'x'> & { readonly values: readonly number[] }
+
+export const NODE_COUNT_SWEEP: SweptParameter = {
+  parameter: 'nodes',
+  values: SIZES,
+  x: { label: 'Number of nodes', scale: 'log2' },
+}
+
+/** Defines a sweep that plots one metric for all five DHTs. */
+export function dhtComparisonSweep(
+  title: string,
+  figure: string,
+  y: ExperimentAxis,
+  swept: SweptParameter,
+  formulas: readonly TheoreticalCurve[] = [],
+): ParameterSweep {
+  return {
+    ...swept,
+    title,
+    y,
+    figures: COMPARED_DHTS.map((name) => {
+      const index = formulas.findIndex(({ overlays }) => overlays?.includes(name))
+      return { figure: name + figure, name: comparedDhtTitle(name), referenceIndex: index < 0 ? undefined : index }
+    }),
+    reference: formulas.map(({ name, label, source, at }) => ({
+      name,
+      label,
+      source,
+      points: swept.values.map((x) => [x, at(x)]),
+    })),
+  }
+}

@@ -1,0 +1,117 @@
+import type { Kernel } from '../../engine/kernel/kernel.ts'
+import { RandomStream } from '../../engine/kernel/random.ts'
+import type { Behavior } from '../../engine/kernel/role.ts'
+import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
+import { chordRouter } from '../../protocols/chord/checks/lookupStatistics.ts'
+import type { ChordConfig } from '../../protocols/chord/config.ts'
+import { chordInitialNodes } from '../../protocols/chord/initialNodes.ts'
+import type { ChordCommand, ChordState } from '../../protocols/chord/messages.ts'
+import { chordProtocol } from '../../protocols/chord/protocol.ts'
+import { chordSettingsOf } from '../../protocols/chord/settings.ts'
+import { successorListOf } from '../../protocols/chord/state.ts'
+import { type DhtId, findKeyOwner, findKeyOwnerIndex, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
+import type { OverlayRouter } from '../../protocols/dht/simulateLookup.ts'
+import { OVERLAY_NAMES, type OverlayConfig, type OverlayName } from '../../protocols/overlays/config.ts'
+import type { OverlayCommand } from '../../protocols/overlays/messages.ts'
+import { OVERLAYS_BY_NAME } from '../../protocols/overlays/overlaysByName.ts'
+import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
+import { createOverlayBehavior } from '../../protocols/overlays/role.ts'
+import { getOverlaySettings } from '../../protocols/overlays/settings.ts'
+import { DEFAULT_TEST_RING_CONFIG } from '../chord/ChordTestRing.ts'
+import type { DhtWorkload } from './workload.ts'
+
+export const COMPARED_DHTS = ['chord', ...OVERLAY_NAMES] as const
+export type ComparedDhtName = (typeof COMPARED_DHTS)[number]
+
+export const comparedDhtTitle = (name: ComparedDhtName): string =>
+  name === 'chord' ? 'Chord' : OVERLAYS_BY_NAME[name].title
+
+type Command = ChordCommand | OverlayCommand
+export type DhtNodeCommand = readonly [node: DhtId, command: Command]
+export type AnyDhtKernel = Kernel<object, unknown, unknown, Command>
+
+/** A common interface to one of the five DHTs, configured for a workload. `S` is the state of a node. */
+export interface DhtAdapter<S extends object = object> {
+  readonly name: ComparedDhtName
+  /** A scenario without actions that has the same nodes and tables as a run in the DHT's lab. */
+  readonly scenario: Scenario
+  readonly behavior: Behavior<S, unknown, unknown, Command>
+  /** Absent if following the routing tables does not give the path that the protocol's messages take. */
+  readonly router?: OverlayRouter<S>
+  computeTables(ids: readonly DhtId[]): Iterable<readonly [DhtId, S]>
+  /** Returns the commands, in order, that make a node join. */
+  join(id: DhtId, via: DhtId, members: readonly DhtId[]): Iterable<DhtNodeCommand>
+  /** Returns the periodic maintenance commands, for a DHT in which a join does not update all members. */
+  maintenance(ids: readonly DhtId[]): Iterable<DhtNodeCommand>
+  /** Returns the number of distinct other nodes in a node's routing tables. */
+  countEntries(n: S, self: DhtId): number
+  /** Computes the owner of each key directly from the live nodes. */
+  groundTruth(members: ReadonlyMap<DhtId, S>): { ownerOf(key: DhtId): DhtId | undefined }
+}
+
+export const createDhtAdapter = (name: ComparedDhtName, workload: DhtWorkload): DhtAdapter =>
+  name === 'chord' ? chordAdapter(workload) : overlayAdapter(name, workload)
+
+function scenarioOf(lab: string, config: ChordConfig | OverlayConfig, seed: number): Scenario {
+  return {
+    schema: SCENARIO_SCHEMA_VERSION,
+    lab,
+    title: '',
+    summary: '',
+    seed,
+    network: DEFAULT_NETWORK,
+    config,
+    actions: [],
+    expect: [],
+  }
+}
+
+function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWorkload): DhtAdapter<ChordState> {
+  const config: ChordConfig = { ...DEFAULT_TEST_RING_CONFIG, bits, successors, nodes: { count, placement } }
+  const scenario = scenarioOf('chord', config, seed)
+  return {
+    name: 'chord',
+    scenario,
+    behavior: chordProtocol.behavior(scenario),
+    router: chordRouter(chordSettingsOf(scenario)),
+    computeTables: (ids) => chordInitialNodes({ ...config, nodes: [...ids] }, new RandomStream(seed, 'workload')),
+    *join(id, via, members) {
+      const sorted = sortIdsAscending(members)
+      yield [id, { do: 'join', via }]
+      // The new node stabilizes by itself, but its predecessor learns about it only when the predecessor stabilizes.
+      yield [sorted.at(findKeyOwnerIndex(id, sorted) - 1) as DhtId, { do: 'stabilize' }]
+      yield [id, { do: 'fixFingers' }]
+    },
+    *maintenance(ids) {
+      // A node copies its successor list from its successor, so go backward. Two passes are needed for the lists that
+      // wrap around 0.
+      const backwards = sortIdsAscending(ids).reverse()
+      for (const verb of ['reconcile', 'reconcile', 'fixFingers'] as const)
+        for (const id of backwards) yield [id, { do: verb }]
+    },
+    countEntries: (n, self) => new Set([self, n.predecessor ?? self, ...successorListOf(n), ...n.fingers]).size - 1,
+    groundTruth(members) {
+      const sorted = sortIdsAscending(members.keys())
+      return { ownerOf: (key) => findKeyOwner(key, sorted) }
+    },
+  }
+}
+
+function overlayAdapter(name: OverlayName, workload: DhtWorkload): DhtAdapter<OverlayPeer> {
+  const { nodes: count, placement, seed, successors: _successors, ...settings } = workload
+  const scenario = scenarioOf('overlays', { ...settings, overlay: name, nodes: { count, placement }, keys: {} }, seed)
+  const rules = getOverlaySettings(scenario)
+  const overlay = OVERLAYS_BY_NAME[name]
+  return {
+    name,
+    scenario,
+    behavior: createOverlayBehavior(rules),
+    router: name === 'kademlia' ? undefined : overlay.router,
+    computeTables: (ids) => overlay.computeStates(ids, rules, new RandomStream(seed, 'choices')),
+    join: (id, via) => [[id, { do: 'join', via }]],
+    maintenance: () => [],
+    countEntries: (n) => overlay.contacts(n).length,
+    groundTruth: (members) => overlay.groundTruth(members, rules),
+  }
+}

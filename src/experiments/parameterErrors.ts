@@ -1,0 +1,24 @@
+import { validationError } from '../engine/scenario/validationError.ts'
+import type { ParameterValidationError } from './experiment.ts'
+
+/** @param limit the maximum with its reason, such as `500 with 3 replicas`. */
+export function aboveLimitError(path: string, limit: string, got: unknown): ParameterValidationError {
+  return { ...validationError(path, `at most ${limit}`, got), requirement: { kind: 'maximum', limit } }
+}
+
+/** Returns the error for a value that is greater than `max`, the value of another parameter. */
+export function aboveParameterError(
+  path: string,
+  max: number,
+  parameter: string,
+  got: unknown,
+): ParameterValidationError {
+  return {
+    ...validationError(path, `at most ${max} (the value of ${parameter})`, got),
+    requirement: { kind: 'maximumParameter', max, parameter },
+  }
+}
+
+export function unmetRequirementError(path: string, expected: string, got: unknown): ParameterValidationError {
+  return { ...validationError(path, expected, got), requirement: { kind: 'other', expected } }
+}

@@ -1,0 +1,116 @@
+import { RandomStream } from '../../engine/kernel/random.ts'
+import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { wilsonInterval95 } from '../statistics.ts'
+import { QUORUM_OVERLAP_CHARTS, QUORUM_OVERLAP_SWEEPS } from './overlapCharts.ts'
+import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
+import { quorumSizeParameters, readQuorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
+import { countStaleQuorumPairs, estimateMissStepwise, simulateQuorumMisses } from './staleReads.ts'
+import { probabilityWithinVersions } from './versionStaleness.ts'
+
+/** Up to this N, all pairs of quorums are enumerated. */
+const MAX_ENUMERATED_N = 7
+/** Up to this N, the number of pairs, a product of two binomial coefficients, fits into a floating-point number. */
+const MAX_REPLICAS = 500
+/** The chart shows at most this many lost replicas, because each point needs its own simulation. */
+const MAX_CHARTED_LOSSES = 50
+/** The largest k on the k-staleness curve. */
+const MAX_VERSIONS = 10
+
+/** Measures how often a read quorum misses the latest put, if no write arrives late. */
+export const quorumOverlapExperiment: Experiment = {
+  name: 'quorum/subsets',
+  title: 'Overlap of write and read quorums',
+  summary:
+    'How often does a read quorum miss the latest write? You can also let some replicas lose that write. The answer is found by counting, by a formula and by simulation.',
+  parameters: [
+    ...quorumSizeParameters(MAX_REPLICAS),
+    integerParameter('lost', 'Number of replicas that lose the latest write after it returns.', 0, MAX_REPLICAS, 0),
+    integerParameter('trials', 'Number of random pairs of a write quorum and a read quorum.', 200_000, 10_000_000),
+    SEED_PARAMETER,
+  ],
+  figures: {
+    stale: 'Number of (write quorum, read quorum) pairs in which the read misses the latest write.',
+    pairs: 'Number of all possible (write quorum, read quorum) pairs: C(N, W) · C(N, R).',
+    probability: 'Probability of a stale read, from the formula.',
+    simulated: 'Fraction of the random pairs that give a stale read.',
+    simulatedLow: 'Lower end of the 95% confidence interval of the simulated value.',
+    simulatedHigh: 'Upper end of the 95% confidence interval of the simulated value.',
+    stepwise:
+      'Probability of a stale read, estimated step by step. The simulation adds one replica at a time to the read quorum and multiplies the chances that each replica lacks the write.',
+    stepwiseError: 'Standard error of the stepwise estimate.',
+    within2: 'Fraction of reads that return one of the last 2 versions.',
+    within3: 'Fraction of reads that return one of the last 3 versions.',
+    within5: 'Fraction of reads that return one of the last 5 versions.',
+    within10: 'Fraction of reads that return one of the last 10 versions.',
+  },
+  charts: QUORUM_OVERLAP_CHARTS,
+  sweeps: QUORUM_OVERLAP_SWEEPS,
+  validate: (values) => [
+    ...validateParameterLimit(values, ['w', 'r'], 'n'),
+    ...validateParameterLimit(values, ['lost'], 'w'),
+  ],
+  async run(values, control) {
+    const { n, w, r } = readQuorumSizeParameters(values)
+    const [lost, trials, seed] = ['lost', 'trials', 'seed'].map((name) => getNumberParameter(values, name)) as [
+      number,
+      number,
+      number,
+    ]
+    const yieldControl = createYieldControl(control)
+    const random = new RandomStream(seed, 'choices')
+    const held = w - lost
+    const probability = quorumMissProbability(n, held, r)
+    const pairs = binomialCoefficient(n, w) * binomialCoefficient(n, r)
+    const stale = n <= MAX_ENUMERATED_N ? countStaleQuorumPairs(n, w, r, lost) : pairs * probability
+    const misses = await simulateQuorumMisses(n, held, r, trials, random, (share) => yieldControl(0.5 * share))
+    const [simulatedLow, simulatedHigh] = wilsonInterval95(misses, trials)
+    const stepwise = await estimateMissStepwise(n, held, r, trials, random, (share) => yieldControl(0.5 + 0.3 * share))
+    const losses = Array.from({ length: Math.min(w, MAX_CHARTED_LOSSES) + 1 }, (_, k) => k)
+    const drawn: [number, number][] = []
+    const draws = Math.ceil(trials / losses.length)
+    for (const k of losses) {
+      const missed = await simulateQuorumMisses(n, w - k, r, draws, random, (share) =>
+        yieldControl(0.8 + (0.2 * (k + share)) / losses.length),
+      )
+      drawn.push([k, missed / draws])
+    }
+    return {
+      name: quorumOverlapExperiment.name,
+      parameters: values,
+      summary: {
+        stale,
+        pairs,
+        probability,
+        simulated: misses / trials,
+        simulatedLow,
+        simulatedHigh,
+        stepwise: stepwise.probability,
+        stepwiseError: stepwise.error,
+        within2: probabilityWithinVersions({ n, w: held, r }, 2),
+        within3: probabilityWithinVersions({ n, w: held, r }, 3),
+        within5: probabilityWithinVersions({ n, w: held, r }, 5),
+        within10: probabilityWithinVersions({ n, w: held, r }, 10),
+      },
+      series: [
+        { name: QUORUM_SERIES.simulated, label: QUORUM_SERIES_LABELS.simulated, points: drawn },
+        {
+          name: QUORUM_SERIES.withinVersions,
+          label: QUORUM_SERIES_LABELS.withinVersions,
+          points: versionsOf((k) => probabilityWithinVersions({ n, w: held, r }, k)),
+        },
+      ],
+      reference: [
+        {
+          name: QUORUM_SERIES.staleFormula,
+          source: 'Bailis et al. 2012, section 3.1, with W − k replicas',
+          points: losses.map((k) => [k, quorumMissProbability(n, w - k, r)]),
+        },
+      ],
+    }
+  },
+}
+
+const versionsOf = (within: (k: number) => number) =>
+  Array.from({ length: MAX_VERSIONS }, (_, i): [number, number] => [i + 1, within(i + 1)])

@@ -1,0 +1,46 @@
+import type { RandomStream } from '../../engine/kernel/random.ts'
+import { quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
+import type { QuorumSystemSizes } from './wars.ts'
+
+const TRIALS_PER_YIELD = 10_000
+
+/**
+ * Returns the probability that a get returns one of the last k versions: 1 − miss^k (Bailis et al. 2012, section 3.1).
+ */
+export function probabilityWithinVersions({ n, w, r }: QuorumSystemSizes, k: number): number {
+  return 1 - quorumMissProbability(n, w, r) ** k
+}
+
+/**
+ * Draws `drawn` of n replicas at random, and returns whether they miss all of `others` given replicas. It stops at the
+ * first hit. Until then, each draw is uniform over the remaining replicas.
+ */
+export function doesRandomQuorumMiss(n: number, drawn: number, others: number, random: RandomStream): boolean {
+  for (let i = 0; i < drawn; i++) if (random.below(n - i) < others) return false
+  return true
+}
+
+/**
+ * Simulates the fraction of gets that return one of the last 1, 2, … `maxVersions` versions. Each version was written
+ * to its own random write quorum.
+ */
+export async function simulateVersionStaleness(
+  { n, w, r }: QuorumSystemSizes,
+  maxVersions: number,
+  gets: number,
+  random: RandomStream,
+  yieldControl: (share: number) => Promise<void>,
+): Promise<number[]> {
+  const foundAt = Array.from({ length: maxVersions }, () => 0)
+  for (let get = 0; get < gets; get++) {
+    let behind = 0
+    while (behind < maxVersions && doesRandomQuorumMiss(n, w, r, random)) behind++
+    if (behind < maxVersions) foundAt[behind] = (foundAt[behind] as number) + 1
+    if (get % TRIALS_PER_YIELD === 0) await yieldControl(get / gets)
+  }
+  let found = 0
+  return foundAt.map((count) => {
+    found += count
+    return found / gets
+  })
+}

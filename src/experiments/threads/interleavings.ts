@@ -1,0 +1,109 @@
+import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
+import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
+import { THREAD_PROGRAMS } from '../../protocols/threads/code.ts'
+import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from '../../protocols/threads/config.ts'
+import { formatThreadRange, threadsFormat } from '../../protocols/threads/format.ts'
+import { threadInterleavingsOf } from '../../protocols/threads/interleavings.ts'
+import { formatThreadsOutcome } from '../../protocols/threads/outcomeText.ts'
+import { createYieldControl, type Experiment, type ParameterValues } from '../experiment.ts'
+import { unmetRequirementError } from '../parameterErrors.ts'
+import { integerParameter } from '../parameters.ts'
+
+/** This many states take about half a gigabyte of memory. */
+const MAX_STATES = 500_000
+
+function scenarioOf({ program: both, threads, rounds }: ParameterValues): ScenarioParseResult {
+  const [program, variant] = String(both).split('-')
+  const config = { program, variant, rounds, ...(threads !== 0 && { threads }) }
+  return validateScenario(
+    { schema: SCENARIO_SCHEMA_VERSION, lab: 'threads', title: 'All interleavings', config, actions: [] },
+    { threads: threadsFormat },
+  )
+}
+
+/** K8: counts the outcomes of all interleavings of a program. */
+export const interleavingsExperiment: Experiment = {
+  name: 'threads/orders',
+  title: 'All interleavings of a program',
+  summary: 'Counts the interleavings of a multithreaded program, and how many of them end in an error or a deadlock.',
+  parameters: [
+    {
+      kind: 'choice',
+      name: 'program',
+      meaning: 'The program and its variant.',
+      default: 'counter-plain',
+      options: THREAD_PROGRAM_NAMES.flatMap((name) =>
+        Object.keys(THREAD_PROGRAMS[name].variants).map((variant) => `${name}-${variant}`),
+      ),
+    },
+    integerParameter(
+      'threads',
+      'Number of threads, such as philosophers or customers. Enter 0 to use the program’s default.',
+      0,
+      7,
+      0,
+    ),
+    integerParameter('rounds', 'How many times each thread repeats its work.', 1, MAX_THREAD_ROUNDS),
+  ],
+  figures: {
+    states: 'Number of reachable states.',
+    results: 'Number of distinct results.',
+    orders: 'Number of interleavings. Omitted if a run can loop forever.',
+    wrongOrders: 'Number of interleavings that end in an error or a deadlock.',
+    wrongByChance: 'Probability of an error or a deadlock if the scheduler picks threads at random.',
+  },
+  charts: [
+    {
+      title: 'Reachable states by distance from the start',
+      x: { label: 'Lines executed (shortest path)', scale: 'linear' },
+      y: { label: 'States', scale: 'linear', from: 0 },
+      kind: 'line',
+      shows: ['states'],
+    },
+  ],
+  validate(values) {
+    if (scenarioOf(values).ok) return []
+    // Only the number of threads can be invalid, because the other parameters are fully checked by their own bounds.
+    const [program] = String(values.program).split('-')
+    return [
+      unmetRequirementError(
+        'threads',
+        formatThreadRange(THREAD_PROGRAMS[program as ThreadProgramName].threads),
+        values.threads,
+      ),
+    ]
+  },
+  async run(values, control) {
+    const read = scenarioOf(values)
+    if (!read.ok) throw new RangeError(read.faults[0]?.text)
+    const search = threadInterleavingsOf(read.scenario)
+    const yieldControl = createYieldControl(control)
+    const head = { name: interleavingsExperiment.name, parameters: values, reference: [] }
+    while (!search.search(100)) {
+      if (search.states > MAX_STATES)
+        return {
+          ...head,
+          summary: {},
+          series: [],
+          note: `The program has more than ${MAX_STATES.toLocaleString('en')} states. Use fewer threads or rounds.`,
+        }
+      await yieldControl(search.states / MAX_STATES)
+    }
+    const all = search.all(0)
+    const wrong = all.results.filter(({ isWrong }) => isWrong)
+    const counted = all.count !== undefined && {
+      orders: Number(all.count),
+      wrongOrders: wrong.reduce((sum, one) => sum + Number(one.count), 0),
+      wrongByChance: wrong.reduce((sum, one) => sum + Number(one.chance), 0),
+    }
+    const results = all.results.map(
+      (result) => `${formatThreadsOutcome(result.words)} (${result.count?.toLocaleString('en') ?? 'infinitely many'})`,
+    )
+    return {
+      ...head,
+      summary: { states: all.states, results: all.results.length, ...counted },
+      series: [{ name: 'states', points: all.levels.map(({ states }, level) => [level, states]) }],
+      note: `Results, with the number of interleavings for each: ${results.join('; ')}.`,
+    }
+  },
+}

@@ -1,0 +1,157 @@
+import { useEffect } from 'react'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
+import { InFlightMessageList } from '../../ui/panes/InFlightMessageList.tsx'
+import { ChallengeAttemptList } from './AttemptList.tsx'
+import { describeAllowedMoves } from './allowedMoves.ts'
+import styles from './ChallengePane.module.css'
+import { type ChallengeAttempt, evaluateChallengeAttempt, listChallengeAttempts } from './evaluateAttempts.ts'
+import { useHintStore } from './hintStore.ts'
+
+/** The menu labels of the actions on a message in flight. */
+const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
+  drop: 'Drop',
+  delay: 'Delay',
+  duplicate: 'Duplicate',
+  deliver: 'Deliver now',
+}
+
+/** Shows the goal of a challenge, the current branch's progress toward it, the attempts and the hints. */
+export function ChallengePane() {
+  const opened = useSession((session) => session.opened)
+  const presenting = useView((view) => view.presenting)
+  const goal = opened?.scenario.goal
+  const tree = opened?.tree
+  useEffect(() => {
+    // Show this pane after each move, because it reports the move's result.
+    if (goal !== undefined && tree !== undefined) useView.getState().showPane('Goal')
+  }, [goal, tree])
+  if (opened === undefined || goal === undefined) return null
+  const attempt = evaluateChallengeAttempt(opened, opened.branch) as ChallengeAttempt
+  const attempts = listChallengeAttempts(opened)
+  return (
+    <section className={styles.pane} aria-label="Challenge" data-projected={presenting || undefined}>
+      <div className={styles.part}>
+        <h2 className={styles.goal}>{goal.says}</h2>
+        <p className={styles.allowed}>At the end of the run, this must be true:</p>
+        <ul className={styles.conditions} aria-label="Conditions to meet by the end of the run">
+          {attempt.parts.map(({ says, met }) => {
+            const state = met ? 'holds' : attempt.isOver ? 'violated' : 'pending'
+            return (
+              <li key={says} data-met={met} className={styles[state]}>
+                <InvariantStatusIcon state={state} />
+                {says}
+                <b>{STATUS_LABELS[state]}</b>
+              </li>
+            )
+          })}
+        </ul>
+        <p className={styles.outcome} role="status">
+          {attempt.met
+            ? describeSolution(attempt, opened.scenario)
+            : attempt.isOver && 'This attempt does not reach the goal.'}
+        </p>
+        {!attempt.met && !attempt.isOver && <AllowedMoves allowed={opened.scenario.allowed} presenting={presenting} />}
+      </div>
+      {attempts.length > 0 && <ChallengeAttemptList opened={opened} attempts={attempts} />}
+      <ChallengeHelp opened={opened} attempts={attempts} />
+    </section>
+  )
+}
+
+/** Describes the allowed moves, and lists the in-flight messages so that the user can act on them here. */
+function AllowedMoves({ allowed = [], presenting }: { allowed?: Scenario['allowed']; presenting: boolean }) {
+  if (allowed.length === 0) return null
+  const items = allowed.flatMap(({ do: verb }) => MESSAGE_ACTIONS[verb] ?? []).map((item) => `“${item}”`)
+  return (
+    <>
+      <p className={styles.allowed}>You may {describeAllowedMoves(allowed)}.</p>
+      {items.length > 0 && !presenting && (
+        <>
+          <p className={styles.allowed}>
+            Step forward until the message is in flight. Then click the message and choose {items.join(' or ')}.
+          </p>
+          <p className={styles.flying}>
+            In flight: <InFlightMessageList />
+          </p>
+        </>
+      )}
+    </>
+  )
+}
+
+const STATUS_LABELS = { holds: 'met', violated: 'not met', pending: 'needs a move' } as const
+
+/** Describes how many moves the solution took, and whether fewer moves are enough. */
+function describeSolution({ moves, isSampleSolution }: ChallengeAttempt, { solution }: Scenario): string {
+  const count = (moveCount: number) => (moveCount === 1 ? 'one move' : `${moveCount} moves`)
+  if (isSampleSolution) return `This sample solution takes ${count(moves.length)}.`
+  const solved = `Solved in ${count(moves.length)}`
+  if (solution === undefined) return `${solved}.`
+  return solution.length < moves.length
+    ? `${solved}. Can you solve it in ${count(solution.length)}?`
+    : `${solved}, the minimum.`
+}
+
+/** Shows the hints one at a time, and the buttons that restart the challenge or show a solution. */
+function ChallengeHelp({ opened, attempts }: { opened: OpenRun; attempts: readonly ChallengeAttempt[] }) {
+  const { goal, hints = [], solution } = opened.scenario
+  const name = goal?.says ?? ''
+  const taken = useHintStore((state) => state.taken[name] ?? 0)
+  const take = useHintStore((state) => state.take)
+  const shown = attempts.find(({ isSampleSolution }) => isSampleSolution)
+  const isSolved = attempts.some(({ met }) => met)
+  const mayShow = solution !== undefined && (attempts.length > 0 || taken >= hints.length)
+  return (
+    <div className={styles.part}>
+      <div aria-live="polite">
+        {taken > 0 && (
+          <>
+            <h3 className={styles.heading}>
+              Hint {taken} of {hints.length}
+            </h3>
+            <p className={styles.hint}>{hints[taken - 1]}</p>
+          </>
+        )}
+      </div>
+      <div className={styles.buttons}>
+        {opened.branch !== 0 && (
+          <Button weight="solid" onClick={tryAgain}>
+            Try again
+          </Button>
+        )}
+        {taken < hints.length && !isSolved && (
+          <Button onClick={() => take(name)}>{taken === 0 ? 'Hint' : 'Next hint'}</Button>
+        )}
+        {mayShow && (
+          <Button
+            weight="quiet"
+            onClick={() => {
+              const [action, ...later] = solution
+              if (action === undefined) return
+              usePlayer.getState().pause()
+              if (shown === undefined) useSession.getState().addBranch({ parent: 0, action, later })
+              else useSession.getState().switchTo(shown.branch)
+              usePlayer.getState().seek(action.at_step ?? 0)
+              usePlayer.getState().play()
+            }}
+          >
+            Show a solution
+          </Button>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** Returns to the start of the original scenario, before any moves. */
+function tryAgain(): void {
+  usePlayer.getState().pause()
+  useSession.getState().switchTo(0)
+  usePlayer.getState().seek(0)
+}

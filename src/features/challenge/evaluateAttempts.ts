@@ -1,0 +1,55 @@
+import { evaluateChallengeGoal, type GoalVerdict } from '../../engine/run/goal.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { Branch, BranchId } from '../../store/session/branchTree.ts'
+import type { SessionSnapshot } from '../../store/session/openRun.ts'
+import { recordingStepLimit } from '../../store/session/session.ts'
+import { countMovesLeft, userActionsInBranch } from './allowedMoves.ts'
+
+/** A branch, evaluated as an attempt to reach the goal of a challenge. */
+export interface ChallengeAttempt extends GoalVerdict {
+  readonly branch: BranchId
+  readonly moves: readonly ScenarioAction[]
+  /** Whether the attempt has no moves left. */
+  readonly isOver: boolean
+  /** Whether the attempt is the sample solution rather than the user's own. */
+  readonly isSampleSolution: boolean
+}
+
+/** Extending a branch creates a new object, so a cached verdict never becomes stale. */
+const verdictCache = new WeakMap<Branch, GoalVerdict>()
+
+/** Evaluates a branch against the goal. Returns undefined if the scenario is not a challenge. */
+export function evaluateChallengeAttempt(
+  { protocol, scenario, tree }: Pick<SessionSnapshot, 'protocol' | 'scenario' | 'tree'>,
+  id: BranchId,
+): ChallengeAttempt | undefined {
+  const branch = tree.branch(id)
+  const verdict =
+    verdictCache.get(branch) ?? evaluateChallengeGoal(protocol, branch.scenario, recordingStepLimit(protocol))
+  if (verdict === undefined) return undefined
+  verdictCache.set(branch, verdict)
+  const moves = userActionsInBranch(tree, id)
+  const { allowed, solution } = scenario
+  // Check the moves again, because a branch from a link or from the model checker bypasses the challenge's limits.
+  const left = allowed === undefined ? Number.POSITIVE_INFINITY : countMovesLeft(allowed, moves)
+  const isSampleSolution = id !== 0 && moves[0] === solution?.[0]
+  return {
+    ...verdict,
+    met: verdict.met && left !== undefined,
+    branch: id,
+    moves,
+    isOver: !left,
+    isSampleSolution,
+  }
+}
+
+/** Returns an attempt for each leaf branch, except the original run. */
+export function listChallengeAttempts(
+  opened: Pick<SessionSnapshot, 'protocol' | 'scenario' | 'tree'>,
+): readonly ChallengeAttempt[] {
+  const parents = new Set(opened.tree.origins.map(({ parent }) => parent))
+  return opened.tree.branches.flatMap(({ id }) => {
+    const attempt = id === 0 || parents.has(id) ? undefined : evaluateChallengeAttempt(opened, id)
+    return attempt === undefined ? [] : [attempt]
+  })
+}

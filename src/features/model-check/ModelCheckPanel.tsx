@@ -1,0 +1,189 @@
+import { Play } from 'lucide-react'
+import { useEffect, useRef } from 'react'
+import { defaultSearchSettings } from '../../engine/checker/createQuery.ts'
+import type { Property } from '../../engine/checker/property.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { useSession } from '../../store/session/session.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { NumberStepper } from '../../ui/controls/NumberStepper.tsx'
+import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
+import { StaticNarration } from '../../ui/narration/Narration.tsx'
+import { useNodeChipStyle } from '../../ui/narration/useNodeChipStyle.ts'
+import type { ModelCheckProgress, NarratedCounterexample } from './counterexampleSearch.ts'
+import styles from './ModelCheckPanel.module.css'
+import { type FaultBudget, useModelCheckStore } from './modelCheckStore.ts'
+import { formatModelCheckAnswer, formatModelCheckProgress } from './resultText.ts'
+
+interface FaultControl {
+  readonly key: keyof FaultBudget
+  readonly label: string
+  readonly title: string
+  readonly isMessageLevel: boolean
+}
+
+/**
+ * The faults that the model checker can inject. Message-level faults are hidden if the search runs each operation to
+ * completion.
+ */
+const FAULT_CONTROLS: readonly FaultControl[] = [
+  {
+    key: 'losses',
+    label: 'Lost messages',
+    title: 'Maximum number of messages that the model checker may drop',
+    isMessageLevel: true,
+  },
+  {
+    key: 'duplicates',
+    label: 'Duplicates',
+    title: 'Maximum number of messages that the model checker may deliver twice',
+    isMessageLevel: true,
+  },
+  {
+    key: 'crashes',
+    label: 'Crashes',
+    title: 'Maximum number of nodes that the model checker may crash',
+    isMessageLevel: false,
+  },
+  {
+    key: 'rounds',
+    label: 'Timeouts',
+    title: 'Maximum number of times that the model checker may fire a repeating timer, such as a heartbeat timer',
+    isMessageLevel: true,
+  },
+]
+
+/** Shows the answer to "Can this break?": a counterexample, or the assumptions under which there is none. */
+export function ModelCheckPanel() {
+  const numberOf = useStepNumberFormatter()
+  const { target, report, faultBudget, setFaultBudget, startCheck, stop, continueSearch } = useModelCheckStore()
+  const opened = useSession((session) => session.opened)
+  const property = opened?.protocol.suite.properties.find(({ name }) => name === target?.property)
+  if (opened === undefined || target === undefined || property === undefined) return null
+  const found = report?.kind === 'failed' ? undefined : report?.found
+  const isWorking = report === undefined || report.kind === 'working'
+  const canContinue = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
+  const { settles } = defaultSearchSettings(opened.protocol, opened.scenario, property.name)
+  const isOffered = ({ key, isMessageLevel }: FaultControl) =>
+    !(settles && isMessageLevel) &&
+    !(key === 'crashes' && opened.protocol.hasMachines) &&
+    (key !== 'rounds' || faultBudget.rounds > 0 || found?.waitsForTimers === true)
+  const isElsewhere = opened.branch === target.branch && opened.cursor !== target.step
+  return (
+    <div className={styles.answer} data-outcome={isWorking ? 'working' : (found?.outcome ?? 'failed')}>
+      <div className={styles.head}>
+        <p role="status">
+          Can this break?{' '}
+          {report?.kind === 'failed' ? (
+            <b className={styles.yes}>{report.why}</b>
+          ) : (
+            !isWorking && found && <ResultSummary found={found} property={property} />
+          )}
+        </p>
+        {isWorking && <Button onClick={stop}>Stop</Button>}
+        {!isWorking && canContinue && <Button onClick={continueSearch}>Continue search</Button>}
+        {found?.way && <CounterexampleButton way={found.way} />}
+      </div>
+      {isWorking && <p className={styles.small}>{formatModelCheckProgress(found)}</p>}
+      {found?.way ? (
+        <CounterexampleSteps way={found.way} />
+      ) : (
+        <p className={styles.small}>
+          The model checker explores the states that the system can reach from step {numberOf(target.step)}. A state is
+          a snapshot of all nodes and messages.
+        </p>
+      )}
+      <div className={styles.faults}>
+        <span>Allow up to:</span>
+        {FAULT_CONTROLS.filter(isOffered).map(({ key, label, title }) => (
+          <NumberStepper
+            key={key}
+            label={label}
+            title={title}
+            value={faultBudget[key]}
+            min={0}
+            max={9}
+            onChange={(value) => setFaultBudget({ [key]: value })}
+          />
+        ))}
+        {isElsewhere && (
+          <Button onClick={() => startCheck(property.name)}>Check again from step {numberOf(opened.cursor)}</Button>
+        )}
+      </div>
+      {!isWorking && found && <SearchAssumptions found={found} step={numberOf(target.step)} property={property} />}
+    </div>
+  )
+}
+
+function ResultSummary({ found, property }: { found: ModelCheckProgress; property: Property }) {
+  return (
+    <>
+      <b className={found.outcome === 'violated' ? styles.yes : undefined}>{formatModelCheckAnswer(found, property)}</b>{' '}
+      <span className={styles.bounds}>{found.bounds.text}</span>
+    </>
+  )
+}
+
+/** Returns the current step if the current branch is this counterexample, and undefined otherwise. */
+const useCounterexampleCursor = (way: NarratedCounterexample): number | undefined =>
+  useSession(({ opened }) => {
+    const origin = opened?.tree.branch(opened.branch).origin
+    return origin?.action === way.origin.action ? opened?.cursor : undefined
+  })
+
+/** The first click opens the counterexample at its first step. Each later click shows the next step. */
+function CounterexampleButton({ way }: { way: NarratedCounterexample }) {
+  const cursor = useCounterexampleCursor(way)
+  const next = way.steps.find(({ step }) => cursor !== undefined && step > cursor)
+  return (
+    <Button
+      weight="solid"
+      onClick={() => (next ? usePlayer.getState().seek(next.step) : useModelCheckStore.getState().showCounterexample())}
+      title="Show the run that violates the invariant. It opens as a new branch, and you can step through it with the → key."
+    >
+      <Play size={14} fill="currentColor" aria-hidden="true" />{' '}
+      {cursor === undefined ? 'Show counterexample' : next ? 'Next step' : 'Replay'}
+    </Button>
+  )
+}
+
+/** Lists the steps of the counterexample. While it is shown, the current step is highlighted and scrolled into view. */
+function CounterexampleSteps({ way }: { way: NarratedCounterexample }) {
+  const toneOf = useNodeChipStyle()
+  const cursor = useCounterexampleCursor(way)
+  const list = useRef<HTMLOListElement>(null)
+  useEffect(() => {
+    const row = list.current?.querySelector<HTMLElement>('[aria-current]')
+    if (cursor !== undefined && row)
+      list.current?.scrollTo({ top: row.offsetTop - (list.current.clientHeight - row.offsetHeight) / 2 })
+  }, [cursor])
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long way scrolls
+    <ol ref={list} className={styles.steps} tabIndex={0} aria-label="Steps of the counterexample">
+      {way.steps.map(({ step, says }, i) => (
+        <li key={step} aria-current={step === cursor ? 'step' : undefined}>
+          <span>{i + 1}</span>
+          <StaticNarration sentence={says} toneOf={toneOf} />
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+/** Lists the assumptions under which the result holds. */
+function SearchAssumptions({ found, step, property }: { found: ModelCheckProgress; step: string; property: Property }) {
+  return (
+    <details className={styles.rules} open={found.outcome !== 'violated'}>
+      <summary>Assumptions of this search (from step {step})</summary>
+      <ul>
+        {property.kind === 'eventually' && (
+          <li>
+            This invariant may be false for a while. It counts as violated only if it can never become true again.
+          </li>
+        )}
+        {found.rules.map((rule) => (
+          <li key={rule}>{rule}</li>
+        ))}
+      </ul>
+    </details>
+  )
+}

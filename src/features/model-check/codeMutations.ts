@@ -1,0 +1,63 @@
+import { eventNames } from '../../engine/run/eventNames.ts'
+import { traceScenario } from '../../engine/run/runTrace.ts'
+import { type CodeMutation, codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { editScenario } from '../../store/session/editScenario.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+
+/** The state of a pseudocode line: original (`originalText`), disabled (`out`), or replaced by a named alternative. */
+export type LineVariant = 'own' | 'out' | { readonly as: string }
+
+export function getLineVariant(scenario: Pick<Scenario, 'without' | 'instead'>, line: string): LineVariant {
+  const code = codeVariantOf(scenario)
+  const variant = code.formOf(line)
+  if (!code.has(line)) return 'out'
+  return variant === undefined ? 'own' : { as: variant }
+}
+
+/** Returns the text that the listing shows for a variant of a line. */
+export const lineVariantText = (mutation: CodeMutation, variant: LineVariant, originalText: string): string =>
+  typeof variant === 'string' ? originalText : (mutation.instead?.[variant.as] ?? originalText)
+
+/** Switches a line to another variant and recomputes the run. The view stays at the same event. */
+export function setLineVariant(line: string, text: string, variant: LineVariant): void {
+  const { opened } = useSession.getState()
+  if (opened === undefined) return
+  const change = (scenario: Scenario) => withLineVariant(scenario, line, variant)
+  editScenario(`“${text}”`, change, stepOfSameEvent(opened, change(currentBranchScenario(opened))))
+}
+
+export const currentBranchScenario = ({ tree, branch }: OpenRun): Scenario => tree.branch(branch).scenario
+
+export function withLineVariant(
+  { without = [], instead = {}, ...rest }: Scenario,
+  line: string,
+  variant: LineVariant,
+): Scenario {
+  const disabled = without.filter((item) => item !== line)
+  if (variant === 'out') disabled.push(line)
+  const replaced = Object.entries(instead).filter(([one]) => one !== line)
+  if (typeof variant === 'object') replaced.push([line, variant.as])
+  return {
+    ...rest,
+    ...(disabled.length > 0 && { without: disabled }),
+    ...(replaced.length > 0 && { instead: Object.fromEntries(replaced) }),
+  }
+}
+
+/** The changed run is searched for the current event up to this many steps past the event's old position. */
+const MAX_EXTRA_STEPS = 1000
+
+/**
+ * Returns the step of the current event in the changed run. If the event no longer happens, uses the last earlier event
+ * that does.
+ */
+function stepOfSameEvent({ protocol, recording, cursor }: OpenRun, changed: Scenario): number {
+  const { steps, messages } = recording
+  const before = eventNames({ steps: steps.slice(0, cursor), messages })
+  const after = new Map(
+    eventNames(traceScenario(protocol, changed, cursor + MAX_EXTRA_STEPS)).map((name, i) => [name, i + 1]),
+  )
+  return after.get(before.findLast((name) => after.has(name)) ?? '') ?? 0
+}

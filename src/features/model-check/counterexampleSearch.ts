@@ -1,0 +1,110 @@
+import { createModelCheckQuery, defaultSearchSettings } from '../../engine/checker/createQuery.ts'
+import { ModelChecker, type ModelCheckResult } from '../../engine/checker/modelChecker.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
+import { describeSearchBounds, type ReportedSearchBounds } from '../../engine/checker/reportedBounds.ts'
+import { describeSearchRules } from '../../engine/checker/runModelCheck.ts'
+import type { ModelCheckQuery } from '../../engine/checker/stateSpace.ts'
+import { traceToScenario } from '../../engine/checker/traceToScenario.ts'
+import type { Sentence } from '../../engine/kernel/role.ts'
+import { narrateArrival, narrateStep } from '../../engine/record/narrate.ts'
+import { Recorder } from '../../engine/record/recorder.ts'
+import { isRoutineStep } from '../../engine/record/step.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../../protocols/registry.ts'
+import type { BranchOrigin } from '../../store/session/branchTree.ts'
+
+/** A request to search for a violation of a property, starting at a given step. */
+export interface ModelCheckRequest {
+  readonly scenario: Scenario
+  readonly step: number
+  readonly property: string
+  readonly bounds: Partial<ModelCheckBounds>
+}
+
+/** The result of the search so far. The outcome is `unfinished` while the search is running or after it was stopped. */
+export interface ModelCheckProgress extends ModelCheckResult {
+  readonly bounds: ReportedSearchBounds
+  /** The assumptions of the search, one sentence each: which events were tried and which were excluded. */
+  readonly rules: readonly string[]
+  readonly way?: NarratedCounterexample
+}
+
+/**
+ * The shortest trace that violates the property. There is no trace if the property is already violated at the starting
+ * step.
+ */
+export interface NarratedCounterexample {
+  readonly origin: Omit<BranchOrigin, 'parent'>
+  /** See `ModelCheckSpec.move`. If it is set, `steps` omits background events. */
+  readonly move: string | undefined
+  readonly steps: readonly { readonly step: number; readonly says: Sentence }[]
+}
+
+/** Continuing a search that has reached its bounds multiplies the depth and state bounds by this factor. */
+const BOUND_GROWTH_FACTOR = 4
+
+/** Runs the model checker in short time slices to find a violation of a property. */
+export class CounterexampleSearch {
+  readonly #question: ModelCheckQuery<unknown, unknown, unknown, unknown>
+  readonly #checker: ModelChecker<unknown, unknown, unknown, unknown>
+  readonly #move: string | undefined
+  readonly #step: number
+  readonly #rules: readonly string[]
+  #bounds: ModelCheckBounds
+
+  constructor(protocol: AnyProtocol, { scenario, step, property, bounds }: ModelCheckRequest) {
+    this.#question = createModelCheckQuery(protocol, scenario, step, { property, bounds })
+    this.#step = step
+    this.#move = defaultSearchSettings(protocol, scenario, property).move
+    this.#checker = new ModelChecker(this.#question)
+    this.#rules = describeSearchRules(this.#question)
+    this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
+  }
+
+  /** Continues the search for about the given time. */
+  runFor(milliseconds: number): ModelCheckProgress {
+    const end = performance.now() + milliseconds
+    const result = this.#checker.search(() => performance.now() >= end)
+    const bounds = describeSearchBounds({ ...this.#question, bounds: this.#bounds })
+    const found = { ...result, bounds, rules: this.#rules }
+    return result.outcome === 'violated' && result.depth > 0 ? { ...found, way: this.#buildCounterexample() } : found
+  }
+
+  /** Raises the depth and state bounds, and keeps the states that were already visited. */
+  raiseBounds(): void {
+    const { depth, states } = this.#bounds
+    this.#bounds = { ...this.#bounds, depth: depth * BOUND_GROWTH_FACTOR, states: states * BOUND_GROWTH_FACTOR }
+    this.#checker.raiseLimits(this.#bounds)
+  }
+
+  #buildCounterexample(): NarratedCounterexample {
+    const { protocol, run, scenario: original } = this.#question
+    const { scenario, steps } = traceToScenario(this.#question, this.#checker.counterexampleTrace())
+    const from = run.kernel.steps
+    const [action, ...later] = scenario.actions.filter(({ at_step = -1 }) => at_step >= this.#step) as [
+      ScenarioAction,
+      ...ScenarioAction[],
+    ]
+    const scripted = original.actions.filter(({ at_step }) => at_step === undefined).length
+    const { choices, until_ms = 0 } = scenario
+    const way = {
+      begun: scripted - run.planned.length,
+      ...(choices && { choices }),
+      ...(until_ms > (original.until_ms ?? until_ms) && { until_ms: Math.ceil(until_ms) }),
+    }
+    const recorder = new Recorder(protocol, scenario)
+    while (recorder.recording.length < steps && !recorder.advance(1));
+    const { recording } = recorder
+    return {
+      origin: { action, ...(later.length > 0 && { later }), way },
+      move: this.#move,
+      steps: recording.steps
+        .slice(from, steps)
+        .filter((step) => this.#move === undefined || !isRoutineStep(step))
+        .map((step) => ({
+          step: step.index,
+          says: narrateArrival(step, protocol) ?? narrateStep(step, protocol),
+        })),
+    }
+  }
+}

@@ -1,0 +1,127 @@
+import { create } from 'zustand'
+import type { ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { BranchId } from '../../store/session/branchTree.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from './modelCheckWorker.ts'
+
+/** The maximum number of each kind of fault that the user allows the model checker to inject. */
+export type FaultBudget = Pick<ModelCheckBounds, 'losses' | 'duplicates' | 'crashes' | 'rounds'>
+
+const NO_FAULTS: FaultBudget = { losses: 0, duplicates: 0, crashes: 0, rounds: 0 }
+
+/** The search pauses after this many states, which takes a few seconds. The user can then continue it. */
+const INITIAL_STATE_LIMIT = 250_000
+
+/** A worker that runs out of memory takes the whole tab with it, and phones allow a tab about 1 GB. */
+const MAX_MEMORY_MB = 600
+
+/** The property to check, and the branch and step at which the search starts. */
+interface CheckTarget {
+  readonly property: string
+  readonly branch: BranchId
+  readonly step: number
+}
+
+interface ModelCheckState {
+  /** Undefined if no check is open. */
+  readonly target: CheckTarget | undefined
+  readonly faultBudget: FaultBudget
+  /** The worker's latest report. Undefined until the first report arrives. */
+  readonly report: ModelCheckWorkerReport | undefined
+  /** Starts a search for a violation of the property, beginning at the current step. */
+  startCheck: (property: string) => void
+  setFaultBudget: (change: Partial<FaultBudget>) => void
+  stop: () => void
+  /** Resumes the search where it stopped. */
+  continueSearch: () => void
+  /** Opens the counterexample as a branch and moves to its first step. */
+  showCounterexample: () => void
+  close: () => void
+}
+
+/** The state of "Can this break?", which runs the model checker on the current run. */
+export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
+  let worker: Worker | undefined
+  const postCommand = (command: ModelCheckWorkerCommand) => worker?.postMessage(command)
+
+  function search(target: CheckTarget, faultBudget: FaultBudget): void {
+    worker?.terminate()
+    set({ target, faultBudget, report: undefined })
+    const { opened } = useSession.getState()
+    if (opened === undefined) return
+    const { property, branch, step } = target
+    worker = new Worker(new URL('./modelCheckWorker.ts', import.meta.url), { type: 'module' })
+    worker.addEventListener('message', ({ data }: MessageEvent<ModelCheckWorkerReport>) => set({ report: data }))
+    worker.addEventListener('error', (event) => {
+      event.preventDefault()
+      const why = event.message || 'Could not load the model checker. Check your connection.'
+      set({ report: { kind: 'failed', why } })
+    })
+    postCommand({
+      scenario: opened.tree.branch(branch).scenario,
+      step,
+      property,
+      bounds: { ...faultBudget, states: INITIAL_STATE_LIMIT, memory: MAX_MEMORY_MB },
+    })
+  }
+
+  return {
+    target: undefined,
+    faultBudget: NO_FAULTS,
+    report: undefined,
+
+    startCheck(property) {
+      const { opened } = useSession.getState()
+      if (opened !== undefined) search({ property, branch: opened.branch, step: opened.cursor }, get().faultBudget)
+    },
+
+    setFaultBudget(change) {
+      const { target, faultBudget } = get()
+      if (target !== undefined) search(target, { ...faultBudget, ...change })
+    },
+
+    stop: () => postCommand('stop'),
+
+    continueSearch() {
+      const { report } = get()
+      if (report?.kind === 'resting') set({ report: { ...report, kind: 'working' } })
+      postCommand('further')
+    },
+
+    showCounterexample() {
+      const { target, report } = get()
+      const counterexample = report?.kind === 'resting' ? report.found.way : undefined
+      const { opened, addBranch, switchTo } = useSession.getState()
+      if (target === undefined || counterexample === undefined || opened === undefined) return
+      // Reuse the existing branch if this counterexample was opened before.
+      const existingBranch = opened.tree.branches.find(({ origin }) => origin?.action === counterexample.origin.action)
+      if (existingBranch === undefined) addBranch({ parent: target.branch, ...counterexample.origin })
+      else switchTo(existingBranch.id)
+      usePlayer.getState().setSteppingMode('events')
+      usePlayer.getState().seek(counterexample.steps[0]?.step ?? target.step)
+    },
+
+    close() {
+      worker?.terminate()
+      worker = undefined
+      set({ target: undefined, report: undefined })
+    },
+  }
+})
+
+/** The result applies only to one run. Restart the check after an edit, and close it when another scenario opens. */
+useSession.subscribe(({ opened, undoHistory }, before) => {
+  const { target, startCheck, close } = useModelCheckStore.getState()
+  if (target === undefined) return
+  const branchExists = opened?.tree.branches[target.branch] !== undefined
+  if (branchExists && opened.scenario === before.opened?.scenario) return
+  if (undoHistory.entries.length > 0 && opened?.protocol === before.opened?.protocol) startCheck(target.property)
+  else close()
+})
+
+/** If a check is open when presenter mode starts, keep it visible beside the figure. */
+useView.subscribe(({ presenting, showPane }, before) => {
+  if (presenting && !before.presenting && useModelCheckStore.getState().target !== undefined) showPane('Checks')
+})

@@ -1,0 +1,22 @@
+import { formatCount, formatNoViolation } from '../../engine/checker/formatResult.ts'
+import type { Property } from '../../engine/checker/property.ts'
+import type { ModelCheckProgress } from './counterexampleSearch.ts'
+
+/** Formats the answer to "Can this break?", based on the search so far. */
+export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Property): string {
+  const { outcome, depth, way } = found
+  if (outcome !== 'violated') return formatNoViolation(found)
+  if (way === undefined)
+    return kind === 'always'
+      ? 'Yes, it is already violated at this step.'
+      : 'Yes, it is false at this step and can never hold again.'
+  const length = way.move ? formatCount(depth, way.move) : formatCount(way.steps.length, 'step')
+  return kind === 'always'
+    ? `Yes, it can be violated in ${length}.`
+    : `Yes, it can become permanently false in ${length}.`
+}
+
+export const formatModelCheckProgress = (found: ModelCheckProgress | undefined): string =>
+  found === undefined
+    ? 'Searching for a counterexample…'
+    : `Searching… Checked ${formatCount(found.states, 'state')}, up to ${formatCount(found.depth, 'event')} after this step`

@@ -1,0 +1,41 @@
+import { useEffect, useState } from 'react'
+import type { PropertyVerdict } from '../../engine/checker/property.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { currentBranchScenario } from './codeMutations.ts'
+import type { FinalVerdicts } from './finalVerdicts.ts'
+
+/** The verdicts of one property at the end of the run, with the original code and with the modified code. */
+export type FinalVerdictChange = Readonly<Record<keyof FinalVerdicts, PropertyVerdict>>
+
+/**
+ * Returns one entry per property, which is defined only if the user's code changes alter that property's final verdict.
+ * Returns undefined if the code is unchanged or the comparison has not finished.
+ */
+export function useFinalVerdictChanges(
+  opened: OpenRun | undefined,
+): readonly (FinalVerdictChange | undefined)[] | undefined {
+  const shown = opened && currentBranchScenario(opened)
+  const scenario = shown?.without === undefined && shown?.instead === undefined ? undefined : shown
+  const [known, setKnown] = useState<{ readonly of: Scenario; readonly ends: FinalVerdicts }>()
+  useEffect(() => {
+    if (scenario === undefined) return
+    const worker = new Worker(new URL('./finalVerdictsWorker.ts', import.meta.url), {
+      type: 'module',
+    })
+    worker.addEventListener('message', ({ data }: MessageEvent<FinalVerdicts>) => {
+      worker.terminate()
+      setKnown({ of: scenario, ends: data })
+    })
+    // If the worker fails, only the comparison is missing. The invariants are still shown.
+    worker.addEventListener('error', (event) => event.preventDefault())
+    worker.postMessage(scenario)
+    return () => worker.terminate()
+  }, [scenario])
+  if (known === undefined || known.of !== scenario) return undefined
+  const { written, changed } = known.ends
+  return written.map((verdict, i) => {
+    const now = changed[i] as PropertyVerdict
+    return verdict.holds === now.holds ? undefined : { written: verdict, changed: now }
+  })
+}

@@ -1,0 +1,60 @@
+import styles from './ChoiceOverlay.module.css'
+import type { QuizQuestion } from './question.ts'
+import { CHOICE_LETTERS } from './quizControls.ts'
+import { useChoiceOutlines } from './useChoiceOutlines.ts'
+import type { QuizState } from './useQuiz.ts'
+
+/**
+ * Outlines the clickable choices in the figure. After the answer, it shows only the user's guess and the correct
+ * choice.
+ */
+export function QuizChoiceOverlay({
+  quiz,
+  question,
+  figure,
+}: {
+  quiz: QuizState
+  question: QuizQuestion
+  figure: HTMLElement
+}) {
+  const { choices, guess, highlighted, highlight, choose } = quiz
+  const outlines = useChoiceOutlines(figure, question.choices)
+  const shown = guess ? [...new Set([guess, question.right])] : choices
+  return (
+    <svg className={styles.targets} aria-hidden="true">
+      {shown.map((choice, index) => {
+        const choiceOutlines = outlines.filter(({ label }) => label === choice.label)
+        const state = guess === undefined ? 'open' : choice.isRight ? 'right' : 'wrong'
+        const badgeText = {
+          open: choices.length <= CHOICE_LETTERS.length && CHOICE_LETTERS[index],
+          right: '✓',
+          wrong: '✕',
+        }[state]
+        const at = choiceOutlines[0]?.badge
+        return (
+          // biome-ignore lint/a11y/noStaticElementInteractions: each has a button in the list of answers
+          <g
+            key={choice.label}
+            data-choice={choice.label}
+            data-state={state}
+            data-pointed={choice === highlighted}
+            onClick={() => choose(choice)}
+            onPointerEnter={() => highlight(choice)}
+            onPointerLeave={() => highlight(undefined)}
+          >
+            <title>{choice.label}</title>
+            {choiceOutlines.map(({ shape }, i) =>
+              'points' in shape ? <polyline key={i} {...shape} /> : <rect key={i} {...shape} />,
+            )}
+            {at && badgeText && (
+              <g transform={`translate(${at.x} ${at.y})`}>
+                <circle r="0.8em" />
+                <text dy="0.36em">{badgeText}</text>
+              </g>
+            )}
+          </g>
+        )
+      })}
+    </svg>
+  )
+}

@@ -1,0 +1,36 @@
+import styles from './Quiz.module.css'
+import { CHOICE_LETTERS } from './quizControls.ts'
+import type { QuizState } from './useQuiz.ts'
+
+/**
+ * Shows a button for every choice, including choices that have no shape in the figure. Up to three choices get letters.
+ */
+export function QuizChoiceList({ quiz: { choices, highlighted, highlight, choose } }: { quiz: QuizState }) {
+  const isLettered = choices.length <= CHOICE_LETTERS.length
+  return (
+    <div
+      className={styles.choices}
+      role="group"
+      aria-label="Answers"
+      data-lettered={isLettered}
+      data-columns={!isLettered && choices.some(({ detail }) => detail)}
+    >
+      {choices.map((choice, i) => (
+        <button
+          type="button"
+          key={choice.label}
+          data-pointed={choice === highlighted}
+          onClick={() => choose(choice)}
+          onPointerEnter={() => highlight(choice)}
+          onPointerLeave={() => highlight(undefined)}
+          onFocus={() => highlight(choice)}
+          onBlur={() => highlight(undefined)}
+        >
+          {isLettered && <kbd>{CHOICE_LETTERS[i]}</kbd>}{' '}
+          {choice.line ? <code>{choice.label}</code> : <span>{choice.label}</span>}{' '}
+          {choice.detail && <small>{choice.detail}</small>}
+        </button>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,32 @@
+import { sentenceToText } from '../../engine/kernel/role.ts'
+import { explainCorrectAnswer } from './answers.ts'
+import styles from './Quiz.module.css'
+import type { QuizState } from './useQuiz.ts'
+
+/** Shows the parts of the question that the narration omits. After the answer, shows whether it was correct and why. */
+export function QuizFeedback({ quiz: { question, guess, isPosed, context } }: { quiz: QuizState }) {
+  return (
+    <div className={styles.verdict} aria-live="polite" data-testid="verdict">
+      {question && !guess && (!isPosed || question.given) && (
+        <p>
+          {!isPosed && <b>{sentenceToText(question.prompt)}</b>} {question.given}
+        </p>
+      )}
+      {question && guess && (
+        <>
+          {!guess.isRight && (
+            <p>
+              <b className={styles.wrong}>✕ Your answer: {guess.label}.</b> {guess.whyNot}
+            </p>
+          )}
+          <p>
+            <mark>
+              ✓ {guess.isRight ? 'Correct' : 'Correct answer'}: {question.right.label}.
+            </mark>{' '}
+            {explainCorrectAnswer(question, context)}
+          </p>
+        </>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,62 @@
+import { create } from 'zustand'
+import type { Recording } from '../../engine/record/recording.ts'
+import { getVisibleRun } from '../../store/activeLayer.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import type { QuizAnswer } from './answers.ts'
+
+type Run = Recording<unknown>
+
+const NONE: readonly QuizAnswer[] = []
+/** Each branch has its own answers, which are garbage-collected with the branch's recording. */
+const useAnswerStore = create(() => ({ answers: new WeakMap<Run, readonly QuizAnswer[]>() }))
+
+export const useQuizAnswers = (run: Run) => useAnswerStore(({ answers }) => answers.get(run) ?? NONE)
+
+export function setQuizAnswers(run: Run, all: readonly QuizAnswer[]): void {
+  useAnswerStore.setState(({ answers }) => ({ answers: answers.set(run, all) }))
+}
+
+/** Moves to the point just before a step and asks the question about that step. */
+export function poseQuestion(run: Run, step: number): void {
+  usePlayer.getState().seek(run.stopBefore(step))
+  useView.setState({ posedQuestion: { step } })
+}
+
+/** Records the answer and plays the step. Only the first answer to a question is scored. */
+export function submitQuizAnswer(run: Run, answer: QuizAnswer): void {
+  const { step } = answer.question
+  const all = useAnswerStore.getState().answers.get(run) ?? NONE
+  if (!all.some(({ question }) => question.step === step))
+    setQuizAnswers(
+      run,
+      [...all, answer].sort((a, b) => a.question.step - b.question.step),
+    )
+  const { steppingMode, seek, forward, forwardInOtherMode } = usePlayer.getState()
+  // Seek first. If a message's arrival is already being animated, stepping forward would advance one step too far.
+  seek(run.stopBefore(step))
+  useView.setState({ posedQuestion: { step, guess: answer.choice.label } })
+  if (steppingMode === 'events') forward()
+  else forwardInOtherMode()
+}
+
+/** Asks the question about the next step. */
+export function poseNextStepQuestion(): void {
+  const step = getVisibleRun()?.frame.next?.index
+  // Keep an existing question, because the speaker window's mirror receives its question from the main window.
+  if (step !== undefined) useView.setState(({ posedQuestion }) => ({ posedQuestion: posedQuestion ?? { step } }))
+}
+
+// A question stays open until the user moves to another step, even while the "Why?" panel covers it.
+useSession.subscribe(({ opened }, { opened: before }) => {
+  const { posedQuestion } = useView.getState()
+  const isSameRun = opened?.recording === before?.recording
+  if (posedQuestion === undefined || (isSameRun && opened?.cursor === before?.cursor)) return
+  const questionStep = posedQuestion.guess === undefined ? getVisibleRun()?.frame.next?.index : opened?.cursor
+  if (!isSameRun || questionStep !== posedQuestion.step) useView.setState({ posedQuestion: undefined })
+})
+
+useView.subscribe(({ predicting }, before) => {
+  if (before.predicting && !predicting) useView.setState({ posedQuestion: undefined })
+})

@@ -1,0 +1,91 @@
+import { type Address, callSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import { findListingLine, type NarrationLabels } from '../../engine/record/narrate.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import type { Step } from '../../engine/record/step.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { FieldLabels } from '../../scene/fieldNames.ts'
+
+/** One possible answer to a Predict question. */
+export interface QuizChoice {
+  /** The text of the choice, unique within its question. */
+  readonly label: string
+  /** Whether the choice matches the step. Each choice is checked independently. */
+  readonly isRight: boolean
+  /** Extra information that is known before the step, such as "now 58". */
+  readonly detail?: string
+  /** A CSS selector for the shapes in the figure that represent this choice. */
+  readonly figureSelector?: string
+  /** The id of the pseudocode line, if the choice is a line. */
+  readonly line?: string
+  /** The explanation that is shown if the user picks this choice and it is wrong. */
+  readonly whyNot?: string
+}
+
+/** A proposed question about the next step. It is used only if exactly one choice is correct. */
+export interface QuizQuestionDraft {
+  readonly kind: string
+  readonly prompt: Sentence
+  /** Information that the user needs for the answer and that the figure does not show. */
+  readonly given?: string
+  /** The order of the choices must not depend on which choice is correct. */
+  readonly choices: readonly QuizChoice[]
+  /** The explanation of the correct answer, if the step's narration and conditions do not already give it. */
+  readonly reason?: string
+}
+
+/** A Predict question with exactly one correct choice. */
+export interface QuizQuestion extends QuizQuestionDraft {
+  readonly step: number
+  readonly right: QuizChoice
+}
+
+/** The run data from which Predict questions are generated. */
+export interface QuizContext {
+  readonly recording: Recording<unknown>
+  readonly names: NarrationLabels & { readonly fieldLabels?: FieldLabels }
+  readonly listing: readonly ListingProcedure[]
+  readonly config: unknown
+}
+
+/** A step that runs on a node. */
+export type NodeStep = Step<unknown> & { readonly node: Address }
+
+/** Generates one kind of question about a step. Returns undefined if that kind does not apply to the step. */
+export type QuestionGenerator = (step: NodeStep, context: QuizContext) => QuizQuestionDraft | undefined
+
+export function createNodeChoice(address: Address, isRight: boolean): QuizChoice {
+  const label = String(address)
+  return { label, isRight, figureSelector: `[data-node=${JSON.stringify(label)}]` }
+}
+
+/** Returns the procedure in which a step begins. Showing the procedure in which it ends could reveal the answer. */
+export function findStartingProcedure(step: Step<unknown>, { listing }: QuizContext): ListingProcedure | undefined {
+  return findListingLine(listing, step.notes.find(({ line }) => line !== undefined)?.line ?? '')?.procedure
+}
+
+/** Describes the event that triggers a step, without revealing the step's result. */
+export function describeStepTrigger(step: NodeStep, context: QuizContext): Sentence {
+  if (step.kind === 'message' && step.from !== null && step.from !== step.node)
+    return say`${nodeSegment(step.node)} receives ${callSegment(context.names.label(step.input))} from ${nodeSegment(step.from)}.`
+  const procedure = findStartingProcedure(step, context)
+  return procedure
+    ? say`${nodeSegment(step.node)} runs ${callSegment(procedure.signature)}.`
+    : say`${nodeSegment(step.node)} takes the next step.`
+}
+
+export function messagesSentByStep(step: Step<unknown>, { recording }: QuizContext) {
+  return step.sent.flatMap((id) => recording.message(id) ?? [])
+}
+
+/**
+ * Returns at most `max` choices, including the correct choice, in their original order. The selection is deterministic,
+ * so every window shows the same choices.
+ */
+export function limitChoices(choices: readonly QuizChoice[], max: number, step: number): readonly QuizChoice[] {
+  if (choices.length <= max) return choices
+  // Neighbors in the list are the most plausible wrong answers. Hashing the step number keeps the position of the
+  // correct choice unpredictable.
+  const position = (Math.imul(step, 0x9e3779b1) >>> 16) % max
+  const first = choices.findIndex(({ isRight }) => isRight) - position
+  return choices.filter((_, i) => (i - first + choices.length) % choices.length < max)
+}

@@ -1,0 +1,105 @@
+import { callSegment, say, sentenceToText } from '../../engine/kernel/role.ts'
+import { findListingLine } from '../../engine/record/narrate.ts'
+import { runningLine, type Step } from '../../engine/record/step.ts'
+import { formatFieldName } from '../../scene/fieldNames.ts'
+import { visibleChanges } from '../../scene/frameFocus.ts'
+import { parseCondition } from './parseCondition.ts'
+import {
+  createNodeChoice,
+  describeStepTrigger,
+  findStartingProcedure,
+  messagesSentByStep,
+  type QuestionGenerator,
+  type QuizContext,
+} from './question.ts'
+
+/** Wrong choices are taken from the events within this many steps before and after the question. */
+const NEARBY_STEPS = 12
+
+const stepsNear = ({ index }: Step<unknown>, { recording }: QuizContext) =>
+  recording.steps.slice(Math.max(0, index - NEARBY_STEPS), index + NEARBY_STEPS)
+
+const byName = new Intl.Collator('en', { numeric: true })
+
+export const generateReceiverQuestion: QuestionGenerator = (step, context) => {
+  if (step.sendsMore) return undefined
+  const receivers = new Set(messagesSentByStep(step, context).map(({ to }) => to))
+  // Skip the question if the incoming message's label already reveals the receiver.
+  const named = step.kind === 'message' ? context.names.label(step.input).split(/\W+/) : []
+  if (named.some((word) => receivers.has(word))) return undefined
+  const others = context.recording
+    .addressesAt(step.index - 1)
+    .filter((address) => address !== step.node)
+    .map((address) => createNodeChoice(address, receivers.has(address)))
+    .sort((a, b) => byName.compare(a.label, b.label))
+  return {
+    kind: 'receiver',
+    prompt: say`${describeStepTrigger(step, context)} Which node does it send a message to?`,
+    choices: [...others, { label: 'It sends no message', isRight: receivers.size === 0 }],
+  }
+}
+
+export const generateConditionQuestion: QuestionGenerator = (step, context) => {
+  const id = step.notes.findLast(({ outcome }) => outcome !== undefined)?.line
+  const line = findListingLine(context.listing, id ?? '')?.line
+  const condition = line && parseCondition(line.text)
+  if (condition === undefined) return undefined
+  const evaluatesTo = (outcome: boolean) => step.notes.some((note) => note.line === id && note.outcome === outcome)
+  return {
+    kind: 'condition',
+    prompt: say`${describeStepTrigger(step, context)} ${condition.keyword === 'wait' ? 'Is this wait condition now true' : 'Is this condition true'}: ${callSegment(condition.text)}?`,
+    choices: [
+      { label: 'Yes', isRight: evaluatesTo(true) },
+      { label: 'No', isRight: evaluatesTo(false) },
+    ],
+  }
+}
+
+export const generateLineQuestion: QuestionGenerator = (step, context) => {
+  const lines = findStartingProcedure(step, context)?.lines ?? []
+  const last = lines.findIndex(({ id }) => id === runningLine(step))
+  const outermost = lines[0]?.indent ?? 0
+  const ran = new Set(step.notes.map(({ line }) => line))
+  // A line can run without leaving a note. A wrong choice must therefore be a line at which a nearby step ends and that
+  // this step could have skipped.
+  const ends = new Set(stepsNear(step, context).map(runningLine))
+  const offered = lines.filter(
+    ({ id, indent }, i) => i === last || (ends.has(id) && !ran.has(id) && (i > last || indent > outermost)),
+  )
+  return {
+    kind: 'line',
+    prompt: say`${describeStepTrigger(step, context)} Which of these lines runs?`,
+    choices: offered.map(({ id, text }) => ({ label: text, line: id, isRight: ran.has(id) })),
+  }
+}
+
+export const generateValueQuestion: QuestionGenerator = (step, context) => {
+  const line = findListingLine(context.listing, runningLine(step) ?? '')?.line
+  if (line === undefined) return undefined
+  const valuesOf = ({ notes }: Step<unknown>) =>
+    notes.flatMap((note) => (note.line === line.id && note.outcome === undefined ? (note.value ?? []) : []))
+  const found = valuesOf(step)
+  // Skip the question if its own text already contains the answer.
+  if (found.some((value) => sentenceToText(describeStepTrigger(step, context)).includes(value))) return undefined
+  const seen = [...new Set(stepsNear(step, context).flatMap(valuesOf))].sort(byName.compare)
+  return {
+    kind: 'value',
+    prompt: say`${describeStepTrigger(step, context)} What is the result of ${callSegment(line.text)}?`,
+    choices: seen.map((label) => ({ label, isRight: found.includes(label) })),
+  }
+}
+
+export const generateChangeQuestion: QuestionGenerator = (step, context) => {
+  const fieldsOf = (one: Step<unknown>) =>
+    visibleChanges(one, context.recording).map(({ field }) => formatFieldName(field, context.names.fieldLabels))
+  const changed = fieldsOf(step)
+  const own = stepsNear(step, context).filter(({ node }) => node === step.node)
+  return {
+    kind: 'change',
+    prompt: say`${describeStepTrigger(step, context)} Which part of its state changes?`,
+    choices: [
+      ...[...new Set(own.flatMap(fieldsOf))].sort().map((label) => ({ label, isRight: changed.includes(label) })),
+      { label: 'Nothing changes', isRight: changed.length === 0 },
+    ],
+  }
+}

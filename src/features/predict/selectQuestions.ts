@@ -1,0 +1,97 @@
+import { limitChoices, type NodeStep, type QuestionGenerator, type QuizContext, type QuizQuestion } from './question.ts'
+import {
+  generateChangeQuestion,
+  generateConditionQuestion,
+  generateLineQuestion,
+  generateReceiverQuestion,
+  generateValueQuestion,
+} from './questionGenerators.ts'
+
+const MAX_CHOICES = 12
+const QUESTIONS_PER_QUIZ = 8
+/** The maximum number of questions in a quiz that come from the lab's own generators. */
+const MAX_LAB_QUESTIONS = 6
+/** A quiz covers only the beginning of a long run, because inspecting a step runs its handler again. */
+const MAX_SCANNED_STEPS = 300
+
+/** The orders are used in rotation, so that similar steps get different kinds of questions. */
+const GENERATOR_ORDERS = [
+  [
+    generateLineQuestion,
+    generateConditionQuestion,
+    generateValueQuestion,
+    generateReceiverQuestion,
+    generateChangeQuestion,
+  ],
+  [
+    generateConditionQuestion,
+    generateValueQuestion,
+    generateLineQuestion,
+    generateChangeQuestion,
+    generateReceiverQuestion,
+  ],
+  [
+    generateReceiverQuestion,
+    generateValueQuestion,
+    generateLineQuestion,
+    generateConditionQuestion,
+    generateChangeQuestion,
+  ],
+]
+
+function firstValidQuestion(
+  index: number,
+  context: QuizContext,
+  generators: readonly QuestionGenerator[],
+): QuizQuestion | undefined {
+  const step = context.recording.step(index)
+  if (step === undefined || step.node === null) return undefined
+  for (const generate of generators) {
+    const draft = generate(step as NodeStep, context)
+    if (draft === undefined) continue
+    const { choices } = draft
+    const [right, second] = choices.filter(({ isRight }) => isRight)
+    const areDistinct = new Set(choices.map(({ label }) => label)).size === choices.length
+    if (right && !second && areDistinct && choices.length > 1)
+      return { ...draft, step: index, right, choices: limitChoices(choices, MAX_CHOICES, index) }
+  }
+  return undefined
+}
+
+/** Returns the question for a step: the lab's own question if there is one, otherwise a generic question. */
+export function generateQuestion(
+  index: number,
+  context: QuizContext,
+  labGenerators: readonly QuestionGenerator[],
+): QuizQuestion | undefined {
+  const kind = context.recording.step(index)?.kind
+  // A student cannot predict the scenario's next scripted action, so such steps get no generic question.
+  if (kind !== 'message' && kind !== 'timer') return firstValidQuestion(index, context, labGenerators)
+  return firstValidQuestion(index, context, [
+    ...labGenerators,
+    ...(GENERATOR_ORDERS[index % GENERATOR_ORDERS.length] ?? []),
+  ])
+}
+
+/** Returns the steps that the quiz asks about, in ascending order. */
+export function selectQuizSteps(context: QuizContext, labGenerators: readonly QuestionGenerator[]): number[] {
+  const { recording } = context
+  const stops: number[] = []
+  for (let at = 0; stops.length < MAX_SCANNED_STEPS && recording.stopAfter(at) > at; ) {
+    at = recording.stopAfter(at)
+    stops.push(at)
+  }
+  const chosen = sampleEvenly(
+    stops.filter((stop) => firstValidQuestion(stop, context, labGenerators)),
+    MAX_LAB_QUESTIONS,
+  )
+  const others = sampleEvenly(stops, 3 * QUESTIONS_PER_QUIZ).filter(
+    (stop) => !chosen.includes(stop) && generateQuestion(stop, context, labGenerators),
+  )
+  return [...chosen, ...sampleEvenly(others, QUESTIONS_PER_QUIZ - chosen.length)].sort((a, b) => a - b)
+}
+
+function sampleEvenly(steps: readonly number[], max: number): readonly number[] {
+  if (steps.length <= max) return steps
+  return Array.from({ length: max }, (_, i) => steps[Math.floor((i * steps.length) / max)] as number)
+}

@@ -1,0 +1,118 @@
+import { useLayoutEffect, useMemo, useState } from 'react'
+import { narrateStep } from '../../engine/record/narrate.ts'
+import { currentKeyStepClaim } from '../../store/player/keySteps.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useView } from '../../store/view.ts'
+import { poseNextStepQuestion, poseQuestion, submitQuizAnswer, useQuizAnswers } from './answerStore.ts'
+import type { QuizAnswer } from './answers.ts'
+import {
+  limitChoices,
+  type QuestionGenerator,
+  type QuizChoice,
+  type QuizContext,
+  type QuizQuestion,
+} from './question.ts'
+import { CHOICE_LETTERS, useQuizControls } from './quizControls.ts'
+import { generateQuestion, selectQuizSteps } from './selectQuestions.ts'
+
+/** The current question and the state of the whole quiz. */
+export interface QuizState {
+  readonly context: QuizContext
+  readonly question: QuizQuestion | undefined
+  /**
+   * Whether the question replaces the narration. If the user arrived by stepping, the narration describes the last step
+   * instead.
+   */
+  readonly isPosed: boolean
+  /** The user's choice. Undefined until the step has been played. */
+  readonly guess: QuizChoice | undefined
+  readonly choices: readonly QuizChoice[]
+  readonly isNarrowed: boolean
+  /** The steps of the quiz, plus any other steps that the user has answered. */
+  readonly steps: readonly number[]
+  readonly answers: readonly QuizAnswer[]
+  /** The hovered or focused choice, which both the list and the figure highlight. */
+  readonly highlighted: QuizChoice | undefined
+  readonly goToNextQuestion: (() => void) | undefined
+  highlight(choice: QuizChoice | undefined): void
+  choose(choice: QuizChoice): void
+  setNarrowed(on: boolean): void
+}
+
+function useQuestions(
+  { recording, protocol, listing, tree, branch, isRecording }: OpenRun,
+  labGenerators: readonly QuestionGenerator[],
+) {
+  const { config } = tree.branch(branch).scenario
+  const context = useMemo((): QuizContext => {
+    // The listing shows the published algorithm, so do not ask about its lines if the scenario runs different code.
+    const hasModifiedCode = Object.keys((config as { code?: object }).code ?? {}).length > 0
+    return { recording, names: protocol, listing: hasModifiedCode ? [] : listing, config }
+  }, [recording, protocol, listing, config])
+  const quizSteps = useMemo(
+    () => (isRecording ? [] : selectQuizSteps(context, labGenerators)),
+    [context, labGenerators, isRecording],
+  )
+  return { trace: context, series: quizSteps }
+}
+
+export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerator[]): QuizState {
+  const { recording, cursor, frame } = opened
+  const { trace, series } = useQuestions(opened, labGenerators)
+  const posed = useView((view) => view.posedQuestion)
+  const presenting = useView((view) => view.presenting)
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const answers = useQuizAnswers(recording)
+  const [isNarrowed, setNarrowed] = useState(false)
+  const [highlighted, highlight] = useState<QuizChoice>()
+  useLayoutEffect(poseNextStepQuestion, [])
+
+  // A key step's claim may reveal the next step, so no question is shown with a claim.
+  const step = posed?.step ?? (isKeyStepMode && currentKeyStepClaim(opened) ? undefined : frame.next?.index)
+  const question = useMemo(
+    () => (step === undefined ? undefined : generateQuestion(step, trace, labGenerators)),
+    [step, trace, labGenerators],
+  )
+  const all = question?.choices ?? []
+  const choices = presenting || isNarrowed ? limitChoices(all, CHOICE_LETTERS.length, step ?? 0) : all
+  const guess = step === cursor ? all.find(({ label }) => label === posed?.guess) : undefined
+  const isOpen = question !== undefined && guess === undefined
+  const isPosed = posed !== undefined
+
+  const narration = useMemo(() => guess && frame.last && narrateStep(frame.last, trace.names), [guess, frame, trace])
+  const answered = answers.map((answer) => answer.question.step)
+  const unanswered = series.filter((item) => !answered.includes(item) && !(isPosed && item === step))
+  const next = unanswered.find((item) => item > cursor) ?? unanswered[0]
+  const goToNextQuestion = next === undefined ? undefined : () => poseQuestion(recording, next)
+  const choose = (choice: QuizChoice | undefined) => {
+    if (isOpen && choice) submitQuizAnswer(recording, { question, choice })
+    highlight(undefined)
+  }
+  useLayoutEffect(() => {
+    const byLetter = (index: number) =>
+      choices.length > CHOICE_LETTERS.length ? setNarrowed(true) : choose(choices[index])
+    useQuizControls.setState({
+      sentence: isOpen && isPosed ? question.prompt : narration,
+      choose: isOpen ? byLetter : undefined,
+      goToNextQuestion,
+    })
+    return () => useQuizControls.setState({}, true)
+  })
+  const steps = [...new Set([...series, ...answered])].sort((a, b) => a - b)
+  return {
+    context: trace,
+    question,
+    isPosed,
+    guess,
+    choices,
+    isNarrowed,
+    steps,
+    answers,
+    highlighted,
+    goToNextQuestion,
+    highlight,
+    choose,
+    setNarrowed,
+  }
+}

@@ -1,0 +1,52 @@
+import { use } from 'react'
+import { laneOfNode, pointOnMessageArrow, type SpaceTimeLayout } from '../../scene/timeline/spaceTimeLayout.ts'
+import type { StepAxis } from '../../scene/timeline/stepAxis.ts'
+import { useSession } from '../../store/session/session.ts'
+import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { getCursorPosition, getPlayheadStep } from '../../ui/timeline/scrubber/playhead.ts'
+import { ARRIVAL_BADGE_RADIUS, ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
+import styles from './OrderPreviewOverlay.module.css'
+import { useWhatIfStore } from './whatIfStore.ts'
+
+/** Badges closer together than this would overlap. */
+const MIN_BADGE_SPACING = 2 * ARRIVAL_BADGE_RADIUS + 2
+
+/** Draws the previewed delivery order on the timeline, with each message arriving on its receiver's lane. */
+export function OrderPreviewOverlay({
+  axis,
+  layout: { lanes, messages },
+  trackY,
+}: {
+  axis: StepAxis
+  layout: SpaceTimeLayout
+  /** The y coordinate for arrivals at a receiver that has no lane. */
+  trackY: number
+}) {
+  const opened = useSession((session) => session.opened)
+  const source = use(LaneSourceContext)
+  const order = useWhatIfStore((whatIf) => whatIf.previewedOrder)
+  if (opened === undefined || order.length === 0) return null
+  const spacing = Math.max(MIN_BADGE_SPACING, axis.spacing)
+  const now = axis.x(getPlayheadStep(getCursorPosition(opened)))
+  const next = Math.max(axis.x(opened.cursor) + spacing, now + MIN_BADGE_SPACING)
+  const first = Math.min(next, axis.width - (order.length - 1) * spacing)
+  const arrivals = order.map((id, i) => {
+    const record = opened.recording.message(id)
+    const to = laneOfNode(source, record?.to, record?.message)
+    const y = lanes.find(({ address }) => address === to)?.y ?? trackY
+    const flight = messages.find((message) => message.id === id)
+    return { id, x: first + i * spacing, y, from: flight && pointOnMessageArrow(flight, now) }
+  })
+  return (
+    <g className={styles.arrivals}>
+      {arrivals.map(({ id, x, y, from }) =>
+        from === undefined ? null : (
+          <path key={id} className={styles.way} d={`M${from.x.toFixed(1)} ${from.y}L${x.toFixed(1)} ${y}`} />
+        ),
+      )}
+      {arrivals.map(({ id, x, y }, i) => (
+        <ArrivalOrderBadge key={id} x={x} y={y} number={i + 1} />
+      ))}
+    </g>
+  )
+}

@@ -1,0 +1,80 @@
+import { Play } from 'lucide-react'
+import { type KeyboardEvent, useState } from 'react'
+import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/checker/whatIfOrders.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
+import styles from './OutcomeCard.module.css'
+import { formatOrderCount, formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
+import { useWhatIfStore } from './whatIfStore.ts'
+
+interface Props {
+  readonly outcome: WhatIfOutcome
+  readonly all: readonly WhatIfOutcome[]
+  readonly travellers: readonly ReorderedMessage[]
+  onWatch(result: DeliveryOrderOutcome): void
+}
+
+/** Describes one outcome, shows how many delivery orders lead to it, and lets the user watch one of these orders. */
+export function WhatIfOutcomeCard({ outcome, all, travellers, onWatch }: Props) {
+  const { results, violated } = outcome
+  const [index, setIndex] = useState(0)
+  const result = results[index] as DeliveryOrderOutcome
+  const total = all.reduce((sum, other) => sum + other.results.length, 0)
+  const preview = () => useWhatIfStore.getState().previewOrder(result.order)
+  const chooseOrder = (value: string) => {
+    setIndex(Number(value))
+    useWhatIfStore.getState().previewOrder((results[Number(value)] as DeliveryOrderOutcome).order)
+  }
+  // The page's shortcuts ignore keys that are pressed in a select.
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (!(event.target instanceof HTMLSelectElement) || !['Enter', 'Escape'].includes(event.key)) return
+    event.preventDefault()
+    if (event.key === 'Enter') onWatch(result)
+    else useWhatIfStore.getState().close()
+  }
+  return (
+    <li
+      className={styles.card}
+      data-outcome={results.length}
+      data-broken={violated.length > 0 || undefined}
+      onPointerEnter={preview}
+      onFocus={preview}
+      onKeyDown={onKeyDown}
+    >
+      <h3>{formatOutcomeHeading(outcome, all)}</h3>
+      <p>{formatOrderCount(results.length, total)}</p>
+      {violated.map((label) => (
+        <p key={label} className={styles.violation}>
+          The invariant “{label}” is violated.
+        </p>
+      ))}
+      {results.length > 1 && (
+        <LabeledSelect
+          label="Delivery order"
+          options={Object.fromEntries(results.map((_, i) => [String(i), `${i + 1} of ${results.length}`]))}
+          value={String(index)}
+          onChange={chooseOrder}
+        />
+      )}
+      <Button onClick={() => onWatch(result)}>
+        <Play size={14} fill="currentColor" aria-hidden="true" />
+        Watch this outcome
+      </Button>
+      <details>
+        <summary>Messages in this order</summary>
+        <ol data-order={result.order.join()}>
+          {result.order.map((id, i) => {
+            const { label, from, to } = travellers.find((message) => message.id === id) as ReorderedMessage
+            return (
+              <li key={id}>
+                The message <code dir="auto">{label}</code> from {formatNodeName(from)} arrives at {formatNodeName(to)}.
+                <small>{result.finds[i]}</small>
+              </li>
+            )
+          })}
+        </ol>
+      </details>
+    </li>
+  )
+}

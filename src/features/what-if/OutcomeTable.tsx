@@ -1,0 +1,34 @@
+import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/checker/whatIfOrders.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
+import { PlainDataTable } from '../../ui/stage/TableView.tsx'
+import { formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
+import styles from './WhatIfPanel.module.css'
+
+interface Props {
+  readonly outcomes: readonly WhatIfOutcome[]
+  readonly travellers: readonly ReorderedMessage[]
+}
+
+/** All outcomes in one table, which is collapsed at first. */
+export function WhatIfOutcomeTable({ outcomes, travellers }: Props) {
+  const formatOrder = ({ order }: DeliveryOrderOutcome) =>
+    order
+      .flatMap((id) => travellers.filter((message) => message.id === id))
+      .map(({ label, to }) => `${label} to ${formatNodeName(to)}`)
+      .join(', then ')
+  return (
+    <details className={styles.table}>
+      <summary>Table of outcomes</summary>
+      <PlainDataTable
+        caption="Outcomes of all delivery orders"
+        titles={['Outcome', 'Orders', 'Violated invariants', 'Example order']}
+        rows={outcomes.map((outcome) => [
+          formatOutcomeHeading(outcome, outcomes),
+          outcome.results.length,
+          outcome.violated.join(', ') || 'none',
+          formatOrder(outcome.results[0] as DeliveryOrderOutcome),
+        ])}
+      />
+    </details>
+  )
+}

@@ -1,0 +1,99 @@
+import { X } from 'lucide-react'
+import { use, useEffect, useMemo, useRef } from 'react'
+import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { useFocusWhileOpen } from '../../ui/hooks/useFocusWhileOpen.ts'
+import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { branchOriginForOrder } from './deliveryOrderBranch.ts'
+import { WhatIfOutcomeCard } from './OutcomeCard.tsx'
+import { WhatIfOutcomeTable } from './OutcomeTable.tsx'
+import { groupByOutcome, summarizeOutcomes, type WhatIfOutcome } from './outcomes.ts'
+import type { ReorderingSummary } from './simulateOrders.ts'
+import { useWhatIfSimulation } from './useWhatIfSimulation.ts'
+import styles from './WhatIfPanel.module.css'
+import { WhatIfProgress } from './WhatIfProgress.tsx'
+import { useWhatIfStore } from './whatIfStore.ts'
+
+/** Shows the outcomes of all orders in which the messages in flight after the current step can arrive. */
+export function WhatIfPanel() {
+  const opened = useSession((session) => session.opened)
+  return opened && <WhatIfContent opened={opened} />
+}
+
+function WhatIfContent({ opened }: { opened: OpenRun }) {
+  const { tree, branch, cursor, protocol } = opened
+  const { scenario } = tree.branch(branch)
+  const { reordering, results, state, why, cancel } = useWhatIfSimulation({ scenario, step: cursor })
+  const lab = use(LaneSourceContext)
+  const outcomes = useMemo(
+    () => groupByOutcome(results, protocol.suite.properties, lab?.hiddenProperties?.(scenario.config)),
+    [results, protocol, lab, scenario],
+  )
+  useOutcomeNarration(state === 'done' ? reordering : undefined, outcomes)
+  const presenting = useView((view) => view.presenting)
+  const box = useRef<HTMLElement>(null)
+  useFocusWhileOpen(box)
+  const watch = (result: DeliveryOrderOutcome) => {
+    const player = usePlayer.getState()
+    player.seek(cursor)
+    player.setSteppingMode('events')
+    useSession.getState().addBranch(branchOriginForOrder(opened, result.order))
+    player.play()
+  }
+  return (
+    <section
+      ref={box}
+      className={styles.futures}
+      tabIndex={-1}
+      aria-label="What if?"
+      data-futures={state}
+      data-presenting={presenting || undefined}
+    >
+      <header>
+        <h2 className={presenting ? 'visually-hidden' : undefined}>What if the order changes?</h2>
+        <Button
+          className={styles.close}
+          weight="quiet"
+          aria-label="Close"
+          title="Close (Esc)"
+          onClick={useWhatIfStore.getState().close}
+        >
+          <X size={18} aria-hidden="true" />
+        </Button>
+      </header>
+      <WhatIfProgress state={state} done={results.length} total={reordering?.total} why={why} onCancel={cancel} />
+      <ul className={styles.outcomes}>
+        {outcomes.map((outcome) => (
+          <WhatIfOutcomeCard
+            key={outcome.results[0]?.order.join()}
+            outcome={outcome}
+            all={outcomes}
+            travellers={reordering?.travellers ?? []}
+            onWatch={watch}
+          />
+        ))}
+      </ul>
+      {reordering && state === 'done' && <WhatIfOutcomeTable outcomes={outcomes} travellers={reordering.travellers} />}
+      {reordering && !presenting && (
+        <p className={styles.note}>
+          The simulator delivered {reordering.travellers.length} messages in every possible order. All other messages
+          kept their usual delays.
+        </p>
+      )}
+    </section>
+  )
+}
+
+/** Shows a summary of the outcomes above the figure while the panel is open. */
+function useOutcomeNarration(tried: ReorderingSummary | undefined, outcomes: readonly WhatIfOutcome[]): void {
+  useEffect(() => {
+    if (tried === undefined) return
+    const { overrideNarration } = useView.getState()
+    overrideNarration(summarizeOutcomes({ ...tried, moved: tried.travellers.length }, outcomes))
+    return () => overrideNarration(undefined)
+  }, [tried, outcomes])
+}

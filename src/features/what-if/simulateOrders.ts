@@ -1,0 +1,58 @@
+import {
+  type DeliveryOrderOutcome,
+  DeliveryOrderSearch,
+  type ReorderedMessage,
+} from '../../engine/checker/whatIfOrders.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { prepareScenario } from '../../protocols/prepareScenario.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
+
+/**
+ * The step after which messages are reordered. The scenario must include the contents of the files that it refers to.
+ */
+export interface WhatIfRequest {
+  readonly scenario: Scenario
+  readonly step: number
+}
+
+/** The messages that are reordered after a step, and the resulting number of delivery orders. */
+export interface ReorderingSummary {
+  readonly travellers: readonly ReorderedMessage[]
+  /** The number of in-flight messages that keep their original delays. */
+  readonly others: number
+  /** The number of delivery orders. */
+  readonly total: number
+}
+
+export type WhatIfReport =
+  | { readonly kind: 'begun'; readonly tried: ReorderingSummary }
+  | { readonly kind: 'found'; readonly futures: readonly DeliveryOrderOutcome[] }
+  | { readonly kind: 'failed'; readonly why: string }
+
+/** Results are batched, because each report re-renders the page. */
+const REPORT_INTERVAL_ms = 100
+
+/** Simulates every order in which the in-flight messages can arrive, and reports the results in batches. */
+export async function simulateDeliveryOrders(
+  { scenario, step }: WhatIfRequest,
+  report: (report: WhatIfReport) => void,
+): Promise<void> {
+  try {
+    await prepareScenario(scenario)
+    const simulation = new DeliveryOrderSearch(getLoadedProtocol(scenario.lab), scenario, step)
+    const { messages, others, total } = simulation
+    report({ kind: 'begun', tried: { travellers: messages, others, total } })
+    let found: DeliveryOrderOutcome[] = []
+    let lastReport_ms = performance.now()
+    for (let result = simulation.next(); result !== undefined; result = simulation.next()) {
+      found.push(result)
+      if (performance.now() - lastReport_ms < REPORT_INTERVAL_ms) continue
+      report({ kind: 'found', futures: found })
+      found = []
+      lastReport_ms = performance.now()
+    }
+    report({ kind: 'found', futures: found })
+  } catch (error) {
+    report({ kind: 'failed', why: error instanceof Error ? error.message : String(error) })
+  }
+}

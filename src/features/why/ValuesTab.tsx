@@ -1,0 +1,84 @@
+import { type ReactNode, useState } from 'react'
+import { valueAtStatePath } from '../../engine/causes/readTracking.ts'
+import { frameCaption } from '../../scene/caption.ts'
+import { formatFieldPath } from '../../scene/fieldNames.ts'
+import { listMentions } from '../../scene/mention.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { askWhyAboutMention } from './askWhyAbout.ts'
+import { useLabExplanations } from './labExplanations.ts'
+import { findChangedStatePaths, formatShortValue } from './stateValues.ts'
+import styles from './WhyPanel.module.css'
+import { askWhy } from './whyStore.ts'
+
+const PAGE_SIZE = 16
+
+/**
+ * Lists the values that the user can ask about. It also gives keyboard access to the items that the narration mentions.
+ */
+export function WhyValuesTab({ opened }: { opened: OpenRun }) {
+  const { frame, protocol } = opened
+  const { wordTracing } = useLabExplanations()
+  const selected = useView((view) => view.selected)
+  const node = (selected !== undefined && frame.status(selected) ? selected : frame.last?.node) ?? undefined
+  const follow = (word: string) => {
+    useView.getState().followWord(word)
+    askWhy({ word })
+  }
+  return (
+    <>
+      <ButtonGroup title="Mentioned in this step">
+        {listMentions(frameCaption(frame, protocol, '')).map((mention, i) => (
+          <Button
+            key={i}
+            data-mention={mention.kind}
+            data-text={mention.text}
+            onClick={() => askWhyAboutMention(mention, opened)}
+          >
+            {mention.text}
+          </Button>
+        ))}
+      </ButtonGroup>
+      <ButtonGroup title="Words in the input">
+        {(wordTracing?.listWords(opened) ?? []).map((word) => (
+          <Button key={word} onClick={() => follow(word)}>
+            {word}
+          </Button>
+        ))}
+      </ButtonGroup>
+      {node !== undefined && (
+        <ButtonGroup title={`Values that have changed at ${formatNodeName(node)}`}>
+          {findChangedStatePaths(frame, node).map((path, i) => (
+            <Button key={i} onClick={() => askWhy({ value: { node, path } })}>
+              {formatFieldPath(path, protocol.fieldLabels)}{' '}
+              <b>{formatShortValue(valueAtStatePath(frame.state(node), path))}</b>
+            </Button>
+          ))}
+        </ButtonGroup>
+      )}
+      <p className={styles.note}>
+        Click a value to see which steps caused it. To list the values of another node, select that node in the figure.
+      </p>
+    </>
+  )
+}
+
+function ButtonGroup({ title, children }: { title: string; children: readonly ReactNode[] }) {
+  const [limit, setLimit] = useState(PAGE_SIZE)
+  if (children.length === 0) return null
+  return (
+    <>
+      <h3>{title}</h3>
+      <div className={styles.choices}>
+        {children.slice(0, limit)}
+        {children.length > limit && (
+          <Button weight="quiet" onClick={() => setLimit(2 * limit)}>
+            {children.length - limit} more
+          </Button>
+        )}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,67 @@
+import { ArrowLeft, X } from 'lucide-react'
+import { useEffect, useRef } from 'react'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { useFocusWhileOpen } from '../../ui/hooks/useFocusWhileOpen.ts'
+import { CausalChainList } from './CausalChainList.tsx'
+import { GlossaryTab } from './GlossaryTab.tsx'
+import { WhyValuesTab } from './ValuesTab.tsx'
+import styles from './WhyPanel.module.css'
+import { closeWhyPanel, selectWhyTab, showPreviousWhyQuestion, useWhyStore } from './whyStore.ts'
+
+const TABS = [
+  ['causes', 'Causes'],
+  ['effects', 'Effects'],
+  ['values', 'Values'],
+  ['terms', 'Glossary'],
+] as const
+
+/** The "Why?" panel, with tabs for a step's causes, its effects, state values and the glossary. */
+export function WhyPanel() {
+  const opened = useSession((session) => session.opened)
+  const questions = useWhyStore((why) => why.questions)
+  const presenting = useView((view) => view.presenting)
+  const box = useRef<HTMLElement>(null)
+  const question = questions.at(-1)
+  useFocusWhileOpen(box, '[data-asks-why]')
+  useEffect(() => {
+    if (question === undefined) return
+    // The clicked button was unmounted with the previous answer, so move the focus to the panel.
+    if (document.activeElement === document.body) box.current?.focus({ preventScroll: true })
+    for (const containerSelector of ['[data-pane]', 'aside']) box.current?.closest(containerSelector)?.scrollTo(0, 0)
+  }, [question])
+  if (opened === undefined || question === undefined) return null
+  const { tab } = question
+  return (
+    <section ref={box} className={styles.why} tabIndex={-1} aria-label="Why?" data-presenting={presenting || undefined}>
+      <header>
+        <h2 className="visually-hidden">Why?</h2>
+        {TABS.map(([name, title]) => (
+          <button
+            key={name}
+            type="button"
+            className={styles.side}
+            aria-pressed={name === tab}
+            onClick={() => selectWhyTab(name)}
+          >
+            {title}
+          </button>
+        ))}
+        <Button weight="quiet" aria-label="Close" title="Close (Esc)" onClick={closeWhyPanel}>
+          <X size={18} aria-hidden="true" />
+        </Button>
+      </header>
+      {questions.length > 1 && (
+        <Button weight="quiet" onClick={showPreviousWhyQuestion}>
+          <ArrowLeft size={16} aria-hidden="true" /> Back to the previous question
+        </Button>
+      )}
+      {tab === 'values' && <WhyValuesTab opened={opened} />}
+      {tab === 'terms' && <GlossaryTab opened={opened} />}
+      {(tab === 'causes' || tab === 'effects') && (
+        <CausalChainList key={`${tab} ${questions.length}`} opened={opened} question={question} />
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,59 @@
+import { useMemo } from 'react'
+import { CauseAnalyzer } from '../../engine/causes/causeAnalyzer.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { SessionOverride, useSession } from '../../store/session/session.ts'
+import { StaticNarration } from '../../ui/narration/Narration.tsx'
+import { describeDirectCause } from './directCause.ts'
+import styles from './WhyThisStep.module.css'
+import { toggleWhyPanel, useWhyStore } from './whyStore.ts'
+
+/** Shows the direct cause of the current step, with a button that opens the whole chain of causes. */
+export function WhyThisStep() {
+  return (
+    <section className={styles.block} aria-label="Why this step?" data-why-block>
+      <header>
+        <h2>Why this step?</h2>
+        <WhyButton label="Show all causes" />
+      </header>
+      {/* A cause may be in a different layer from the one on screen, so it is looked up in the whole run. */}
+      <SessionOverride value={undefined}>
+        <CauseInWholeRun />
+      </SessionOverride>
+    </section>
+  )
+}
+
+function CauseInWholeRun() {
+  const opened = useSession((session) => session.opened)
+  return opened && <Cause opened={opened} />
+}
+
+function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opened: OpenRun }) {
+  const { scenario } = tree.branch(branch)
+  const causes = useMemo(
+    () => new CauseAnalyzer(recording, protocol.behavior(scenario)),
+    [recording, protocol, scenario],
+  )
+  const step = frame.last
+  const sentence = useMemo(
+    () => describeDirectCause(step, { causes, recording, names: protocol, actions: scenario.actions }),
+    [step, causes, recording, protocol, scenario],
+  )
+  return <StaticNarration sentence={sentence} toneOf={() => 'plain'} />
+}
+
+export function WhyButton({ label }: { label: string }) {
+  const isOpen = useWhyStore((why) => why.questions.length > 0)
+  return (
+    <button
+      type="button"
+      className={styles.opener}
+      aria-expanded={isOpen}
+      title="Show the causes and effects of this step, and the glossary (Y)"
+      data-asks-why
+      onClick={toggleWhyPanel}
+    >
+      {label}
+    </button>
+  )
+}

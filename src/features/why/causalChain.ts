@@ -1,0 +1,212 @@
+import type { CausalWrite, CauseAnalyzer } from '../../engine/causes/causeAnalyzer.ts'
+import { valueAtStatePath } from '../../engine/causes/readTracking.ts'
+import { errorSegment, type Sentence, type StepNote, say, sentenceToText } from '../../engine/kernel/role.ts'
+import {
+  describeMessage,
+  findListingLine,
+  type NarrationLabels,
+  narrateStep,
+  nodeWithNoun,
+} from '../../engine/record/narrate.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import { isRoutineStep, type Step } from '../../engine/record/step.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import { type FieldLabels, formatFieldPath } from '../../scene/fieldNames.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { formatShortValue } from './stateValues.ts'
+
+type AnyStep = Step<unknown>
+
+/** One step in a chain of causes or effects in the "Why?" panel. */
+export interface CausalLink {
+  readonly step: number
+  /** The step in the chain that this step is attached to. */
+  readonly parentStep?: number | undefined
+  /**
+   * The kind of connection: a message or timer (`chain`), a node's state (`state`), or a message that did not arrive
+   * (`missed`).
+   */
+  readonly kind: 'chain' | 'state' | 'missed'
+  /** A short description of the connection to the parent step. */
+  readonly relation: string
+  readonly sentence: Sentence
+  /** The pseudocode lines that the step evaluated, with their results. */
+  readonly lineResults?: readonly { readonly line: string; readonly result: string }[]
+  /** The narration that the affected step would have had without this cause. */
+  readonly counterfactual?: Sentence | undefined
+}
+
+/** The run data needed to trace causes and effects. */
+export interface CausalContext {
+  readonly causes: CauseAnalyzer
+  readonly recording: Recording<unknown>
+  readonly names: NarrationLabels
+  readonly fieldLabels?: FieldLabels | undefined
+  readonly listing: readonly ListingProcedure[]
+  /** The last step that may be revealed while the user is predicting. */
+  readonly horizon?: number | undefined
+}
+
+/** A lazy sequence of links. An `undefined` entry lets the consumer pause during a long search. */
+export type CausalChain = Iterable<CausalLink | undefined>
+
+const MAX_LINE_RESULTS = 2
+/**
+ * Only the latest writers are listed. For example, the registrations of a hundred agents would not explain an offer.
+ */
+const MAX_WRITERS = 3
+
+/**
+ * Yields the chain of messages that led to a step, latest first. Each step is followed by the other steps that
+ * influenced it.
+ */
+export function* traceCauses(run: CausalContext, target: AnyStep, attachment: Partial<CausalLink> = {}): CausalChain {
+  const { causes } = run
+  const chain: AnyStep[] = []
+  for (let step: AnyStep | undefined = target; step !== undefined; step = causes.trigger(step)) chain.push(step)
+  const listed = new Set(chain)
+  for (const [i, step] of chain.entries()) {
+    const effect = chain[i - 1]
+    yield {
+      ...createLink(run, step),
+      parentStep: effect?.index,
+      relation: effect ? describeTrigger(run, step, effect) : '',
+      ...(effect ? {} : attachment),
+    }
+    const obstacle = causes.obstacle(step)
+    if (obstacle)
+      yield {
+        ...createLink(run, obstacle),
+        parentStep: step.index,
+        kind: 'state',
+        relation: `Caused the message loss in step ${formatStepNumber(run.recording, step.index)}`,
+      }
+    yield* missedMessageLinks(run, step)
+    const writers = causes.writers(step).filter((writer) => !listed.has(writer.step))
+    const localWriters = writers.filter((writer) => writer.step.node === step.node)
+    for (const writer of writers.slice(0, MAX_WRITERS)) {
+      if (listed.has(writer.step)) continue
+      listed.add(writer.step)
+      const writerAttachment = {
+        parentStep: step.index,
+        kind: 'state',
+        how: `Changed ${describeWrittenFields(run, writer, step)}`,
+        counterfactual: describeAlternative(
+          run,
+          step,
+          writer.otherwise,
+          `Without this change, in step ${formatStepNumber(run.recording, step.index)}: `,
+        ),
+      } as const
+      // If no message leads further back, as in a thread, continue from the only earlier step of this node that the
+      // step depends on.
+      if (step === chain.at(-1) && localWriters.length === 1 && writer === localWriters[0])
+        yield* traceCauses(run, writer.step, writerAttachment)
+      else yield { ...createLink(run, writer.step), ...writerAttachment }
+    }
+  }
+}
+
+/** Yields the later steps that a step triggers or influences, directly or indirectly. */
+export function* traceEffects(run: CausalContext, target: AnyStep): CausalChain {
+  const { causes, recording } = run
+  const reached = new Set<AnyStep | undefined>([target])
+  yield createLink(run, target)
+  for (const step of recording.steps.slice(target.index, run.horizon)) {
+    if (isRoutineStep(step)) continue
+    const cause = [causes.trigger(step), causes.obstacle(step)].find((item) => reached.has(item))
+    const writer = !cause ? causes.writers(step).find((item) => reached.has(item.step)) : undefined
+    const missed =
+      target.lost && !cause && !writer
+        ? causes.missed(step).find(({ record }) => record.id === target.messageId)
+        : undefined
+    const of = (cause ?? writer?.step ?? (missed && target))?.index
+    if (of === undefined) {
+      yield undefined
+      continue
+    }
+    reached.add(step)
+    yield {
+      ...createLink(run, step),
+      parentStep: of,
+      kind: cause ? 'chain' : 'state',
+      relation: writer
+        ? `Reads ${describeWrittenFields(run, writer, step)}, written in step ${formatStepNumber(run.recording, of)}`
+        : `Caused by step ${formatStepNumber(run.recording, of)}`,
+      counterfactual: describeAlternative(
+        run,
+        step,
+        (writer ?? missed)?.otherwise,
+        `Without step ${formatStepNumber(run.recording, of)}: `,
+      ),
+    }
+  }
+}
+
+function* missedMessageLinks(run: CausalContext, step: AnyStep): CausalChain {
+  for (const { record, otherwise: notes } of run.causes.missed(step)) {
+    const otherwise = describeAlternative(run, step, notes, 'If this message had arrived first: ')
+    // Do not reveal the effect of an in-flight message that the user may be about to predict.
+    if (otherwise === undefined || record.endStep > (run.horizon ?? Infinity)) continue
+    const fate = errorSegment(record.endStep < step.index ? 'was lost' : 'is still in flight')
+    yield {
+      step: record.sentStep,
+      parentStep: step.index,
+      kind: 'missed',
+      relation: 'Sent a message that did not arrive in time',
+      sentence: say`${describeMessage(run.names.label(record.message), record.from)} to ${nodeWithNoun(record.to)} ${fate}.`,
+      counterfactual: otherwise,
+    }
+  }
+}
+
+function createLink({ names, listing }: CausalContext, step: AnyStep): CausalLink {
+  const valued = step.notes.filter(({ value }) => value !== undefined)
+  const conditions = valued.filter(({ outcome }) => outcome !== undefined)
+  const found = (conditions.length > 0 ? conditions : valued.slice(0, 1)).map(({ line = '', value, outcome }) => ({
+    line: findListingLine(listing, line)?.line.text ?? '',
+    result: outcome === undefined ? `${value}` : `${value}: ${outcome ? 'yes' : 'no'}`,
+  }))
+  return {
+    step: step.index,
+    kind: 'chain',
+    relation: '',
+    sentence: narrateStep(step, names),
+    lineResults: found.slice(-MAX_LINE_RESULTS),
+  }
+}
+
+function describeTrigger({ names, recording }: CausalContext, cause: AnyStep, effect: AnyStep): string {
+  if (effect.causedBy !== cause.index) return `Triggered step ${formatStepNumber(recording, effect.index)}`
+  return effect.kind === 'timer'
+    ? `Set the timer that fired in step ${formatStepNumber(recording, effect.index)}`
+    : `Sent ${names.label(effect.input)}`
+}
+
+function describeWrittenFields(
+  { recording, fieldLabels }: CausalContext,
+  { paths, state }: CausalWrite,
+  reader: AnyStep,
+): string {
+  const shown = paths.filter(([field = '']) => !recording.bookkeeping.includes(field))
+  const [path] = shown
+  if (path === undefined) return `the list of events that ${formatNodeName(reader.node)} is waiting for`
+  if (shown.length > 1 || path.length > 1)
+    return [...new Set(shown.map((item) => formatFieldPath(item.slice(0, 1), fieldLabels)))].slice(0, 2).join(', ')
+  const value = formatShortValue(valueAtStatePath(state, path))
+  const field = formatFieldPath(path, fieldLabels)
+  return value === undefined ? field : `${field} (now ${value})`
+}
+
+/** Narrates a step with alternative notes. Returns undefined if the result equals the actual narration. */
+function describeAlternative(
+  { names }: CausalContext,
+  step: AnyStep,
+  notes: readonly StepNote[] | undefined,
+  prefix: string,
+): Sentence | undefined {
+  if (!notes?.some(({ says, sends }) => says ?? sends)) return undefined
+  const other = narrateStep({ ...step, kind: step.kind, node: step.node, notes }, names)
+  return sentenceToText(other) === sentenceToText(narrateStep(step, names)) ? undefined : [prefix, ...other]
+}

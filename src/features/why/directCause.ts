@@ -1,0 +1,59 @@
+import { type Sentence, say } from '../../engine/kernel/role.ts'
+import { narrateStep, nodeWithNoun } from '../../engine/record/narrate.ts'
+import type { Step } from '../../engine/record/step.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { CausalContext } from './causalChain.ts'
+
+type DirectCauseContext = Pick<CausalContext, 'causes' | 'recording' | 'names'> & {
+  readonly actions: Scenario['actions']
+}
+
+/** Returns the short answer to "Why this step?": the earlier event that led to the step most directly. */
+export function describeDirectCause(step: Step<unknown> | undefined, run: DirectCauseContext): Sentence {
+  if (step === undefined) return ['The run has not started yet. Step forward to see the first event and its cause.']
+  const cause = findDirectCause(step, run)
+  if (cause !== undefined) {
+    const hasSetTimer = step.kind === 'timer' && cause.index === step.causedBy
+    return [hasSetTimer ? 'A timer fired. It was set earlier: ' : 'Earlier: ', ...narrateStep(cause, run.names)]
+  }
+  if (step.kind === 'timer') return [...timerFired(step), ' Timers let a node act without waiting for a message.']
+  if (step.kind === 'message' || step.kind === 'lost') return ['No earlier event in this run affects this step.']
+  const isManual = step.action !== undefined && run.actions[step.action]?.at_step !== undefined
+  return [
+    isManual
+      ? 'This step is a user action. No earlier message caused it.'
+      : 'The scenario’s script starts this step. No earlier message caused it.',
+  ]
+}
+
+/** The names of recurring timers, by their `kind`. Their causes are background events, which explain nothing. */
+const TIMER_NAMES: ReadonlyMap<unknown, string> = new Map([
+  ['allocate', 'allocation'],
+  ['allocateNow', 'allocation'],
+  ['watch', 'failure detection'],
+  ['report', 'report'],
+  ['heartbeat', 'heartbeat'],
+  ['beat', 'heartbeat'],
+])
+
+function timerFired({ node, input }: Step<unknown>): Sentence {
+  const name = TIMER_NAMES.get((input as { readonly kind?: unknown } | null | undefined)?.kind)
+  const timer = name === undefined ? 'A timer' : `The ${name} timer`
+  return node === null ? [`${timer} fired.`] : say`${timer} fired at ${nodeWithNoun(node)}.`
+}
+
+/**
+ * Returns the step that lost the message, sent it or set the timer. If there is none, returns the latest step that
+ * changed the outcome.
+ */
+export function findDirectCause(
+  step: Step<unknown>,
+  { causes, recording }: DirectCauseContext,
+): Step<unknown> | undefined {
+  const cause = causes.obstacle(step) ?? causes.trigger(step) ?? causes.sendingCommand(step)
+  if (cause !== undefined || step.kind !== 'message') return cause
+  // A background step, such as a heartbeat, is a useful answer only if it has narration and is not just a reply.
+  const sender = recording.step(step.causedBy ?? 0)
+  const isNarrated = sender?.kind !== 'message' && sender?.notes.some(({ says, sends }) => says ?? sends)
+  return isNarrated ? sender : causes.writers(step)[0]?.step
+}

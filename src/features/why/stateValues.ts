@@ -1,0 +1,42 @@
+import { isArrayOrPlainObject, type StatePath, valueAtStatePath } from '../../engine/causes/readTracking.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import { isSameData } from '../../engine/record/difference.ts'
+import type { Frame } from '../../engine/record/frame.ts'
+
+const MAX_VALUE_LENGTH = 28
+const MAX_PATH_DEPTH = 2
+
+/** Formats a value as short text. Returns undefined if the value is too long or too complex. */
+export function formatShortValue(value: unknown): string | undefined {
+  if (value === null || value === undefined) return 'nil'
+  if (isArrayOrPlainObject(value) && (!Array.isArray(value) || value.some(isArrayOrPlainObject))) return undefined
+  const text = Array.isArray(value)
+    ? value.map((item) => item ?? 'nil').join(', ')
+    : String(value as string | number | boolean)
+  return text.length > MAX_VALUE_LENGTH ? undefined : text || 'none'
+}
+
+/** Returns the paths of the values in a node's state that differ from the initial state. */
+export function findChangedStatePaths(frame: Frame<unknown>, node: Address): StatePath[] {
+  const differing = (first: unknown, now: unknown, path: StatePath): StatePath[] => {
+    if (isSameData(first, now)) return []
+    if (!isArrayOrPlainObject(now) || Array.isArray(now) || path.length === MAX_PATH_DEPTH) return [path]
+    return Object.keys(now).flatMap((name) => differing(valueAtStatePath(first, [name]), now[name], [...path, name]))
+  }
+  const { recording } = frame
+  return differing(recording.stateAt(node, 0), frame.state(node), []).filter(
+    ([field = '']) => !recording.bookkeeping.includes(field),
+  )
+}
+
+/**
+ * Finds the state path of a displayed field. Tries the field's name, and then looks one level down for the part after
+ * the first space (`K14` in `copy K14`).
+ */
+export function findStatePathOfField(state: unknown, name: string): StatePath | undefined {
+  if (!isArrayOrPlainObject(state)) return undefined
+  const last = name.slice(name.indexOf(' ') + 1)
+  return [[name], ...Object.keys(state).map((field) => [field, last])].find(
+    (path) => valueAtStatePath(state, path) !== undefined,
+  )
+}

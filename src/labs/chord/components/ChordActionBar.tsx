@@ -1,0 +1,81 @@
+import { use } from 'react'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordOperation } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { useStableValue } from '../../../ui/hooks/useStableValue.ts'
+import { useExclusiveOpen } from '../../../ui/menus/useExclusiveOpen.ts'
+import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
+import { DhtActionForms, findLatestLookup } from '../../dht/DhtActionForms.tsx'
+import { createIdentifierField, parseIdentifierOrName, performWithHashedNames } from '../../dht/hashedNames.ts'
+import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
+import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
+import { getChordLayerOptions } from '../model/ringLayers.ts'
+import { isShallowEqualList } from '../model/ringSnapshot.ts'
+import styles from './ChordActionBar.module.css'
+
+const ROUTING_OPTIONS = [
+  { value: 'finger', text: 'Finger tables' },
+  { value: 'successor', text: 'Successors only' },
+] as const
+
+/** The actions that the user can perform on the ring at any step, such as a lookup or a join. */
+export function ChordActionBar({
+  config,
+  frame,
+  selected,
+}: {
+  config: ChordConfig
+  frame: Frame<unknown>
+  selected: DhtId | undefined
+}) {
+  const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
+  const control = useExclusiveOpen()
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={getChordLayerOptions(config.routing)} />
+  return (
+    <div className={styles.bar}>
+      {live.length === 0 ? (
+        <ActionForm
+          {...control('create')}
+          label="Add a node"
+          fields={[{ name: 'node', label: 'Identifier', ...createIdentifierField(config.bits), initial: '0' }]}
+          onSubmit={({ node }) =>
+            performWithHashedNames({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node)
+          }
+        />
+      ) : (
+        <DhtActionForms
+          bits={config.bits}
+          world={frame}
+          live={live}
+          selected={defaultContactNode(frame, live, selected)}
+          keys={DEFAULT_KEYS}
+          routingChoice={{
+            field: {
+              name: 'routing',
+              label: 'Routing',
+              kind: 'choice',
+              options: ROUTING_OPTIONS,
+              initial: (findLatestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing,
+            },
+            defaultValue: config.routing,
+          }}
+        >
+          <Button
+            title="Run one round of stabilization and other maintenance on every live node"
+            onClick={runMaintenanceOnAllNodes}
+          >
+            Stabilize all nodes
+          </Button>
+        </DhtActionForms>
+      )}
+      <PhoneViewMenu layers={getChordLayerOptions(config.routing)} />
+    </div>
+  )
+}
+
+/** The keys used in the lecture slides. */
+const DEFAULT_KEYS = { sought: 37, stored: 14 } as const

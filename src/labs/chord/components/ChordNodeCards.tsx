@@ -1,0 +1,146 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
+import { formatIdList } from '../layout/formatIdList.ts'
+import { MAX_RING_SIZE_FOR_NARROW_CARDS } from '../layout/stageLayout.ts'
+import type { NodeCardSlots } from '../model/cardSlots.ts'
+import { formatOwnedKeyRange, formatPointer, toneOfRingNodeStatus } from '../model/nodeText.ts'
+import type { RingNodeStatus } from '../model/ringSnapshot.ts'
+import { getSuccessorListChange } from '../model/successorLists.ts'
+import styles from './ChordNodeCards.module.css'
+
+/** A card lists at most this many keys. With more, it shows the node's key range. */
+const MAX_LISTED_KEYS = 2
+
+/** The number of characters that a card has for the successor list, including its first entry. */
+const MAX_LIST_LENGTH = 10
+
+/** Shows a card for each node in the current event, with its successor and predecessor and their changes. */
+export function ChordNodeCards({
+  slots,
+  world,
+  focus,
+  statuses,
+  selected,
+  size,
+  full,
+  showsKeys,
+  onSelect,
+}: {
+  slots: NodeCardSlots
+  world: World<ChordState>
+  focus: FrameFocus
+  statuses: ReadonlyMap<DhtId, RingNodeStatus>
+  selected: DhtId | undefined
+  size: number
+  /** Whether the stage is wide enough for full cards, with arrows and the key range. */
+  full: boolean
+  /** Whether cards list their node's keys instead of its key range. */
+  showsKeys: boolean
+  onSelect(id: DhtId): void
+}) {
+  return (
+    <div
+      className={`${styles.cards} ${full ? styles.full : ''} ${size > MAX_RING_SIZE_FOR_NARROW_CARDS ? styles.long : ''}`}
+    >
+      {slots.map((id, slot) => {
+        const state = id === undefined ? undefined : world.state(id)
+        if (id === undefined || state === undefined) return <EmptySlot key={`place ${slot}`} />
+        const status = statuses.get(id) ?? 'down'
+        const chosen = id === selected
+        const keyCount = showsKeys && full && status === 'member' ? Object.keys(state.keys).length : 0
+        return (
+          <button
+            type="button"
+            key={id}
+            className={`${styles.card} ${styles[status]} ${chosen ? styles.selected : ''}`}
+            aria-pressed={chosen}
+            aria-label={`Node ${id}: successor ${state.successor ?? 'nil'}, predecessor ${state.predecessor ?? 'nil'}`}
+            onClick={() => onSelect(id)}
+            data-card={id}
+          >
+            <span className={styles.head}>
+              <NodeChip address={id} tone={toneOfRingNodeStatus(status)} selected={chosen} />
+              {keyCount > 0 && keyCount <= MAX_LISTED_KEYS ? (
+                <small className={styles.keys}>
+                  {keyCount === 1 ? 'key' : 'keys'}
+                  <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysLabel} focus={focus} />
+                </small>
+              ) : (
+                <small className={status === 'member' ? styles.owned : undefined}>
+                  {status === 'member' && (
+                    <span className={styles.owns}>{state.predecessor === null ? 'key range ' : 'owns '}</span>
+                  )}
+                  {status === 'member' ? formatOwnedKeyRange(id, state, size) : status}
+                </small>
+              )}
+            </span>
+            <PointerRow kind="successor" name="succ" id={id} state={state} focus={focus} />
+            <PointerRow kind="predecessor" name="pred" id={id} state={state} focus={focus} />
+          </button>
+        )
+      })}
+    </div>
+  )
+}
+
+/** An invisible placeholder that keeps the cards below it in position. */
+function EmptySlot() {
+  return (
+    <span className={`${styles.card} ${styles.free}`} aria-hidden="true">
+      <span className={styles.head} />
+      <span className={styles.pointer} />
+      <span className={styles.pointer} />
+    </span>
+  )
+}
+
+function PointerRow({
+  kind,
+  name,
+  id,
+  state,
+  focus,
+}: {
+  kind: 'successor' | 'predecessor'
+  name: string
+  id: DhtId
+  state: ChordState
+  focus: FrameFocus
+}) {
+  const change = findFocusedChange(focus, id, kind)
+  return (
+    <span className={styles.pointer} data-field={kind}>
+      <svg width="34" height="12" viewBox="0 0 34 12" aria-hidden="true">
+        <path
+          className={kind === 'successor' ? styles.solid : styles.dashed}
+          d={kind === 'successor' ? 'M0 6H28' : 'M34 6H5'}
+          markerEnd={`url(#${kind === 'successor' ? 'head-successor' : 'head-predecessor'})`}
+        />
+      </svg>
+      <span>{name}</span>
+      {change === undefined ? (
+        <b>{state[kind] ?? 'nil'}</b>
+      ) : (
+        <ValueDiff before={formatPointer(change.before)} after={formatPointer(change.after)} />
+      )}
+      {kind === 'successor' && <FurtherSuccessors id={id} state={state} focus={focus} />}
+    </span>
+  )
+}
+
+/** The successor list after its first entry. It is highlighted if the event changes it. */
+function FurtherSuccessors({ id, state, focus }: { id: DhtId; state: ChordState; focus: FrameFocus }) {
+  const { before, after } = getSuccessorListChange(id, state, focus)
+  const [old, rest] = [before.slice(1), after.slice(1)]
+  if (rest.length === 0) return null
+  // An old and a new successor leave space for only two more digits.
+  if (findFocusedChange(focus, id, 'successor') !== undefined && String(rest[0]).length > 2) return null
+  const changed = rest.length !== old.length || rest.some((one, i) => one !== old[i])
+  const maxLength = MAX_LIST_LENGTH - String(after[0]).length
+  return <small className={`${styles.rest} ${changed ? styles.changed : ''}`}>{formatIdList(rest, maxLength)}</small>
+}

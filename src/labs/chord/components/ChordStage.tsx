@@ -1,0 +1,311 @@
+import { type CSSProperties, useMemo, useRef } from 'react'
+import type { World } from '../../../engine/kernel/world.ts'
+import { currentBranchScenario } from '../../../features/model-check/codeMutations.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { frameFocus } from '../../../scene/frameFocus.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { isAtEndOfRun, SummarySlot } from '../../../ui/stage/SummarySlot.tsx'
+import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
+import { ZoomButtons } from '../../../ui/stage/zoom/ZoomButtons.tsx'
+import { hitTestRingNode } from '../layout/ringShapes.ts'
+import {
+  hasFullWidthNodeCards,
+  hasTwoCardColumns,
+  MEDIUM_RING_STAGE_px,
+  WIDE_RING_STAGE_px,
+} from '../layout/stageLayout.ts'
+import { buildChordStageShapes, isRingOutsideFree } from '../layout/stageShapes.ts'
+import { findCurrentWrongLookup, findVisibleLookupComparison } from '../model/lookupComparison.ts'
+import { findRunPointerChanges } from '../model/pointerChanges.ts'
+import { isRingBroken } from '../model/ringCycles.ts'
+import { getChordLayerOptions } from '../model/ringLayers.ts'
+import { describeWrongLookup } from '../model/wrongLookupResult.ts'
+import { ChordActionBar } from './ChordActionBar.tsx'
+import styles from './ChordStage.module.css'
+import { ChordStageCards } from './ChordStageCards.tsx'
+import { ChordTableView } from './ChordTableView.tsx'
+import { FingerIntervals } from './finger-table/FingerIntervals.tsx'
+import { FingerTablePanel } from './finger-table/FingerTablePanel.tsx'
+import { useFingerTable } from './finger-table/useFingerTable.ts'
+import { LookupComparisonPanel } from './LookupComparisonPanel.tsx'
+import { LookupSuccessNotice } from './LookupSuccessNotice.tsx'
+import { getChordNodeMenuItems } from './nodeMenuItems.ts'
+import { ChangedPointersNote } from './ring/ChangedPointersNote.tsx'
+import { MachineArcs } from './ring/MachineArcs.tsx'
+import { createRingNodeDrag, getMoveNodeMenuItems } from './ring/nodeDrag.tsx'
+import { RingCanvas } from './ring/RingCanvas.tsx'
+import { RingFigure } from './ring/RingFigure.tsx'
+import { RingOverlay } from './ring/RingOverlay.tsx'
+import { useKeepRingNodeVisible, useRingViewport } from './ring/useRingViewport.ts'
+import { useChordStageLayout } from './useChordStageLayout.ts'
+import { useInspectedChordNode } from './useInspectedNode.ts'
+import { useShownLookupPaths } from './useShownLookupPaths.ts'
+
+/** Larger rings are not checked for splits after every step. */
+const MAX_NODES_FOR_SPLIT_CHECK = 64
+/** In pixels before zoom. */
+const PLOT_WIDTH = 246
+const CRASH_ACTIONS: readonly string[] = ['crash', 'fail', 'failPart']
+
+/** The Chord stage: the ring with its finger table or node cards, the action bar and the View menu. */
+export function ChordStage() {
+  const opened = useSession((session) => session.opened)
+  return opened === undefined ? null : <Stage opened={opened} />
+}
+
+function Stage({ opened }: { opened: OpenRun }) {
+  const { frame } = opened
+  const world = frame as World<ChordState>
+  const scenario = currentBranchScenario(opened)
+  const config = opened.scenario.config as ChordConfig
+  const identifiers = 2 ** config.bits
+  const presenting = useView((view) => view.presenting)
+  const clicked = useView((view) => view.selected) as DhtId | undefined
+  const inspected = useInspectedChordNode()
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const layerOptions = getChordLayerOptions(config.routing)
+  const layers = useLayerVisibility(layerOptions)
+  const [shownPaths] = useShownLookupPaths()
+  const comparison = useMemo(() => findVisibleLookupComparison(frame, config), [frame, config])
+  const wrongAnswer = useMemo(() => findCurrentWrongLookup(frame), [frame])
+  const broken = useMemo(() => frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame), [frame])
+
+  const candidate = useFingerTable(frame, clicked, config.bits)
+  const isSearching = candidate?.table.search !== undefined
+  const showsFingers = config.routing === 'finger' ? layers.fingers : isSearching
+  // The compared lookups share the side panel with the finger table. The table wins when a node is clicked or searches
+  // its fingers.
+  const hasTable = showsFingers && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
+  const fingers = hasTable ? candidate : undefined
+  const hasSidePanel = fingers !== undefined || (comparison !== undefined && !layers.table)
+  const stageLayoutResult = useChordStageLayout(size, config, hasSidePanel, frame.addresses.length)
+  const layout = stageLayoutResult?.ring
+  const side = stageLayoutResult?.side
+
+  const isAtEnd = isAtEndOfRun(opened)
+  const runChanges = useMemo(
+    () => (isAtEnd && !hasSidePanel ? findRunPointerChanges(frame) : undefined),
+    [isAtEnd, hasSidePanel, frame],
+  )
+  const showsWholeRun = runChanges !== undefined
+  const stepFocus = useMemo(() => frameFocus(frame), [frame])
+  const focus = useMemo(() => {
+    if (runChanges === undefined) return stepFocus
+    const { changes } = runChanges
+    return { ...stepFocus, changes, nodes: [...new Set(changes.map(({ node }) => node))] }
+  }, [stepFocus, runChanges])
+
+  const selected = fingers?.table.owner ?? inspected
+  const ring = useRingViewport(box, {
+    frame,
+    focus,
+    selected,
+    layout,
+    size,
+    keys: layers.keys,
+    table: layers.table,
+  })
+  const { scene, hovered } = ring
+  const hasFingerTable = fingers !== undefined
+  const shapes = useMemo(
+    () =>
+      scene &&
+      buildChordStageShapes(scene, {
+        frame,
+        scenario,
+        focus,
+        layers,
+        selected,
+        hovered,
+        comparison,
+        shownPaths,
+        broken,
+        showsWholeRun,
+        hasFingerTable,
+      }),
+    [
+      scene,
+      frame,
+      scenario,
+      focus,
+      layers,
+      selected,
+      hovered,
+      comparison,
+      shownPaths,
+      broken,
+      showsWholeRun,
+      hasFingerTable,
+    ],
+  )
+  const actions = useMemo(
+    () => <ChordActionBar config={config} frame={frame} selected={inspected} />,
+    [config, frame, inspected],
+  )
+  useKeepRingNodeVisible(stepFocus.nodes[0] as DhtId | undefined, layout)
+
+  const ids = scene?.snapshot.ids ?? []
+  const visibleShapes = layers.table ? undefined : shapes
+  const newcomer = shapes?.newcomer?.id
+  const zoom = layout?.zoom ?? 1
+  const width = size?.width ?? 0
+  const columns = size && !side && hasTwoCardColumns(size, zoom, presenting) ? 'two' : undefined
+  const hasOuterIntervals = hasFingerTable && shapes !== undefined && isRingOutsideFree(shapes)
+  // On a phone, the statistics of the whole ring appear in the State pane instead.
+  const hasSurvivors =
+    !layers.table &&
+    width >= MEDIUM_RING_STAGE_px &&
+    (side !== undefined || !presenting || width >= WIDE_RING_STAGE_px) &&
+    frame.addresses.some((id) => frame.status(id) === 'crashed')
+  const notice = wrongAnswer ? (
+    <p className={styles.wrong} role="status" data-wrong-answer={wrongAnswer.key}>
+      {describeWrongLookup(wrongAnswer)}
+    </p>
+  ) : (
+    hasSurvivors && <LookupSuccessNotice frame={frame} scenario={opened.scenario} broken={broken} />
+  )
+  const panelNotice = side !== undefined && !side.panel.isBelowRing && notice
+  const lookups = comparison && (
+    <LookupComparisonPanel
+      comparison={comparison}
+      frame={frame}
+      scenario={opened.scenario}
+      plot={width < MEDIUM_RING_STAGE_px ? undefined : PLOT_WIDTH}
+    />
+  )
+  const rightOfRing = side ? width - side.bounds.right : 0
+  return (
+    <StageFigure
+      box={box}
+      size={size}
+      figureClass={`${hasSidePanel ? '' : styles.figure} ${ring.movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''}`}
+      label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
+      ids={ids}
+      selected={frame.status(selected as DhtId) === undefined ? undefined : selected}
+      menuOf={(id) => [
+        ...getChordNodeMenuItems(id as DhtId, world, opened.scenario),
+        ...getMoveNodeMenuItems(visibleShapes, id as DhtId),
+      ]}
+      getDragBehavior={(target) =>
+        // If dragging pans the camera, only the selected node can be dragged.
+        visibleShapes && 'node' in target && (!ring.movable || target.node === clicked)
+          ? createRingNodeDrag(visibleShapes, target.node as DhtId)
+          : undefined
+      }
+      background={size && scene?.usesCanvas && <RingCanvas scene={scene} size={size} layers={layers} />}
+      nodeUnder={ring.movable && shapes ? (at) => hitTestRingNode(shapes, at) : undefined}
+      onHover={ring.hover}
+      staticLayer={
+        shapes && (
+          <g data-key-object={hasFingerTable ? undefined : true}>
+            <RingFigure
+              marks={shapes}
+              chosen={fingers?.table.owner ?? clicked}
+              hasInnerDial={hasOuterIntervals}
+              beneath={
+                // A ring that is drawn on a canvas has too many machines to tell apart.
+                shapes.scene.usesCanvas || (
+                  <MachineArcs world={world} marks={shapes} ids={ids} scenario={opened.scenario} />
+                )
+              }
+              above={
+                <>
+                  {fingers && side && (
+                    <FingerIntervals view={fingers} marks={shapes} bounds={side.bounds} isOutside={hasOuterIntervals} />
+                  )}
+                  <RingOverlay
+                    frame={frame}
+                    focus={stepFocus}
+                    marks={shapes}
+                    config={config}
+                    keys={layers.keys}
+                    hasFingerStart={!hasOuterIntervals}
+                  />
+                  {runChanges && <ChangedPointersNote marks={shapes} {...runChanges} />}
+                </>
+              }
+            />
+          </g>
+        )
+      }
+      messages={shapes?.messages ?? []}
+      zoom={zoom}
+      tableView={layers.table && <ChordTableView frame={frame} focus={stepFocus} ids={ids} size={identifiers} />}
+      layers={layerOptions}
+      actions={actions}
+    >
+      {!presenting && !side && !(isAtEnd && stageLayoutResult?.summary) && (
+        <p className={styles.scale}>Identifiers 0 to {(identifiers - 1).toLocaleString('en')}, clockwise</p>
+      )}
+      {layout && ids.length === 0 && (
+        <p className={styles.empty} style={{ left: layout.centre.x, top: layout.centre.y, width: 1.5 * layout.radius }}>
+          The ring is empty. Add a node, or type a list of nodes in the Nodes field.
+        </p>
+      )}
+      {side ? (
+        <div
+          className={`${styles.side} ${scene?.box ? styles.onRing : ''}`}
+          style={
+            {
+              width: side.panel.width,
+              height: side.panel.height,
+              right: side.panel.right,
+              '--scale': side.panel.scale,
+            } as CSSProperties
+          }
+          data-below-ring={side.panel.isBelowRing || undefined}
+        >
+          {fingers ? (
+            <FingerTablePanel
+              view={fingers}
+              frame={frame}
+              panel={side.panel}
+              notice={panelNotice}
+              expectsNotice={opened.scenario.actions.some((action) => CRASH_ACTIONS.includes(action.do))}
+            />
+          ) : (
+            <div className={styles.lookups}>
+              {lookups}
+              {panelNotice}
+            </div>
+          )}
+        </div>
+      ) : (
+        <div className={`${styles.cards} ${scene?.box ? styles.onRing : ''}`} data-columns={columns} data-cards>
+          {lookups ?? (
+            <ChordStageCards
+              frame={frame}
+              focus={focus}
+              size={identifiers}
+              hasTwoColumns={columns !== undefined}
+              isFull={hasFullWidthNodeCards(width, presenting)}
+              showsKeys={showsWholeRun}
+            />
+          )}
+        </div>
+      )}
+      {notice && !panelNotice && (
+        <div className={`${styles.notice} ${presenting ? '' : styles.besideActions}`} data-columns={columns}>
+          {notice}
+        </div>
+      )}
+      {stageLayoutResult?.summary !== undefined && !layers.table && (
+        <div className={styles.summary} style={{ width: stageLayoutResult.summary }}>
+          <SummarySlot className={styles.slot} />
+        </div>
+      )}
+      {!presenting && (
+        <div className={styles.zoomArea} style={{ right: rightOfRing }}>
+          <ZoomButtons />
+        </div>
+      )}
+    </StageFigure>
+  )
+}

@@ -1,0 +1,109 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import { type ChordLookupProgress, formatLookupProgress, type LookupComparison } from '../model/lookupComparison.ts'
+import styles from './LookupComparisonPanel.module.css'
+import { MeanHopsPlot } from './MeanHopsPlot.tsx'
+import { type ShownLookupPaths, useShownLookupPaths } from './useShownLookupPaths.ts'
+
+/** The number of nodes shown at the start and at the end of a long path. */
+const HEAD_NODES = 5
+const TAIL_NODES = 2
+
+/**
+ * Compares lookups of one key from one node: their paths, their hop counts, and the mean hop count for a ring of this
+ * size.
+ */
+export function LookupComparisonPanel({
+  comparison,
+  frame,
+  scenario,
+  plot,
+}: {
+  comparison: LookupComparison
+  frame: Frame<unknown>
+  scenario: Scenario
+  /** The width of the plot of mean hops, in pixels before zoom. Undefined hides the plot. */
+  plot: number | undefined
+}) {
+  const { lookups, from, key } = comparison
+  const { mode } = scenario.config as ChordConfig
+  return (
+    <section className={styles.panel} aria-label={`Lookups of key ${key} from node ${from}`}>
+      {lookups.length === 2 && <PathSwitch lookups={lookups} />}
+      {lookups.map((lookup) => (
+        <div
+          key={lookup.operation}
+          className={styles.lookup}
+          data-lookup={lookup.routing}
+          data-hops={lookup.hops}
+          data-state={lookup.state}
+        >
+          <p className={lookup.wrong ? styles.wrong : styles[lookup.routing]}>
+            <svg className={styles.line} viewBox="0 0 22 8" aria-hidden="true">
+              <path className={styles[lookup.routing]} d="M0 4H22" />
+            </svg>
+            {formatLookupProgress(lookup)}
+          </p>
+          <LookupPath path={lookup.path} />
+        </div>
+      ))}
+      {mode === 'iterative' && (
+        <p className={styles.mode} data-iterative={from}>
+          Iterative lookup: node {from} itself contacts each node on the path.
+        </p>
+      )}
+      {plot && <MeanHopsPlot frame={frame} scenario={scenario} width={plot} />}
+    </section>
+  )
+}
+
+function PathSwitch({ lookups }: { lookups: readonly ChordLookupProgress[] }) {
+  const [shown, show] = useShownLookupPaths()
+  const differ = lookups[0]?.routing !== lookups[1]?.routing
+  const options: readonly (readonly [ShownLookupPaths, string])[] = [
+    ['first', differ ? 'Fingers' : 'First'],
+    ['second', differ ? 'Successors' : 'Second'],
+    ['both', 'Both'],
+  ]
+  return (
+    <div className={styles.switch} role="group" aria-label="Lookup paths to show">
+      {options.map(([value, text]) => (
+        <button
+          key={value}
+          type="button"
+          data-shown-paths={value}
+          aria-pressed={shown === value}
+          onClick={() => show(value)}
+        >
+          {text}
+        </button>
+      ))}
+    </div>
+  )
+}
+
+/** Lists the nodes on a lookup's path. The middle of a long path is left out. */
+function LookupPath({ path }: { path: readonly DhtId[] }) {
+  const isTruncated = path.length > HEAD_NODES + TAIL_NODES + 1
+  const first = isTruncated ? path.slice(0, HEAD_NODES) : path
+  const last = isTruncated ? path.slice(-TAIL_NODES) : []
+  return (
+    <ol className={styles.way} aria-label={path.join(', ')}>
+      {first.map((id, i) => (
+        // A path may visit a node twice, so the key is the index.
+        <li key={i}>
+          <NodeChip address={id} tone={i === 0 ? 'plain' : 'faint'} />
+        </li>
+      ))}
+      {isTruncated && <li className={styles.more}>{path.length - HEAD_NODES - TAIL_NODES} more</li>}
+      {last.map((id, i) => (
+        <li key={path.length - TAIL_NODES + i}>
+          <NodeChip address={id} tone="faint" />
+        </li>
+      ))}
+    </ol>
+  )
+}

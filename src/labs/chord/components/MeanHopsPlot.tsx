@@ -1,0 +1,113 @@
+import { scaleLinear, scaleLog } from 'd3-scale'
+import { line } from 'd3-shape'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { getLookupStatistics } from '../model/lookupStatistics.ts'
+import styles from './MeanHopsPlot.module.css'
+
+const HEIGHT = 132
+const MARGIN = { right: 18, top: 8, bottom: 22 } as const
+/** The width of a digit, and the gap between a tick's label and its axis, in pixels. */
+const DIGIT_WIDTH = 7.8
+const GAP = 6
+const AXIS_MAX_NODES = 1000
+const SAMPLES = 40
+
+/** ½ N: an average lookup visits half of the nodes, one by one (CS162 slide 13). */
+const expectedSuccessorHops = (n: number) => n / 2
+/** ½ log2 N: on average, half of the bits of the distance are already zero (Stoica et al. 2003, section IV-D). */
+const expectedFingerHops = (n: number) => Math.log2(n) / 2
+
+/**
+ * Plots the mean number of hops against the ring size: the theoretical curves of both routing methods, and the measured
+ * values for this ring. The last hop to the owner is not counted, as in Stoica et al. 2003, section V-C.
+ */
+export function MeanHopsPlot({
+  frame,
+  scenario,
+  width = 246,
+}: {
+  frame: Frame<unknown>
+  scenario: Scenario
+  width?: number
+}) {
+  const fingers = getLookupStatistics(frame, scenario, 'finger')
+  const successors = getLookupStatistics(frame, scenario, 'successor')
+  const n = frame.addresses.filter((address) => frame.status(address) === 'up').length
+  if (fingers === undefined || successors === undefined) return null
+  // Successor-only paths can be as long as the ring, so a small sample of a large ring does not give a reliable mean.
+  const measured = [
+    ...(successors.complete ? [{ name: 'successors', hops: successors.meanForwardings }] : []),
+    { name: 'fingers', hops: fingers.meanForwardings },
+  ]
+  const maxHops = Math.max(24, 12 * Math.ceil((1.4 * Math.max(...measured.map(({ hops }) => hops))) / 12))
+  const left = GAP + Math.max(2.5, String(maxHops).length) * DIGIT_WIDTH
+  const x = scaleLog()
+    .domain([1, Math.max(AXIS_MAX_NODES, n)])
+    .range([left, width - MARGIN.right])
+  const y = scaleLinear()
+    .domain([0, maxHops])
+    .range([HEIGHT - MARGIN.bottom, MARGIN.top])
+  const curve = (expectedHops: (n: number) => number) => {
+    const last = x.domain()[1] as number
+    const sizes = Array.from({ length: SAMPLES + 1 }, (_, i) => last ** (i / SAMPLES)).filter(
+      (size) => expectedHops(size) <= maxHops,
+    )
+    return (
+      line<number>(
+        (size) => x(size),
+        (size) => y(expectedHops(size)),
+      )(sizes) ?? ''
+    )
+  }
+  const exactText = measured.map(({ name, hops }) => `${hops.toFixed(2)} hops with ${name}`).join(', ')
+  const methodText = fingers.complete ? 'measured over all nodes and keys' : 'measured on a sample of lookups'
+  const roundedText = measured.map(({ name, hops }) => `${hops.toFixed(1)} with ${name}`).join(', ')
+  return (
+    <figure className={styles.plot}>
+      <figcaption>Mean hops in a ring of N nodes</figcaption>
+      <svg
+        viewBox={`0 0 ${width} ${HEIGHT}`}
+        role="img"
+        aria-label={`In this ring of ${n} nodes, an average lookup takes ${exactText} (${methodText}).`}
+      >
+        <title>{`In this ring of ${n} nodes, an average lookup takes ${exactText} (${methodText}).`}</title>
+        <path className={styles.axis} d={`M${left} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}H${width - MARGIN.right}`} />
+        {[0, maxHops / 2, maxHops].map((tick) => (
+          <text key={tick} className={styles.tick} x={left - 6} y={y(tick)} dy="0.36em" textAnchor="end">
+            {tick}
+          </text>
+        ))}
+        {[1, 10, 100, 1000].map((tick) => (
+          <text key={tick} className={styles.tick} x={x(tick)} y={HEIGHT - 6} textAnchor="middle">
+            {tick}
+          </text>
+        ))}
+        <path className={styles.here} d={`M${x(n)} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}`} />
+        <path className={styles.successors} d={curve(expectedSuccessorHops)} />
+        <path className={styles.fingers} d={curve(expectedFingerHops)} />
+        <text className={styles.successorsLabel} x={width} y={y(maxHops) + 12} dy="0.72em" textAnchor="end">
+          Successors: ½ N
+        </text>
+        <text className={styles.fingersLabel} x={width} y={y(expectedFingerHops(AXIS_MAX_NODES)) - 12} textAnchor="end">
+          Fingers: ½ log₂ N
+        </text>
+        {measured.map(({ name, hops }) => (
+          <circle
+            key={name}
+            className={name === 'fingers' ? styles.fingersPoint : styles.successorsPoint}
+            cx={x(n)}
+            cy={y(hops)}
+            r={4}
+            data-measured={name}
+            data-hops={hops.toFixed(2)}
+          />
+        ))}
+      </svg>
+      <p className={styles.note}>
+        Mean hops in this ring (N = {n.toLocaleString('en')}): {fingers.complete ? '' : 'about '}
+        {roundedText}. The last hop is not counted.
+      </p>
+    </figure>
+  )
+}

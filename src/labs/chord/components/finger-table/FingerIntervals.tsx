@@ -1,0 +1,106 @@
+import type { PointerEvent } from 'react'
+import type { PixelBounds } from '../../../../scene/graphics/camera.ts'
+import { curveToSvgPath } from '../../../../scene/graphics/geometry.ts'
+import { ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { FINGER_INTERVAL_OFFSET, fingerIntervalPath, layOutIntervalLabels } from '../../layout/fingerIntervalLayout.ts'
+import type { ChordRingShapes } from '../../layout/ringShapes.ts'
+import { groupFingersByTarget } from '../../model/fingerRows.ts'
+import type { FingerRange } from '../../model/fingerTable.ts'
+import styles from './FingerIntervals.module.css'
+import tones from './fingerHighlight.module.css'
+import type { FingerTableView } from './useFingerTable.ts'
+
+const ARROWHEADS = { changed: 'head-changed', used: 'head-message', selected: 'head-successor' } as const
+
+/** Draws the finger table on the ring: each finger's interval, and the interval and arrow of the highlighted row. */
+export function FingerIntervals({
+  view: { table, highlight, select },
+  marks,
+  bounds,
+  isOutside,
+}: {
+  view: FingerTableView
+  marks: ChordRingShapes
+  bounds: PixelBounds
+  /**
+   * Whether all intervals are drawn around the ring. Otherwise only the highlighted interval is drawn, inside the ring.
+   */
+  isOutside: boolean
+}) {
+  const { layout } = marks.scene
+  const { zoom } = layout
+  const { rows } = table
+  const offset = FINGER_INTERVAL_OFFSET[isOutside ? 'outside' : 'inside'] * zoom
+  const highlightedRows = highlight ? rows.slice(highlight.first, highlight.last + 1) : []
+  const [first, last] = [highlightedRows[0], highlightedRows.at(-1)]
+  const arrows = marks.fingers.filter(({ tone }) => tone !== 'old')
+  const highlightedArrows = arrows.filter(({ to }) => highlightedRows.some(({ after }) => after === to))
+  const groups = groupFingersByTarget(rows)
+  const hoverProps = (range: FingerRange | undefined) => ({
+    className: styles.target,
+    strokeWidth: 14 * zoom,
+    onPointerEnter: () => select(range),
+    onPointerLeave: ({ pointerType }: PointerEvent) => pointerType !== 'touch' && select(undefined),
+  })
+  return (
+    <g className={highlight && tones[highlight.tone]} pointerEvents="none" strokeWidth={3 * zoom}>
+      {isOutside &&
+        rows.map(({ i, start, end }) => {
+          const d = fingerIntervalPath(layout, start, end, offset)
+          const { x, y } = ringPointOf(layout, start, offset)
+          return (
+            <g key={i} data-finger-interval={i}>
+              <path className={styles.interval} d={d} />
+              <circle className={styles.start} cx={x} cy={y} r={3.4 * zoom} />
+              <path d={d} {...hoverProps({ first: i, last: i })} />
+            </g>
+          )
+        })}
+      {first && last && (
+        <g data-lit-interval={`${first.start} ${last.end}`}>
+          <HighlightedLine d={fingerIntervalPath(layout, first.start, last.end, offset)} zoom={zoom} />
+          {highlightedRows.map(({ i, start }) => {
+            const { x, y } = ringPointOf(layout, start, offset)
+            const r = (highlightedRows.length === 1 ? 6 : 4) * zoom
+            return <circle key={i} className={styles.litStart} cx={x} cy={y} r={r} />
+          })}
+        </g>
+      )}
+      {highlight &&
+        highlightedArrows.map(({ from, to, label, curve }) => (
+          <g key={`${to} ${label}`} data-lit-finger={`${from} ${to}`}>
+            <HighlightedLine d={curveToSvgPath(curve)} zoom={zoom} arrowhead={ARROWHEADS[highlight.tone]} />
+          </g>
+        ))}
+      {arrows.map(({ to, label, curve }) => (
+        <path
+          key={`${to} ${label}`}
+          d={curveToSvgPath(curve)}
+          {...hoverProps(groups.find((group) => group.to === to))}
+        />
+      ))}
+      {isOutside &&
+        layOutIntervalLabels(layout, rows, highlight, bounds).map(({ text, at, isHighlighted }) => (
+          <text
+            key={text}
+            className={`${styles.label} ${isHighlighted ? styles.litLabel : ''}`}
+            x={at.x}
+            y={at.y}
+            dy="0.36em"
+            fontSize={Math.max(13, (isHighlighted ? 15 : 13) * zoom)}
+          >
+            {text}
+          </text>
+        ))}
+    </g>
+  )
+}
+
+function HighlightedLine({ d, zoom, arrowhead }: { d: string; zoom: number; arrowhead?: string }) {
+  return (
+    <>
+      <path className={styles.halo} d={d} strokeWidth={13 * zoom} />
+      <path className={styles.line} d={d} markerEnd={arrowhead && `url(#${arrowhead})`} />
+    </>
+  )
+}

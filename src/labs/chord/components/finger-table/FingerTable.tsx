@@ -1,0 +1,155 @@
+import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
+import type { Frame } from '../../../../engine/record/frame.ts'
+import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
+import type { FingerColumn, FingerTableLayout, FingerTableLine } from '../../layout/fingerTableLayout.ts'
+import { formatFingerStart, isFingerChanged } from '../../model/fingerRows.ts'
+import { FINGER_CHECK_LABELS } from '../../model/fingerSearch.ts'
+import { fingerRangesOverlap } from '../../model/fingerTable.ts'
+import styles from './FingerTable.module.css'
+import tones from './fingerHighlight.module.css'
+import type { FingerTableView } from './useFingerTable.ts'
+
+/** A shorter row shows a node as a plain number instead of a chip. */
+const MIN_CHIP_ROW_HEIGHT = 28
+
+/** The whole finger table of a node, finger 0 first, as on slide 29. */
+export function FingerTable({
+  view: { table, highlight, select },
+  layout: { shape, lines, columns, hasSums, rowHeight },
+  frame,
+}: {
+  view: FingerTableView
+  layout: FingerTableLayout
+  frame: Frame<unknown>
+}) {
+  const { owner, rows, search } = table
+  const bits = rows.length
+  const isHighlighted = (line: FingerTableLine) => highlight !== undefined && fingerRangesOverlap(line, highlight)
+  const selectByKey = (event: KeyboardEvent) => {
+    if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
+    event.preventDefault()
+    const next =
+      event.key === 'ArrowDown'
+        ? lines.findLastIndex(isHighlighted) + 1
+        : Math.max(0, lines.findIndex(isHighlighted)) - 1
+    select(lines.at(next % lines.length))
+  }
+  const power = (
+    <>
+      2<sup>i</sup>
+    </>
+  )
+  const headings: Record<FingerColumn, ReactNode> = {
+    index: 'i',
+    start: (
+      <>
+        Start
+        <small>
+          {hasSums ? (
+            <>
+              ({owner} + {power}) mod {2 ** bits}
+            </>
+          ) : (
+            <>n + {power}</>
+          )}
+        </small>
+      </>
+    ),
+    interval: <>Interval{hasSums && <small>to the next start</small>}</>,
+    node: <>Node{hasSums && !search && <small>successor(start)</small>}</>,
+    result: `In ${search?.interval}?`,
+  }
+  const cell = (name: FingerColumn, line: FingerTableLine): ReactNode => {
+    if (name === 'interval') return `[${line.start}, ${line.end})`
+    if (name === 'result') return FINGER_CHECK_LABELS[line.result ?? 'untried']
+    if (name === 'node') return <Entry line={line} frame={frame} isChip={rowHeight >= MIN_CHIP_ROW_HEIGHT} />
+    return (
+      <>
+        {hasSums && <span className={styles.sum}>{formatFingerStart(owner, line.first, bits)} = </span>}
+        <b>{line.start}</b>
+      </>
+    )
+  }
+  const totalWidth = columns.reduce((sum, { width }) => sum + width, 0)
+  return (
+    <table
+      className={`${styles.table} ${styles[shape]} ${highlight ? tones[highlight.tone] : ''}`}
+      style={{ '--row-height': rowHeight } as CSSProperties}
+      aria-label={`Finger table of node ${owner}. Use the up and down arrow keys to highlight a finger on the ring.`}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the table is one tab stop, in which the arrow keys select a row
+      tabIndex={0}
+      onKeyDown={selectByKey}
+      onBlur={() => select(undefined)}
+      onPointerLeave={({ pointerType }) => pointerType !== 'touch' && select(undefined)}
+      data-fingers={owner}
+      data-key-object
+    >
+      <thead>
+        <tr>
+          {columns.map(({ name, width }) => (
+            <th
+              key={name}
+              scope="col"
+              className={styles[name]}
+              style={shape === 'rows' ? { width: `${(100 * width) / totalWidth}%` } : undefined}
+            >
+              {headings[name]}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {lines.map((line) => (
+          <tr
+            key={line.first}
+            aria-current={isHighlighted(line) || undefined}
+            onPointerMove={() => (highlight?.first !== line.first || highlight.last !== line.last) && select(line)}
+            onPointerDown={() => select(line)}
+            data-finger-row={line.first}
+          >
+            <th scope="row" className={styles.index}>
+              {line.first === line.last ? line.first : `${line.first} to ${line.last}`}
+            </th>
+            {columns.slice(1).map(({ name }) => (
+              <td
+                key={name}
+                className={styles[name]}
+                data-field={name}
+                data-tried={name === 'result' ? line.result : undefined}
+              >
+                {cell(name, line)}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function Entry({ line, frame, isChip }: { line: FingerTableLine; frame: Frame<unknown>; isChip: boolean }) {
+  const { before, after } = line
+  const isDown = after !== undefined && frame.status(after) !== 'up'
+  return (
+    <>
+      {isFingerChanged(line) && (
+        <span className={styles.before}>
+          <s>{before ?? 'nil'}</s> <span aria-hidden="true">→</span>
+          <span className="visually-hidden">changes to</span>{' '}
+        </span>
+      )}
+      {line.isStale && (
+        <span className={styles.stale} role="img" aria-label="stale" title="This finger is stale">
+          *
+        </span>
+      )}
+      {after === undefined ? (
+        <span className={styles.nil}>nil</span>
+      ) : (
+        <b className={isDown ? styles.down : undefined} title={isDown ? `Node ${after} is down` : undefined}>
+          {isChip ? <NodeChip address={after} tone={isDown ? 'down' : 'plain'} /> : after}
+        </b>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,84 @@
+import { type ReactNode, use } from 'react'
+import type { Frame } from '../../../../engine/record/frame.ts'
+import { CompareSideContext } from '../../../../store/compareSide.ts'
+import { usePlayer } from '../../../../store/player/player.ts'
+import { useView } from '../../../../store/view.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { StackLayerContext } from '../../../../ui/stage/stackLayerContext.ts'
+import {
+  FINGER_TABLE_HEADING_HEIGHT,
+  layOutFingerTable,
+  layOutFixedFingerTable,
+} from '../../layout/fingerTableLayout.ts'
+import type { RingSidePanel } from '../../layout/sidePanelLayout.ts'
+import { findFingerTableCompletion } from '../../model/fingerTable.ts'
+import { FingerTable } from './FingerTable.tsx'
+import styles from './FingerTablePanel.module.css'
+import type { FingerTableView } from './useFingerTable.ts'
+
+/** In pixels before scaling. */
+const FOOTER_HEIGHT = 48
+/** The explanation is left out if the rows would be shorter than this, or if it would need a third line. */
+const MIN_SIZE_FOR_EXPLANATION = { rowHeight: 24, width: 400 } as const
+
+/** The finger table with its title. Below it is a notice, a shortcut to the complete table, or an explanation. */
+export function FingerTablePanel({
+  view,
+  frame,
+  panel: { width, height, scale, isBelowRing },
+  notice,
+  expectsNotice,
+}: {
+  view: FingerTableView
+  frame: Frame<unknown>
+  panel: RingSidePanel
+  notice: ReactNode
+  /** Whether a later step will have a notice. Presenter mode reserves its space. */
+  expectsNotice: boolean
+}) {
+  const { owner, rows, stale, search } = view.table
+  const presenting = useView((state) => state.presenting)
+  const isOwnPage = use(CompareSideContext) === undefined && use(StackLayerContext) === undefined
+  const completion =
+    isOwnPage && !presenting && frame.revealsFuture ? findFingerTableCompletion(frame, view.table) : undefined
+  const space = { width: width / scale, height: height / scale }
+  const isExplained =
+    !presenting &&
+    space.width >= MIN_SIZE_FOR_EXPLANATION.width &&
+    FINGER_TABLE_HEADING_HEIGHT + rows.length * MIN_SIZE_FOR_EXPLANATION.rowHeight + FOOTER_HEIGHT <= space.height
+  const explainsStale = stale.size > 0 && !presenting && !isBelowRing && !notice && completion === undefined
+  const isSteady = presenting && !isBelowRing
+  const hasFooter =
+    (isSteady && expectsNotice) || explainsStale || Boolean(notice) || completion !== undefined || isExplained
+  const layout = (isSteady ? layOutFixedFingerTable : layOutFingerTable)(view.table, {
+    ...space,
+    height: space.height - (hasFooter ? FOOTER_HEIGHT : 0),
+  })
+  const steadyHeight =
+    FINGER_TABLE_HEADING_HEIGHT + layout.lines.length * layout.rowHeight + (hasFooter ? FOOTER_HEIGHT : 0)
+  const explanation = search
+    ? `Node ${owner} checks its fingers from the last row upward. It uses the first finger that lies in ${search.interval}.`
+    : 'Each interval is twice as long as the previous one, so a lookup can skip far ahead. Click a node to see its table.'
+  return (
+    <section className={styles.panel} style={isSteady ? { height: steadyHeight * scale } : undefined}>
+      <h2>
+        Finger table of node {owner}
+        {stale.size > 0 && !explainsStale && ' (* stale)'}
+      </h2>
+      <FingerTable view={view} layout={layout} frame={frame} />
+      {notice ? (
+        <div className={styles.footer}>{notice}</div>
+      ) : completion !== undefined ? (
+        <Button className={styles.skip} onClick={() => usePlayer.getState().seek(completion)}>
+          Skip to the full table
+        </Button>
+      ) : explainsStale ? (
+        <p className={styles.footer}>
+          * Stale: a closer node has joined. Node {owner} corrects this when it runs fix_fingers().
+        </p>
+      ) : (
+        isExplained && <p className={styles.footer}>{explanation}</p>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,44 @@
+import { useMemo, useState } from 'react'
+import type { Frame } from '../../../../engine/record/frame.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { frameFocus } from '../../../../scene/frameFocus.ts'
+import {
+  buildFingerTableModel,
+  type FingerHighlight,
+  type FingerRange,
+  type FingerTableModel,
+} from '../../model/fingerTable.ts'
+import { findFingerTableOwner } from '../../model/fingerTableOwner.ts'
+
+/** The state that the finger table shares with its intervals and arrows on the ring. */
+export interface FingerTableView {
+  readonly table: FingerTableModel
+  /** The fingers that the user points at, or else the fingers of the current step. */
+  readonly highlight: FingerHighlight | undefined
+  readonly select: (range: FingerRange | undefined) => void
+}
+
+/** Returns undefined for an empty ring. The user's selection is cleared when the step or the node changes. */
+export function useFingerTable(
+  frame: Frame<unknown>,
+  clicked: DhtId | undefined,
+  bits: number,
+): FingerTableView | undefined {
+  const table = useMemo(() => {
+    const focus = frameFocus(frame)
+    const owner = findFingerTableOwner(frame, focus, clicked)
+    return owner === undefined ? undefined : buildFingerTableModel(frame, focus, owner, bits)
+  }, [frame, clicked, bits])
+  const [selection, setSelection] = useState<{ table: FingerTableModel; range: FingerRange }>()
+  if (table === undefined) return undefined
+  const range = selection?.table === table ? selection.range : undefined
+  const isSameAsStep = range?.first === table.highlight?.first && range?.last === table.highlight?.last
+  return {
+    table,
+    highlight:
+      range === undefined || isSameAsStep
+        ? table.highlight
+        : { first: range.first, last: range.last, tone: 'selected' },
+    select: (selected) => setSelection(selected && { table, range: selected }),
+  }
+}

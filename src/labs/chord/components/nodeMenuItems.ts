@@ -1,0 +1,105 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type {
+  ChordMaintenanceProcedure,
+  ChordOperation,
+  ChordRouting,
+  ChordState,
+} from '../../../protocols/chord/messages.ts'
+import { chordSettingsOf, maintenanceRoundOf } from '../../../protocols/chord/settings.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { performAction } from '../../../store/session/performAction.ts'
+import { useView } from '../../../store/view.ts'
+import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
+
+/** The maintenance operations besides stabilize. Each is offered only if the protocol variant has it. */
+const MAINTENANCE_ITEMS: Readonly<
+  Partial<Record<ChordMaintenanceProcedure, { readonly label: string; readonly hint: string }>>
+> = {
+  fixFingers: { label: 'Fix fingers', hint: 'Refresh every entry of the finger table' },
+  checkPredecessor: {
+    label: 'Check predecessor',
+    hint: 'Ping the predecessor. If it does not reply, set the predecessor pointer to nil.',
+  },
+  reconcile: {
+    label: 'Reconcile',
+    hint: 'Rebuild this node’s successor list from the list that its successor keeps',
+  },
+  update: { label: 'Update', hint: 'Remove dead nodes from the front of the successor list' },
+}
+
+/** Returns the items of a node's menu at the current step. */
+export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
+  const buttons = getChordNodeButtons(node, world)
+  if (world.status(node) !== 'up') return buttons
+  const hasNoSuccessor = world.state(node)?.successor === null
+  const maintenanceItems = [...new Set(maintenanceRoundOf(chordSettingsOf(scenario)).flat())].flatMap(
+    (verb): MenuItem[] => {
+      const item = MAINTENANCE_ITEMS[verb]
+      if (item === undefined) return []
+      return [{ ...item, disabled: hasNoSuccessor, run: () => performAction({ do: verb, node }) }]
+    },
+  )
+  const [stabilize, ...rest] = buttons
+  const lookups = repeatLookupItems(node, world, scenario)
+  return stabilize === undefined ? maintenanceItems : [...lookups, stabilize, ...maintenanceItems, ...rest]
+}
+
+/**
+ * Returns an item that repeats the node's latest lookup with the other routing method, so that the user can compare the
+ * two.
+ */
+function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
+  const latest = world.operations.findLast((operation) => operation.node === node)?.description as
+    | ChordOperation
+    | undefined
+  if (latest?.do !== 'lookup') return []
+  const { key, routing = chordSettingsOf(scenario).routing } = latest
+  const other: ChordRouting = routing === 'finger' ? 'successor' : 'finger'
+  return [
+    {
+      label: `Look up key ${key} with ${other}s`,
+      hint: 'Compare how many hops the lookup takes with finger tables and with successors only',
+      run() {
+        // The finger table of a selected node would hide the comparison.
+        useView.getState().select(undefined)
+        performAction({ do: 'lookup', key, from: node, routing: other })
+      },
+    },
+  ]
+}
+
+/** Returns the most common node actions, which the inspector shows as buttons. */
+export function getChordNodeButtons(node: DhtId, world: World<ChordState>): MenuItem[] {
+  if (world.status(node) === 'stopped') return []
+  if (world.status(node) !== 'up') {
+    return [
+      {
+        label: 'Recover',
+        hint: 'Restart the node with the pointers that it had before the crash',
+        run: () => performAction({ do: 'recover', node }),
+      },
+    ]
+  }
+  const hasNoSuccessor = world.state(node)?.successor === null
+  return [
+    {
+      label: 'Stabilize',
+      hint: hasNoSuccessor
+        ? 'This node has no successor yet'
+        : 'Check for a closer successor, then notify the successor',
+      disabled: hasNoSuccessor,
+      run: () => performAction({ do: 'stabilize', node }),
+    },
+    {
+      label: 'Leave',
+      hint: 'Transfer this node’s keys to its successor, inform its neighbors and leave the ring',
+      run: () => performAction({ do: 'leave', node }),
+    },
+    {
+      label: 'Crash',
+      hint: 'Stop the node without warning its neighbors',
+      run: () => performAction({ do: 'crash', node }),
+    },
+  ]
+}

@@ -1,0 +1,21 @@
+import { placeRingNote } from '../../layout/placeRingNote.ts'
+import type { ChordRingShapes } from '../../layout/ringShapes.ts'
+import type { RunPointerChanges } from '../../model/pointerChanges.ts'
+import styles from './RingOverlay.module.css'
+
+/** Explains the highlight at the end of a run. It is left out if an arrow or a message would cover it. */
+export function ChangedPointersNote({ marks, changes, since }: { marks: ChordRingShapes } & RunPointerChanges) {
+  const count = changes.length
+  const { centre, zoom } = marks.scene.layout
+  const scale = Math.max(1, zoom)
+  const y = placeRingNote(marks)
+  if (y === undefined) return null
+  return (
+    <text className={styles.note} x={centre.x} y={y} fontSize={13.5 * scale} data-changed-pointers={count}>
+      <tspan dy="-0.3em">{count === 1 ? '1 pointer' : `${count} pointers`} changed </tspan>
+      <tspan x={centre.x} dy="1.35em">
+        {since === 'start' ? 'during this run.' : 'since the crash.'}
+      </tspan>
+    </text>
+  )
+}

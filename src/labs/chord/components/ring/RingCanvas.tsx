@@ -1,0 +1,31 @@
+import { memo, useLayoutEffect, useRef } from 'react'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
+import type { RingViewport } from '../../layout/ringViewport.ts'
+import type { ChordLayers } from '../../model/ringLayers.ts'
+import { paintRingOnCanvas, RING_COLOR_TOKENS } from './paintRing.ts'
+
+/** Draws the static parts of a large ring. It repaints when the viewport or the theme changes, not at every step. */
+export const RingCanvas = memo(function RingCanvas({
+  scene,
+  size: { width, height },
+  layers: { keys, ownership, pointers },
+}: {
+  scene: RingViewport
+  size: ElementSize
+  layers: Pick<ChordLayers, 'keys' | 'ownership' | 'pointers'>
+}) {
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const look = useCanvasRepaintKey()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another look has other colours and pixels
+  useLayoutEffect(() => {
+    const context = canvas.current?.getContext('2d')
+    if (context == null) return
+    const ratio = window.devicePixelRatio
+    context.canvas.width = Math.round(width * ratio)
+    context.canvas.height = Math.round(height * ratio)
+    context.setTransform(ratio, 0, 0, ratio, 0, 0)
+    paintRingOnCanvas(context, scene, { keys, ownership, pointers }, readThemeColors(RING_COLOR_TOKENS))
+  }, [scene, width, height, keys, ownership, pointers, look])
+  return <canvas ref={canvas} style={{ width, height }} data-nodes={scene.snapshot.ids.length} />
+})

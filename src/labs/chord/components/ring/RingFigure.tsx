@@ -1,0 +1,349 @@
+import { memo, type ReactNode } from 'react'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { curveToSvgPath, type Point } from '../../../../scene/graphics/geometry.ts'
+import { RING_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { layOutRingTicks } from '../../../dht/ring/ringTicks.ts'
+import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from '../../layout/fingerArrows.ts'
+import type { KeyRangeArc, RingKeyShape } from '../../layout/keyShapes.ts'
+import type { RouteHopShape } from '../../layout/messageShapes.ts'
+import type { JoiningNodeShape, RingNodeLabel, RingNodeShape } from '../../layout/nodeShapes.ts'
+import type { RingPointerArrow } from '../../layout/pointerArrows.ts'
+import type { ChordRingShapes } from '../../layout/ringShapes.ts'
+import type { RingViewport } from '../../layout/ringViewport.ts'
+import styles from './RingFigure.module.css'
+import { AnimatedKeyTransfer, AnimatedPointerPath } from './ringAnimations.tsx'
+
+/**
+ * Draws the ring without messages: dial, key ranges, keys, pointers and nodes. On top of a canvas, it draws only the
+ * parts in the current event.
+ */
+export const RingFigure = memo(function RingFigure({
+  marks,
+  chosen,
+  hasInnerDial = false,
+  beneath,
+  above,
+}: {
+  marks: ChordRingShapes
+  /** The node that the user has selected. Only this node gets a double circle. */
+  chosen?: DhtId | undefined
+  /** Moves the dial's labels inside the ring, to leave the outside to finger intervals. */
+  hasInnerDial?: boolean
+  /** Content drawn on the band, below the keys, pointers and nodes. */
+  beneath?: ReactNode
+  /** Content drawn above the pointers and below the nodes. */
+  above?: ReactNode
+}) {
+  const { layout } = marks.scene
+  return (
+    <>
+      <Dial
+        scene={marks.scene}
+        isInner={hasInnerDial}
+        named={[
+          ...[...marks.nodes.filter(layout.lettered ? isAny : hasLabel), ...marks.names].map(({ id }) => id),
+          ...(marks.newcomer ? [marks.newcomer.id] : []),
+          ...(marks.paths ?? [])
+            .filter(({ side }) => side === 'outside')
+            .map(({ numberAt }) => Math.round(ringIdAtPoint(layout, numberAt))),
+        ].join(' ')}
+        pointers={marks.pointers.filter(isOutside).map(spanText).join(' ')}
+      />
+      <Arcs arcs={marks.arcs} layout={layout} />
+      {beneath}
+      <Keys keys={marks.keys} layout={layout} />
+      <Fingers fingers={marks.fingers} zoom={layout.zoom} />
+      <Route route={marks.route} zoom={layout.zoom} />
+      <Pointers pointers={marks.pointers} zoom={layout.zoom} />
+      {above}
+      {marks.keyTransfer && <AnimatedKeyTransfer handover={marks.keyTransfer} layout={layout} />}
+      <FingerLabels fingers={marks.fingers} zoom={layout.zoom} />
+      <Names names={marks.names} zoom={layout.zoom} />
+      {marks.newcomer && <Newcomer mark={marks.newcomer} zoom={layout.zoom} />}
+      <Nodes nodes={marks.nodes} chosen={chosen} zoom={layout.zoom} />
+    </>
+  )
+})
+
+const isAny = () => true
+const hasLabel = ({ hasLabelInside, labelAt }: RingNodeShape) => hasLabelInside || labelAt !== undefined
+
+const isOutside = ({ kind, tone }: RingPointerArrow) => kind === 'successor' && tone !== 'background'
+const spanText = ({ from, to }: RingPointerArrow) => `${from}-${to}`
+
+/**
+ * Draws the ticks and their labels. The labeled identifiers and the pointers are passed as strings, so that `memo` sees
+ * equal props while nothing changes.
+ */
+const Dial = memo(function Dial({
+  scene: { layout, pieces, usesCanvas },
+  isInner,
+  named,
+  pointers,
+}: {
+  scene: RingViewport
+  isInner: boolean
+  named: string
+  pointers: string
+}) {
+  const taken = named.split(' ').filter(Boolean).map(Number)
+  const crossed = pointers
+    .split(' ')
+    .filter(Boolean)
+    .map((span) => span.split('-').map(Number) as [number, number])
+  const { path, labels } = layOutRingTicks(layout, taken, crossed, pieces)
+  const { centre, radius, zoom } = layout
+  const shown = isInner
+    ? labels.filter(({ id }) => id === 0).map(({ id }) => ({ id, at: ringPointOf(layout, id, -22 * zoom) }))
+    : labels
+  return (
+    <g>
+      {!usesCanvas && (
+        <circle className={styles.track} cx={centre.x} cy={centre.y} r={radius} strokeWidth={RING_BAND_WIDTH * zoom} />
+      )}
+      <path className={styles.ticks} d={path} />
+      {shown.map(({ id, at }) => (
+        <text key={id} className={styles.tickLabel} x={at.x} y={at.y}>
+          {id}
+        </text>
+      ))}
+    </g>
+  )
+})
+
+const ARC_TONE = {
+  a: styles.arcA,
+  b: styles.arcB,
+  selected: styles.arcSelected,
+  moving: styles.arcMoving,
+} as const
+
+const Arcs = memo(function Arcs({ arcs, layout }: { arcs: readonly KeyRangeArc[]; layout: RingLayout }) {
+  return (
+    <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
+      {arcs.map((arc) => (
+        <path key={`${arc.owner} ${arc.tone === 'moving'}`} className={ARC_TONE[arc.tone]} d={arc.path} />
+      ))}
+    </g>
+  )
+})
+
+const Keys = memo(function Keys({ keys, layout }: { keys: readonly RingKeyShape[]; layout: RingLayout }) {
+  const half = (keys.length > 80 ? 3 : 6.4) * layout.zoom
+  return (
+    <g className={styles.keys}>
+      {keys.map(({ key, at, isLookupTarget, isIdentifierOnly }) => {
+        const reach = isLookupTarget ? half * 1.5 : half
+        if (isIdentifierOnly) return <IdentifierCross key={key} id={key} at={at} reach={reach / 2} />
+        return (
+          <path
+            key={key}
+            data-key={key}
+            className={isLookupTarget ? styles.sought : ''}
+            d={`M${at.x} ${at.y - reach}l${reach} ${reach}l${-reach} ${reach}l${-reach} ${-reach}z`}
+          >
+            <title>Key {key}</title>
+          </path>
+        )
+      })}
+    </g>
+  )
+})
+
+/** Draws a cross at a lookup target where no key is stored. */
+function IdentifierCross({ id, at: { x, y }, reach }: { id: DhtId; at: Point; reach: number }) {
+  const across = 2 * reach
+  return (
+    <path
+      className={styles.bare}
+      d={`M${x - reach} ${y - reach}l${across} ${across}m0 ${-across}l${-across} ${across}`}
+      data-bare={id}
+    >
+      <title>Identifier {id} is the target of the lookup. No key is stored there.</title>
+    </path>
+  )
+}
+
+const POINTER_TONE = {
+  plain: '',
+  new: styles.pointerNew,
+  old: styles.pointerOld,
+  background: styles.background,
+  wrong: styles.pointerWrong,
+} as const
+
+const Pointers = memo(function Pointers({ pointers, zoom }: { pointers: readonly RingPointerArrow[]; zoom: number }) {
+  return (
+    <g strokeWidth={2 * zoom}>
+      {pointers.map((pointer) => (
+        <AnimatedPointerPath
+          key={pointer.name}
+          swing={pointer.swing}
+          data-pointer={`${pointer.kind} ${pointer.from} ${pointer.to}`}
+          data-tone={pointer.tone}
+          className={`${styles.pointer} ${styles[pointer.kind]} ${POINTER_TONE[pointer.tone]}`}
+          d={pointer.path ?? (pointer.curve && curveToSvgPath(pointer.curve))}
+          markerEnd={`url(#${arrowheadOf(pointer)})`}
+        />
+      ))}
+    </g>
+  )
+})
+
+function arrowheadOf({ kind, tone }: RingPointerArrow): string {
+  if (tone === 'new') return kind === 'successor' ? 'head-changed' : 'head-new'
+  if (tone === 'background') return 'head-pale'
+  if (tone === 'old') return 'head-old'
+  if (tone === 'wrong') return 'head-wrong'
+  return kind === 'successor' ? 'head-successor' : 'head-predecessor'
+}
+
+const FINGER_TONE = { plain: '', new: styles.pointerNew, old: styles.pointerOld } as const
+const FINGER_HEAD = { plain: 'head-finger', new: 'head-changed', old: 'head-old' } as const
+
+const Fingers = memo(function Fingers({ fingers, zoom }: { fingers: readonly FingerArrow[]; zoom: number }) {
+  return (
+    <g strokeWidth={1.75 * zoom}>
+      {fingers.map(({ from, to, label, curve, tone }) => (
+        <path
+          key={`${tone === 'old' ? 'old' : ''} ${to} ${label}`}
+          className={`${styles.finger} ${FINGER_TONE[tone]}`}
+          d={curveToSvgPath(curve)}
+          markerEnd={`url(#${FINGER_HEAD[tone]})`}
+          data-finger={`${from} ${to}`}
+          data-tone={tone}
+        />
+      ))}
+    </g>
+  )
+})
+
+const hasFingerLabel = ({ label }: FingerArrow) => label !== ''
+
+/** Drawn on top of all pointers, so that no line crosses a label. */
+const FingerLabels = memo(function FingerLabels({ fingers, zoom }: { fingers: readonly FingerArrow[]; zoom: number }) {
+  return (
+    <g fontSize={14 * zoom}>
+      {fingers.filter(hasFingerLabel).map(({ label, labelAt }) => (
+        <g key={label} transform={`translate(${labelAt.x} ${labelAt.y})`} className={styles.fingerLabel}>
+          <rect
+            x={-fingerLabelWidth(label, zoom) / 2}
+            y={(-FINGER_LABEL_SIZE.height * zoom) / 2}
+            width={fingerLabelWidth(label, zoom)}
+            height={FINGER_LABEL_SIZE.height * zoom}
+          />
+          <text dy="0.36em">{label}</text>
+        </g>
+      ))}
+    </g>
+  )
+})
+
+const Route = memo(function Route({ route, zoom }: { route: readonly RouteHopShape[]; zoom: number }) {
+  return (
+    <g>
+      {route.map(({ name, curve }) => (
+        <path
+          key={name}
+          className={styles.route}
+          strokeWidth={1.5 * zoom}
+          d={curveToSvgPath(curve)}
+          markerEnd="url(#head-route)"
+          data-hop={name}
+        />
+      ))}
+    </g>
+  )
+})
+
+/** Draws the labels beside the nodes that are not in the current event. */
+const Names = memo(function Names({ names, zoom }: { names: readonly RingNodeLabel[]; zoom: number }) {
+  return (
+    <g fontSize={15 * zoom}>
+      {names.map(({ id, at }) => (
+        <text key={id} className={`${styles.nodeLabel} ${styles.beside}`} x={at.x} y={at.y} dy="0.36em">
+          {id}
+        </text>
+      ))}
+    </g>
+  )
+})
+
+/** Returns the font size of an identifier inside its node's circle. */
+function labelFontSize(radius: number, zoom: number): number {
+  return Math.max(13 * Math.max(1, zoom), Math.min(17 * zoom, radius * 0.94))
+}
+
+/** A node that is about to join. It has no `data-node` attribute, because it cannot be selected yet. */
+function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: JoiningNodeShape; zoom: number }) {
+  const size = nameAt === at ? labelFontSize(radius, zoom) : 15 * zoom
+  return (
+    <g className={styles.newcomer} data-newcomer={id}>
+      <title>Node {id} has not joined the ring yet</title>
+      <circle cx={at.x} cy={at.y} r={radius} strokeWidth={1.75 * zoom} />
+      <text className={styles.nodeLabel} x={nameAt.x} y={nameAt.y} dy="0.36em" fontSize={size}>
+        {id}
+      </text>
+    </g>
+  )
+}
+
+function Nodes({ nodes, chosen, zoom }: { nodes: readonly RingNodeShape[]; chosen: DhtId | undefined; zoom: number }) {
+  return (
+    <g>
+      {nodes.map((node) => (
+        <Node key={node.id} node={node} isChosen={node.id === chosen} zoom={zoom} />
+      ))}
+    </g>
+  )
+}
+
+const Node = memo(
+  function Node({ node, isChosen, zoom }: { node: RingNodeShape; isChosen: boolean; zoom: number }) {
+    const { id, at, radius, labelAt, status, active, selected } = node
+    const isLabeled = node.hasLabelInside || labelAt !== undefined
+    const size = labelAt ? 15 * zoom : labelFontSize(radius, zoom)
+    return (
+      <g
+        className={`${styles.node} ${styles[status]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
+        transform={`translate(${at.x} ${at.y})`}
+        data-node={id}
+        data-standing={status}
+      >
+        <circle className={styles.target} r={Math.max(radius + 4, 13)} />
+        <circle className={styles.disc} r={radius} strokeWidth={(active || selected ? 2.5 : 1.75) * zoom} />
+        {isChosen && <circle className={styles.halo} r={radius + 5 * zoom} strokeWidth={2.5 * zoom} />}
+        {status === 'down' && (
+          <path
+            className={styles.cross}
+            strokeWidth={2.5 * zoom}
+            d={`M${-radius} ${-radius}L${radius} ${radius}M${radius} ${-radius}L${-radius} ${radius}`}
+          />
+        )}
+        {isLabeled && (
+          <text
+            className={`${styles.nodeLabel} ${labelAt ? styles.beside : ''}`}
+            x={labelAt ? labelAt.x - at.x : 0}
+            y={labelAt ? labelAt.y - at.y : 0}
+            fontSize={size}
+            dy="0.36em"
+          >
+            {id}
+          </text>
+        )}
+      </g>
+    )
+  },
+  (a, b) =>
+    a.zoom === b.zoom &&
+    a.isChosen === b.isChosen &&
+    a.node.at.x === b.node.at.x &&
+    a.node.at.y === b.node.at.y &&
+    a.node.radius === b.node.radius &&
+    a.node.hasLabelInside === b.node.hasLabelInside &&
+    a.node.labelAt?.x === b.node.labelAt?.x &&
+    a.node.labelAt?.y === b.node.labelAt?.y &&
+    a.node.status === b.node.status &&
+    a.node.active === b.node.active &&
+    a.node.selected === b.node.selected,
+)

@@ -1,0 +1,77 @@
+import { nodeSegment, say } from '../../../../engine/kernel/role.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { distance } from '../../../../scene/graphics/geometry.ts'
+import { startDrag } from '../../../../store/dragStore.ts'
+import type { MenuItem } from '../../../../ui/menus/ContextMenu.tsx'
+import { DragGhostRing, DragGhostTag } from '../../../../ui/stage/drag/DragGhost.tsx'
+import type { DragBehavior } from '../../../../ui/stage/drag/dragBehavior.ts'
+import { ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import type { ChordRingShapes } from '../../layout/ringShapes.ts'
+import { createNodeMoveActions, findKeyOwnerChanges, narrateNodeMove } from '../../model/nodeMove.ts'
+import { findRingNodeIndex } from '../../model/ringSnapshot.ts'
+
+/** A node that is dragged further than this from the ring snaps back. In pixels before zoom. */
+const SNAP_BACK_DISTANCE = 90
+/** An arrow key moves a node by one identifier, or by this many pixels if one identifier is too small to see. */
+const MIN_STEP_px = 4
+/** Further keys are not marked. The narration still counts them. */
+const MAX_MARKED_KEYS = 200
+
+/** Describes dragging a member along the ring, with a preview of the keys that would move. */
+export function createRingNodeDrag(
+  { scene: { snapshot, layout }, keys }: ChordRingShapes,
+  id: DhtId,
+): DragBehavior<DhtId> | undefined {
+  if (snapshot.statuses[findRingNodeIndex(snapshot, id) ?? -1] !== 'member') return undefined
+  const { size, zoom, radius, centre } = layout
+  const step = Math.max(1, Math.floor((MIN_STEP_px * size) / (2 * Math.PI * radius)))
+  return {
+    title: `Move node ${id} along the ring`,
+    start: id,
+    targetAt: ({ to }) =>
+      Math.abs(distance(to, centre) - radius) > SNAP_BACK_DISTANCE * zoom
+        ? id
+        : Math.round(ringIdAtPoint(layout, to)) % size,
+    adjacentTarget: (newId, direction) => (newId + direction * step + size) % size,
+    preview(newId) {
+      const tag = <DragGhostTag at={ringPointOf(layout, newId)} text={String(newId)} height={38} zoom={zoom} />
+      if (findRingNodeIndex(snapshot, newId) !== undefined) {
+        const says =
+          newId === id
+            ? say`Move node ${nodeSegment(id)} along the ring to see which keys would get a new owner.`
+            : say`Identifier ${newId} is already taken by node ${nodeSegment(newId)}. Two nodes cannot share an identifier.`
+        return { description: says, actions: [], ghost: tag }
+      }
+      const moves = findKeyOwnerChanges(snapshot, id, newId)
+      return {
+        description: narrateNodeMove(id, newId, moves),
+        actions: createNodeMoveActions(snapshot, id, newId),
+        ghost: (
+          <>
+            {moves.slice(0, MAX_MARKED_KEYS).map(({ key }) => (
+              <DragGhostRing
+                key={key}
+                at={keys.find((shape) => shape.key === key)?.at ?? ringPointOf(layout, key)}
+                width={24 * zoom}
+                zoom={zoom}
+              />
+            ))}
+            {tag}
+          </>
+        ),
+      }
+    },
+  }
+}
+
+/** Returns the menu item that starts the same drag from a node's menu. */
+export function getMoveNodeMenuItems(shapes: ChordRingShapes | undefined, id: DhtId): MenuItem[] {
+  if (shapes === undefined || createRingNodeDrag(shapes, id) === undefined) return []
+  return [
+    {
+      label: 'Move along the ring',
+      hint: 'Change the node’s identifier to see which keys would move. You can also drag the node.',
+      run: () => startDrag({ node: id }),
+    },
+  ]
+}

@@ -1,0 +1,203 @@
+import { RING_BAND_WIDTH, type RingLayout, ringDirectionOf, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { meanNodeSpacing, ringNodeRadius } from '../../../dht/ring/ringNodes.ts'
+import { successorPointerPath } from '../../../dht/ring/ringPointers.ts'
+import type { RingViewport } from '../../layout/ringViewport.ts'
+import type { ChordLayers } from '../../model/ringLayers.ts'
+import { getKeyRangeStart, listStoredRingKeys, type RingNodeStatus } from '../../model/ringSnapshot.ts'
+
+/** The CSS custom properties that the canvas uses for its colors. */
+export const RING_COLOR_TOKENS = [
+  '--sunken',
+  '--band-a',
+  '--band-b',
+  '--node',
+  '--ink-3',
+  '--line-2',
+  '--paper',
+  '--key',
+  '--join',
+  '--join-tint',
+  '--fail',
+  '--fail-tint',
+] as const
+export type RingColors = Readonly<Record<(typeof RING_COLOR_TOKENS)[number], string>>
+
+/**
+ * If the mean spacing in pixels is smaller, nodes are drawn as strokes across the band, which shows where they cluster.
+ */
+const MIN_DOT_SPACING = 5
+/** If the mean arc is narrower in pixels, the two grays would only flicker, so arcs are not drawn. */
+const MIN_ARC_WIDTH = 4
+/** A shorter pointer, in pixels, cannot be distinguished from the ring. */
+const MIN_POINTER_LENGTH = 6
+
+/** Paints the static parts of a very large ring. The SVG shapes on top of the canvas use the same viewport. */
+export function paintRingOnCanvas(
+  context: CanvasRenderingContext2D,
+  scene: RingViewport,
+  layers: Pick<ChordLayers, 'keys' | 'ownership' | 'pointers'>,
+  colors: RingColors,
+): void {
+  const { layout, snapshot } = scene
+  const spacing = meanNodeSpacing(layout, snapshot.ids.length)
+  paintTrack(context, layout, colors)
+  if (layers.ownership && spacing >= MIN_ARC_WIDTH) paintArcs(context, scene, colors)
+  if (layers.pointers) paintPointers(context, scene, colors)
+  if (spacing < MIN_DOT_SPACING) paintNodeStrokes(context, scene, colors)
+  if (layers.keys) paintKeys(context, scene, colors)
+  if (spacing >= MIN_DOT_SPACING) paintNodeDots(context, scene, colors)
+}
+
+function paintTrack(context: CanvasRenderingContext2D, { centre, radius, zoom }: RingLayout, colors: RingColors) {
+  context.beginPath()
+  context.arc(centre.x, centre.y, radius, 0, 2 * Math.PI)
+  context.lineWidth = RING_BAND_WIDTH * zoom
+  context.strokeStyle = colors['--sunken']
+  context.stroke()
+}
+
+/** Returns the canvas angle of an identifier, measured clockwise from three o'clock. */
+function canvasAngle({ size }: RingLayout, id: number): number {
+  return (id / size) * 2 * Math.PI - Math.PI / 2
+}
+
+function paintArcs(context: CanvasRenderingContext2D, { snapshot, layout, visible }: RingViewport, colors: RingColors) {
+  const shown = new Set(visible)
+  const paths = [new Path2D(), new Path2D()] as const
+  let owners = 0
+  snapshot.ids.forEach((id, index) => {
+    const from = getKeyRangeStart(snapshot, index)
+    if (from === undefined) return
+    const path = paths[(++owners % 2) as 0 | 1]
+    if (!shown.has(index)) return
+    const start = canvasAngle(layout, from)
+    const end = canvasAngle(layout, id)
+    const { x, y } = layout.centre
+    path.moveTo(x + layout.radius * Math.cos(start), y + layout.radius * Math.sin(start))
+    path.arc(x, y, layout.radius, start, end <= start ? end + 2 * Math.PI : end)
+  })
+  context.lineWidth = RING_BAND_WIDTH * layout.zoom
+  for (const [i, color] of [colors['--band-a'], colors['--band-b']].entries()) {
+    context.strokeStyle = color
+    context.stroke(paths[i] as Path2D)
+  }
+}
+
+function paintKeys(context: CanvasRenderingContext2D, { snapshot, layout, box }: RingViewport, colors: RingColors) {
+  const all = listStoredRingKeys(snapshot)
+  const half = (all.length > 80 ? 3 : 6.4) * layout.zoom
+  const path = new Path2D()
+  for (const key of all) {
+    const { x, y } = ringPointOf(layout, key)
+    if (box !== undefined && (x < box.left || x > box.right || y < box.top || y > box.bottom)) continue
+    path.moveTo(x, y - half)
+    path.lineTo(x + half, y)
+    path.lineTo(x, y + half)
+    path.lineTo(x - half, y)
+    path.closePath()
+  }
+  context.fillStyle = colors['--key']
+  context.strokeStyle = colors['--paper']
+  context.lineWidth = 1.4
+  context.fill(path)
+  context.stroke(path)
+}
+
+function paintPointers(
+  context: CanvasRenderingContext2D,
+  { snapshot, layout, visible }: RingViewport,
+  colors: RingColors,
+) {
+  const { ids, successors } = snapshot
+  context.strokeStyle = colors['--line-2']
+  context.lineWidth = 1.5 * layout.zoom
+  for (const index of visible) {
+    const [from, to] = [ids[index] as number, successors[index]]
+    if (to == null || getKeyRangeStart(snapshot, index) === undefined) continue
+    const steps = (to - from + layout.size) % layout.size || layout.size
+    if ((steps / layout.size) * 2 * Math.PI * layout.radius < MIN_POINTER_LENGTH) continue
+    const r = ringNodeRadius(layout, ids, index)
+    context.stroke(new Path2D(successorPointerPath(layout, from, to, r, r)))
+  }
+}
+
+/** The node statuses in paint order, so that joining and crashed nodes appear on top. */
+const PAINT_ORDER: readonly RingNodeStatus[] = ['member', 'left', 'joining', 'down']
+
+function groupByStatus({ snapshot, visible }: RingViewport): Map<RingNodeStatus, number[]> {
+  const groups = new Map<RingNodeStatus, number[]>(PAINT_ORDER.map((status) => [status, []]))
+  for (const index of visible) groups.get(snapshot.statuses[index] as RingNodeStatus)?.push(index)
+  return groups
+}
+
+/**
+ * The radial extent of a stroke, relative to the middle of the band. Crashed nodes are drawn outside the band, so that
+ * they do not hide the live nodes.
+ */
+const STROKE_SPANS: Readonly<Record<RingNodeStatus, readonly [from: number, to: number]>> = {
+  member: [-7.5, 7.5],
+  left: [-4, 4],
+  joining: [-11, 11],
+  down: [9, 17],
+}
+/** If more nodes have the same status, their strokes are as thin as those of members. */
+const MAX_THICK_STROKES = 100
+
+function paintNodeStrokes(context: CanvasRenderingContext2D, scene: RingViewport, colors: RingColors) {
+  const { layout, snapshot } = scene
+  for (const [status, indices] of groupByStatus(scene)) {
+    const path = new Path2D()
+    const [from, to] = STROKE_SPANS[status]
+    for (const index of indices) {
+      const { x, y } = ringDirectionOf(layout, snapshot.ids[index] as number)
+      const [near, far] = [layout.radius + from * layout.zoom, layout.radius + to * layout.zoom]
+      path.moveTo(layout.centre.x + near * x, layout.centre.y + near * y)
+      path.lineTo(layout.centre.x + far * x, layout.centre.y + far * y)
+    }
+    const isMember = status === 'member'
+    // Transparency makes dense areas darker than sparse areas.
+    context.globalAlpha = isMember ? 0.4 : 1
+    context.lineWidth = isMember || indices.length > MAX_THICK_STROKES ? 0.8 : 1.6
+    context.strokeStyle = strokeOf(status, colors)
+    context.stroke(path)
+  }
+  context.globalAlpha = 1
+}
+
+function paintNodeDots(context: CanvasRenderingContext2D, scene: RingViewport, colors: RingColors) {
+  const { layout, snapshot } = scene
+  for (const [status, indices] of groupByStatus(scene)) {
+    const discs = new Path2D()
+    const crosses = new Path2D()
+    for (const index of indices) {
+      const { x, y } = ringPointOf(layout, snapshot.ids[index] as number)
+      const r = ringNodeRadius(layout, snapshot.ids, index)
+      discs.moveTo(x + r, y)
+      discs.arc(x, y, r, 0, 2 * Math.PI)
+      if (status !== 'down') continue
+      crosses.moveTo(x - r, y - r)
+      crosses.lineTo(x + r, y + r)
+      crosses.moveTo(x + r, y - r)
+      crosses.lineTo(x - r, y + r)
+    }
+    context.fillStyle = fillOf(status, colors)
+    context.strokeStyle = strokeOf(status, colors)
+    context.setLineDash(status === 'joining' ? [5, 3.5] : status === 'left' ? [2, 4] : [])
+    context.lineWidth = 1.75 * layout.zoom
+    context.fill(discs)
+    context.stroke(discs)
+    context.setLineDash([])
+    context.stroke(crosses)
+  }
+}
+
+function strokeOf(status: RingNodeStatus, colors: RingColors): string {
+  if (status === 'down') return colors['--fail']
+  if (status === 'joining') return colors['--join']
+  return status === 'left' ? colors['--line-2'] : colors['--ink-3']
+}
+
+function fillOf(status: RingNodeStatus, colors: RingColors): string {
+  if (status === 'down') return colors['--fail-tint']
+  return status === 'joining' ? colors['--join-tint'] : colors['--node']
+}

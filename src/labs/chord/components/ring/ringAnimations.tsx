@@ -1,0 +1,46 @@
+import { type SVGProps, useRef } from 'react'
+import { useChangeAnimation } from '../../../../ui/stage/useChangeAnimation.ts'
+import { type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { interpolateOnRing, type RingKeyTransfer } from '../../layout/changeAnimation.ts'
+import styles from './RingFigure.module.css'
+
+/** A pointer that animates to its new target during the step that changes it. */
+export function AnimatedPointerPath({
+  swing,
+  ...path
+}: SVGProps<SVGPathElement> & { swing: ((t: number) => string) | undefined }) {
+  const element = useRef<SVGPathElement>(null)
+  useChangeAnimation((t) => {
+    const d = swing && t < 1 ? swing(t) : path.d
+    if (d !== undefined && element.current?.getAttribute('d') !== d) element.current?.setAttribute('d', d)
+  })
+  return <path ref={element} {...path} />
+}
+
+/** The delay of the last key behind the first, as a fraction of the animation. */
+const STAGGER = 0.4
+
+/** Slides the transferred keys along the ring, one after another, from the receiving node to their own positions. */
+export function AnimatedKeyTransfer({
+  handover: { to, keys },
+  layout,
+}: {
+  handover: RingKeyTransfer
+  layout: RingLayout
+}) {
+  const element = useRef<SVGPathElement>(null)
+  const half = 9 * layout.zoom
+  useChangeAnimation((t) => {
+    const diamonds = keys.map((key, i) => {
+      const progress = Math.min(1, Math.max(0, (t - (STAGGER * i) / keys.length) / (1 - STAGGER)))
+      const { x, y } = ringPointOf(layout, interpolateOnRing(layout, to, Number(key), progress))
+      return `M${x} ${y - half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`
+    })
+    element.current?.setAttribute('d', t < 1 ? diamonds.join('') : '')
+  })
+  return (
+    <g className={styles.keys}>
+      <path ref={element} className={styles.sought} data-sliding={keys.join(' ')} />
+    </g>
+  )
+}

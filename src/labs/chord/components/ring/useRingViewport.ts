@@ -1,0 +1,109 @@
+import { type RefObject, useCallback, useLayoutEffect, useMemo, useState } from 'react'
+import type { Address } from '../../../../engine/kernel/role.ts'
+import type { Frame } from '../../../../engine/record/frame.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import type { FrameFocus } from '../../../../scene/frameFocus.ts'
+import { useCamera } from '../../../../store/cameraStore.ts'
+import { useSession } from '../../../../store/session/session.ts'
+import { useView } from '../../../../store/view.ts'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { useStableValue } from '../../../../ui/hooks/useStableValue.ts'
+import { type SizedLayout, useStageCamera } from '../../../../ui/stage/zoom/useStageCamera.ts'
+import { type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { isRingDense } from '../../../dht/ring/ringNodes.ts'
+import { keepRingVisible, maxRingZoom, transferRingCamera } from '../../../dht/ring/ringViewport.ts'
+import { computeRingViewport, MAX_SVG_RING_ITEMS, type RingViewport } from '../../layout/ringViewport.ts'
+import {
+  buildRingSnapshot,
+  isSameRingSnapshot,
+  listStoredRingKeys,
+  type RingSnapshot,
+} from '../../model/ringSnapshot.ts'
+
+const EMPTY: RingSnapshot = { ids: [], statuses: [], successors: [], predecessors: [], stores: [] }
+
+interface ViewportInput {
+  readonly frame: Frame<unknown> | undefined
+  readonly focus: FrameFocus | undefined
+  readonly selected: DhtId | undefined
+  readonly layout: RingLayout | undefined
+  readonly size: ElementSize | undefined
+  /** Whether keys are shown. */
+  readonly keys: boolean
+  /** Whether the table view replaces the figure. */
+  readonly table: boolean
+}
+
+/** Returns the ring as seen through the camera. The viewport object keeps its identity while only the event changes. */
+export function useRingViewport(
+  box: RefObject<HTMLDivElement | null>,
+  { frame, focus, selected, layout, size, keys, table }: ViewportInput,
+): {
+  readonly scene: RingViewport | undefined
+  /** Whether the ring is dense enough to allow zooming and panning. */
+  readonly movable: boolean
+  readonly hovered: DhtId | undefined
+  readonly hover: ((id: Address | undefined) => void) | undefined
+} {
+  const subject = useSession((session) => session.opened?.source.builtIn ?? session.opened?.scenario.title)
+  const now = useMemo(() => (frame && focus ? buildRingSnapshot(frame, focus) : EMPTY), [frame, focus])
+  const snapshot = useStableValue(now, isSameRingSnapshot)
+  const itemCount = useMemo(
+    () => snapshot.ids.length + (keys ? listStoredRingKeys(snapshot).length : 0),
+    [snapshot, keys],
+  )
+  const movable = isRingDense(snapshot.ids.length) && !table
+  const usesCanvas = itemCount > MAX_SVG_RING_ITEMS
+  const camera = useStageCamera(box, {
+    subject,
+    size,
+    layout,
+    maxZoom: movable && layout ? maxRingZoom(layout, snapshot.ids.length) : 1,
+    mapToLayout: carryCameraOver,
+    constrain: keepRing,
+    anchor: () =>
+      layout && selected !== undefined ? { point: ringPointOf(layout, selected), place: layout.centre } : undefined,
+    handlesDoubleClick: useCallback((event) => (event.target as Element).closest('[data-node]') !== null, []),
+  })
+  const scene = useMemo(
+    () => layout && size && computeRingViewport(snapshot, layout, camera, size, usesCanvas),
+    [snapshot, layout, camera, size, usesCanvas],
+  )
+  const [hovered, setHovered] = useState<DhtId>()
+  const hover = useCallback((id: Address | undefined) => setHovered(id as DhtId | undefined), [])
+  return { scene, movable, hovered: usesCanvas ? hovered : undefined, hover: usesCanvas ? hover : undefined }
+}
+
+function carryCameraOver(
+  camera: Parameters<typeof transferRingCamera>[0],
+  before: SizedLayout<RingLayout>,
+  after: SizedLayout<RingLayout>,
+) {
+  return transferRingCamera(camera, framed(before), framed(after))
+}
+
+function keepRing(camera: Parameters<typeof transferRingCamera>[0], layout: RingLayout) {
+  return keepRingVisible(layout, camera)
+}
+
+function framed({ layout, size }: SizedLayout<RingLayout>) {
+  return { layout, middle: { x: size.width / 2, y: size.height / 2 } }
+}
+
+/**
+ * Pans to a node that the user selects by keyboard, table or card. With "Follow the active node" on, also pans to the
+ * active node.
+ */
+export function useKeepRingNodeVisible(activeNode: DhtId | undefined, layout: RingLayout | undefined): void {
+  const { controls, following } = useCamera()
+  const frame = useSession((session) => session.opened?.frame)
+  const chosen = useView((view) => view.selected) as DhtId | undefined
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each frame anew, wherever the user has looked since
+  useLayoutEffect(() => {
+    if (following && activeNode !== undefined && layout !== undefined)
+      controls?.reveal(ringPointOf(layout, activeNode), layout.centre)
+  }, [controls, following, activeNode, layout, frame])
+  useLayoutEffect(() => {
+    if (typeof chosen === 'number' && layout !== undefined) controls?.reveal(ringPointOf(layout, chosen), layout.centre)
+  }, [controls, chosen, layout])
+}

@@ -1,0 +1,32 @@
+import { useMemo } from 'react'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { findLookupComparison } from '../model/lookupComparison.ts'
+
+/**
+ * Returns the node that the inspector shows. The user's selection has priority. Otherwise it is the node that has just
+ * chosen a next hop, if that node searched its fingers, retried after a timeout, or is part of a compared lookup.
+ */
+export function useInspectedChordNode(): DhtId | undefined {
+  const selected = useSelectedNode() as DhtId | undefined
+  const chosen = useView((view) => view.selected)
+  const opened = useSession((session) => session.opened)
+  const frame = opened?.frame
+  const config = opened?.scenario.config as ChordConfig | undefined
+  const routingNode = useMemo(() => frame && config && findRoutingNode(frame, config), [frame, config])
+  return chosen === selected && chosen !== undefined ? selected : (routingNode ?? selected)
+}
+
+function findRoutingNode(frame: Frame<unknown>, config: ChordConfig): DhtId | undefined {
+  const { last } = frame
+  if (last === undefined || last.node === null) return undefined
+  if (last.notes.some(({ line }) => line === 'timeout.retry')) return last.node as DhtId
+  const isForwardLine = (line: string | undefined) => line === 'lookup.forward' || line === 'lookup.last'
+  if (last.sent.length === 0 || !last.notes.some(({ line }) => isForwardLine(line))) return undefined
+  const searched = last.notes.some(({ line }) => line === 'closest.if')
+  return searched || findLookupComparison(frame, config) !== undefined ? (last.node as DhtId) : undefined
+}

@@ -1,0 +1,43 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import { surveyRing } from '../../../protocols/chord/checks/ringSurvey.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { isRingDense } from '../../dht/ring/ringNodes.ts'
+import { successorPointerPath } from '../../dht/ring/ringPointers.ts'
+import type { RingPointerArrow } from './pointerArrows.ts'
+import type { ChordRingShapes } from './ringShapes.ts'
+
+/**
+ * Draws the successor pointers of all nodes at full strength, unless the ring is dense.
+ *
+ * Rings are counted by best successors, the first live entry of each successor list (Zave 2017). If a node's successor
+ * is down, the pointer to it is therefore drawn as old, and a pointer to the best successor is added.
+ */
+export function withBestSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
+  const dense = isRingDense(shapes.nodes.length)
+  const { best } = surveyRing(frame as World<ChordState>)
+  const { layout } = shapes.scene
+  const radii = new Map(shapes.nodes.map(({ id, radius }) => [id, radius]))
+  const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
+  const pointers = shapes.pointers.flatMap((pointer): RingPointerArrow[] => {
+    const { kind, from, to } = pointer
+    const tone = pointer.tone === 'background' && !dense ? 'plain' : pointer.tone
+    const next = best.get(from)
+    if (kind !== 'successor' || tone === 'old' || next == null || next === to) return [{ ...pointer, tone }]
+    const path = successorPointerPath(layout, from, next, radiusOf(from), radiusOf(next))
+    const oldPointer = tone === 'new' ? pointer : { ...pointer, tone: 'old' as const }
+    return [oldPointer, { name: `best ${from}`, kind, tone: 'plain', from, to: next, path, curve: undefined }]
+  })
+  return { ...shapes, pointers }
+}
+
+/** Describes the nodes whose successor is down: "Node 60’s first live successor is node 25". */
+export function describeBestSuccessors(frame: Frame<unknown>): string {
+  const { best, states } = surveyRing(frame as World<ChordState>)
+  return [...best]
+    .flatMap(([id, next]) =>
+      next === null || next === states.get(id)?.successor ? [] : [`Node ${id}’s first live successor is node ${next}`],
+    )
+    .join('; ')
+}

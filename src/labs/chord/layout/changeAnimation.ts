@@ -1,0 +1,45 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+
+/** The keys that the last step transferred from one node to another. */
+export interface RingKeyTransfer {
+  readonly to: DhtId
+  readonly keys: readonly string[]
+}
+
+/** More moving keys would blur together. */
+const MAX_ANIMATED_KEYS = 8
+
+export function findKeyTransfer({ last, recording }: Frame<ChordState>): RingKeyTransfer | undefined {
+  if (last?.kind !== 'message' || last.causedBy === null || last.before?.keys === last.after?.keys) return undefined
+  const held = recording.step(last.causedBy)?.before?.keys ?? {}
+  const keys = Object.keys(last.after?.keys ?? {}).filter((key) => key in held && !(key in (last.before?.keys ?? {})))
+  return keys.length === 0 ? undefined : { to: last.node as DhtId, keys: keys.slice(0, MAX_ANIMATED_KEYS) }
+}
+
+/** Returns the ring position at fraction `t` of the shorter arc between two identifiers. */
+export function interpolateOnRing({ size }: RingLayout, from: DhtId, to: DhtId, t: number): number {
+  const offset = ((to - from + 1.5 * size) % size) - size / 2
+  return (from + offset * t + size) % size
+}
+
+/**
+ * Returns the target of a pointer at time `t` (0 to 1) of its animation from `old` to `next`. The pointer never passes
+ * over its own node.
+ */
+export function interpolatePointerTarget(
+  { size }: RingLayout,
+  node: DhtId,
+  old: DhtId | undefined,
+  next: DhtId,
+  isClockwise: boolean,
+  t: number,
+): number {
+  const direction = isClockwise ? 1 : -1
+  const distanceTo = (id: DhtId) => (direction * (id - node) + size) % size
+  // A pointer that was nil grows out of its node.
+  const first = distanceTo(old ?? node) || distanceTo(next) / 2
+  return (node + direction * (first + (distanceTo(next) - first) * t) + size) % size
+}

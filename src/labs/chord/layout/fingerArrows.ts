@@ -1,0 +1,97 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { BezierCurve, Point } from '../../../scene/graphics/geometry.ts'
+import { RING_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { fingerCurve } from '../../dht/ring/ringPointers.ts'
+import {
+  buildFingerRows,
+  findReplacedFingerTargets,
+  formatFingerGroup,
+  groupFingersByTarget,
+} from '../model/fingerRows.ts'
+import { fingerLabelCandidates } from './fingerLabelPositions.ts'
+
+/** An arrow across the ring from a node to the target of one or more of its fingers. */
+export interface FingerArrow {
+  readonly from: DhtId
+  readonly to: DhtId
+  /** Empty if there is no space for a label. */
+  readonly label: string
+  readonly labelAt: Point
+  readonly curve: BezierCurve
+  /**
+   * `old` means that the event replaced this finger and no other entry points to its target. An old arrow has no label.
+   */
+  readonly tone: 'plain' | 'new' | 'old'
+}
+
+/** The label's height, character width and padding, in pixels before zoom. */
+export const FINGER_LABEL_SIZE = { height: 20, character: 6.6, padding: 8 } as const
+
+/** Returns the width of a finger's label in pixels. */
+export function fingerLabelWidth(label: string, zoom: number): number {
+  return (label.length * FINGER_LABEL_SIZE.character + FINGER_LABEL_SIZE.padding) * zoom
+}
+
+/**
+ * Lays out the fingers of one node. Fingers with the same target share one arrow, and a finger to the node itself has
+ * no arrow.
+ */
+export function layOutFingerArrows(
+  world: World<ChordState>,
+  focus: FrameFocus,
+  layout: RingLayout,
+  id: DhtId,
+  nodes: readonly { readonly at: Point; readonly radius: number }[],
+  radiusOf: ReadonlyMap<DhtId, number>,
+): FingerArrow[] {
+  const state = world.state(id)
+  if (state === undefined || world.status(id) !== 'up') return []
+  const radius = (of: DhtId) => radiusOf.get(of) ?? 18
+  const labels: { at: Point; width: number }[] = []
+  const rows = buildFingerRows(id, state, focus, Math.log2(layout.size))
+  const replaced = findReplacedFingerTargets(rows)
+    .filter((to) => to !== id)
+    .map((to): FingerArrow => {
+      const curve = fingerCurve(layout, id, to, radius(id), radius(to))
+      return { from: id, to, label: '', labelAt: curve.from, curve, tone: 'old' }
+    })
+  const current = groupFingersByTarget(rows)
+    .filter(({ to }) => to !== id)
+    .map((group): FingerArrow => {
+      const curve = fingerCurve(layout, id, group.to, radius(id), radius(group.to))
+      const arrow = { from: id, to: group.to, curve, tone: group.changed ? 'new' : 'plain' } as const
+      // With machine letters and identifiers on the ring, finger labels would be too much text. The inspector lists the
+      // fingers.
+      const label = layout.lettered ? '' : formatFingerGroup(group)
+      const width = fingerLabelWidth(label, layout.zoom)
+      const labelAt = placeLabel(curve, width, layout, nodes, labels)
+      if (labelAt === undefined) return { ...arrow, label: '', labelAt: curve.from }
+      labels.push({ at: labelAt, width })
+      return { ...arrow, label, labelAt }
+    })
+  return [...replaced, ...current]
+}
+
+/** Returns a position at or near the middle of the curve where the label covers no node and no other label. */
+function placeLabel(
+  curve: BezierCurve,
+  width: number,
+  { centre, radius, zoom }: RingLayout,
+  nodes: readonly { readonly at: Point; readonly radius: number }[],
+  labels: readonly { readonly at: Point; readonly width: number }[],
+): Point | undefined {
+  const height = FINGER_LABEL_SIZE.height * zoom
+  const isFree = (at: Point) =>
+    labels.every((o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > height) &&
+    nodes.every(
+      (o) => Math.abs(o.at.x - at.x) > o.radius + width / 2 || Math.abs(o.at.y - at.y) > o.radius + height / 2,
+    )
+  const isClearOfBand = ({ x, y }: Point) =>
+    Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) <
+    radius - (RING_BAND_WIDTH / 2) * zoom
+  const free = fingerLabelCandidates(curve, width, height).filter(isFree)
+  return free.find(isClearOfBand) ?? free[0]
+}

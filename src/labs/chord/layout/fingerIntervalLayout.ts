@@ -1,0 +1,90 @@
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { PixelBounds } from '../../../scene/graphics/camera.ts'
+import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
+import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
+import type { FingerRow } from '../model/fingerRows.ts'
+import type { FingerRange } from '../model/fingerTable.ts'
+
+/**
+ * The distance of the intervals from the ring, in pixels before zoom. They are drawn inside if the ring has labels
+ * around it.
+ */
+export const FINGER_INTERVAL_OFFSET = { outside: 32, inside: -15 } as const
+/** The gap at the end of an interval, which shows that the end is excluded. */
+const END_GAP = 5
+const LABEL = { character: 8, height: 17, gap: 8 } as const
+/** The diagonal directions, where a circle leaves space for a long label. In turns from the top. */
+const CORNERS = [0.1, 0.4, 0.6, 0.9] as const
+
+/** A label outside the intervals, centered on `at`. */
+export interface FingerIntervalLabel {
+  readonly text: string
+  readonly at: Point
+  readonly width: number
+  readonly isHighlighted: boolean
+}
+
+/**
+ * Returns the clockwise arc of the interval [start, end), `offset` pixels outside the ring. It may pass identifier 0.
+ */
+export function fingerIntervalPath(layout: RingLayout, start: DhtId, end: DhtId, offset: number): string {
+  const radius = layout.radius + offset
+  const span = clockwiseAngle(layout, start, end)
+  const sweep = span - Math.min(span / 2, END_GAP / radius)
+  const from = ringAngleOf(layout, start)
+  const [a, b] = [ringPointAtAngle(layout, from, offset), ringPointAtAngle(layout, from + sweep, offset)]
+  return `M${formatSvgPoint(a)}A${radius} ${radius} 0 ${sweep > Math.PI ? 1 : 0} 1 ${formatSvgPoint(b)}`
+}
+
+/**
+ * Places labels for the highlighted interval and for as many starts as fit. No label covers another or leaves `bounds`.
+ */
+export function layOutIntervalLabels(
+  layout: RingLayout,
+  rows: readonly FingerRow[],
+  highlighted: FingerRange | undefined,
+  bounds: PixelBounds,
+): FingerIntervalLabel[] {
+  const zoom = Math.max(1, layout.zoom)
+  const height = LABEL.height * zoom
+  const labels: FingerIntervalLabel[] = []
+  const labelAt = (text: string, angle: number, isHighlighted: boolean): FingerIntervalLabel => {
+    const width = text.length * LABEL.character * zoom
+    const edge = ringPointAtAngle(layout, angle, (FINGER_INTERVAL_OFFSET.outside + LABEL.gap) * layout.zoom)
+    const side = (value: number) => Math.max(-1, Math.min(1, 2.5 * value))
+    const at = {
+      x: edge.x + (side(Math.sin(angle)) * width) / 2,
+      y: edge.y - (side(Math.cos(angle)) * height) / 2.5,
+    }
+    return { text, at, width, isHighlighted }
+  }
+  const isFree = ({ at, width }: FingerIntervalLabel) =>
+    at.x - width / 2 >= bounds.left &&
+    at.x + width / 2 <= bounds.right &&
+    labels.every(
+      (other) => Math.abs(other.at.x - at.x) > (other.width + width) / 2 + 4 || Math.abs(other.at.y - at.y) > height,
+    )
+  const placeFirstFree = (candidates: readonly FingerIntervalLabel[]) => {
+    const free = candidates.find(isFree)
+    if (free !== undefined) labels.push(free)
+  }
+  const [first, last] = highlighted === undefined ? [] : [rows[highlighted.first], rows[highlighted.last]]
+  if (first !== undefined && last !== undefined) {
+    const from = ringAngleOf(layout, first.start)
+    placeFirstFree([`start ${first.start}`, `${first.start}`].map((text) => labelAt(text, from, true)))
+    const span = clockwiseAngle(layout, first.start, last.end)
+    const middle = from + span / 2
+    const corners = CORNERS.map((turn) => 2 * Math.PI * turn).filter(
+      (angle) => Math.cos(angle - middle) > Math.cos(span / 2),
+    )
+    const interval = `[${first.start}, ${last.end})`
+    placeFirstFree(
+      [`interval ${interval}`, interval].flatMap((text) =>
+        [middle, ...corners].map((angle) => labelAt(text, angle, true)),
+      ),
+    )
+  }
+  for (const { start } of rows.toReversed())
+    if (start !== first?.start) placeFirstFree([labelAt(`${start}`, ringAngleOf(layout, start), false)])
+  return labels
+}

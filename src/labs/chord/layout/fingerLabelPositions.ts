@@ -1,0 +1,28 @@
+import { type BezierCurve, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
+
+/** The candidate positions of a label along its curve, best first. */
+const CURVE_FRACTIONS = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8] as const
+/** The candidate distances of a label from its curve, in label heights. */
+const SIDE_OFFSETS = [0.8, -0.8, 1.3, -1.3] as const
+
+/**
+ * Returns the candidate positions for a finger's label, best first: the middle of its curve, elsewhere on the curve,
+ * then beside it.
+ */
+export function fingerLabelCandidates(curve: BezierCurve, width: number, height: number): Point[] {
+  return [
+    ...CURVE_FRACTIONS.map((t) => pointOnCurve(curve, t)),
+    ...SIDE_OFFSETS.flatMap((offset) => CURVE_FRACTIONS.map((t) => besideCurve(curve, t, offset, width, height))),
+  ]
+}
+
+/** Returns a position for a label beside a curve, `offset` label heights away from it. */
+function besideCurve(curve: BezierCurve, t: number, offset: number, width: number, height: number): Point {
+  const at = pointOnCurve(curve, t)
+  const [before, after] = [pointOnCurve(curve, t - 0.02), pointOnCurve(curve, t + 0.02)]
+  const tangent = { x: after.x - before.x, y: after.y - before.y }
+  const length = Math.hypot(tangent.x, tangent.y) || 1
+  const normal = { x: -tangent.y / length, y: tangent.x / length }
+  const reach = (Math.abs(normal.x) * width + Math.abs(normal.y) * height) / 2 + (Math.abs(offset) - 0.5) * height
+  return { x: at.x + Math.sign(offset) * normal.x * reach, y: at.y + Math.sign(offset) * normal.y * reach }
+}

@@ -1,0 +1,115 @@
+import { range } from 'd3-array'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { FingerNote } from '../../../protocols/chord/narration/fingerNote.ts'
+import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/capsulePlacement.ts'
+import { distance, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import { RING_BAND_WIDTH, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { FINGER_LABEL_SIZE, fingerLabelWidth } from './fingerArrows.ts'
+import type { ChordRingShapes } from './ringShapes.ts'
+
+/** Marks the start of a finger, n + 2^i, on the ring. */
+export interface FingerStartMarker {
+  readonly node: DhtId
+  readonly i: number
+  readonly start: DhtId
+  readonly at: Point
+  readonly label: FingerStartLabel | undefined
+}
+
+/** The label of a finger's start: the sum with its result, or only the result if space is short. */
+export interface FingerStartLabel {
+  readonly at: Point
+  /** Which end of the label is at `at`. */
+  readonly anchor: 'start' | 'end'
+  readonly hasSum: boolean
+}
+
+/** A box, given by its center, that the label must not cover. */
+interface Obstacle {
+  readonly at: Point
+  readonly width: number
+  readonly height: number
+}
+
+/** The candidate distances of the label inside the ring, best first, in pixels before zoom. */
+const LABEL_DEPTHS = [30, 52, 74, 96] as const
+/** The number of segments into which a message's path is divided for collision tests. */
+const PATH_SAMPLES = 40
+/** In pixels before zoom. */
+const CHAR_WIDTH = 8.4
+
+/**
+ * Marks the start of the finger that a node uses or looks up in the last step.
+ *
+ * @param shapes the other shapes on the ring. The label avoids their nodes, finger labels and messages.
+ */
+export function layOutFingerStart(
+  frame: Frame<unknown>,
+  layout: RingLayout,
+  shapes?: Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>,
+): FingerStartMarker | undefined {
+  const { last } = frame
+  const i = last === undefined ? undefined : findActiveFinger(last.notes)
+  if (last === undefined || i === undefined) return undefined
+  const node = last.node as DhtId
+  const start = fingerStart(node, i, layout.size)
+  const label = placeLabel(layout, node, i, start, shapes === undefined ? [] : collectObstacles(shapes, layout.zoom))
+  return { node, i, start, at: ringPointOf(layout, start), label }
+}
+
+function placeLabel(
+  layout: RingLayout,
+  node: DhtId,
+  i: number,
+  start: DhtId,
+  obstacles: readonly Obstacle[],
+): FingerStartLabel | undefined {
+  const sum = `${node} + 2${i} = ${start}`
+  for (const text of [sum, `${start}`]) {
+    const width = text.length * CHAR_WIDTH * layout.zoom
+    for (const inside of LABEL_DEPTHS) {
+      const at = ringPointOf(layout, start, -inside * layout.zoom)
+      const anchor = at.x < layout.centre.x ? 'start' : 'end'
+      const middle = { x: at.x + (anchor === 'start' ? width / 2 : -width / 2), y: at.y }
+      const height = FINGER_LABEL_SIZE.height * layout.zoom
+      const end = { x: 2 * middle.x - at.x, y: at.y }
+      const isInside = distance(end, layout.centre) < layout.radius - (RING_BAND_WIDTH / 2) * layout.zoom
+      const isFree = obstacles.every(
+        (o) =>
+          Math.abs(o.at.x - middle.x) > (o.width + width) / 2 || Math.abs(o.at.y - middle.y) > (o.height + height) / 2,
+      )
+      if (isInside && isFree) return { at, anchor, hasSum: text === sum }
+    }
+  }
+  return undefined
+}
+
+function collectObstacles(
+  { nodes, fingers, messages }: Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>,
+  zoom: number,
+): Obstacle[] {
+  return [
+    ...nodes.map(({ at, radius }) => ({ at, width: 2 * radius, height: 2 * radius })),
+    ...fingers
+      .filter(({ label }) => label !== '')
+      .map(({ label, labelAt }) => ({
+        at: labelAt,
+        width: fingerLabelWidth(label, zoom),
+        height: FINGER_LABEL_SIZE.height * zoom,
+      })),
+    ...messages.flatMap(({ curve, rest, width }) => [
+      { at: pointOnCurve(curve, rest), width, height: MESSAGE_CAPSULE_SIZE.height * zoom },
+      ...range(0, 1, 1 / PATH_SAMPLES).map((t) => ({ at: pointOnCurve(curve, t), width: 2 * zoom, height: 2 * zoom })),
+    ]),
+  ]
+}
+
+/**
+ * Returns the index of the finger that fix_fingers looks up, or else of the finger that closest_preceding_node selects.
+ */
+function findActiveFinger(notes: readonly FingerNote[]): number | undefined {
+  const indexAt = (line: string) => notes.findLast((note) => note.line === line)?.fingerIndex
+  return indexAt('fix.ask') ?? indexAt('closest.for')
+}

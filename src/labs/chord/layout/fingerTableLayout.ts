@@ -1,0 +1,129 @@
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { isFingerChanged } from '../model/fingerRows.ts'
+import type { FingerCheckResult } from '../model/fingerSearch.ts'
+import { type FingerRange, type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable.ts'
+
+/** One displayed row: one finger, or consecutive fingers that point to the same node. */
+export interface FingerTableLine extends FingerRange {
+  readonly start: DhtId
+  readonly end: DhtId
+  readonly before: DhtId | undefined
+  readonly after: DhtId | undefined
+  readonly isStale: boolean
+  readonly result: FingerCheckResult | undefined
+}
+
+export type FingerColumn = 'index' | 'start' | 'interval' | 'node' | 'result'
+
+/** A layout that fits a whole finger table without scrolling. Lengths are in pixels at a font size of 15. */
+export interface FingerTableLayout {
+  /** A strip shows the fingers side by side and wraps like text. */
+  readonly shape: 'rows' | 'strip'
+  readonly lines: readonly FingerTableLine[]
+  readonly columns: readonly { readonly name: FingerColumn; readonly width: number }[]
+  /** Whether each start is shown with its calculation. */
+  readonly hasSums: boolean
+  readonly rowHeight: number
+}
+
+/** The height of the title and the column headings. */
+export const FINGER_TABLE_HEADING_HEIGHT = 68
+const ROW_HEIGHT = { min: 17, unmerged: 20, merged: 23, max: 35 } as const
+const DIGIT_WIDTH = 9
+const MIN_RESULT_WIDTH = 93
+const STRIP_HEADING_WIDTH = 42
+
+/**
+ * Lays out a finger table. If width is short, drops the calculations and then the intervals. If height is short, merges
+ * equal fingers.
+ */
+export function layOutFingerTable(table: FingerTableModel, { width, height }: ElementSize): FingerTableLayout {
+  const bits = table.rows.length
+  const digits = String(2 ** bits - 1).length
+  const space = height - FINGER_TABLE_HEADING_HEIGHT
+  const lines = mergeRows(table, bits * ROW_HEIGHT.unmerged <= space ? bits : space / ROW_HEIGHT.merged)
+  const rowHeight = Math.min(ROW_HEIGHT.max, Math.floor(space / lines.length))
+  const number = digits * DIGIT_WIDTH
+  // With short identifiers, always reserve space for a changed entry, so that the columns do not move between steps.
+  const hasChange = table.rows.some(isFingerChanged) || (digits <= 4 && table.search === undefined)
+  const fitting = firstFitting(width, (hasSums, hasIntervals) => [
+    ...leadingColumns(number, lines.length < bits, hasSums, hasIntervals),
+    { name: 'node', width: hasChange ? 2 * number + 52 : number + 30 },
+    ...(table.search ? [{ name: 'result', width: 104 } as const] : []),
+  ])
+  if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min) return { shape: 'rows', lines, rowHeight, ...fitting }
+  return stripLayout(table, width, number + 10)
+}
+
+/**
+ * Lays out the table for presenter mode, where columns and rows do not move between steps. The search results use the
+ * space that is otherwise reserved for a changed entry.
+ */
+export function layOutFixedFingerTable(table: FingerTableModel, size: ElementSize): FingerTableLayout {
+  const bits = table.rows.length
+  const number = String(2 ** bits - 1).length * DIGIT_WIDTH
+  const space = size.height - FINGER_TABLE_HEADING_HEIGHT
+  const capacity = Math.floor(space / ROW_HEIGHT.min)
+  const lines = mergeRows(table, capacity)
+  const entry = Math.max(42, number + 12)
+  const result = Math.max(MIN_RESULT_WIDTH, number + 50)
+  const fitting = firstFitting(size.width, (hasSums, hasIntervals) => [
+    ...leadingColumns(number, capacity < bits, hasSums, hasIntervals),
+    { name: 'node', width: table.search ? entry : entry + result },
+    ...(table.search ? [{ name: 'result', width: result } as const] : []),
+  ])
+  if (fitting === undefined || lines.length > capacity) return layOutFingerTable(table, size)
+  const rowHeight = Math.min(ROW_HEIGHT.max, Math.floor(space / lines.length))
+  return { shape: 'rows', lines, rowHeight, ...fitting }
+}
+
+type Columns = FingerTableLayout['columns']
+
+/** Returns the columns before the node column. `number` is the width of an identifier. */
+function leadingColumns(number: number, isMerged: boolean, hasSums: boolean, hasIntervals: boolean): Columns {
+  return [
+    { name: 'index', width: isMerged ? 70 : 30 },
+    { name: 'start', width: hasSums ? 2 * number + 96 : Math.max(56, number + 12) },
+    ...(hasIntervals ? [{ name: 'interval', width: 2 * number + (hasSums ? 62 : 36) } as const] : []),
+  ]
+}
+
+function firstFitting(width: number, columnsWith: (hasSums: boolean, hasIntervals: boolean) => Columns) {
+  return [
+    { hasSums: true, columns: columnsWith(true, true) },
+    { hasSums: false, columns: columnsWith(false, true) },
+    { hasSums: false, columns: columnsWith(false, false) },
+  ].find(({ columns }) => columns.reduce((sum, column) => sum + column.width, 0) <= width)
+}
+
+function stripLayout(table: FingerTableModel, width: number, cellWidth: number): FingerTableLayout {
+  const perLine = Math.floor((width - STRIP_HEADING_WIDTH) / cellWidth)
+  const isOneLine = table.rows.length <= perLine
+  // A merged cell is wider than the others.
+  const lines = mergeRows(table, isOneLine ? perLine : perLine - 1)
+  const names: FingerColumn[] = lines.length <= perLine ? ['index', 'start', 'node'] : ['index', 'node']
+  const columns = names.map((name) => ({ name, width: cellWidth }))
+  return { shape: 'strip', lines, columns, hasSums: false, rowHeight: ROW_HEIGHT.min }
+}
+
+/** Merges equal neighbors, from finger 0 onward, until at most `max` lines remain or no neighbors are equal. */
+function mergeRows({ rows, stale, search, highlight }: FingerTableModel, max: number): FingerTableLine[] {
+  const isHighlighted = (range: FingerRange) => highlight !== undefined && fingerRangesOverlap(range, highlight)
+  const lines: FingerTableLine[] = []
+  for (const { i, ...row } of rows) {
+    const line = { ...row, first: i, last: i, isStale: stale.has(i), result: search?.results.get(i) }
+    const previous = lines.at(-1)
+    const isEqual =
+      previous !== undefined &&
+      previous.before === line.before &&
+      previous.after === line.after &&
+      previous.isStale === line.isStale &&
+      previous.result === line.result &&
+      isHighlighted(previous) === isHighlighted(line)
+    if (isEqual && lines.length + rows.length - i > max)
+      lines[lines.length - 1] = { ...previous, last: i, end: line.end }
+    else lines.push(line)
+  }
+  return lines
+}

@@ -1,0 +1,65 @@
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordRouting } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { curveToSvgPath, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import { layOutOuterHop } from '../../dht/ring/outerHop.ts'
+import { clockwiseAngle, type RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { fingerCurve, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
+import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
+import type { LookupComparison } from '../model/lookupComparison.ts'
+
+/** A numbered hop of a lookup. */
+export interface LookupHopShape {
+  readonly name: string
+  readonly number: number
+  readonly path: string
+  readonly numberAt: Point
+  readonly side: 'inside' | 'outside'
+  /** The routing method. Each method has its own line style, which the list and the plot beside the ring also use. */
+  readonly routing: ChordRouting
+}
+
+/** Further hops are not drawn, because their numbers would cover the ring. */
+const MAX_DRAWN_HOPS = 24
+/** The position of the hop number on a long curve. It avoids the middle, where the finger's label is. */
+const NUMBER_POSITION = 0.34
+/** How deep into the ring the requests of a second iterative lookup curve. */
+const SECOND_LOOKUP_DEPTH = 0.62
+
+/** Lays out the paths of the compared lookups: the first inside the ring and the second outside. */
+export function layOutLookupPaths(
+  { lookups, from }: LookupComparison,
+  layout: RingLayout,
+  radiusOf: (id: DhtId) => number,
+  mode: ChordConfig['mode'],
+  shown: ShownLookupPaths,
+): LookupHopShape[] {
+  return lookups.flatMap(({ path, operation, routing }, index) => {
+    if (lookups.length === 2 && shown !== 'both' && shown !== (['first', 'second'] as const)[index]) return []
+    const isFirst = index === 0 && lookups.length === 2
+    const side = isFirst || (index === 0 && routing === 'finger') ? 'inside' : 'outside'
+    return path.slice(1, MAX_DRAWN_HOPS + 1).map((to, i): LookupHopShape => {
+      // In an iterative lookup, the starting node contacts each node itself.
+      const start = mode === 'iterative' ? from : (path[i] as DhtId)
+      const isInside = side === 'inside' || mode === 'iterative'
+      const common = {
+        name: `${operation} ${i + 1}`,
+        number: i + 1,
+        routing,
+      }
+      const [rFrom, rTo] = [radiusOf(start), radiusOf(to)]
+      if (!isInside) {
+        const { path: arc, crest } = layOutOuterHop(layout, start, to, rFrom, rTo)
+        return { ...common, side: 'outside', path: arc, numberAt: crest }
+      }
+      const curve =
+        side === 'inside'
+          ? fingerCurve(layout, start, to, rFrom, rTo)
+          : ringMessageCurve(layout, start, to, rFrom, rTo, SECOND_LOOKUP_DEPTH)
+      const span = clockwiseAngle(layout, start, to)
+      const isShort = Math.min(span, 2 * Math.PI - span) < Math.PI / 3
+      const numberAt = pointOnCurve(curve, isShort ? 0.5 : NUMBER_POSITION)
+      return { ...common, side: 'inside', path: curveToSvgPath(curve), numberAt }
+    })
+  })
+}

@@ -1,0 +1,144 @@
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { ringLabelPosition, ringLabelsOverlap } from '../../dht/ring/ringLabels.ts'
+import { idFitsInsideNode, isRingDense, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
+import { findRingNodeIndex, type RingNodeStatus } from '../model/ringSnapshot.ts'
+import type { RingViewport } from './ringViewport.ts'
+
+/** A node that is drawn as its own SVG element. */
+export interface RingNodeShape {
+  readonly id: DhtId
+  readonly at: Point
+  readonly radius: number
+  readonly status: RingNodeStatus
+  /**
+   * The position of the label beside a node that is too small to contain it. Undefined if the label is inside or
+   * hidden.
+   */
+  readonly labelAt: Point | undefined
+  /** Whether the identifier fits inside the node's circle. */
+  readonly hasLabelInside: boolean
+  /** Whether the node takes part in the current event. */
+  readonly active: boolean
+  readonly selected: boolean
+}
+
+/** The label of a node that is not in the current event. */
+export interface RingNodeLabel {
+  readonly id: DhtId
+  readonly at: Point
+}
+
+/**
+ * Lays out all visible nodes. If a canvas draws the ring, returns only the nodes in the event, the nodes on its route,
+ * and the selected node with its finger targets.
+ */
+export function layOutRingNodes(
+  { snapshot, layout, visible, usesCanvas }: RingViewport,
+  selected: DhtId | undefined,
+  inFocus: ReadonlySet<DhtId>,
+  onRoute: ReadonlySet<DhtId>,
+  fingers: readonly DhtId[],
+  hovered: DhtId | undefined,
+): RingNodeShape[] {
+  const count = snapshot.ids.length
+  const dense = isRingDense(count)
+  const rank = (id: DhtId) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
+  const special = [...new Set([selected, hovered, ...inFocus, ...onRoute, ...fingers])].filter(
+    (id): id is DhtId => id !== undefined,
+  )
+  const drawn = new Set(usesCanvas ? special : [...visible.map((i) => snapshot.ids[i] as DhtId), ...special])
+  const labels: RingNodeLabel[] = []
+  const shapes = [...drawn]
+    .sort((a, b) => rank(a) - rank(b))
+    .flatMap((id): RingNodeShape[] => {
+      const index = findRingNodeIndex(snapshot, id)
+      if (index === undefined) return []
+      const isEnlarged = inFocus.has(id) || id === selected
+      const plain = ringNodeRadius(layout, snapshot.ids, index)
+      const radius = isEnlarged ? enlargedRadius(plain, dense, layout.zoom) : plain
+      // Labels grow with the zoom, but do not shrink below their readable size on a small page.
+      const zoom = Math.max(1, layout.zoom)
+      const fitsInside = idFitsInsideNode({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
+      const needsLabel = isEnlarged || id === hovered || (usesCanvas && onRoute.has(id))
+      const labelAt =
+        !fitsInside && needsLabel
+          ? placeLabel(layout, id, enlargedRadius(plain, dense, layout.zoom), labels)
+          : undefined
+      return [
+        {
+          id,
+          at: ringPointOf(layout, id),
+          radius,
+          status: snapshot.statuses[index] as RingNodeStatus,
+          labelAt,
+          hasLabelInside: fitsInside,
+          active: inFocus.has(id),
+          selected: id === selected,
+        },
+      ]
+    })
+  // Dots may overlap, so draw the active and selected nodes on top.
+  const above = ({ active, selected }: RingNodeShape) => (dense && (active || selected) ? 1 : 0)
+  return shapes.sort((a, b) => above(a) - above(b) || a.id - b.id)
+}
+
+/**
+ * Returns the radius of a node in the current event. A circle grows slightly. A dot grows by half and has a minimum
+ * size, so that it is easy to find.
+ */
+function enlargedRadius(radius: number, dense: boolean, zoom: number): number {
+  if (!dense) return radius * (21 / 18)
+  return radius > 9 * zoom ? radius * (21 / 18) : Math.min(9 * zoom, Math.max(6 * zoom, radius * 1.5))
+}
+
+/**
+ * Places a label beside a node, using the node's enlarged radius so that the label never moves. Returns undefined if
+ * another label is there.
+ */
+function placeLabel(layout: RingLayout, id: DhtId, radius: number, taken: RingNodeLabel[]): Point | undefined {
+  const label = { id, at: ringLabelPosition(layout, id, radius) }
+  if (taken.some((other) => ringLabelsOverlap(label, other, layout.zoom))) return undefined
+  taken.push(label)
+  return label.at
+}
+
+/** A node that is about to join, drawn at its future position on the ring. */
+export type JoiningNodeShape = Pick<RingNodeShape, 'id' | 'at' | 'radius'> & { readonly nameAt: Point }
+
+/** The node gets the size that it will have after joining. */
+export function layOutJoiningNode({ snapshot, layout }: RingViewport, id: DhtId): JoiningNodeShape {
+  const ids = [...snapshot.ids, id].sort((a, b) => a - b)
+  const radius = ringNodeRadius(layout, ids, ids.indexOf(id))
+  const at = ringPointOf(layout, id)
+  const fitsInside = idFitsInsideNode(layout, radius, ids.length)
+  return { id, at, radius, nameAt: fitsInside ? at : ringLabelPosition(layout, id, radius) }
+}
+
+/** Returns all labels that are drawn beside their nodes. */
+export function collectOuterNodeLabels({
+  nodes,
+  names,
+}: {
+  readonly nodes: readonly RingNodeShape[]
+  readonly names: readonly RingNodeLabel[]
+}): RingNodeLabel[] {
+  const own = nodes.flatMap(({ id, labelAt }) => (labelAt === undefined ? [] : [{ id, at: labelAt }]))
+  return [...own, ...names]
+}
+
+/** Places the labels of the remaining nodes where there is space. */
+export function layOutRingNodeLabels(
+  { snapshot, layout, labeled }: RingViewport,
+  nodes: readonly RingNodeShape[],
+): RingNodeLabel[] {
+  const labels = collectOuterNodeLabels({ nodes, names: [] })
+  const dense = isRingDense(snapshot.ids.length)
+  return labeled.flatMap((index) => {
+    const id = snapshot.ids[index] as DhtId
+    const radius = enlargedRadius(ringNodeRadius(layout, snapshot.ids, index), dense, layout.zoom)
+    const mark = { id, at: ringLabelPosition(layout, id, radius) }
+    return labels.some((label) => ringLabelsOverlap(label, mark, layout.zoom)) ? [] : [mark]
+  })
+}

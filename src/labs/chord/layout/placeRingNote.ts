@@ -1,0 +1,32 @@
+import { range } from 'd3-array'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/capsulePlacement.ts'
+import { pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import type { ChordRingShapes } from './ringShapes.ts'
+
+/** Half of the note's size, in pixels before zoom. */
+const HALF_SIZE = { width: 72, height: 22 } as const
+/** The candidate positions of the note, in radii below the center of the ring. */
+const CANDIDATE_OFFSETS = [0, 0.3, -0.3] as const
+
+/** Returns a y coordinate at which a note inside the ring covers no arrow or message, or undefined if there is none. */
+export function placeRingNote({ scene, pointers, route, fingers, messages }: ChordRingShapes): number | undefined {
+  const { centre, radius, zoom } = scene.layout
+  const scale = Math.max(1, zoom)
+  if (radius < 1.4 * HALF_SIZE.width * scale) return undefined
+  const obstacles = [
+    ...[...pointers, ...route, ...fingers, ...messages].flatMap(({ curve }) =>
+      curve === undefined ? [] : range(0, 1, 0.05).map((t) => ({ ...pointOnCurve(curve, t), dx: 0, dy: 0 })),
+    ),
+    ...messages.map(({ curve, rest, width }) => ({
+      ...pointOnCurve(curve, rest),
+      dx: width / 2,
+      dy: (MESSAGE_CAPSULE_SIZE.height / 2) * zoom,
+    })),
+  ]
+  return CANDIDATE_OFFSETS.map((offset) => centre.y + offset * radius).find((middle) =>
+    obstacles.every(
+      ({ x, y, dx, dy }) =>
+        Math.abs(x - centre.x) > HALF_SIZE.width * scale + dx || Math.abs(y - middle) > HALF_SIZE.height * scale + dy,
+    ),
+  )
+}

@@ -1,0 +1,144 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import { type ChordMessage, type ChordState, chordMessageLabel } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import { clipCurve } from '../../../scene/graphics/camera.ts'
+import { type BezierCurve, distance, type Point } from '../../../scene/graphics/geometry.ts'
+import { findRequestRoute, type RouteHop } from '../../dht/ring/requestRoute.ts'
+import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
+import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
+import type { LookupComparison } from '../model/lookupComparison.ts'
+import type { ChordLayers } from '../model/ringLayers.ts'
+import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
+import { moveFingerLabelsOffMessages } from './avoidMessages.ts'
+import { findKeyTransfer, type RingKeyTransfer } from './changeAnimation.ts'
+import { clipFingerArrows } from './clipFingerArrows.ts'
+import { type FingerArrow, layOutFingerArrows } from './fingerArrows.ts'
+import {
+  findChordLookupTarget,
+  type KeyRangeArc,
+  layOutKeyRangeArcs,
+  layOutRingKeys,
+  type RingKeyShape,
+} from './keyShapes.ts'
+import { type LookupHopShape, layOutLookupPaths } from './lookupPathShapes.ts'
+import { type ChordMessageShape, layOutChordMessages, layOutRouteHops, type RouteHopShape } from './messageShapes.ts'
+import {
+  type JoiningNodeShape,
+  layOutJoiningNode,
+  layOutRingNodeLabels,
+  layOutRingNodes,
+  type RingNodeLabel,
+  type RingNodeShape,
+} from './nodeShapes.ts'
+import { layOutPointerArrows, type RingPointerArrow } from './pointerArrows.ts'
+import { computeRingViewport, type RingViewport } from './ringViewport.ts'
+
+/** All shapes of the ring figure at one frame. */
+export interface ChordRingShapes {
+  /** The visible part of the ring. If a canvas draws it, the shapes cover only the current event. */
+  readonly scene: RingViewport
+  readonly route: readonly RouteHopShape[]
+  readonly nodes: readonly RingNodeShape[]
+  readonly names: readonly RingNodeLabel[]
+  /** The node that is about to join. */
+  readonly newcomer?: JoiningNodeShape | undefined
+  readonly arcs: readonly KeyRangeArc[]
+  readonly keys: readonly RingKeyShape[]
+  readonly keyTransfer?: RingKeyTransfer | undefined
+  readonly pointers: readonly RingPointerArrow[]
+  /** An arrow has no label if there is no space for one. */
+  readonly fingers: readonly FingerArrow[]
+  readonly messages: readonly ChordMessageShape[]
+  /** The paths of the compared lookups. */
+  readonly paths?: readonly LookupHopShape[]
+}
+
+/**
+ * Lays out all shapes on the ring at one frame.
+ * @param scene the visible part of the ring, if it is zoomed in.
+ * @param hovered the node under the pointer.
+ */
+export function layOutChordRing(
+  frame: Frame<unknown>,
+  focus: FrameFocus,
+  baseLayout: RingLayout,
+  selected: DhtId | undefined,
+  layers: ChordLayers,
+  scene: RingViewport = computeRingViewport(buildRingSnapshot(frame, focus), baseLayout),
+  hovered?: DhtId,
+): ChordRingShapes {
+  const world = frame as World<ChordState>
+  const { layout } = scene
+  const route = layers.route ? hopsOf(frame) : []
+  const inFocus = new Set<DhtId>(focus.nodes as readonly DhtId[])
+  const table = layers.fingers && selected !== undefined ? (world.state(selected)?.fingers ?? []) : []
+  const onRoute = new Set<DhtId>(route.flatMap(({ from, to }) => [from as DhtId, to as DhtId]))
+  const nodes = layOutRingNodes(
+    scene,
+    selected,
+    inFocus,
+    new Set([...onRoute, ...messageEndpoints(frame)]),
+    table,
+    hovered,
+  )
+  const radiusOf = new Map(nodes.map((node) => [node.id, node.radius]))
+  const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
+  const fingers =
+    layers.fingers === true && selected !== undefined
+      ? layOutFingerArrows(world, focus, layout, selected, nodes, radiusOf)
+      : []
+  const shown = clipFingerArrows(fingers, scene, clip)
+  const newcomer = findNextJoiningNode(frame)
+  const messages = layOutChordMessages(frame, scene, nodes, fingers, clip)
+  return {
+    scene,
+    nodes,
+    names: layOutRingNodeLabels(scene, nodes),
+    newcomer: newcomer === undefined ? undefined : layOutJoiningNode(scene, newcomer),
+    arcs: layers.ownership ? layOutKeyRangeArcs(scene, focus, selected) : [],
+    keys: layers.keys ? layOutRingKeys(scene, findChordLookupTarget(focus)) : [],
+    keyTransfer: layers.keys ? findKeyTransfer(frame as Frame<ChordState>) : undefined,
+    route: layOutRouteHops(route, layout, radiusOf, clip),
+    pointers: layOutPointerArrows(world, focus, scene, nodes, layers, radiusOf, clip),
+    fingers: moveFingerLabelsOffMessages(shown, messages, nodes, layout.zoom),
+    messages,
+  }
+}
+
+/** Replaces the pointers with the numbered paths of the compared lookups. A lookup does not change any pointer. */
+export function withLookupPaths(
+  shapes: ChordRingShapes,
+  comparison: LookupComparison,
+  mode: ChordConfig['mode'],
+  shown: ShownLookupPaths,
+): ChordRingShapes {
+  const { layout } = shapes.scene
+  const radii = new Map(shapes.nodes.map(({ id, radius }) => [id, radius]))
+  const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
+  return { ...shapes, pointers: [], paths: layOutLookupPaths(comparison, layout, radiusOf, mode, shown) }
+}
+
+/** Returns the senders and receivers of the messages that are in flight or were just lost. */
+function messageEndpoints(frame: Frame<unknown>): DhtId[] {
+  return [...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from as DhtId, to as DhtId])
+}
+
+function hopsOf(frame: Frame<unknown>): RouteHop[] {
+  return findRequestRoute(frame, { label: (message) => chordMessageLabel(message as ChordMessage) })
+}
+
+/** The maximum distance of a click from a node's center, in pixels. */
+const HIT_RADIUS = 14
+
+/**
+ * Returns the node at a point of a ring that is drawn on a canvas. An active or selected node has priority over the
+ * nearest node.
+ */
+export function hitTestRingNode({ nodes, scene }: ChordRingShapes, at: Point): DhtId | undefined {
+  const hit = nodes.findLast((node) => (node.active || node.selected) && distance(at, node.at) <= node.radius)
+  return hit?.id ?? findNearestRingNode(scene.layout, scene.snapshot.ids, at, HIT_RADIUS)
+}

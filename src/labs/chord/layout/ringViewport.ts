@@ -1,0 +1,95 @@
+import { type Camera, DEFAULT_CAMERA, type PixelBounds, viewportBounds } from '../../../scene/graphics/camera.ts'
+import type { BezierCurve } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { selectRingLabels } from '../../dht/ring/ringLabels.ts'
+import {
+  idFitsInsideNode,
+  isRingDense,
+  MIN_LABELED_NODE_SPACING,
+  meanNodeSpacing,
+  ringNodeRadius,
+} from '../../dht/ring/ringNodes.ts'
+import { nodeIndicesOnArcs, type RingArc, visibleRingArcs, zoomRingLayout } from '../../dht/ring/ringViewport.ts'
+import type { RingSnapshot } from '../model/ringSnapshot.ts'
+
+/**
+ * With more nodes and keys than this in total, the static parts of the ring are drawn on a canvas instead of as SVG.
+ *
+ * Measured while zooming with the mouse wheel, in Chromium with software rendering on two cores at 1440 x 900: SVG
+ * keeps the display's frame rate for dozens of nodes and drops frames from a few hundred nodes. It needs about 100 ms
+ * per frame with 1,024 nodes and twice that with 2,048. A canvas stays near the display's frame rate up to 4,096 nodes.
+ */
+export const MAX_SVG_RING_ITEMS = 500
+
+/**
+ * Shapes up to this many pixels outside the stage are still drawn, because their labels and arrowheads may reach into
+ * it.
+ */
+const MARGIN = 40
+
+/** The ring as seen through the camera. It does not depend on the current event. */
+export interface RingViewport {
+  readonly snapshot: RingSnapshot
+  /** The ring's layout after the camera's zoom and pan. */
+  readonly layout: RingLayout
+  /**
+   * The area in which message capsules can be placed without covering other parts of the stage. Undefined means
+   * anywhere.
+   */
+  readonly area: PixelBounds | undefined
+  /** The visible area, or undefined if the whole ring is visible. */
+  readonly box: PixelBounds | undefined
+  readonly pieces: readonly RingArc[]
+  /** The indexes of the visible nodes. */
+  readonly visible: readonly number[]
+  /** The indexes of the nodes that have space for a label beside them. */
+  readonly labeled: readonly number[]
+  /** Whether the static parts of the ring are drawn on a canvas. */
+  readonly usesCanvas: boolean
+}
+
+/** Returns the visible part of a curve, or undefined if none of it is visible. */
+export type CurveClipper = (curve: BezierCurve) => BezierCurve | undefined
+
+/** Computes the visible part of the ring on a stage of this `size`. Without a size, the whole ring is visible. */
+export function computeRingViewport(
+  snapshot: RingSnapshot,
+  layout: RingLayout,
+  camera: Camera = DEFAULT_CAMERA,
+  size?: ElementSize,
+  usesCanvas = false,
+): RingViewport {
+  const { ids } = snapshot
+  const zoomed = zoomRingLayout(layout, camera)
+  const box = size === undefined || zoomed === layout ? undefined : viewportBounds(size, MARGIN)
+  const pieces = box === undefined ? [{ from: 0, to: layout.size }] : visibleRingArcs(zoomed, box)
+  const visible = box === undefined ? ids.map((_, i) => i) : nodeIndicesOnArcs(pieces, ids, layout.size)
+  const named = findLabeledNodes(zoomed, ids, visible)
+  return {
+    snapshot,
+    layout: zoomed,
+    area: box && capsuleArea(layout),
+    box,
+    pieces,
+    visible,
+    labeled: named,
+    usesCanvas,
+  }
+}
+
+function findLabeledNodes(layout: RingLayout, ids: readonly number[], visible: readonly number[]): number[] {
+  const isDotted = layout.lettered || isRingDense(ids.length)
+  if (!isDotted || meanNodeSpacing(layout, ids.length) < MIN_LABELED_NODE_SPACING * layout.zoom) return []
+  const hasLabelSpace = selectRingLabels(layout, ids)
+  const fitsInside = (i: number) => idFitsInsideNode(layout, ringNodeRadius(layout, ids, i), ids.length)
+  return visible.filter((i) => hasLabelSpace(i) && !fitsInside(i))
+}
+
+/** The width of the empty margin around the unzoomed ring, in pixels before zoom. */
+const FREE_MARGIN = 40
+
+function capsuleArea({ centre, radius, zoom }: RingLayout): PixelBounds {
+  const reach = radius + FREE_MARGIN * zoom
+  return { left: centre.x - reach, top: 20, right: centre.x + reach, bottom: centre.y + reach }
+}

@@ -1,0 +1,72 @@
+import type { PixelBounds } from '../../../scene/graphics/camera.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { tickLabelExtent } from '../../dht/ring/ringTicks.ts'
+import { MEDIUM_RING_STAGE_px, RING_ACTION_BAR_HEIGHT } from './stageLayout.ts'
+
+/** The space for the finger table or for compared lookups, in pixels. */
+export interface RingSidePanel extends ElementSize {
+  /** The distance from the right edge of the stage. */
+  readonly right: number
+  /** The scale factor of the panel's content. */
+  readonly scale: number
+  readonly isBelowRing: boolean
+}
+
+/** The width of the panel, in pixels before scaling. */
+const PANEL_WIDTH = { min: 280, max: 432 } as const
+/** The fraction of the stage's width that the panel takes, within those limits. */
+const PANEL_SHARE = 0.49
+/** Smaller text would be under 13 px. */
+const MIN_SCALE = 13 / 15
+const MAX_ENLARGEMENT = 1.3
+/** A stage up to this size shows the panel at its normal size. */
+const NORMAL_STAGE = { width: 1000, height: 480 } as const
+/** Below the ring, a table of long identifiers wraps onto three lines. */
+const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140 } as const
+const MAX_RING_SIZE_FOR_ONE_LINE = 1024
+/** The space around the ring for finger intervals and their labels, in pixels before zoom. */
+const AROUND_RING = { x: 56, y: 56 } as const
+
+/**
+ * Lays out the ring with a panel on its right, or below it on a phone in portrait. `bounds` is the ring's part of the
+ * stage.
+ */
+export function layOutRingWithSidePanel(
+  stage: ElementSize,
+  size: number,
+  zoom: number,
+  presenting: boolean,
+): { readonly ring: RingLayout; readonly panel: RingSidePanel; readonly bounds: PixelBounds } {
+  const panel = layOutPanel(stage, size, zoom, presenting)
+  const bounds = panel.isBelowRing
+    ? { left: 0, top: 0, right: stage.width, bottom: stage.height - panel.height }
+    : { left: 8, top: 0, right: stage.width - panel.right - panel.width - 8, bottom: panel.height }
+  const halfWidth = (bounds.right - bounds.left) / 2
+  const beside = Math.max(AROUND_RING.x, tickLabelExtent(size)) * zoom
+  const radius = Math.max(44, Math.min(halfWidth - beside, bounds.bottom / 2 - AROUND_RING.y * zoom))
+  const centre = { x: bounds.left + halfWidth, y: bounds.bottom / 2 }
+  return { ring: { centre, radius, size, zoom, height: bounds.bottom }, panel, bounds }
+}
+
+function layOutPanel({ width, height }: ElementSize, size: number, zoom: number, presenting: boolean): RingSidePanel {
+  const isPhone = width < MEDIUM_RING_STAGE_px
+  if (isPhone && width < 1.7 * height)
+    return {
+      width: width - 24,
+      height: HEIGHT_BELOW_RING[size > MAX_RING_SIZE_FOR_ONE_LINE ? 'wrapped' : 'oneLine'],
+      right: 12,
+      scale: 1,
+      isBelowRing: true,
+    }
+  const spare = Math.min(width / NORMAL_STAGE.width, height / NORMAL_STAGE.height)
+  const wanted = presenting ? zoom : Math.min(MAX_ENLARGEMENT, Math.max(1, spare))
+  const scale = Math.max(MIN_SCALE, Math.min(wanted, (PANEL_SHARE * width) / PANEL_WIDTH.min))
+  return {
+    width: Math.min(PANEL_WIDTH.max * scale, Math.max(PANEL_WIDTH.min * scale, PANEL_SHARE * width)),
+    height: height - (presenting || isPhone ? 0 : RING_ACTION_BAR_HEIGHT),
+    right: isPhone ? 8 : presenting && width > NORMAL_STAGE.width ? 64 : 28,
+    scale,
+    isBelowRing: false,
+  }
+}

@@ -1,0 +1,100 @@
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { tickLabelExtent } from '../../dht/ring/ringTicks.ts'
+
+/**
+ * From the wide breakpoint, the node cards have their full size. Below the medium breakpoint, they appear under the
+ * ring.
+ */
+export const WIDE_RING_STAGE_px = 860
+export const MEDIUM_RING_STAGE_px = 560
+const FULL_CARDS_PRESENTER_px = 780
+/**
+ * Returns whether the cards beside the ring get their full width. Presenter mode needs less width, because it has no
+ * action bar.
+ */
+export const hasFullWidthNodeCards = (width: number, presenting: boolean) =>
+  width >= (presenting ? FULL_CARDS_PRESENTER_px : WIDE_RING_STAGE_px)
+/**
+ * The width of a card column including its gap to the ring, in pixels before zoom. `MARGIN` is the page's margin around
+ * a wide stage.
+ */
+const CARD_COLUMN_WIDTH = 212
+const MARGIN = { left: 32, right: 64 } as const
+/** The height of two stacked cards and the text above them, in pixels before zoom. */
+const TWO_CARDS_HEIGHT = 300
+/** The space for pointers and labels around a ring between two card columns, in pixels before zoom. */
+const RING_MARGIN = 48
+/** Returns whether cards appear on both sides of the ring, which happens in presenter mode on a wide, short stage. */
+export function hasTwoCardColumns({ width, height }: ElementSize, zoom: number, presenting: boolean): boolean {
+  const between = width - MARGIN.left - MARGIN.right - 2 * CARD_COLUMN_WIDTH * zoom
+  return presenting && between >= height && height >= TWO_CARDS_HEIGHT * zoom
+}
+/** The height of the action bar with its margins, in pixels. */
+export const RING_ACTION_BAR_HEIGHT = 62
+/** The right edge of the cards, and the space for pointers on either side of the ring, in pixels before zoom. */
+const CARDS_RIGHT = { full: 236, long: 256, small: 180 } as const
+const BESIDE_RING = { left: 72, right: 54 } as const
+/** A larger ring has longer identifiers, which need wider cards. */
+export const MAX_RING_SIZE_FOR_NARROW_CARDS = 10_000
+const SUMMARY = {
+  minWidth: 264,
+  maxWidth: 340,
+  share: 0.3,
+  margin: 24,
+  minHeight: 410,
+  minRadius: 130,
+} as const
+
+const cardsRight = (size: number) => (size > MAX_RING_SIZE_FOR_NARROW_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
+
+/** Returns the width of the summary card on the right of the ring, or undefined if the ring would become too small. */
+export function ringSummaryWidth(stage: ElementSize, size: number): number | undefined {
+  if (stage.width < WIDE_RING_STAGE_px || stage.height < SUMMARY.minHeight) return undefined
+  const width = Math.min(SUMMARY.maxWidth, Math.max(SUMMARY.minWidth, Math.round(SUMMARY.share * stage.width)))
+  return layOutRingWithCards(stage, size, 1, false, width).radius >= SUMMARY.minRadius ? width : undefined
+}
+
+/**
+ * Returns the largest ring that fits between the cards, beside them, or across a narrow stage.
+ *
+ * @param summary the width to keep free during the whole run, so that the ring does not move when the summary appears.
+ */
+export function layOutRingWithCards(
+  stage: ElementSize,
+  size: number,
+  zoom: number,
+  presenting: boolean,
+  summary?: number,
+): RingLayout {
+  const { width, height } = stage
+  if (hasTwoCardColumns(stage, zoom, presenting)) {
+    const x = (MARGIN.left + width - MARGIN.right) / 2
+    return { centre: { x, y: height / 2 }, radius: height / 2 - RING_MARGIN * zoom, size, zoom, height }
+  }
+  const narrow = width < MEDIUM_RING_STAGE_px
+  const ticks = tickLabelExtent(size) * zoom
+  const cards = narrow ? 0 : (hasFullWidthNodeCards(width, presenting) ? cardsRight(size) : CARDS_RIGHT.small) * zoom
+  const margin = narrow ? 0 : summary === undefined ? 24 : summary + SUMMARY.margin
+  const left = cards + Math.max(ticks, narrow ? 56 : (width >= WIDE_RING_STAGE_px ? BESIDE_RING.left : 60) * zoom)
+  const right = width - margin - Math.max(ticks, narrow ? 56 : BESIDE_RING.right * zoom)
+  // Space for the pointers outside the ring, and for the labels of a large ring's nodes.
+  const above = narrow ? 44 : (presenting ? 58 : 44) * zoom
+  const actions = narrow || presenting ? 0 : RING_ACTION_BAR_HEIGHT
+  const labelSpace = size > 4096 ? 14 : 0
+  const below = actions + (narrow ? 38 + labelSpace : presenting ? 52 * zoom : 36)
+  const radius = Math.max(44, Math.min(height - above - below, right - left) / 2)
+  const slack = Math.max(0, height - above - below - 2 * radius)
+  return {
+    centre: { x: (left + right) / 2, y: above + radius + slack / 2 },
+    radius,
+    size,
+    zoom,
+    height: height - actions,
+  }
+}
+
+/** Shrinks a ring, so that the machine letters around it fit in the same area. */
+export function withSpaceForLetters(layout: RingLayout): RingLayout {
+  return { ...layout, radius: layout.radius - 16 * layout.zoom, lettered: true }
+}

@@ -1,0 +1,59 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import { isRingDense } from '../../dht/ring/ringNodes.ts'
+import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
+import type { LookupComparison } from '../model/lookupComparison.ts'
+import type { ChordLayers } from '../model/ringLayers.ts'
+import { withBestSuccessorArrows } from './bestSuccessors.ts'
+import { type ChordRingShapes, layOutChordRing, withLookupPaths } from './ringShapes.ts'
+import type { RingViewport } from './ringViewport.ts'
+import { withWrongSuccessorArrows } from './wrongPointers.ts'
+
+/** The inputs that determine which shapes the Chord stage draws. */
+export interface ChordStageContent {
+  readonly frame: Frame<unknown>
+  readonly scenario: Scenario
+  readonly focus: FrameFocus
+  readonly layers: ChordLayers
+  readonly selected: DhtId | undefined
+  readonly hovered: DhtId | undefined
+  readonly comparison: LookupComparison | undefined
+  readonly shownPaths: ShownLookupPaths
+  /** Whether the nodes form no ring, or more than one. */
+  readonly broken: boolean
+  /** Whether `focus` holds the changes of the whole run instead of one step. */
+  readonly showsWholeRun: boolean
+  readonly hasFingerTable: boolean
+}
+
+export function buildChordStageShapes(scene: RingViewport, content: ChordStageContent): ChordRingShapes {
+  const { frame, scenario, focus, layers, selected, hovered, comparison, broken } = content
+  const shown = {
+    ...layers,
+    // Compared lookups have their own numbered paths, so hide the route.
+    route: layers.route && comparison === undefined,
+    pointers: layers.pointers || broken,
+    fingers: content.hasFingerTable,
+  }
+  const all = layOutChordRing(frame, focus, scene.layout, selected, shown, scene, hovered)
+  if (comparison) return withLookupPaths(all, comparison, (scenario.config as ChordConfig).mode, content.shownPaths)
+  // Unchanged pointers would cross the finger arrows and intervals.
+  const hidesUnchanged = content.hasFingerTable && !shown.pointers && isRingOutsideFree(all)
+  const pointers = all.pointers.filter(
+    ({ tone }) => !(tone === 'old' && content.showsWholeRun) && !(tone === 'plain' && hidesUnchanged),
+  )
+  // The hatched key range means that keys are moving now, so hide it in the overview of the whole run.
+  const arcs = all.arcs.filter(({ tone }) => !(tone === 'moving' && content.showsWholeRun))
+  const filtered = { ...all, pointers, arcs }
+  const shapes = broken ? withBestSuccessorArrows(filtered, frame) : filtered
+  const isMutated = scenario.without !== undefined || scenario.instead !== undefined
+  return isMutated && frame.next === undefined ? withWrongSuccessorArrows(shapes, frame) : shapes
+}
+
+/** Returns whether the space around the ring is free of node labels and lookup paths. */
+export function isRingOutsideFree({ scene: { snapshot, layout }, paths = [] }: ChordRingShapes): boolean {
+  return !isRingDense(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
+}

@@ -1,0 +1,125 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import {
+  RING_LETTER_SPACING,
+  type RingLayout,
+  ringAngleOf,
+  ringPointAtAngle,
+  ringPointOf,
+} from '../../dht/ring/ringGeometry.ts'
+
+/** A physical machine in a ring with virtual nodes. */
+export interface RingMachine {
+  readonly number: number
+  /** A, B, … Z, then AA, AB, … */
+  readonly letter: string
+  /** Selects one of five colors, each with its own pattern. */
+  readonly colorIndex: 1 | 2 | 3 | 4 | 5
+  readonly ids: readonly DhtId[]
+  /** The number of keys that the machine's live nodes own. */
+  readonly keys: number
+  /** The machine's fraction of all keys, from 0 to 1. */
+  readonly share: number
+}
+
+/** Returns the machines with their nodes and load, sorted by machine number. */
+export function listRingMachines(world: World<ChordState>, machineByNode: ReadonlyMap<DhtId, number>): RingMachine[] {
+  const ids = new Map<number, DhtId[]>()
+  for (const [id, machine] of machineByNode) ids.set(machine, [...(ids.get(machine) ?? []), id])
+  const owned = countOwnedKeys(world)
+  const all = [...owned.values()].reduce((sum, count) => sum + count, 0)
+  return [...ids]
+    .sort(([a], [b]) => a - b)
+    .map(([number, nodeIds]) => {
+      const keys = nodeIds.reduce((sum, id) => sum + (owned.get(id) ?? 0), 0)
+      return {
+        number,
+        letter: formatMachineLetter(number),
+        colorIndex: machineColorIndex(number),
+        ids: nodeIds.toSorted((a, b) => a - b),
+        keys,
+        share: all === 0 ? 0 : keys / all,
+      }
+    })
+}
+
+/** Returns the number of stored keys that each live node owns. */
+function countOwnedKeys(world: World<ChordState>): Map<DhtId, number> {
+  const live = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === 'up').toSorted((a, b) => a - b)
+  const keys = new Set(live.flatMap((id) => Object.keys(world.state(id)?.keys ?? {})))
+  const owned = new Map<DhtId, number>()
+  for (const key of keys) {
+    const owner = findKeyOwner(Number(key), live) as DhtId
+    owned.set(owner, (owned.get(owner) ?? 0) + 1)
+  }
+  return owned
+}
+
+/** The letter of a node's machine, drawn beside the node. */
+export interface MachineLetterShape {
+  readonly id: DhtId
+  readonly machine: number
+  readonly at: Point
+  /** The line from the node to its letter. */
+  readonly leaderLine: readonly [Point, Point]
+}
+
+/** The minimum distance between letters, and the offsets of the leader line's ends, in pixels before zoom. */
+const LETTER_SPACING = 16
+const LEADER_LINE = { from: 6, to: 18 } as const
+/** The number of passes in which overlapping letters push each other apart. */
+const SPREAD_ITERATIONS = 60
+
+/** Places the machine letters around the ring, and spreads out the letters of nodes that are close together. */
+export function layOutMachineLetters(
+  ids: readonly DhtId[],
+  machines: ReadonlyMap<DhtId, number>,
+  layout: RingLayout,
+): MachineLetterShape[] {
+  const { radius, zoom } = layout
+  const lettered = ids.filter((id) => machines.has(id))
+  const angles = lettered.map((id) => ringAngleOf(layout, id))
+  const minAngle = Math.min(
+    (LETTER_SPACING * zoom) / (radius + RING_LETTER_SPACING.outside * zoom),
+    (2 * Math.PI) / angles.length,
+  )
+  for (let round = 0; round < SPREAD_ITERATIONS; round++) {
+    angles.forEach((angle, i) => {
+      const next = (i + 1) % angles.length
+      const turn = next === 0 ? 2 * Math.PI : 0
+      const overlap = minAngle - ((angles[next] as number) + turn - angle)
+      if (next === i || overlap <= 0) return
+      angles[i] = angle - overlap / 2
+      angles[next] = (angles[next] as number) + overlap / 2
+    })
+  }
+  return lettered.map((id, i) => {
+    const angle = angles[i] as number
+    const lead = [
+      ringPointOf(layout, id, LEADER_LINE.from * zoom),
+      ringPointAtAngle(layout, angle, LEADER_LINE.to * zoom),
+    ] as const
+    return {
+      id,
+      machine: machines.get(id) as number,
+      at: ringPointAtAngle(layout, angle, RING_LETTER_SPACING.outside * zoom),
+      leaderLine: lead,
+    }
+  })
+}
+
+export function formatMachineLetter(machine: number): string {
+  const rest = Math.floor(machine / 26)
+  return (rest === 0 ? '' : formatMachineLetter(rest - 1)) + String.fromCharCode(65 + (machine % 26))
+}
+
+export function machineColorIndex(machine: number): RingMachine['colorIndex'] {
+  return ((machine % 5) + 1) as RingMachine['colorIndex']
+}
+
+/** Formats a machine's load, such as "60 keys, 30%". */
+export function formatRingMachineLoad({ keys, share }: RingMachine): string {
+  return `${keys} ${keys === 1 ? 'key' : 'keys'}, ${Math.round(100 * share)}%`
+}

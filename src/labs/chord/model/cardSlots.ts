@@ -1,0 +1,91 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Recording } from '../../../engine/record/recording.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { type FrameFocus, frameFocus } from '../../../scene/frameFocus.ts'
+
+const MAX_CARDS = 3
+
+/** Returns the slots that a node's card may use, best first. */
+export type CardSlotPreference = (id: DhtId) => readonly number[]
+
+/** One column, filled from the top. */
+export const SLOTS_IN_COLUMN: CardSlotPreference = () => [0, 1, 2]
+
+/**
+ * The positions of the four slots around the ring, in turns from the top: upper left, lower left, upper right, lower
+ * right.
+ */
+const SLOT_TURNS = [0.875, 0.625, 0.125, 0.375] as const
+
+/** Four slots around a ring of `size` identifiers. A node prefers the nearest slot. */
+export function slotsAroundRing(size: number): CardSlotPreference {
+  return (id) => {
+    const distances = SLOT_TURNS.map((turn) => {
+      const gap = Math.abs(id / size - turn)
+      return Math.min(gap, 1 - gap)
+    })
+    return [0, 1, 2, 3].sort((a, b) => (distances[a] as number) - (distances[b] as number))
+  }
+}
+
+/**
+ * Slots are computed by replaying from the last multiple of this many steps. The result therefore does not depend on
+ * how the user reached a step.
+ */
+export const MAX_CARD_LOOKBACK_STEPS = 256
+
+/** The node in each card slot, or undefined for an empty slot. */
+export type NodeCardSlots = readonly (DhtId | undefined)[]
+
+/**
+ * Assigns card slots to the selected node and the nodes in the current event. A node keeps its slot while it is in the
+ * event, and gets the same slot when it returns, unless another node needed it.
+ */
+export function assignNodeCardSlots(
+  frame: Frame<unknown>,
+  chosen: DhtId | undefined,
+  preferredSlots: CardSlotPreference = SLOTS_IN_COLUMN,
+  focus: FrameFocus = frameFocus(frame),
+): NodeCardSlots {
+  const recording = frame.recording as Recording<unknown>
+  const number = Math.floor(recording.timelinePositionOf(frame.cursor))
+  const first = number - (number % MAX_CARD_LOOKBACK_STEPS)
+  let owners: NodeCardSlots = preferredSlots(0).map(() => undefined)
+  const lastSlot = new Map<DhtId | undefined, number>()
+  for (let stop = first; stop < number; stop++) {
+    const earlier = recording.frame(recording.stopAt(stop), frame.revealsFuture)
+    owners = assignSlots(owners, nodesOf(earlier, chosen), preferredSlots, lastSlot)
+    for (const [slot, id] of owners.entries()) lastSlot.set(id, slot)
+  }
+  const ids = nodesOf(frame, chosen, focus)
+  return assignSlots(owners, ids, preferredSlots, lastSlot).map((id) =>
+    id !== undefined && ids.includes(id) ? id : undefined,
+  )
+}
+
+function nodesOf(frame: Frame<unknown>, chosen: DhtId | undefined, focus = frameFocus(frame)): DhtId[] {
+  const inEvent = focus.nodes as readonly DhtId[]
+  const hasChosen = chosen !== undefined && frame.status(chosen) !== undefined
+  return [...new Set(hasChosen ? [chosen, ...inEvent] : inEvent)].slice(0, MAX_CARDS)
+}
+
+/**
+ * A node keeps a slot that it still owns. Any other node takes its previous slot if the owner is not shown, or else the
+ * best unowned slot, or else the best slot whose owner is not shown.
+ */
+function assignSlots(
+  before: NodeCardSlots,
+  ids: readonly DhtId[],
+  preferredSlots: CardSlotPreference,
+  lastSlot: ReadonlyMap<DhtId | undefined, number>,
+): NodeCardSlots {
+  const owners = [...before]
+  for (const id of ids) {
+    if (owners.includes(id)) continue
+    const free = preferredSlots(id).filter((slot) => !ids.includes(owners[slot] as DhtId))
+    const slot =
+      free.find((item) => item === lastSlot.get(id)) ?? free.find((item) => owners[item] === undefined) ?? free[0]
+    if (slot !== undefined) owners[slot] = id
+  }
+  return owners
+}

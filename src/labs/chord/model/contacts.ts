@@ -1,0 +1,24 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { isRingMember } from './membership.ts'
+import { sortRingIds } from './ringSnapshot.ts'
+
+/** Returns the live nodes that have a successor, in ascending order. Only these nodes can answer a join or a lookup. */
+export function listJoinedChordNodes(frame: Frame<unknown>): readonly DhtId[] {
+  const hasJoined = (id: DhtId) => frame.status(id) === 'up' && (frame.state(id) as ChordState).successor !== null
+  return sortRingIds((frame.addresses as readonly DhtId[]).filter(hasJoined))
+}
+
+/**
+ * Returns the node that forms suggest as the first contact: the selected node, unless it is not a full member of the
+ * ring.
+ */
+export function defaultContactNode(
+  frame: Frame<unknown>,
+  joined: readonly DhtId[],
+  selected: DhtId | undefined,
+): DhtId | undefined {
+  if (selected !== undefined && joined.includes(selected) && isRingMember(frame, selected)) return selected
+  return joined.find((id) => isRingMember(frame, id)) ?? joined[0]
+}

@@ -1,0 +1,80 @@
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+
+/** One entry of a node's finger table. */
+export interface FingerRow {
+  readonly i: number
+  /** n + 2^i. */
+  readonly start: DhtId
+  /**
+   * The exclusive end of the finger's interval: the start of the next finger, or the node itself for the last finger.
+   */
+  readonly end: DhtId
+  /** The finger's target before and after the event. Undefined if the finger is not set yet. */
+  readonly before: DhtId | undefined
+  readonly after: DhtId | undefined
+}
+
+/** Returns a node's finger table at a frame, finger 0 first (slide 29; Stoica et al. 2003, table I). */
+export function buildFingerRows(
+  id: DhtId,
+  state: Pick<ChordState, 'fingers'>,
+  focus: FrameFocus,
+  bits: number,
+): FingerRow[] {
+  const change = findFocusedChange(focus, id, 'fingers')
+  const before = (change === undefined ? state.fingers : (change.before ?? [])) as readonly DhtId[]
+  const after = (change === undefined ? state.fingers : (change.after ?? [])) as readonly DhtId[]
+  const size = 2 ** bits
+  return Array.from({ length: bits }, (_, i) => ({
+    i,
+    start: fingerStart(id, i, size),
+    end: i + 1 < bits ? fingerStart(id, i + 1, size) : id,
+    before: before[i],
+    after: after[i],
+  }))
+}
+
+/** Consecutive fingers that point to the same node. */
+export interface FingerGroup {
+  readonly first: number
+  readonly last: number
+  readonly to: DhtId
+  /** Whether the current event set any of these fingers. */
+  readonly changed: boolean
+}
+
+/** Groups consecutive fingers with the same target, and skips fingers that are not set. */
+export function groupFingersByTarget(rows: readonly FingerRow[]): FingerGroup[] {
+  const groups: FingerGroup[] = []
+  for (const { i, before, after } of rows) {
+    if (after === undefined) continue
+    const changed = before !== after
+    const last = groups.at(-1)
+    if (last?.to === after) groups[groups.length - 1] = { ...last, last: i, changed: last.changed || changed }
+    else groups.push({ first: i, last: i, to: after, changed })
+  }
+  return groups
+}
+
+/** Returns the distinct nodes that fingers pointed to before the event but no longer do. */
+export function findReplacedFingerTargets(rows: readonly FingerRow[]): DhtId[] {
+  const still = new Set(rows.map(({ after }) => after))
+  const old = rows.flatMap(({ before, after }) => (before === undefined || before === after ? [] : [before]))
+  return [...new Set(old)].filter((id) => !still.has(id))
+}
+
+/** Formats a group's indexes, such as "i = 5" or "i = 0 to 4". */
+export function formatFingerGroup({ first, last }: FingerGroup): string {
+  return first === last ? `i = ${first}` : `i = ${first} to ${last}`
+}
+
+/** Formats the calculation of a finger's start: "80 + 16", or "144 mod 128" if the sum wraps around. */
+export function formatFingerStart(id: DhtId, i: number, bits: number): string {
+  const sum = id + 2 ** i
+  return sum < 2 ** bits ? `${id} + ${2 ** i}` : `${sum} mod ${2 ** bits}`
+}
+
+export const isFingerChanged = ({ before, after }: Pick<FingerRow, 'before' | 'after'>): boolean => before !== after

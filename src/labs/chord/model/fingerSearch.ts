@@ -1,0 +1,52 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { FingerNote } from '../../../protocols/chord/narration/fingerNote.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { FingerRow } from './fingerRows.ts'
+
+/** The result of checking one finger in `closest_preceding_node`. */
+export type FingerCheckResult = 'yes' | 'no' | 'dead' | 'untried'
+
+/** A node's search for the next hop in the last step, reconstructed from the step's notes. */
+export interface FingerSearch {
+  /** The interval in which a finger must lie, such as "(80, 42)". */
+  readonly interval: string
+  /** The result for each distinct node that was checked, starting with the furthest finger. */
+  readonly tries: ReadonlyMap<DhtId, Exclude<FingerCheckResult, 'untried'>>
+}
+
+/** Returns the search that the node performed in the frame's last step, or undefined if it performed none. */
+export function findFingerSearch(frame: Frame<unknown>, id: DhtId): FingerSearch | undefined {
+  const { last } = frame
+  if (last?.node !== id) return undefined
+  const tries = new Map<DhtId, Exclude<FingerCheckResult, 'untried'>>()
+  let interval: string | undefined
+  for (const { candidate, outcome } of last.notes as readonly FingerNote[]) {
+    if (candidate === undefined) continue
+    if (!candidate.isDead) interval ??= `(${id}, ${candidate.key})`
+    tries.set(candidate.node, candidate.isDead ? 'dead' : outcome ? 'yes' : 'no')
+  }
+  return interval === undefined ? undefined : { interval, tries }
+}
+
+/** Returns the result for each finger. The search starts at the last finger and stops at the first match. */
+export function getFingerCheckResults(
+  rows: readonly FingerRow[],
+  { tries }: FingerSearch,
+): Map<number, FingerCheckResult> {
+  const found = new Map<number, FingerCheckResult>()
+  let stopped = false
+  for (const { i, after: finger } of rows.toSorted((a, b) => b.i - a.i)) {
+    // Use the finger's new value, because the step changed the table before searching it.
+    const tried: FingerCheckResult | undefined = stopped || finger === undefined ? undefined : tries.get(finger)
+    found.set(i, tried ?? 'untried')
+    stopped ||= tried === 'yes'
+  }
+  return found
+}
+
+export const FINGER_CHECK_LABELS: Readonly<Record<FingerCheckResult, string>> = {
+  yes: 'yes, chosen',
+  no: 'no',
+  dead: 'no reply',
+  untried: 'not checked',
+}

@@ -1,0 +1,78 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { FingerNote } from '../../../protocols/chord/narration/fingerNote.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
+import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import { listJoinedChordNodes } from './contacts.ts'
+import { buildFingerRows, type FingerRow, isFingerChanged } from './fingerRows.ts'
+import { type FingerCheckResult, findFingerSearch, getFingerCheckResults } from './fingerSearch.ts'
+
+/** Consecutive fingers, by index. Both ends are included. */
+export interface FingerRange {
+  readonly first: number
+  readonly last: number
+}
+
+/** The fingers whose rows, intervals and arrows are highlighted together. */
+export interface FingerHighlight extends FingerRange {
+  /**
+   * `changed`: this step sets the fingers. `used`: this step follows or looks up the finger. `selected`: the user
+   * points at them.
+   */
+  readonly tone: 'changed' | 'used' | 'selected'
+}
+
+/** The finger table of one node at one step. */
+export interface FingerTableModel {
+  readonly owner: DhtId
+  readonly rows: readonly FingerRow[]
+  /** The fingers that point to a live node, but no longer to the first node at or after their start. */
+  readonly stale: ReadonlySet<number>
+  /** Present if the node searches the table at this step: the interval, and the result for each finger. */
+  readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, FingerCheckResult> } | undefined
+  /** The fingers that this step is about. */
+  readonly highlight: FingerHighlight | undefined
+}
+
+export function buildFingerTableModel(
+  frame: Frame<unknown>,
+  focus: FrameFocus,
+  owner: DhtId,
+  bits: number,
+): FingerTableModel {
+  const fingers = (frame.state(owner) as ChordState | undefined)?.fingers ?? []
+  const rows = buildFingerRows(owner, { fingers }, focus, bits)
+  // A step that fills the table also searches it, to look up the next finger. The new entries matter more.
+  const decision = rows.some(isFingerChanged) ? undefined : findFingerSearch(frame, owner)
+  const search = decision && { interval: decision.interval, results: getFingerCheckResults(rows, decision) }
+  const joined = listJoinedChordNodes(frame)
+  const isStale = ({ start, after }: FingerRow) =>
+    after !== undefined && frame.status(after) === 'up' && after !== findKeyOwner(start, joined)
+  const stale = new Set(rows.filter(isStale).map(({ i }) => i))
+  const notes: readonly FingerNote[] = frame.last?.node === owner ? frame.last.notes : []
+  const used =
+    notes.findLast(({ line }) => line === 'fix.ask')?.fingerIndex ??
+    rows.find(({ i }) => search?.results.get(i) === 'yes')?.i
+  const [first, last] = [rows.findIndex(isFingerChanged), rows.findLastIndex(isFingerChanged)]
+  if (first >= 0) return { owner, rows, stale, search, highlight: { first, last, tone: 'changed' } }
+  const highlight = used === undefined ? undefined : ({ first: used, last: used, tone: 'used' } as const)
+  return { owner, rows, stale, search, highlight }
+}
+
+export const fingerRangesOverlap = (a: FingerRange, b: FingerRange): boolean => a.first <= b.last && b.first <= a.last
+
+const MAX_STEPS_AHEAD = 5000
+
+/** Returns the later step at which a node's incomplete finger table becomes complete, if there is one. */
+export function findFingerTableCompletion(
+  { recording, cursor }: Frame<unknown>,
+  { owner, rows }: FingerTableModel,
+): number | undefined {
+  if (rows.every(({ after }) => after !== undefined)) return undefined
+  for (let index = cursor + 1; index <= cursor + MAX_STEPS_AHEAD; index++) {
+    const step = recording.step(index)
+    if (step === undefined) break
+    if (step.node === owner && (step.after as ChordState | undefined)?.fingers.length === rows.length) return index
+  }
+  return undefined
+}

@@ -1,0 +1,48 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import type { ChordCommand, ChordMessage } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { FrameFocus } from '../../../scene/frameFocus.ts'
+
+/** The pseudocode lines in which a node chooses a next hop or sets a finger. */
+const FINGER_LINES = /^(closest\.|fix\.|find\.forward$|lookup\.last$|timeout\.retry$)/
+const COMMANDS_WITH_LOOKUPS: readonly string[] = ['join', 'fixFingers', 'lookup', 'get', 'put']
+const MAX_STEPS_BACK = 256
+
+/**
+ * Returns the node whose finger table is shown: the clicked node, or else the node that uses its table at this step.
+ * Between such steps, the table stays with the node that started the latest join or lookup.
+ */
+export function findFingerTableOwner(
+  frame: Frame<unknown>,
+  focus: FrameFocus,
+  clicked: DhtId | undefined,
+): DhtId | undefined {
+  if (clicked !== undefined && isPresent(frame, clicked)) return clicked
+  const { last } = frame
+  if (last?.node != null && !isFingerQuery(last) && last.notes.some(({ line = '' }) => FINGER_LINES.test(line)))
+    return last.node as DhtId
+  const changed = focus.changes.find(({ field }) => field === 'fingers')
+  if (changed !== undefined) return changed.node as DhtId
+  const candidates = [latestInitiator(frame), ...focus.nodes, ...frame.addresses] as (DhtId | undefined)[]
+  // At the start of a run, the node may be about to join. Its table is shown empty.
+  const firstActor = last === undefined && frame.next?.kind === 'command' ? (frame.next.node as DhtId) : undefined
+  return firstActor ?? candidates.find((id) => id !== undefined && frame.status(id) === 'up')
+}
+
+/** While a node fills its table, that table stays on the stage, even during the steps of the nodes that it queries. */
+function isFingerQuery({ kind, input }: Step<unknown>): boolean {
+  const message = input as ChordMessage
+  return kind === 'message' && 'query' in message && message.query.do === 'finger'
+}
+
+const isPresent = (frame: Frame<unknown>, id: DhtId) => (frame.status(id) ?? 'stopped') !== 'stopped'
+
+function latestInitiator({ recording, cursor }: Frame<unknown>): DhtId | undefined {
+  for (let index = cursor; index > Math.max(0, cursor - MAX_STEPS_BACK); index--) {
+    const step = recording.step(index)
+    if (step?.kind === 'command' && COMMANDS_WITH_LOOKUPS.includes((step.input as ChordCommand).do))
+      return step.node as DhtId
+  }
+  return undefined
+}

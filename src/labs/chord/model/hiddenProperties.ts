@@ -1,0 +1,13 @@
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+
+/** The two parts of Zave's invariant. Only her corrected protocol guarantees them at every step. */
+const CORRECTED_ONLY_PROPERTIES: readonly string[] = ['OneLiveSuccessor', 'SufficientPrincipals']
+
+/** Returns the names of the properties that do not apply to a configuration. */
+export function hiddenChordProperties(config: unknown): readonly string[] {
+  const { variant, routing } = (config ?? {}) as Partial<ChordConfig>
+  return [
+    ...(variant === 'corrected' ? [] : CORRECTED_ONLY_PROPERTIES),
+    ...(routing === 'finger' ? [] : ['FingersCorrect']),
+  ]
+}

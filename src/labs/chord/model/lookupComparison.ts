@@ -1,0 +1,185 @@
+import type { OperationId } from '../../../engine/kernel/role.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type {
+  ChordCommand,
+  ChordMessage,
+  ChordOperation,
+  ChordQuery,
+  ChordRouting,
+  ChordState,
+} from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { DhtLookupResult } from '../../../protocols/dht/lookupResults.ts'
+import { countLookupHops, formatHopCount, lookupPathToOwner } from '../../../protocols/dht/lookupResults.ts'
+import { MAX_SVG_RING_ITEMS } from '../layout/ringViewport.ts'
+import { findWrongLookupResult, type WrongLookupResult } from './wrongLookupResult.ts'
+
+/** The progress of a lookup at a frame. */
+export interface ChordLookupProgress {
+  readonly operation: OperationId
+  readonly routing: ChordRouting
+  /** The nodes visited so far, beginning with the starting node. A finished lookup ends with the owner. */
+  readonly path: readonly DhtId[]
+  readonly hops: number
+  /** `failed` means that no node was left to try. */
+  readonly state: 'pending' | 'found' | 'failed'
+  /** Set if the lookup ended at a node that does not own the key. */
+  readonly wrong?: WrongLookupResult | undefined
+  /** Distinguishes this lookup from an earlier one with the same routing, such as "again, after node 20 crashed". */
+  readonly repeatNote?: string
+}
+
+/** Lookups of the same key from the same node. The frame's event belongs to one of them. */
+export interface LookupComparison {
+  readonly key: DhtId
+  readonly from: DhtId
+  /** At most two lookups. A lookup with fingers comes before a lookup with successors only. */
+  readonly lookups: readonly ChordLookupProgress[]
+}
+
+/**
+ * Pairs the current lookup with the latest other lookup of the same key from the same node, preferring one with the
+ * other routing method. Returns undefined if there is no other lookup and the current lookup does not specify its
+ * routing.
+ */
+export function findLookupComparison(frame: Frame<unknown>, config: ChordConfig): LookupComparison | undefined {
+  const current = findCurrentOperation(frame)
+  const operations = frame.operations.filter(({ description }) => (description as ChordOperation).do === 'lookup')
+  const event = operations.find(({ id }) => id === current)
+  if (event === undefined) return undefined
+  const { key, from } = event.description as ChordOperation
+  const same = operations.filter(({ description }) => {
+    const request = description as ChordOperation
+    return request.key === key && request.from === from
+  })
+  const routingOf = ({ description }: UserOperation) => (description as ChordOperation).routing ?? config.routing
+  const others = same.filter((item) => item !== event)
+  const other = others.findLast((other) => routingOf(other) !== routingOf(event)) ?? others.at(-1)
+  if (other === undefined && (event.description as ChordOperation).routing === undefined) return undefined
+  const both = [...(other === undefined ? [] : [other]), event]
+  const lookups = both
+    .sort((a, b) => Number(routingOf(a) !== 'finger') - Number(routingOf(b) !== 'finger') || a.id - b.id)
+    .map((one, i, [first]) => {
+      const shown = getLookupProgress(frame, one, routingOf(one))
+      const isAgain = i === 1 && first !== undefined && routingOf(first) === shown.routing
+      return isAgain ? { ...shown, repeatNote: describeRepeat(frame, first, one) } : shown
+    })
+  return { key, from, lookups }
+}
+
+/** Describes a repeated lookup by the nodes that crashed since the first lookup. */
+function describeRepeat(frame: Frame<unknown>, first: UserOperation, second: UserOperation): string {
+  const crashed = new Set<DhtId>()
+  for (let at = frame.cursor; at > 0; at--) {
+    const step = frame.recording.step(at)
+    if (step === undefined || step.time_us < first.invoked_us) break
+    if (step.kind === 'crash' && step.node !== null && step.time_us <= second.invoked_us)
+      crashed.add(step.node as DhtId)
+  }
+  if (crashed.size === 0) return 'again'
+  const [one] = crashed
+  return `again, after ${crashed.size === 1 ? `node ${one}` : `${crashed.size} nodes`} crashed`
+}
+
+/**
+ * Returns the comparison to show. Rings that are large enough for a canvas get none, because the numbered paths would
+ * overlap.
+ */
+export function findVisibleLookupComparison(frame: Frame<unknown>, config: ChordConfig): LookupComparison | undefined {
+  return frame.addresses.length > MAX_SVG_RING_ITEMS ? undefined : findLookupComparison(frame, config)
+}
+
+/**
+ * The maximum length of the cause chain to follow. Each message of a lookup causes the next message and its
+ * acknowledgment.
+ */
+const MAX_CAUSE_DEPTH = 64
+
+/** Returns the wrong result of the lookup that the last step belongs to. Later, unrelated steps do not show it. */
+export function findCurrentWrongLookup(frame: Frame<unknown>): WrongLookupResult | undefined {
+  const id = findCausingOperation(frame, frame.last)
+  const operation = frame.operations.find((operation) => operation.id === id)
+  return operation && findWrongLookupResult(frame, operation)
+}
+
+/** Returns the operation that the last step belongs to, or else the operation of the next step. */
+function findCurrentOperation(frame: Frame<unknown>): OperationId | undefined {
+  return findCausingOperation(frame, frame.last) ?? queryOf(frame.next)?.operation
+}
+
+/** Returns the operation that a step belongs to, following the chain of causes if necessary. */
+function findCausingOperation(frame: Frame<unknown>, last: Step<unknown> | undefined): OperationId | undefined {
+  let step = last
+  for (let i = 0; step !== undefined && i < MAX_CAUSE_DEPTH; i++) {
+    const { kind, node, time_us, input, causedBy } = step
+    // A command with a key starts an operation. A maintenance command does not.
+    if (kind === 'command' && 'key' in (input as ChordCommand))
+      return frame.operations.findLast((operation) => operation.node === node && operation.invoked_us === time_us)?.id
+    const query = queryOf(step)
+    if (query !== undefined) return query.operation
+    step = causedBy === null ? undefined : frame.recording.step(causedBy)
+  }
+  return undefined
+}
+
+/** Returns the query in a message that this step delivers or loses. */
+function queryOf(step: Step<unknown> | undefined): ChordQuery | undefined {
+  if (step?.kind !== 'message' && step?.kind !== 'lost') return undefined
+  return queryIn(step.input as ChordMessage)
+}
+
+function queryIn(message: ChordMessage): ChordQuery | undefined {
+  return 'query' in message ? message.query : undefined
+}
+
+function getLookupProgress(
+  frame: Frame<unknown>,
+  operation: UserOperation,
+  routing: ChordRouting,
+): ChordLookupProgress {
+  const { id } = operation
+  const answer = operation.result as DhtLookupResult | undefined
+  if (answer !== undefined && answer.owner !== null) {
+    const path = lookupPathToOwner(answer.owner, answer.path)
+    const wrong = findWrongLookupResult(frame, operation)
+    return { operation: id, routing, path, hops: countLookupHops(answer.owner, answer), state: 'found', wrong }
+  }
+  const path = answer?.path ?? pathSoFar(frame, operation)
+  return { operation: id, routing, path, hops: path.length - 1, state: answer ? 'failed' : 'pending' }
+}
+
+/**
+ * Returns the longest path of a lookup that is found in a message in flight, in the last event, or at a waiting node.
+ */
+function pathSoFar(frame: Frame<unknown>, { id, node }: UserOperation): readonly DhtId[] {
+  let longest: readonly DhtId[] = [node as DhtId]
+  const consider = (query: ChordQuery | undefined) => {
+    if (query?.operation === id && query.path.length > longest.length) longest = query.path
+  }
+  for (const { message } of frame.inFlight) consider(queryIn(message as ChordMessage))
+  consider(queryOf(frame.last))
+  if (longest.length > 1) return longest
+  for (const address of frame.addresses) waitingAt(frame, address as DhtId).forEach(consider)
+  return longest
+}
+
+function waitingAt(frame: Frame<unknown>, address: DhtId): readonly ChordQuery[] {
+  const { waiting } = frame.state(address) as ChordState
+  return waiting === undefined ? [] : Object.values(waiting).flatMap((item) => (item.for === 'hop' ? [item.query] : []))
+}
+
+/**
+ * Formats a lookup's progress, such as "Fingers: 3 hops", "Successors only: 2 hops so far" or "Fingers: 1 hop, wrong
+ * result (node 38 owns key 30)".
+ */
+export function formatLookupProgress({ routing, hops, state, wrong, repeatNote }: ChordLookupProgress): string {
+  const routingText = routing === 'finger' ? 'Fingers' : 'Successors only'
+  const label = repeatNote === undefined ? routingText : `${routingText} ${repeatNote}`
+  if (state === 'failed') return `${label}: failed after ${formatHopCount(hops)}`
+  if (wrong !== undefined)
+    return `${label}: ${formatHopCount(hops)}, wrong result (node ${wrong.owner} owns key ${wrong.key})`
+  return `${label}: ${formatHopCount(hops)}${state === 'found' ? '' : ' so far'}`
+}

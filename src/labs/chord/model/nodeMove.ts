@@ -1,0 +1,58 @@
+import { groups } from 'd3-array'
+import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import { listStoredRingKeys, type RingSnapshot } from './ringSnapshot.ts'
+
+/** A key that would get a new owner. */
+interface KeyMove {
+  readonly key: DhtId
+  readonly from: DhtId
+  readonly to: DhtId
+}
+
+/** With more keys, the narration gives their number instead of listing them. */
+const MAX_NAMED_KEYS = 3
+const LIST = new Intl.ListFormat('en-GB')
+
+/**
+ * Chord cannot change an identifier, so the node joins under the new identifier and leaves under the old one. It joins
+ * first, while all pointers are correct. This order also lets the only node of a ring move.
+ */
+export function createNodeMoveActions({ ids, statuses }: RingSnapshot, id: DhtId, newId: DhtId): ScenarioAction[] {
+  const members = ids.filter((_, i) => statuses[i] === 'member')
+  const before = members.findLast((member) => member < newId) ?? members.at(-1) ?? id
+  return [
+    { do: 'join', node: newId, via: before },
+    { do: 'stabilize', node: newId },
+    { do: 'stabilize', node: before },
+    { do: 'leave', node: id },
+  ]
+}
+
+/**
+ * Returns the keys that get a new owner if the node moves. Keys that the node owns at both identifiers are not
+ * included.
+ */
+export function findKeyOwnerChanges(snapshot: RingSnapshot, id: DhtId, newId: DhtId): KeyMove[] {
+  const { ids, statuses } = snapshot
+  const before = ids.filter((_, i) => statuses[i] === 'member' || statuses[i] === 'joining')
+  const after = sortIdsAscending(before.map((item) => (item === id ? newId : item)))
+  return sortIdsAscending(listStoredRingKeys(snapshot))
+    .map((key) => ({ key, from: findKeyOwner(key, before) as DhtId, to: findKeyOwner(key, after) as DhtId }))
+    .filter(({ from, to }) => to !== (from === id ? newId : from))
+}
+
+export function narrateNodeMove(id: DhtId, newId: DhtId, moves: readonly KeyMove[]): Sentence {
+  const [first, second] = groups(moves, ({ to }) => to).map(([to, group]) => {
+    const keys = LIST.format(group.slice(0, MAX_NAMED_KEYS).map(({ key }) => String(key)))
+    const clause =
+      group.length === 1
+        ? `key ${keys} moves`
+        : group.length > MAX_NAMED_KEYS
+          ? `${group.length} keys move`
+          : `keys ${keys} move`
+    return say`${changeSegment(clause)} from node ${group[0]?.from ?? id} to node ${to}`
+  })
+  return say`Release to move node ${nodeSegment(id)} to identifier ${newId}: ${first ?? 'no keys move'}${second ? say`, and ${second}` : ''}.`
+}

@@ -1,0 +1,22 @@
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { NodeChipStyle } from '../../../ui/narration/NodeChip.tsx'
+import type { RingNodeStatus } from './ringSnapshot.ts'
+
+/** Formats the range of keys between a node's predecessor and the node, such as "45 to 58" (CS162 slide 10). */
+export function formatOwnedKeyRange(id: DhtId, state: ChordState, size: number): string {
+  if (state.predecessor === null) return 'unknown'
+  if (state.predecessor === id) return 'all keys'
+  const first = (state.predecessor + 1) % size
+  return first === id ? `${id}` : `${first} to ${id}`
+}
+
+export function toneOfRingNodeStatus(status: RingNodeStatus): NodeChipStyle {
+  if (status === 'left') return 'faint'
+  return status === 'member' ? 'plain' : status
+}
+
+/** Formats the old or new value of a pointer, which is an identifier or null. */
+export function formatPointer(pointer: unknown): string {
+  return typeof pointer === 'number' ? String(pointer) : 'nil'
+}

@@ -1,0 +1,33 @@
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+
+/** The optional parts of the ring figure that are switched on. */
+export interface ChordLayers {
+  readonly keys: boolean
+  readonly ownership: boolean
+  /** Show the successor pointers of all nodes, not only of the nodes in the current event. */
+  readonly pointers: boolean
+  /** Show the path that the message has taken so far. */
+  readonly route: boolean
+  /** Show the fingers of the selected node, if the ring uses fingers. */
+  readonly fingers?: boolean
+}
+
+const KEYS_LAYER = { name: 'keys', label: 'Keys', on: true } as const
+const COMMON_LAYERS = [
+  { name: 'ownership', label: 'Key ranges', on: true },
+  { name: 'route', label: 'Lookup path', on: true },
+  { name: 'pointers', label: 'All successors', on: false },
+  { name: 'table', label: 'Table view', on: false },
+] as const
+
+const SUCCESSOR_ROUTING_LAYERS = [KEYS_LAYER, ...COMMON_LAYERS] as const
+const FINGER_ROUTING_LAYERS = [
+  KEYS_LAYER,
+  { name: 'fingers', label: 'Finger table', on: true },
+  ...COMMON_LAYERS,
+] as const
+
+/** Returns the layer switches in menu order. The finger table is offered only if lookups use fingers. */
+export function getChordLayerOptions(routing: ChordConfig['routing'] | undefined) {
+  return routing === 'finger' ? FINGER_ROUTING_LAYERS : SUCCESSOR_ROUTING_LAYERS
+}

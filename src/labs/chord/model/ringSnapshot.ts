@@ -1,0 +1,106 @@
+import { bisectLeft } from 'd3-array'
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import { isRingMember } from './membership.ts'
+
+export type RingNodeStatus = 'member' | 'joining' | 'down' | 'left'
+
+/**
+ * The structure of a ring: its nodes in ascending order, with their statuses, pointers and keys. Most steps do not
+ * change it, so shapes derived from it can be reused.
+ */
+export interface RingSnapshot {
+  readonly ids: readonly DhtId[]
+  readonly statuses: readonly RingNodeStatus[]
+  readonly successors: readonly (DhtId | null)[]
+  readonly predecessors: readonly (DhtId | null)[]
+  /** The keys that each node stores. */
+  readonly stores: readonly ChordState['keys'][]
+}
+
+/**
+ * Builds the snapshot of a frame. A node that has left is included while it is in the current event or has a message in
+ * flight.
+ */
+export function buildRingSnapshot(frame: Frame<unknown>, focus: FrameFocus): RingSnapshot {
+  const world = frame as World<ChordState>
+  const kept = new Set<Address>([...focus.nodes, ...frame.inFlight.map((record) => record.from)])
+  const ids = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) !== 'stopped' || kept.has(id))
+  // Joining nodes are appended to the list, so it is almost always sorted already.
+  if (ids.some((id, i) => i > 0 && id < (ids[i - 1] as DhtId))) ids.sort((a, b) => a - b)
+  const states = ids.map((id) => world.state(id) as ChordState)
+  return {
+    ids,
+    statuses: ids.map((id) => getStatus(frame, id)),
+    successors: states.map(({ successor }) => successor),
+    predecessors: states.map(({ predecessor }) => predecessor),
+    stores: states.map(({ keys }) => keys),
+  }
+}
+
+/** Returns the node that joins in the next step. It is drawn on the ring although it does not exist yet. */
+export function findNextJoiningNode(frame: Frame<unknown>): DhtId | undefined {
+  const id = frame.revealsFuture ? frame.next?.node : undefined
+  return id != null && frame.status(id) === undefined ? (id as DhtId) : undefined
+}
+
+/** Sorts identifiers in ascending order. Joining nodes are appended, so the list is almost always sorted already. */
+export function sortRingIds(ids: readonly DhtId[]): readonly DhtId[] {
+  const isSorted = ids.every((id, i) => i === 0 || id > (ids[i - 1] as DhtId))
+  return isSorted ? ids : [...ids].sort((a, b) => a - b)
+}
+
+export function isSameRingSnapshot(a: RingSnapshot, b: RingSnapshot): boolean {
+  return (
+    isShallowEqualList(a.ids, b.ids) &&
+    isShallowEqualList(a.statuses, b.statuses) &&
+    isShallowEqualList(a.successors, b.successors) &&
+    isShallowEqualList(a.predecessors, b.predecessors) &&
+    isShallowEqualList(a.stores, b.stores)
+  )
+}
+
+/** Returns whether two lists have the same values in the same order. */
+export function isShallowEqualList(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a === b || (a.length === b.length && a.every((value, i) => value === b[i]))
+}
+
+/** A live node is joining until it first has both a successor and a predecessor. After that, it is a member. */
+function getStatus(frame: Frame<unknown>, id: DhtId): RingNodeStatus {
+  const status = frame.status(id)
+  if (status !== 'up') return status === 'stopped' ? 'left' : 'down'
+  return isRingMember(frame, id) ? 'member' : 'joining'
+}
+
+export function getRingNodeStatuses(frame: Frame<unknown>, ids: readonly DhtId[]): Map<DhtId, RingNodeStatus> {
+  return new Map(ids.map((id) => [id, getStatus(frame, id)]))
+}
+
+/** Returns a node's index in the snapshot, or undefined if the node is not in it. */
+export function findRingNodeIndex({ ids }: RingSnapshot, id: DhtId): number | undefined {
+  const index = bisectLeft(ids, id)
+  return ids[index] === id ? index : undefined
+}
+
+/**
+ * Returns the exclusive start of a node's key range, which is its predecessor. Undefined if the node is not live or has
+ * no predecessor.
+ */
+export function getKeyRangeStart({ predecessors, statuses }: RingSnapshot, index: number): DhtId | undefined {
+  const isUp = statuses[index] === 'member' || statuses[index] === 'joining'
+  return isUp ? (predecessors[index] ?? undefined) : undefined
+}
+
+/** Returns the distinct keys that live nodes store. */
+export function listStoredRingKeys({ statuses, stores }: RingSnapshot): DhtId[] {
+  const keys = new Set<DhtId>()
+  stores.forEach((store, i) => {
+    if (statuses[i] !== 'member' && statuses[i] !== 'joining') return
+    for (const key in store) keys.add(Number(key))
+  })
+  return [...keys]
+}

@@ -1,0 +1,26 @@
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import { successorListOf } from '../../../protocols/chord/state.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+
+/**
+ * Returns a node's successor list before and after the event, nearest first. The two lists are equal if the event does
+ * not change it.
+ */
+export function getSuccessorListChange(
+  id: DhtId,
+  state: ChordState,
+  focus: FrameFocus,
+): { readonly before: readonly DhtId[]; readonly after: readonly DhtId[]; readonly changed: boolean } {
+  const head = findFocusedChange(focus, id, 'successor')
+  const rest = findFocusedChange(focus, id, 'backups')
+  const at = (end: 'before' | 'after') =>
+    successorListOf({
+      ...state,
+      ...(head === undefined ? {} : { successor: head[end] as DhtId | null }),
+      ...(rest === undefined ? {} : { backups: (rest[end] ?? []) as readonly DhtId[] }),
+    })
+  const [before, after] = [at('before'), at('after')]
+  const changed = before.length !== after.length || after.some((one, i) => one !== before[i])
+  return { before, after, changed }
+}

@@ -1,0 +1,43 @@
+import type { ReactNode } from 'react'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { parseDirectoryState } from './directoryState.ts'
+import { computeKeyPlacement } from './keys/keyPlacement.ts'
+
+const COLUMNS = 8
+
+/**
+ * Draws all keys twice, highlighting the keys that move under modulo hashing (left) and under consistent hashing
+ * (right).
+ */
+export function drawDirectoryThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
+  const { keys, modulo, hashing } = computeKeyPlacement(parseDirectoryState(rest).place.keys)
+  const cell = width / 2 / (COLUMNS + 1)
+  const top = (height - (keys.length / COLUMNS) * cell) / 2
+  return [modulo.moved, hashing.moved].map((moved, side) => (
+    <g key={side} transform={`translate(${(side * width) / 2 + cell / 2} ${top})`}>
+      {keys.map((key, i) => (
+        <Key key={key} x={(i % COLUMNS) * cell} y={Math.floor(i / COLUMNS) * cell} size={cell} moved={moved.has(key)} />
+      ))}
+    </g>
+  ))
+}
+
+function Key({ x, y, size, moved }: { x: number; y: number; size: number; moved: boolean }) {
+  const half = size * 0.28
+  return (
+    <g transform={`translate(${x + size / 2} ${y + size / 2})`}>
+      {moved && (
+        <rect
+          x={1 - size / 2}
+          y={1 - size / 2}
+          width={size - 2}
+          height={size - 2}
+          rx={2}
+          fill="var(--chg-tint)"
+          stroke="var(--chg-line)"
+        />
+      )}
+      <path d={`M0 ${-half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`} fill="var(--key)" />
+    </g>
+  )
+}

@@ -1,0 +1,169 @@
+import { type ReactNode, useMemo, useState } from 'react'
+import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
+import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
+import { DirectoryPageFrame, type DirectorySection } from '../DirectoryPageFrame.tsx'
+import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
+import {
+  canApplyMembershipChange,
+  type KeyPlacementState,
+  LECTURE_KEY,
+  MAX_MEMBERSHIP_CHANGES,
+  nodesAfterChanges,
+  type RingMembershipChange,
+} from '../directoryState.ts'
+import { useStepBarKeys } from '../useStepBarKeys.ts'
+import { HashRingFigure } from './HashRingFigure.tsx'
+import styles from './KeyPlacementSection.module.css'
+import { KeyPlacementTables } from './KeyPlacementTables.tsx'
+import { KeyPlacementToolbar, labelMembershipChange } from './KeyPlacementToolbar.tsx'
+import { computeKeyPlacement, generateDirectoryKeys, narrateKeyPlacement } from './keyPlacement.ts'
+import { ModuloHashingFigure } from './ModuloHashingFigure.tsx'
+import { MovedKeysCount } from './MovedKeysCount.tsx'
+
+/**
+ * Compares modulo hashing with consistent hashing (CS162 slides 8 to 10) by showing which keys move when a node joins
+ * or leaves.
+ */
+export function KeyPlacementSection({
+  place: given,
+  onPlace,
+  onPart,
+}: {
+  place: KeyPlacementState
+  onPlace(place: KeyPlacementState): void
+  onPart(part: DirectorySection): void
+}) {
+  // Keys slide only on a step forward. All other changes appear instantly.
+  const [inMotion, setInMotion] = useState(false)
+  const [asTable, setAsTable] = useState(false)
+  const place = useMemo(() => withStoredKey(given), [given])
+  const { key, changes, cursor } = place
+  const directories = useMemo(() => computeKeyPlacement(place), [place])
+  const { keys, after } = directories
+  const counts = useMemo(() => [0, ...changes].map((_, cursor) => nodesAfterChanges(changes, cursor).length), [changes])
+
+  const goToStep = (to: number) => {
+    if (to < 0 || to > changes.length) return
+    setInMotion(to === cursor + 1)
+    onPlace({ ...place, cursor: to })
+  }
+  const change = (membershipChange: RingMembershipChange) => {
+    if (cursor === MAX_MEMBERSHIP_CHANGES || !canApplyMembershipChange(after, membershipChange)) return
+    setInMotion(true)
+    onPlace({ ...place, changes: [...changes.slice(0, cursor), membershipChange], cursor: cursor + 1 })
+  }
+  const edit = (fields: Partial<KeyPlacementState>) => {
+    setInMotion(false)
+    onPlace({ ...place, ...fields })
+  }
+  useStepBarKeys(cursor, changes.length, goToStep)
+
+  const count = after.length
+  const rule = (which: 'modulo' | 'hashing') => (
+    <MovedKeysCount moves={directories.change && directories[which]} keys={keys.length} rule={which} />
+  )
+  return (
+    <DirectoryPageFrame
+      part="keys"
+      onPart={onPart}
+      sentence={narrateKeyPlacement(directories, key)}
+      steps={
+        <DirectoryStepBar
+          label="Changes"
+          steps={[{ text: 'Start', words: 'Start' }, ...changes.map(labelMembershipChange)]}
+          current={cursor}
+          onGo={goToStep}
+        />
+      }
+      bar={
+        <KeyPlacementToolbar
+          place={place}
+          keys={keys}
+          asTable={asTable}
+          onChange={change}
+          onEdit={edit}
+          onTable={setAsTable}
+        />
+      }
+    >
+      <div className={`${styles.sides} ${asTable ? styles.asTable : ''}`}>
+        <HashingPanel
+          id="modulo"
+          title="Modulo hashing"
+          rule={`(key mod ${count}) + 1`}
+          worked={`(${key} mod ${count}) + 1 = ${nodeByModuloHashing(key, count)}`}
+          count={rule('modulo')}
+          hidden={asTable}
+        >
+          {/* biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure chooses the key by keyboard */}
+          {/* biome-ignore lint/a11y/noStaticElementInteractions: the same */}
+          <div className={styles.clicks} onClick={({ target }) => selectClickedKey(target as Element, edit)}>
+            <ModuloHashingFigure directories={directories} counts={counts} selected={key} inMotion={inMotion} />
+          </div>
+        </HashingPanel>
+        <HashingPanel
+          id="hashing"
+          title="Consistent hashing"
+          rule="first node ≥ key"
+          worked={`${key} → ${findKeyOwner(key, after)}`}
+          count={rule('hashing')}
+          hidden={asTable}
+        >
+          {/* biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure chooses the key by keyboard */}
+          {/* biome-ignore lint/a11y/noStaticElementInteractions: the same */}
+          <div className={styles.clicks} onClick={({ target }) => selectClickedKey(target as Element, edit)}>
+            <HashRingFigure directories={directories} selected={key} inMotion={inMotion} onChange={change} />
+          </div>
+        </HashingPanel>
+        {asTable && (
+          <div className={styles.table}>
+            <KeyPlacementTables directories={directories} />
+          </div>
+        )}
+      </div>
+    </DirectoryPageFrame>
+  )
+}
+
+/** If the selected key is not stored, it cannot be drawn, so select the key from the slides instead. */
+function withStoredKey(place: KeyPlacementState): KeyPlacementState {
+  return generateDirectoryKeys(place.keys, place.seed).includes(place.key) ? place : { ...place, key: LECTURE_KEY }
+}
+
+function selectClickedKey(target: Element, edit: (fields: { key: DhtId }) => void): void {
+  const key = target.closest<SVGElement>('[data-key]')?.dataset.key
+  if (key !== undefined) edit({ key: Number(key) })
+}
+
+/** One hashing scheme: its name, its rule applied to the selected key, the number of moved keys, and its figure. */
+function HashingPanel({
+  id,
+  title,
+  rule,
+  worked,
+  count,
+  hidden,
+  children,
+}: {
+  id: 'modulo' | 'hashing'
+  title: string
+  rule: string
+  worked: string
+  count: ReactNode
+  hidden: boolean
+  children: ReactNode
+}) {
+  return (
+    <section className={styles.side} aria-label={title} data-rule={id}>
+      <header>
+        <h2>{title}</h2>
+        <p className={styles.rule}>
+          <code>{rule}</code>
+          <code className={styles.worked}>{worked}</code>
+        </p>
+        {count}
+      </header>
+      {!hidden && <div className={styles.figure}>{children}</div>}
+    </section>
+  )
+}

@@ -1,0 +1,134 @@
+import { Minus, Plus } from 'lucide-react'
+import { useState } from 'react'
+import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
+import { Button } from '../../../../../ui/controls/Button.tsx'
+import { NumberStepper } from '../../../../../ui/controls/NumberStepper.tsx'
+import {
+  canApplyMembershipChange,
+  DIRECTORY_KEY_LIMITS,
+  DIRECTORY_RING_SIZE,
+  type KeyPlacementState,
+  MAX_DIRECTORY_SEED,
+  nodesAfterChanges,
+  type RingMembershipChange,
+} from '../directoryState.ts'
+import styles from '../Toolbar.module.css'
+import { pickRandomMembershipChange } from './keyPlacement.ts'
+
+/** The toolbar of the "Placing keys" section. It adds and removes nodes and sets the display options. */
+export function KeyPlacementToolbar({
+  place,
+  keys,
+  asTable,
+  onChange,
+  onEdit,
+  onTable,
+}: {
+  place: KeyPlacementState
+  keys: readonly DhtId[]
+  asTable: boolean
+  onChange(change: RingMembershipChange): void
+  onEdit(fields: Partial<KeyPlacementState>): void
+  onTable(on: boolean): void
+}) {
+  const randomChange = {
+    add: pickRandomMembershipChange(place, 'add'),
+    remove: pickRandomMembershipChange(place, 'remove'),
+  }
+  return (
+    <>
+      <span className={styles.group}>
+        <Button
+          disabled={randomChange.add === undefined}
+          onClick={() => randomChange.add && onChange(randomChange.add)}
+          title="Add a node with a random identifier"
+        >
+          <Plus size={16} aria-hidden="true" />
+          Add a node
+        </Button>
+        <Button
+          disabled={randomChange.remove === undefined}
+          onClick={() => randomChange.remove && onChange(randomChange.remove)}
+          title="Remove a random node"
+        >
+          <Minus size={16} aria-hidden="true" />
+          Remove a node
+        </Button>
+      </span>
+      <NodeIdForm nodes={nodesAfterChanges(place.changes, place.cursor)} onChange={onChange} />
+      <span className={styles.grow} />
+      <label className={styles.field}>
+        Key
+        <select value={place.key} onChange={({ target }) => onEdit({ key: Number(target.value) })}>
+          {keys.map((key) => (
+            <option key={key}>{key}</option>
+          ))}
+        </select>
+      </label>
+      <NumberStepper
+        label="Keys"
+        title="Number of keys"
+        value={place.keys}
+        min={DIRECTORY_KEY_LIMITS.min}
+        max={DIRECTORY_KEY_LIMITS.max}
+        step={DIRECTORY_KEY_LIMITS.step}
+        onChange={(count) => onEdit({ keys: count })}
+      />
+      <NumberStepper
+        label="Seed"
+        title="Random seed. The same seed gives the same keys."
+        value={place.seed}
+        min={0}
+        max={MAX_DIRECTORY_SEED}
+        onChange={(seed) => onEdit({ seed })}
+      />
+      <label className={styles.check}>
+        <input type="checkbox" checked={asTable} onChange={({ target }) => onTable(target.checked)} />
+        Table view
+      </label>
+    </>
+  )
+}
+
+/** Returns the short and the accessible label of a join or leave, for the step bar. */
+export function labelMembershipChange({ do: verb, id }: RingMembershipChange) {
+  return verb === 'add'
+    ? { text: `+ ${id}`, words: `Node ${id} joins` }
+    : { text: `− ${id}`, words: `Node ${id} leaves` }
+}
+
+/** A form that takes a node identifier. It removes the node if it exists and adds it otherwise. */
+function NodeIdForm({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(change: RingMembershipChange): void }) {
+  const [text, setText] = useState('26')
+  const id = /^\d{1,2}$/.test(text) && Number(text) < DIRECTORY_RING_SIZE ? Number(text) : undefined
+  const change: RingMembershipChange | undefined =
+    id === undefined ? undefined : { do: nodes.includes(id) ? 'remove' : 'add', id }
+  const possible = change !== undefined && canApplyMembershipChange(nodes, change)
+  return (
+    <form
+      className={styles.group}
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (possible) onChange(change)
+      }}
+    >
+      <label className={styles.field}>
+        ID
+        <input
+          inputMode="numeric"
+          size={3}
+          maxLength={2}
+          value={text}
+          aria-invalid={id === undefined}
+          title={`A node identifier from 0 to ${DIRECTORY_RING_SIZE - 1}`}
+          onChange={({ target }) => setText(target.value)}
+        />
+      </label>
+      <Button type="submit" disabled={!possible}>
+        {change === undefined
+          ? `0 to ${DIRECTORY_RING_SIZE - 1}`
+          : `${change.do === 'add' ? 'Add' : 'Remove'} ${change.id}`}
+      </Button>
+    </form>
+  )
+}

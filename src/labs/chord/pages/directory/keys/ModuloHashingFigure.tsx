@@ -1,0 +1,85 @@
+import { useMemo, useRef } from 'react'
+import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
+import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { toSvgCssTranslate } from './cssTranslate.ts'
+import { HashedKeyIcon } from './HashedKeyIcon.tsx'
+import type { KeyPlacement } from './keyPlacement.ts'
+import styles from './ModuloHashingFigure.module.css'
+import { layOutModuloBoxes } from './moduloLayout.ts'
+
+/**
+ * Shows modulo hashing (CS162 slide 8): nodes 1 to M as boxes, each with the keys that `key mod M + 1` assigns to it.
+ */
+export function ModuloHashingFigure({
+  directories,
+  counts,
+  selected,
+  inMotion,
+}: {
+  directories: KeyPlacement
+  /** The number of nodes at every step. */
+  counts: readonly number[]
+  selected: DhtId
+  /** Whether keys slide to their new positions instead of jumping. */
+  inMotion: boolean
+}) {
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const { keys, after, before, modulo } = directories
+  const layout = useMemo(
+    () => size && layOutModuloBoxes(size, keys, after.length, counts),
+    [size, keys, after.length, counts],
+  )
+  const font = layout?.cell.font ?? 0
+  const half = layout === undefined ? 0 : font > 0 ? font * 0.46 : Math.min(6.4, layout.cell.width / 2 - 1)
+  return (
+    <div
+      ref={box}
+      className={styles.figure}
+      role="img"
+      aria-label={`${keys.length} keys placed on ${after.length} nodes by (key mod ${after.length}) + 1`}
+    >
+      {layout && size && (
+        <svg width={size.width} height={size.height} aria-hidden="true">
+          {layout.boxes.map(({ node, x, y, width, height }) => {
+            const state =
+              node <= after.length ? (node > before.length ? 'new' : 'up') : node <= before.length ? 'gone' : 'free'
+            return (
+              <g key={node} className={styles[state]} data-box={node} data-state={state}>
+                <rect x={x + 1} y={y + 1} width={width - 2} height={height - 2} rx={8} />
+                {state !== 'free' && (
+                  <text x={x + 10} y={y + 20}>
+                    {node}
+                    {state === 'gone' && ' (removed)'}
+                  </text>
+                )}
+              </g>
+            )
+          })}
+          {keys.map((key) => {
+            const at = layout.at.get(key)
+            return (
+              at && (
+                <g
+                  key={key}
+                  className={inMotion ? styles.sliding : ''}
+                  style={{ transform: toSvgCssTranslate(at, size) }}
+                >
+                  <g transform={font > 0 ? `translate(${-font * 0.8} 0)` : ''}>
+                    <HashedKeyIcon
+                      id={key}
+                      half={half}
+                      font={font}
+                      moved={modulo.moved.has(key)}
+                      selected={key === selected}
+                    />
+                  </g>
+                </g>
+              )
+            )
+          })}
+        </svg>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,165 @@
+import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
+import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { type RingLayout, ringBandPath, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
+import { idFitsInsideNode, ringNodeRadius } from '../../../../dht/ring/ringNodes.ts'
+import type { KeyRangeArc } from '../../../layout/keyShapes.ts'
+import type { RingNodeShape } from '../../../layout/nodeShapes.ts'
+import type { ChordRingShapes } from '../../../layout/ringShapes.ts'
+import { computeRingViewport } from '../../../layout/ringViewport.ts'
+import { DIRECTORY_RING_SIZE } from '../directoryState.ts'
+import type { KeyPlacement } from './keyPlacement.ts'
+
+/** A key on the ring, lined up before the node that owns it. */
+export interface HashRingKey {
+  readonly key: DhtId
+  /**
+   * Degrees clockwise from the top. It is measured onward from the key's own angle and may exceed 360, so that the
+   * animation does not wrap backward.
+   */
+  readonly angle: number
+}
+
+/** The distance from the ring to the keys, and from the keys to their labels, in pixels before zoom. */
+const KEY_DEPTH = 35
+const LABEL_DEPTH = 23
+
+export function layOutHashRing(size: ElementSize): RingLayout {
+  const extent = Math.min(size.width, size.height)
+  const zoom = Math.max(0.72, Math.min(1.45, extent / 520))
+  return {
+    centre: { x: size.width / 2, y: size.height / 2 },
+    radius: extent / 2 - 34 * zoom,
+    size: DIRECTORY_RING_SIZE,
+    zoom,
+  }
+}
+
+/** Returns the distance of the keys from the ring's center. */
+export function hashRingKeyRadius({ radius, zoom }: RingLayout): number {
+  return radius - KEY_DEPTH * zoom
+}
+
+/**
+ * The angle between adjacent keys. It is smaller than the angle of one identifier, so that a move is always visible.
+ */
+const KEY_SPACING_deg = (360 / DIRECTORY_RING_SIZE) * 0.9
+
+/** Returns the space for one key at a given distance from the ring's center, in pixels. */
+export function keySpacingAtRadius(radius: number): number {
+  return (radius * KEY_SPACING_deg * Math.PI) / 180
+}
+
+/**
+ * Lines up each node's keys before that node, with the last key at the node. When a node leaves, its keys slide on to
+ * the next node.
+ */
+export function layOutHashRingKeys(keys: readonly DhtId[], nodes: readonly DhtId[]): HashRingKey[] {
+  const rows = new Map<DhtId, DhtId[]>()
+  for (const key of keys) {
+    const owner = findKeyOwner(key, nodes) as DhtId
+    rows.set(owner, [...(rows.get(owner) ?? []), key])
+  }
+  return [...rows].flatMap(([owner, row]) =>
+    row
+      .sort((a, b) => clockwiseDistance(a, owner) - clockwiseDistance(b, owner))
+      .map((key, i) => ({
+        key,
+        angle: (key + clockwiseDistance(key, owner)) * (360 / DIRECTORY_RING_SIZE) - i * KEY_SPACING_deg,
+      })),
+  )
+}
+
+/** The size of a key label and the distance between two rows of labels, in pixels before zoom. */
+const LABEL_SIZE = { width: 17, height: 13, row: 15 } as const
+
+/** Returns the distance from a key to its label in the given row. */
+function labelDepth(zoom: number, row: number): number {
+  return LABEL_DEPTH * Math.max(0.95, zoom) + row * LABEL_SIZE.row * Math.max(1, zoom)
+}
+
+/** Returns the radius around the ring's center that no key label reaches. */
+export function hashRingFreeRadius(layout: RingLayout): number {
+  return hashRingKeyRadius(layout) - labelDepth(layout.zoom, 1) - (LABEL_SIZE.width / 2) * Math.max(1, layout.zoom)
+}
+
+/**
+ * Returns the distance in pixels from each key to its label. A label goes next to its key, or one row further in if
+ * that spot is taken. If both are taken, the key gets no label.
+ */
+export function placeHashRingKeyLabels(
+  ringKeys: readonly HashRingKey[],
+  layout: RingLayout,
+  hasLabel: (ringKey: HashRingKey) => boolean,
+): ReadonlyMap<DhtId, number> {
+  const { zoom } = layout
+  const [width, height] = [LABEL_SIZE.width * Math.max(1, zoom), LABEL_SIZE.height * Math.max(1, zoom)]
+  const taken: { readonly x: number; readonly y: number }[] = []
+  const depths = new Map<DhtId, number>()
+  for (const ringKey of ringKeys.filter(hasLabel)) {
+    const turn = (ringKey.angle * Math.PI) / 180
+    for (const row of [0, 1]) {
+      const depth = labelDepth(zoom, row)
+      const radius = hashRingKeyRadius(layout) - depth
+      const at = { x: radius * Math.sin(turn), y: -radius * Math.cos(turn) }
+      const isFree = taken.every((o) => Math.abs(o.x - at.x) >= width || Math.abs(o.y - at.y) >= height)
+      if (!isFree) continue
+      taken.push(at)
+      depths.set(ringKey.key, depth)
+      break
+    }
+  }
+  return depths
+}
+
+/** Returns the number of identifiers from the key to its owner. */
+function clockwiseDistance(key: DhtId, owner: DhtId): number {
+  return (owner - key + DIRECTORY_RING_SIZE) % DIRECTORY_RING_SIZE
+}
+
+/**
+ * Builds the shapes of the ring without its keys: the nodes, their key ranges, and the range that changes its owner.
+ */
+export function buildHashRingShapes(
+  { after, before, change }: KeyPlacement,
+  layout: RingLayout,
+  owner: DhtId,
+): ChordRingShapes {
+  const gone = change?.do === 'remove' ? [change.id] : []
+  const drawn = [...after, ...gone].sort((a, b) => a - b)
+  const nodes = drawn.map((id, i): RingNodeShape => {
+    const isChanged = id === change?.id
+    const radius = ringNodeRadius(layout, drawn, i)
+    return {
+      id,
+      at: ringPointOf(layout, id),
+      radius,
+      status: isChanged ? (change.do === 'add' ? 'joining' : 'left') : 'member',
+      labelAt: undefined,
+      hasLabelInside: idFitsInsideNode(layout, radius, drawn.length),
+      active: false,
+      selected: id === owner,
+    }
+  })
+  const arcs = after.map((id, i): KeyRangeArc => {
+    const from = after[(i - 1 + after.length) % after.length] as DhtId
+    const tone = id === owner ? 'selected' : i % 2 === 0 ? 'b' : 'a'
+    return { owner: id, path: ringBandPath(layout, from, id), tone }
+  })
+  if (change !== undefined) {
+    const sorted = change.do === 'add' ? after : before
+    const at = sorted.indexOf(change.id)
+    const from = sorted[(at - 1 + sorted.length) % sorted.length] as DhtId
+    arcs.push({ owner: change.id, path: ringBandPath(layout, from, change.id), tone: 'moving' })
+  }
+  const scene = computeRingViewport(
+    {
+      ids: drawn,
+      statuses: nodes.map(({ status }) => status),
+      successors: drawn.map(() => null),
+      predecessors: drawn.map(() => null),
+      stores: drawn.map(() => ({})),
+    },
+    layout,
+  )
+  return { scene, nodes, names: [], arcs, keys: [], pointers: [], route: [], fingers: [], messages: [] }
+}

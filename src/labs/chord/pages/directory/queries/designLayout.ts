@@ -1,0 +1,112 @@
+import type { Address } from '../../../../../engine/kernel/role.ts'
+import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../../protocols/chord/centralDirectory.ts'
+import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
+import { type BezierCurve, formatSvgPoint, lerp, type Point } from '../../../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { clockwiseAngle, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
+import { ringMessageCurve } from '../../../../dht/ring/ringPointers.ts'
+import { LOOKUP_SYSTEM_BITS } from './lookupSystem.ts'
+import type { LookupMeasurement } from './measureLookupSystem.ts'
+
+/** With more nodes than this, each bar shows the mean load of several nodes. */
+const MAX_BARS = 128
+/** With more nodes than this, individual nodes are not drawn. */
+const MAX_DRAWN_NODES = 128
+/** A path with more hops than this is drawn as a single arc. */
+const MAX_DRAWN_HOPS = 40
+
+/** In pixels. */
+export const DIRECTORY_BOX_SIZE: ElementSize = { width: 92, height: 46 }
+
+/** The shapes in the figure of one lookup design. */
+export interface LookupDesignLayout {
+  readonly layout: RingLayout
+  /** The SVG path of the bars outside the ring. A bar's length is proportional to its node's share of the queries. */
+  readonly bars: string
+  readonly barWidth: number
+  /** The length of a bar at 100%, in pixels. */
+  readonly fullBarLength: number
+  /** The positions of the individually drawn nodes. */
+  readonly nodes: readonly Point[]
+  /** The hops of the example query. Empty if there are too many, in which case `pathArc` is drawn instead. */
+  readonly hops: readonly BezierCurve[]
+  readonly pathArc: string | undefined
+  readonly from: Point
+  /** The position where the query finds its key, or undefined if it fails. */
+  readonly to: Point | undefined
+  /** The position of the crashed node. A crashed directory shows its status in its own box instead. */
+  readonly crashed: Point | undefined
+  /** The path of a query to the crashed directory. */
+  readonly lost: BezierCurve | undefined
+}
+
+export function layOutLookupDesign(measured: LookupMeasurement, size: ElementSize): LookupDesignLayout {
+  const extent = Math.min(size.width, size.height)
+  const fullBarLength = extent * 0.17
+  const layout: RingLayout = {
+    centre: { x: size.width / 2, y: size.height / 2 },
+    radius: Math.max(20, extent / 2 - fullBarLength * 0.75 - 8),
+    size: 2 ** LOOKUP_SYSTEM_BITS,
+    zoom: 1,
+  }
+  const positionOf = (address: Address): Point =>
+    address === CENTRAL_DIRECTORY_ADDRESS ? layout.centre : ringPointOf(layout, address as DhtId)
+  const { example, crashed, nodes } = measured
+  const [first, last] = [example[0] as Address, example[example.length - 1] as Address]
+  const isLong = example.length > MAX_DRAWN_HOPS
+  return {
+    layout,
+    fullBarLength,
+    ...layOutLoadBars(measured, layout, fullBarLength),
+    nodes: nodes.length > MAX_DRAWN_NODES ? [] : nodes.map(({ id }) => positionOf(id)),
+    hops: isLong ? [] : hopCurves(example, layout),
+    pathArc: isLong ? arcInsideRing(layout, first as DhtId, last as DhtId) : undefined,
+    from: positionOf(first),
+    to: example.length > 1 ? positionOf(last) : undefined,
+    crashed: crashed === undefined || crashed === CENTRAL_DIRECTORY_ADDRESS ? undefined : positionOf(crashed),
+    lost: crashed === CENTRAL_DIRECTORY_ADDRESS ? directoryHop(first, CENTRAL_DIRECTORY_ADDRESS, layout) : undefined,
+  }
+}
+
+function layOutLoadBars({ nodes }: LookupMeasurement, layout: RingLayout, fullBarLength: number) {
+  const bars = Math.min(nodes.length, MAX_BARS)
+  let path = ''
+  for (let i = 0; i < bars; i++) {
+    const part = nodes.slice(Math.floor((i * nodes.length) / bars), Math.floor(((i + 1) * nodes.length) / bars))
+    const load = part.reduce((sum, node) => sum + node.load, 0) / part.length
+    const id = (part[Math.floor(part.length / 2)] as { id: DhtId }).id
+    if (load * fullBarLength < 1) continue
+    path += `M${formatSvgPoint(ringPointOf(layout, id, 6))}L${formatSvgPoint(ringPointOf(layout, id, 6 + load * fullBarLength))}`
+  }
+  return { bars: path, barWidth: Math.max(1.5, Math.min(5, (3 * layout.radius) / bars)) }
+}
+
+function hopCurves(example: readonly Address[], layout: RingLayout): BezierCurve[] {
+  return example.slice(1).map((to, i) => {
+    const from = example[i] as Address
+    if (from === CENTRAL_DIRECTORY_ADDRESS || to === CENTRAL_DIRECTORY_ADDRESS) return directoryHop(from, to, layout)
+    // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
+    const depth = 0.5 * Math.min(1, clockwiseAngle(layout, from as DhtId, to as DhtId) / (Math.PI / 6))
+    return ringMessageCurve(layout, from as DhtId, to as DhtId, 4, 4, depth)
+  })
+}
+
+/** Returns a straight line to or from the directory's box in the center. */
+function directoryHop(from: Address, to: Address, layout: RingLayout): BezierCurve {
+  const outside = ringPointOf(layout, (from === CENTRAL_DIRECTORY_ADDRESS ? to : from) as DhtId, -6)
+  const [dx, dy] = [outside.x - layout.centre.x, outside.y - layout.centre.y]
+  const { width, height } = DIRECTORY_BOX_SIZE
+  const toEdge = Math.min((width / 2 + 5) / Math.abs(dx), (height / 2 + 5) / Math.abs(dy))
+  const inside = lerp(layout.centre, outside, Math.min(1, toEdge))
+  const control = { x: (outside.x + inside.x) / 2, y: (outside.y + inside.y) / 2 }
+  return from === CENTRAL_DIRECTORY_ADDRESS
+    ? { from: inside, control, to: outside }
+    : { from: outside, control, to: inside }
+}
+
+/** Returns a clockwise arc along the inside of the ring. */
+function arcInsideRing(layout: RingLayout, from: DhtId, to: DhtId): string {
+  const r = layout.radius - 9
+  const large = clockwiseAngle(layout, from, to) > Math.PI ? 1 : 0
+  return `M${formatSvgPoint(ringPointOf(layout, from, -9))}A${r} ${r} 0 ${large} 1 ${formatSvgPoint(ringPointOf(layout, to, -9))}`
+}

@@ -1,0 +1,73 @@
+import { changeSegment, type Sentence, say } from '../../../../../engine/kernel/role.ts'
+import type { LookupDesign, LookupDesignState, LookupFault } from '../directoryState.ts'
+import type { LookupMeasurement } from './measureLookupSystem.ts'
+
+/** A step of the "Finding keys" section. */
+export interface LookupDesignStep {
+  readonly design: LookupDesign
+  readonly trouble: LookupFault
+  /** The short label in the step bar, and the longer label for screen readers. */
+  readonly text: string
+  readonly words: string
+}
+
+/**
+ * The steps go from a central directory to a distributed lookup, then show the effects of a crash and of wrong fingers
+ * (CS162 slides 11 and 12).
+ */
+export const LOOKUP_DESIGN_STEPS: readonly LookupDesignStep[] = [
+  { design: 'directory', trouble: 'none', text: 'Directory', words: 'A central directory' },
+  { design: 'successors', trouble: 'none', text: 'Successors', words: 'A ring with successors only' },
+  { design: 'fingers', trouble: 'none', text: 'Fingers', words: 'A ring with finger tables' },
+  { design: 'directory', trouble: 'crashed', text: '✕ Directory', words: 'The directory crashes' },
+  { design: 'fingers', trouble: 'crashed', text: '✕ Node', words: 'A node crashes' },
+  { design: 'fingers', trouble: 'wrecked', text: 'Wrong fingers', words: 'All fingers are wrong' },
+]
+
+/**
+ * Returns the index of the step that matches a state. If none matches exactly, returns the first step with the same
+ * design.
+ */
+export function findLookupDesignStep({ design, trouble }: LookupDesignState): number {
+  const exact = LOOKUP_DESIGN_STEPS.findIndex((scene) => scene.design === design && scene.trouble === trouble)
+  return exact === -1 ? LOOKUP_DESIGN_STEPS.findIndex((scene) => scene.design === design) : exact
+}
+
+/** Formats a fraction as a percentage. It never rounds up to 100%. */
+export const formatQueryShare = (share: number) => {
+  if (share > 0.99 && share < 1) return 'more than 99%'
+  return share > 0 && share < 0.1 ? `${(share * 100).toPrecision(2)}%` : `${Math.round(share * 100)}%`
+}
+
+/** Formats 3.84 as "3.8" and 526.7 as "527". */
+export const formatLookupMetric = (value: number) =>
+  value >= 100 || Number.isInteger(value) ? Math.round(value).toLocaleString('en') : value.toFixed(1)
+
+/**
+ * Returns the narration for a state, using the measured values.
+ * @param base the measurement of the same design without the fault.
+ */
+export function narrateLookupDesign(
+  { design, trouble }: LookupDesignState,
+  now: LookupMeasurement,
+  base: LookupMeasurement,
+): Sentence {
+  const right = formatQueryShare(now.right)
+  const steps = formatLookupMetric(now.steps.mean)
+  if (trouble === 'crashed' && design === 'directory') {
+    return say`The directory is a single point of failure. After it crashes, ${changeSegment(`${formatQueryShare(now.answered)} of the queries`)} are answered, although all nodes are up.`
+  }
+  if (trouble === 'crashed') {
+    return say`A node crashes. Its predecessor falls back on the next successor, so ${changeSegment(`${right} of the queries`)} get the correct answer.`
+  }
+  if (trouble === 'wrecked' && design === 'fingers') {
+    return say`With random fingers, a query takes ${changeSegment(`${steps} hops`)} instead of ${formatLookupMetric(base.steps.mean)}. Still, ${right} of the answers are correct, because the successors are correct.`
+  }
+  if (design === 'directory') {
+    return say`A central directory lists all ${formatLookupMetric(now.entries.max)} nodes. It handles ${changeSegment(formatQueryShare(now.load.max))} of the queries, so it is a hot spot.`
+  }
+  if (design === 'successors') {
+    return say`Each node knows only its next two successors. A query takes ${changeSegment(`${steps} hops`)} on average, so each node handles ${formatQueryShare(now.load.mean)} of all queries.`
+  }
+  return say`With finger tables, an average node knows ${formatLookupMetric(now.entries.mean)} others, and an average query takes ${changeSegment(`${steps} hops`)}. The busiest node handles ${formatQueryShare(now.load.max)} of the queries.`
+}

@@ -1,0 +1,89 @@
+import { useEffect, useState } from 'react'
+import { ExperimentCanceledError } from '../../../../../experiments/experiment.ts'
+import { LOOKUP_DESIGNS, type LookupDesign, type LookupDesignState } from '../directoryState.ts'
+import type { LookupSystemSpec } from './lookupSystem.ts'
+import {
+  getLookupSystemKey,
+  type LookupMeasurement,
+  lookupMeasurementCache,
+  measureLookupSystem,
+} from './measureLookupSystem.ts'
+
+/** The measurements of a design with the fault (`now`) and without it (`base`). */
+export interface LookupMeasurementPair {
+  readonly now: LookupMeasurement
+  readonly base: LookupMeasurement
+}
+
+/** Wait briefly before measuring, in case the user is still moving the slider. */
+const DEBOUNCE_ms = 80
+
+/**
+ * Measures the designs in time slices, so that the page stays responsive. A design keeps its old results until the new
+ * ones are ready, and `isCurrent` says whether they match the current state. `progress` ranges from 0 to 1, and is
+ * undefined while no measurement is running.
+ */
+export function useLookupMeasurements({ power, trouble }: LookupDesignState): {
+  readonly pairs: Readonly<Partial<Record<LookupDesign, LookupMeasurementPair>>>
+  readonly progress: number | undefined
+  isCurrent(design: LookupDesign): boolean
+} {
+  const [pairs, setPairs] = useState<Partial<Record<LookupDesign, LookupMeasurementPair>>>({})
+  const [progress, setProgress] = useState<number>()
+  useEffect(() => {
+    let isCanceled = false
+    const wanted = LOOKUP_DESIGNS.map((design) => systemsOf(design, 2 ** power, trouble))
+    const missing = wanted.flat().filter((system) => !lookupMeasurementCache.has(getLookupSystemKey(system)))
+    const publish = () => {
+      for (const [now, base] of wanted) {
+        const pair = {
+          now: lookupMeasurementCache.get(getLookupSystemKey(now)),
+          base: lookupMeasurementCache.get(getLookupSystemKey(base)),
+        }
+        if (isComplete(pair)) setPairs((old) => ({ ...old, [now.design]: pair }))
+      }
+    }
+    const run = async () => {
+      publish()
+      if (missing.length === 0) return setProgress(undefined)
+      await new Promise((resume) => setTimeout(resume, lookupMeasurementCache.size === 0 ? 0 : DEBOUNCE_ms))
+      for (const [i, system] of missing.entries()) {
+        const reportProgress = (share: number) => setProgress((i + share) / missing.length)
+        await measureLookupSystem(system, { progress: reportProgress, cancelled: () => isCanceled })
+        if (isCanceled) return
+        publish()
+      }
+      setProgress(undefined)
+    }
+    run().catch((error: unknown) => {
+      if (!(error instanceof ExperimentCanceledError)) throw error
+    })
+    return () => {
+      isCanceled = true
+    }
+  }, [power, trouble])
+  return { pairs, progress, isCurrent }
+
+  function isCurrent(design: LookupDesign): boolean {
+    const pair = pairs[design]
+    const [now] = systemsOf(design, 2 ** power, trouble)
+    return pair !== undefined && getLookupSystemKey(pair.now.system) === getLookupSystemKey(now)
+  }
+}
+
+function isComplete(pair: {
+  now: LookupMeasurement | undefined
+  base: LookupMeasurement | undefined
+}): pair is LookupMeasurementPair {
+  return pair.now !== undefined && pair.base !== undefined
+}
+
+/** Returns a design with and without the fault. Wrong fingers affect only the design that has fingers. */
+function systemsOf(
+  design: LookupDesign,
+  nodes: number,
+  trouble: LookupDesignState['trouble'],
+): [now: LookupSystemSpec, base: LookupSystemSpec] {
+  const base: LookupSystemSpec = { design, nodes, trouble: 'none' }
+  return [trouble === 'wrecked' && design !== 'fingers' ? base : { design, nodes, trouble }, base]
+}

@@ -1,0 +1,69 @@
+import { useMemo, useRef } from 'react'
+import type { Frame } from '../../../../engine/record/frame.ts'
+import { frameFocus } from '../../../../scene/frameFocus.ts'
+import { type ElementSize, useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { MessageLayer } from '../../../../ui/stage/MessageLayer.tsx'
+import type { RingLayout } from '../../../dht/ring/ringGeometry.ts'
+import { RingFigure } from '../../components/ring/RingFigure.tsx'
+import { withBestSuccessorArrows } from '../../layout/bestSuccessors.ts'
+import { layOutChordRing } from '../../layout/ringShapes.ts'
+import styles from './VariantRing.module.css'
+
+/** Show all successor pointers, because the page compares the rings that they form. */
+const LAYERS = { keys: true, ownership: true, pointers: true, route: true } as const
+
+/** The figure size, in pixels, at which the zoom is 1. */
+const NORMAL_SIZE = 400
+/** Smaller shapes would be unreadable, and larger shapes would leave no space for the ring. */
+const ZOOM = { min: 0.87, max: 1.3 } as const
+
+/** The ring of one variant after a step, with the messages in flight. */
+export function VariantRing({
+  frame,
+  bits,
+  label,
+  faint,
+}: {
+  frame: Frame<unknown>
+  bits: number
+  /** The description for screen readers. */
+  label: string
+  /** Dims the ring while this variant waits for the other variants. */
+  faint: boolean
+}) {
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const layout = useMemo(() => size && layoutFor(size, 2 ** bits), [size, bits])
+  const shapes = useMemo(
+    () =>
+      layout && withBestSuccessorArrows(layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS), frame),
+    [frame, layout],
+  )
+  return (
+    <div ref={box} className={styles.box}>
+      {layout && shapes && (
+        <svg
+          className={`${styles.drawing} ${faint ? styles.faint : ''}`}
+          width="100%"
+          height="100%"
+          role="img"
+          aria-label={label}
+        >
+          <RingFigure marks={shapes} />
+          <MessageLayer messages={shapes.messages} zoom={layout.zoom} onOpen={noop} />
+        </svg>
+      )}
+    </div>
+  )
+}
+
+/** Messages are not interactive here, because the figure ignores pointer events. */
+function noop(): void {}
+
+function layoutFor({ width, height }: ElementSize, size: number): RingLayout {
+  const zoom = Math.max(ZOOM.min, Math.min(ZOOM.max, Math.min(width, height) / NORMAL_SIZE))
+  // Leave space for the pointers outside the ring.
+  const margin = 50 * zoom
+  const radius = Math.max(40, Math.min(width / 2 - margin, height / 2 - margin))
+  return { centre: { x: width / 2, y: height / 2 }, radius, size, zoom }
+}

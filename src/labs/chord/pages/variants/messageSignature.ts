@@ -1,0 +1,46 @@
+import type { ChordMessage } from '../../../../protocols/chord/messages.ts'
+
+/**
+ * Identifies a message across the runs of different variants: its kind and its main arguments. Request numbers,
+ * paths and the tails of lists are left out, because they differ between variants.
+ */
+export function chordMessageSignature(message: ChordMessage): string {
+  return JSON.stringify([message.kind, ...mainArguments(message)])
+}
+
+function mainArguments(message: ChordMessage): readonly unknown[] {
+  switch (message.kind) {
+    case 'join':
+    case 'notify':
+    case 'leaving':
+      return [message.node]
+    case 'joined':
+      return [message.successor]
+    case 'predecessor': {
+      const { predecessor, successors = [] } = message
+      return [predecessor, successors.slice(0, 2), successors.length > 2]
+    }
+    case 'successors':
+      return [message.successors.slice(0, 3), message.successors.length > 3]
+    case 'transfer': {
+      const keys = Object.keys(message.keys)
+      return [keys.slice(0, 3), keys.length]
+    }
+    case 'replicate':
+      return Object.keys(message.keys).slice(0, 3)
+    case 'release':
+      return message.keys.slice(0, 3)
+    case 'query':
+      return [message.query.do, message.query.key]
+    case 'ask':
+    case 'failed':
+      return [message.query.key]
+    case 'next':
+      return [message.next]
+    case 'answer':
+      if (message.query.do === 'put') return ['put']
+      return [message.query.do, message.query.do === 'get' ? message.value : message.owner]
+    default:
+      return []
+  }
+}

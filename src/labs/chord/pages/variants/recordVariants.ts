@@ -1,0 +1,129 @@
+import { Recorder } from '../../../../engine/record/recorder.ts'
+import type { Recording } from '../../../../engine/record/recording.ts'
+import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
+import type { ChordConfig } from '../../../../protocols/chord/config.ts'
+import type { ChordVariant } from '../../../../protocols/chord/settings.ts'
+import type { AnyProtocol } from '../../../../protocols/registry.ts'
+import { formatStepNumber } from '../../../../scene/stepNumber.ts'
+import { type RunParts, splitRunByActions } from '../../../../scene/timeline/runAlignment.ts'
+import { recordInSlices } from '../../../../store/session/recordInSlices.ts'
+import { describeUserAction } from '../../../../ui/timeline/timelineText.ts'
+import { translateUserAction } from './translateAction.ts'
+import { adaptScenarioToVariant, CHORD_VARIANTS } from './variants.ts'
+
+/** The step limit for each run. It is low because three runs are kept in memory at once. */
+export const MAX_VARIANT_STEPS = 10_000
+
+/**
+ * The maximum number of user actions that are replayed in the other variants. Placing each action takes an extra run.
+ */
+const MAX_REPLAYED_ACTIONS = 20
+
+/** The run of a scenario under one protocol variant. */
+export interface VariantRun {
+  readonly variant: ChordVariant
+  readonly scenario: Scenario
+  readonly recording: Recording<unknown>
+  readonly parts: RunParts
+  /** Describes the changes to the scenario other than the variant. */
+  readonly notes: readonly string[]
+}
+
+/** Receives the progress and result of recording the three runs. */
+export interface VariantsListener {
+  /** Reports how many steps of a variant's run are recorded. */
+  progress(variant: ChordVariant, steps: number): void
+  /** Receives the runs in the order of `CHORD_VARIANTS`. */
+  done(runs: readonly VariantRun[]): void
+  failed(error: unknown): void
+}
+
+/**
+ * Records a scenario under all three variants, in time slices. The scenario's own variant runs first, because the
+ * user's actions refer to the steps and messages of that run.
+ *
+ * @returns a function that stops the recording.
+ */
+export function recordVariants(
+  protocol: AnyProtocol,
+  scenario: Scenario,
+  listener: VariantsListener,
+  maxSteps = MAX_VARIANT_STEPS,
+): () => void {
+  let stop = () => {}
+  let stopped = false
+  const cancel = () => {
+    stopped = true
+    stop()
+  }
+
+  function record(variant: ChordVariant, recorder: AnyRecorder): Promise<Recording<unknown>> {
+    return new Promise((resolve, reject) => {
+      stop = recordInSlices(recorder, maxSteps, {
+        onProgress(isRecording) {
+          if (stopped) return
+          listener.progress(variant, recorder.recording.length)
+          if (!isRecording) resolve(recorder.recording)
+        },
+        onError: reject,
+      })
+    })
+  }
+
+  async function run(variant: ChordVariant, originalRun: VariantRun | undefined): Promise<VariantRun> {
+    const adjusted = adaptScenarioToVariant(scenario, variant)
+    let current = adjusted.scenario
+    const notes = [...adjusted.notes]
+    let recording = await record(variant, new Recorder(protocol, current))
+    let parts = splitRunByActions(recording, current.actions)
+    if (originalRun === undefined) return { variant, scenario: current, recording, parts, notes }
+    let earliest = 0
+    for (const [number, action] of getUserActions(scenario).entries()) {
+      const description = describeUserAction(action, protocol, originalRun.recording)
+      const translated =
+        number < MAX_REPLAYED_ACTIONS
+          ? translateUserAction(action, originalRun, { scenario: current, recording, parts }, earliest)
+          : undefined
+      if (translated?.at_step === undefined) {
+        notes.push(describeSkippedAction(description, number))
+        continue
+      }
+      const step = formatStepNumber(recording, translated.at_step)
+      const ownStep = formatStepNumber(originalRun.recording, action.at_step as number)
+      if (step !== ownStep) notes.push(`${description} happens after step ${step} instead of step ${ownStep}`)
+      earliest = translated.at_step
+      current = { ...current, actions: [...current.actions, translated] }
+      recording = await record(variant, new Recorder(protocol, current, { recording, cursor: earliest }))
+      parts = splitRunByActions(recording, current.actions)
+    }
+    return { variant, scenario: current, recording, parts, notes }
+  }
+
+  async function all(): Promise<void> {
+    const originalRun = await run((scenario.config as ChordConfig).variant, undefined)
+    const runs: VariantRun[] = []
+    for (const { id } of CHORD_VARIANTS)
+      runs.push(id === originalRun.variant ? originalRun : await run(id, originalRun))
+    if (!stopped) listener.done(runs)
+  }
+
+  all().catch((error: unknown) => {
+    if (!stopped) listener.failed(error)
+  })
+  return cancel
+}
+
+type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>
+
+/** Returns the user's actions in the order in which they happened. */
+function getUserActions({ actions }: Scenario): ScenarioAction[] {
+  return actions
+    .filter(({ at_step }) => at_step !== undefined)
+    .sort((a, b) => (a.at_step as number) - (b.at_step as number))
+}
+
+function describeSkippedAction(description: string, number: number): string {
+  return number < MAX_REPLAYED_ACTIONS
+    ? `${description} is skipped, because this version does not send that message`
+    : `${description} is skipped, because only ${MAX_REPLAYED_ACTIONS} manual actions can be replayed`
+}

@@ -1,0 +1,91 @@
+import type { Recording } from '../../../../engine/record/recording.ts'
+import type { MessageRecord } from '../../../../engine/record/step.ts'
+import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
+import type { ChordMessage } from '../../../../protocols/chord/messages.ts'
+import type { RunParts } from '../../../../scene/timeline/runAlignment.ts'
+import { chordMessageSignature } from './messageSignature.ts'
+
+/** A run, divided into one part per scripted action. */
+export interface SegmentedRun {
+  readonly scenario: Scenario
+  readonly recording: Recording<unknown>
+  readonly parts: RunParts
+}
+
+/**
+ * Translates a user action from one run to another run of the same script. An action on a message targets the message
+ * with the same sender, receiver, signature and occurrence number within the scripted action. Any other action happens
+ * at the same offset into the scripted action, or after its end if the original did.
+ *
+ * @param earliest the step of the previous translated action, so that the actions keep their order.
+ * @returns undefined if the other run sends no matching message.
+ */
+export function translateUserAction(
+  action: ScenarioAction,
+  from: SegmentedRun,
+  to: SegmentedRun,
+  earliest: number,
+): ScenarioAction | undefined {
+  const fork = action.at_step ?? 0
+  if (action.message === undefined) {
+    return { ...action, at_step: Math.max(earliest, findCorrespondingStep(fork, from, to)) }
+  }
+  const original = from.recording.message(action.message as number)
+  if (original === undefined) return undefined
+  const part = partOfStep(original.sentStep, from.parts)
+  const occurrence = findSimilarMessages(original, part, from).indexOf(original)
+  const found = findSimilarMessages(original, part, to)[occurrence]
+  if (found === undefined) return undefined
+  const last = Math.min(found.endStep - 1, to.recording.length)
+  const at_step = Math.min(last, Math.max(earliest, found.sentStep + fork - original.sentStep))
+  return at_step < Math.max(earliest, found.sentStep) ? undefined : { ...action, message: found.id, at_step }
+}
+
+/**
+ * Returns the messages of one scripted action with the same sender, receiver and signature, in the order they were
+ * sent.
+ */
+function findSimilarMessages(
+  original: MessageRecord,
+  part: number,
+  { recording, parts }: SegmentedRun,
+): MessageRecord[] {
+  const signature = chordMessageSignature(original.message as ChordMessage)
+  const begin = part === 0 ? 0 : (parts[part]?.[0] ?? Number.POSITIVE_INFINITY)
+  const end = parts.slice(part + 1).find((stops) => stops.length > 0)?.[0] ?? Number.POSITIVE_INFINITY
+  return recording.messages.filter(
+    ({ from, to, message, sentStep }) =>
+      from === original.from &&
+      to === original.to &&
+      begin <= sentStep &&
+      sentStep < end &&
+      chordMessageSignature(message as ChordMessage) === signature,
+  )
+}
+
+function findCorrespondingStep(step: number, from: SegmentedRun, to: SegmentedRun): number {
+  const part = partOfStep(step, from.parts)
+  const stops = to.parts[part] ?? []
+  const done = isActionFinished(step, part, from)
+    ? stops.length
+    : (from.parts[part] ?? []).filter((stop) => stop <= step).length
+  return stops[Math.min(done, stops.length) - 1] ?? to.parts.slice(0, part).flat().at(-1) ?? 0
+}
+
+/** Returns whether the scripted action has finished by this step, so that later steps have another cause. */
+function isActionFinished(step: number, part: number, { recording, parts, scenario }: SegmentedRun): boolean {
+  if (recording.inFlightAt(step).length > 0) return false
+  const later = (parts[part] ?? []).filter((stop) => stop > step)
+  return !later.some((stop) => {
+    const action = recording.step(stop)?.action
+    return action !== undefined && scenario.actions[action]?.at_step === undefined
+  })
+}
+
+/** Returns the index of the last part that has started by this step. */
+function partOfStep(step: number, parts: RunParts): number {
+  return Math.max(
+    0,
+    parts.findLastIndex((stops) => (stops[0] ?? Number.POSITIVE_INFINITY) <= step),
+  )
+}

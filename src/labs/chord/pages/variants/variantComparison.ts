@@ -1,0 +1,124 @@
+import { isPropertyViolated, type Property } from '../../../../engine/checker/property.ts'
+import type { Frame } from '../../../../engine/record/frame.ts'
+import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../../../../protocols/registry.ts'
+import type { InvariantStatus } from '../../../../scene/invariantStatus.ts'
+import { findPropertyChanges, type PropertyStatusChange } from '../../../../scene/timeline/propertyHistory.ts'
+import { alignRuns, type RunAlignment } from '../../../../scene/timeline/runAlignment.ts'
+import { findViolationRanges, type ViolationRange } from '../../../../scene/timeline/violationRanges.ts'
+import { findStepByEventHash } from '../../../../store/url/eventHash.ts'
+import { hiddenChordProperties } from '../../model/hiddenProperties.ts'
+import type { VariantRun } from './recordVariants.ts'
+
+/** The run of one variant, with precomputed data about its invariants. */
+export interface ComparedVariant extends VariantRun {
+  /** For each property, the steps at which it was violated and restored. */
+  readonly turns: readonly (readonly PropertyStatusChange[])[]
+  /** The ranges of positions (inclusive) in which an invariant is violated. */
+  readonly broken: readonly ViolationRange[]
+}
+
+/** The three runs of a scenario, aligned on one timeline. */
+export interface VariantComparison {
+  readonly protocol: AnyProtocol
+  readonly scenario: Scenario
+  readonly columns: readonly ComparedVariant[]
+  readonly alignment: RunAlignment
+  /** The scripted actions. Each starts one part of the timeline, and part 0 is the time before the first action. */
+  readonly script: readonly ScenarioAction[]
+}
+
+/** Aligns the recorded runs of the variants on one timeline. */
+export function compareVariants(
+  protocol: AnyProtocol,
+  scenario: Scenario,
+  runs: readonly VariantRun[],
+): VariantComparison {
+  const alignment = alignRuns(runs.map(({ parts }) => parts))
+  const { properties } = protocol.suite
+  const columns = runs.map((run, index): ComparedVariant => {
+    const { recording } = run
+    const whole = { first: 0, last: recording.length }
+    return {
+      ...run,
+      turns: properties.map((property, i) => findPropertyChanges(recording, property, i)),
+      broken: findViolationRanges(
+        recording,
+        properties,
+        whole,
+        run.scenario.config,
+        hiddenChordProperties(run.scenario.config),
+      ).map(({ from, to }) => ({
+        from: alignment.positionOf(index, from),
+        to:
+          to >= recording.length
+            ? alignment.length
+            : Math.max(alignment.positionOf(index, from), alignment.positionOf(index, to + 1) - 1),
+      })),
+    }
+  })
+  const script = scenario.actions.filter(({ at_step }) => at_step === undefined)
+  return { protocol, scenario, columns, alignment, script }
+}
+
+/**
+ * Returns a variant's step at a timeline position. At the last position, this is the run's very last step, including
+ * background events.
+ */
+export function variantStepAt({ alignment, columns }: VariantComparison, column: number, position: number): number {
+  const { recording } = columns[column] as ComparedVariant
+  return position >= alignment.length ? recording.length : alignment.cursorAt(column, position)
+}
+
+/**
+ * Returns the position of an event in the run of the scenario's original variant, or `expected` if that run has no such
+ * event.
+ */
+export function findEventPosition(
+  { alignment, columns, scenario }: VariantComparison,
+  mark: string,
+  expected: number,
+): number {
+  const originalIndex = columns.findIndex((column) => column.scenario === scenario)
+  const { recording } = columns[originalIndex] ?? {}
+  const step = recording && findStepByEventHash(recording, mark, expected)
+  return step === undefined ? expected : alignment.positionOf(originalIndex, step)
+}
+
+/** The status of one property in one variant. */
+export interface VariantInvariantStatus {
+  readonly property: Property
+  readonly state: InvariantStatus
+  /** The step at which the property stopped holding. Undefined if it holds now or has never held. */
+  readonly since: number | undefined
+  readonly where: readonly (number | string)[]
+}
+
+/** Returns the status of each property that applies to the variant, at a frame. */
+export function getVariantInvariants(
+  { protocol }: VariantComparison,
+  { turns, scenario }: ComparedVariant,
+  frame: Frame<unknown>,
+): readonly VariantInvariantStatus[] {
+  const hidden = hiddenChordProperties(scenario.config)
+  return protocol.suite.properties.flatMap((property, i): VariantInvariantStatus[] => {
+    if (hidden.includes(property.name)) return []
+    const verdict = frame.verdicts[i]
+    const holds = verdict?.holds ?? true
+    const broken = verdict !== undefined && isPropertyViolated(property, verdict, scenario.config)
+    const last = turns[i]?.findLast(({ step }) => step <= frame.cursor)
+    return [
+      {
+        property,
+        state: holds ? 'holds' : broken ? 'violated' : 'pending',
+        since: holds ? undefined : last?.step,
+        where: verdict?.where ?? [],
+      },
+    ]
+  })
+}
+
+/** Returns the timeline positions at which a scripted action starts. */
+export function findActionPositions({ alignment }: VariantComparison): readonly number[] {
+  return alignment.starts.flatMap((start, part) => (part > 0 && alignment.widthOf(part) > 0 ? [start + 1] : []))
+}

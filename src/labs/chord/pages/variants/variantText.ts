@@ -1,0 +1,46 @@
+import { describeUserAction } from '../../../../ui/timeline/timelineText.ts'
+import type { VariantComparison, VariantInvariantStatus } from './variantComparison.ts'
+
+/**
+ * Lists the invariants that a variant violates, such as "violates “At most one ring”". Returns undefined if there are
+ * none.
+ */
+export function describeVariantViolations(statuses: readonly VariantInvariantStatus[]): string | undefined {
+  const labels = statuses.flatMap(({ property, state }) => (state === 'violated' ? [property.label] : []))
+  return labels.length === 0 ? undefined : `violates ${labels.map((label) => `“${label}”`).join(', ')}`
+}
+
+/** The summary of one variant at a position. */
+export interface VariantSummary {
+  readonly variant: string
+  readonly rings: string
+  /** Whether the number of rings violates an invariant. */
+  readonly ringsBroken: boolean
+  readonly broken: string | undefined
+}
+
+/** The properties that constrain the number of rings. */
+const RING_COUNT_PROPERTIES: ReadonlySet<string> = new Set(['AtLeastOneRing', 'AtMostOneRing'])
+
+/** Returns whether a variant violates an invariant about the number of rings. */
+export function isRingCountViolated(statuses: readonly VariantInvariantStatus[]): boolean {
+  return statuses.some(({ property, state }) => state === 'violated' && RING_COUNT_PROPERTIES.has(property.name))
+}
+
+/** Describes the differences between the variants for screen readers. */
+export function describeVariantSummaries(summaries: readonly VariantSummary[]): string {
+  const [first] = summaries
+  const isSame = summaries.every(({ rings, broken }) => rings === first?.rings && broken === first.broken)
+  if (isSame) return `All three versions: ${first?.rings ?? ''}${first?.broken ? `, ${first.broken}` : ''}.`
+  return `${summaries
+    .map(({ variant, rings, broken }) => `${variant}: ${rings}${broken === undefined ? '' : `, ${broken}`}`)
+    .join('; ')}.`
+}
+
+/** Describes a position, such as "Action 8 of 10: fail 19", or "Start" before the first action. */
+export function describeScriptPosition({ alignment, script, protocol }: VariantComparison, position: number): string {
+  const part = alignment.partAt(position)
+  const action = script[part - 1]
+  if (position === 0 || action === undefined) return 'Start'
+  return `Action ${part} of ${script.length}: ${describeUserAction(action, protocol, undefined)}`
+}

@@ -1,0 +1,89 @@
+import type { Recording } from '../../../../engine/record/recording.ts'
+import type { Scenario } from '../../../../engine/scenario/scenario.ts'
+import { loadFirstReleaseNames } from '../../../../protocols/firstReleaseNames.ts'
+import { loadProtocol } from '../../../../protocols/registry.ts'
+import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.ts'
+import type { ScenarioSource } from '../../../../store/session/openRun.ts'
+import { hashEventName } from '../../../../store/url/eventHash.ts'
+import { formatLink, parseLink } from '../../../../store/url/link.ts'
+import { VARIANTS_PRESETS } from './presets.ts'
+
+const LAB = 'chord'
+
+/** The scenario to compare, and its source. */
+export interface VariantsScenario {
+  readonly scenario: Scenario
+  readonly source: ScenarioSource
+}
+
+export type VariantsLoadResult =
+  | {
+      readonly ok: true
+      readonly chosen: VariantsScenario
+      readonly position: number
+      /** The mark of the linked event. It is set for links from older releases, whose position may have changed. */
+      readonly event?: string | undefined
+    }
+  | { readonly ok: false; readonly title: string; readonly lines: readonly string[] }
+
+/**
+ * Parses the page's URL state, `SCENARIO/POSITION` as in a link to a step, and loads the scenario. The input is
+ * untrusted. Without a scenario, loads the page's first preset.
+ */
+export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadResult> {
+  try {
+    await loadProtocol(LAB)
+  } catch {
+    return failure('The Chord lab could not be loaded', ['Check your connection, then reload the page.'])
+  }
+  if (rest === '') return loadVariantsScenario(VARIANTS_PRESETS[0]?.name ?? '', 0)
+  const parsed = parseLink(`/${LAB}/${rest}`)
+  if (!parsed.ok) return failure(parsed.problem.title, parsed.problem.lines)
+  const { scenario, cursor, usesV1Numbering } = parsed.link
+  if (scenario.kind === 'own') {
+    const chosen = { scenario: scenario.scenario, source: { builtIn: undefined } }
+    return { ok: true, chosen, position: cursor }
+  }
+  const name = scenario.kind === 'builtIn' ? scenario.name : (VARIANTS_PRESETS[0]?.name ?? '')
+  const opened = await loadVariantsScenario(name, cursor)
+  if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
+  const event = (await loadFirstReleaseNames(name))?.variantComparisonEvent(cursor)
+  return { ...opened, event: event && hashEventName(event) }
+}
+
+/** Loads a built-in scenario for the page. */
+export async function loadVariantsScenario(name: string, position: number): Promise<VariantsLoadResult> {
+  const loaded = await loadBuiltInScenario(name)
+  if (!loaded.ok) return failure(`The scenario ${name} could not be loaded`, loaded.lines)
+  if (loaded.scenario.lab !== LAB) {
+    return failure(`${name} cannot be compared`, ['This page compares only Chord scenarios.'])
+  }
+  return { ok: true, chosen: { scenario: loaded.scenario, source: { builtIn: name } }, position }
+}
+
+/**
+ * Formats the page's URL state. It is empty if the scenario is too large for a link. The `/x` suffix marks a position
+ * in the current step numbering.
+ */
+export function formatVariantsUrlState({ scenario, source }: VariantsScenario, position: number): string {
+  const path = formatChordStepLink(scenario, source, position)?.slice(`/${LAB}/`.length) ?? ''
+  return source.builtIn === undefined || position === 0 ? path : `${path}/x`
+}
+
+/**
+ * Returns the path of a step in the Chord lab, or undefined if the scenario is too large for a link.
+ *
+ * @param recording the scenario's run. If given, the link also identifies the step by its event.
+ */
+export function formatChordStepLink(
+  scenario: Scenario,
+  source: ScenarioSource,
+  cursor: number,
+  recording?: Recording<unknown>,
+): string | undefined {
+  return formatLink({ scenario, source, tree: { branches: [] }, branch: 0, cursor, recording })
+}
+
+function failure(title: string, lines: readonly string[]): VariantsLoadResult {
+  return { ok: false, title, lines }
+}

@@ -1,0 +1,17 @@
+import { findListingLine } from '../../../engine/record/narrate.ts'
+import { runningLine } from '../../../engine/record/step.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { CodePane } from '../../../ui/panes/CodePane.tsx'
+
+/** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
+export function ChordCodePane() {
+  const idleProcedure = useSession(({ opened }) => (opened?.cursor === 0 ? firstProcedure(opened) : undefined))
+  return idleProcedure === undefined ? <CodePane /> : <CodePane idleProcedure={idleProcedure} />
+}
+
+/** Falls back to lookup() if the run begins with a crash, has no steps, or is in Predict mode. */
+function firstProcedure({ frame, listing }: OpenRun): string {
+  const line = frame.revealsFuture && frame.next ? runningLine(frame.next) : undefined
+  return findListingLine(listing, line ?? '')?.procedure.name ?? 'lookup'
+}

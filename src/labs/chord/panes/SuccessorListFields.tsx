@@ -1,0 +1,61 @@
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import pane from '../../../ui/panes/NodeInspector.module.css'
+import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
+import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { countFittingEntries, formatIdList } from '../layout/formatIdList.ts'
+import { findSuccessorListSource } from '../model/successorListSource.ts'
+import { getSuccessorListChange } from '../model/successorLists.ts'
+
+/** The pane's width for one list in pixels, and the length of each list in an old → new pair in characters. */
+const LIST_WIDTH_px = 272
+const MAX_DIFF_LENGTH = 12
+/** The width of "and 3 more". */
+const OVERFLOW_WIDTH_px = 80
+
+/** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
+export function SuccessorListFields({ id, state, focus }: { id: DhtId; state: ChordState; focus: FrameFocus }) {
+  const { before, after, changed } = getSuccessorListChange(id, state, focus)
+  const pieces = findSuccessorListSource(focus, id, after)
+  const shown = countFittingEntries(after.map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)
+  return (
+    <>
+      <InspectorField
+        title="Successor list"
+        name="successors"
+        wraps
+        hint={`Successor list: ${after.join(', ') || 'empty'}`}
+      >
+        {changed ? (
+          <ValueDiff before={formatIdList(before, MAX_DIFF_LENGTH)} after={formatIdList(after, MAX_DIFF_LENGTH)} />
+        ) : (
+          <>
+            {after.slice(0, shown).map((one, i) => (
+              // A list can contain a node twice in a very small or artificial ring, so the key is the index.
+              <NodeChip key={i} address={one} />
+            ))}
+            {after.length === 0 && <span className={pane.none}>empty</span>}
+            {after.length > shown && <span className={pane.none}>and {after.length - shown} more</span>}
+          </>
+        )}
+      </InspectorField>
+      <InspectorField title="Built from" name="concatenation">
+        {pieces === undefined ? (
+          <span className={pane.none}>–</span>
+        ) : (
+          <>
+            <b>{pieces.own.join(', ')}</b> + <b>{formatIdList(pieces.list, MAX_DIFF_LENGTH)}</b>{' '}
+            <small className={pane.none}>(node {pieces.from}’s list)</small>
+          </>
+        )}
+      </InspectorField>
+    </>
+  )
+}
+
+/** Returns the width of a node's chip and the gap after it, in pixels. */
+function chipWidth(id: DhtId): number {
+  return 8 + Math.max(23, 9 + 8.2 * String(id).length)
+}

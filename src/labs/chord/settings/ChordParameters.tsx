@@ -1,0 +1,22 @@
+import { use } from 'react'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import { CompareSideContext } from '../../../store/compareSide.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
+import { ChordProtocolFields } from './ChordProtocolFields.tsx'
+import { IdentifierBitsStepper } from './IdentifierBitsStepper.tsx'
+
+/** The settings of a Chord scenario. Each change runs the scenario again. */
+export function ChordParameters() {
+  const scenario = useSession((session) => session.opened?.scenario)
+  // The comparison page has no quick settings, where m is normally set, so show the stepper here.
+  const isCompared = use(CompareSideContext) !== undefined
+  if (scenario === undefined) return null
+  return (
+    <>
+      {isCompared && <IdentifierBitsStepper scenario={scenario} />}
+      <ChordProtocolFields config={scenario.config as ChordConfig} />
+      <DelayAndSeedFields latency={scenario.network.latency_ms} />
+    </>
+  )
+}

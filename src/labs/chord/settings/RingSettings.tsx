@@ -1,0 +1,80 @@
+import { useId, useState } from 'react'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import { builtInNameOf, type OpenRun } from '../../../store/session/openRun.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { sortRingIds } from '../model/ringSnapshot.ts'
+import { createStableRingScenario, parseNodeList } from './customRing.ts'
+import { IdentifierBitsStepper } from './IdentifierBitsStepper.tsx'
+import styles from './RingSettings.module.css'
+
+/** For a larger ring, the field shows the number of nodes instead of listing them. */
+const MAX_LISTED_NODES = 64
+
+/** Text in the Nodes field that has not been applied yet. */
+interface Draft {
+  readonly text: string
+  readonly error?: string
+  /** The user pressed Enter on exactly this text, so it is tried again when m changes. */
+  readonly isSubmitted?: true
+}
+
+/**
+ * Quick settings for the node list and m. Submitting a new list replaces the scenario with a stable ring of those
+ * nodes.
+ */
+export function RingSettings() {
+  const opened = useSession((session) => session.opened)
+  // Opening another scenario discards the text that was being typed.
+  return opened === undefined ? null : <Fields key={builtInNameOf(opened)} opened={opened} />
+}
+
+function Fields({ opened: { scenario, frame } }: { opened: OpenRun }) {
+  const id = useId()
+  const [draft, setDraft] = useState<Draft>()
+  const live = (frame.addresses as readonly DhtId[]).filter((node) => frame.status(node) === 'up')
+  const isListed = live.length <= MAX_LISTED_NODES
+  const current = isListed ? sortRingIds(live).join(', ') : ''
+  const apply = (bits = (scenario.config as ChordConfig).bits) => {
+    if (draft === undefined) return
+    if (draft.text === current) return setDraft(undefined)
+    const parsed = parseNodeList(draft.text, bits)
+    if ('error' in parsed) return setDraft({ text: draft.text, error: parsed.error, isSubmitted: true })
+    setDraft(undefined)
+    editScenario('the nodes', (old) => createStableRingScenario(old, parsed.nodes), 0)
+  }
+  return (
+    <form
+      className={styles.settings}
+      onSubmit={(event) => {
+        event.preventDefault()
+        apply()
+      }}
+    >
+      <label htmlFor={id}>Nodes</label>
+      <input
+        id={id}
+        type="text"
+        value={draft?.text ?? current}
+        placeholder={isListed ? 'For example 1, 4, 7' : `${live.length.toLocaleString('en')} nodes`}
+        title="Type node identifiers and press Enter to replace this run with a stable ring of those nodes"
+        autoComplete="off"
+        spellCheck={false}
+        enterKeyHint="go"
+        maxLength={5000}
+        aria-invalid={draft?.error !== undefined}
+        aria-describedby={`${id}-error`}
+        // The error stays while the user types, so that the controls below do not move under the pointer.
+        onChange={({ target }) => setDraft({ text: target.value, error: draft?.error })}
+        onKeyDown={({ key }) => {
+          if (key === 'Escape') setDraft(undefined)
+        }}
+      />
+      <IdentifierBitsStepper scenario={scenario} onChanged={(bits) => draft?.isSubmitted && apply(bits)} />
+      <p id={`${id}-error`} className={styles.error} role="alert">
+        {draft?.error}
+      </p>
+    </form>
+  )
+}

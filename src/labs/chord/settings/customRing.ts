@@ -1,0 +1,82 @@
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import { listNamedIdentifiers, withIdentifierBits } from '../../../protocols/dht/hashedNames.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { isPrefixedNumber } from '../../../protocols/dht/nameHashing.ts'
+import { minIdentifierBits } from '../../dht/minIdentifierBits.ts'
+
+export const MAX_CUSTOM_RING_BITS = 32
+/** A title with a longer node list does not fit in the scenario picker. */
+const MAX_TITLE_LIST_LENGTH = 30
+
+/** Parses identifiers separated by commas, semicolons or spaces. Returns the nodes in ascending order. */
+export function parseNodeList(text: string, bits: number): { readonly nodes: DhtId[] } | { readonly error: string } {
+  const tokens = text.split(/[\s,;]+/).filter(Boolean)
+  if (tokens.length === 0) return { error: 'Enter at least one node, for example 1, 4, 7.' }
+  const range = `With m = ${bits}, identifiers range from 0 to ${2 ** bits - 1}.`
+  const nodes = new Set<DhtId>()
+  for (const token of tokens) {
+    const quoted = token.length > 20 ? `${token.slice(0, 20)}…` : token
+    if (!/^\d+$/.test(token) && !isPrefixedNumber(token)) return { error: `“${quoted}” is not an identifier. ${range}` }
+    const id = Number(token)
+    if (id >= 2 ** bits) {
+      const advice = id < 2 ** MAX_CUSTOM_RING_BITS ? ` Increase m to ${id.toString(2).length}.` : ''
+      return { error: `Node ${quoted} is too large. ${range}${advice}` }
+    }
+    if (nodes.has(id)) return { error: `Node ${id} is listed twice. Each node needs its own identifier.` }
+    nodes.add(id)
+  }
+  return { nodes: [...nodes].sort((a, b) => a - b) }
+}
+
+/**
+ * Creates a scenario with a ring of these nodes, correct pointers and no actions. It keeps the original keys and
+ * protocol settings.
+ */
+export function createStableRingScenario(scenario: Scenario, nodes: readonly DhtId[]): Scenario {
+  const { schema, lab, seed, network, without, instead } = scenario
+  const { state: _state, names, ...config } = scenario.config as ChordConfig
+  const nodeNames = listNamedIdentifiers(scenario)
+    .filter(({ kind, identifier }) => kind === 'node' && nodes.includes(identifier))
+    .map(({ name }) => name)
+  const list = nodes.join(', ')
+  const count = nodes.length === 1 ? '1 node' : `${nodes.length} nodes`
+  const hint = config.routing === 'finger' ? 'its finger table' : 'its pointers'
+  return {
+    schema,
+    lab,
+    title: nodes.length > 1 && list.length <= MAX_TITLE_LIST_LENGTH ? `Ring of nodes ${list}` : `Ring of ${count}`,
+    summary: `This ring of ${count} is stable, so all pointers are correct. Click a node to see ${hint}, or look up a key.`,
+    seed,
+    network,
+    config: {
+      ...config,
+      nodes,
+      virtualNodes: 1,
+      ...((names || nodeNames.length > 0) && { names: { ...names, nodes: nodeNames } }),
+    },
+    actions: [],
+    expect: [],
+    ...(without && { without }),
+    ...(instead && { instead }),
+  }
+}
+
+/**
+ * Returns the smallest m that fits all identifiers of the nodes and actions. Stored keys do not count, because
+ * `resizeRing` drops them.
+ */
+export const minRingBits = (scenario: Scenario): number =>
+  minIdentifierBits({ ...scenario, config: { ...(scenario.config as ChordConfig), keys: {} } })
+
+/** Changes m, and drops the stored keys that no longer fit. */
+export function resizeRing(scenario: Scenario, bits: number): Scenario {
+  const resized = withIdentifierBits(scenario, bits)
+  const config = resized.config as ChordConfig
+  const size = 2 ** bits
+  const keys =
+    typeof config.keys.count === 'number'
+      ? { count: Math.min(config.keys.count, size) }
+      : Object.fromEntries(Object.entries(config.keys).filter(([key]) => !(Number(key) >= size)))
+  return { ...resized, config: { ...config, keys } }
+}

@@ -1,0 +1,175 @@
+import { type ReactNode, useMemo } from 'react'
+import type { World } from '../../engine/kernel/world.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
+import type { DhtOperation } from '../../protocols/dht/lookupResults.ts'
+import type { ActionFormField } from '../../ui/controls/ActionForm.tsx'
+import { ActionForm } from '../../ui/controls/ActionForm.tsx'
+import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
+import { useExclusiveOpen } from '../../ui/menus/useExclusiveOpen.ts'
+import { crashRandomNodes } from './crashRandomNodes.ts'
+import {
+  createIdentifierField,
+  findHashedNodeName,
+  parseIdentifierOrName,
+  performWithHashedNames,
+  useHashedNames,
+} from './hashedNames.ts'
+
+/** With more nodes, the form shows a text field instead of a list. */
+const MAX_NODE_OPTIONS = 256
+
+/** The action forms that every DHT lab offers while it has a live node: look up, join, read, write and crash. */
+export function DhtActionForms({
+  bits,
+  world,
+  live,
+  selected,
+  keys,
+  routingChoice,
+  children,
+}: {
+  bits: number
+  world: World<unknown>
+  /** The live nodes that have joined, in ascending order. */
+  live: readonly DhtId[]
+  selected: DhtId | undefined
+  /** The initial values of the key fields. */
+  keys: { readonly sought: DhtId; readonly stored: DhtId }
+  /**
+   * The routing field, if the lab has several routing methods. The action includes the method only if it is not the
+   * default.
+   */
+  routingChoice?: { readonly field: ActionFormField; readonly defaultValue: string }
+  /** The lab's own entries in the "More actions" menu. */
+  children?: ReactNode
+}) {
+  const last = 2 ** bits - 1
+  const first = selected !== undefined && live.includes(selected) ? selected : live[0]
+  // Start from the previous lookup, because users usually repeat it with one change: the key, start node, routing or
+  // ring.
+  const latest = findLatestLookup(world)
+  const start = latest !== undefined && live.includes(latest.from) ? latest.from : first
+  const identifier = createIdentifierField(bits)
+  const names = useHashedNames()
+  // A very long list would not help. The user can read the node identifiers from the figure.
+  const options = useMemo(
+    () =>
+      live
+        .slice(0, MAX_NODE_OPTIONS + 1)
+        .map((id) => ({ value: String(id), text: `${id} ${findHashedNodeName(names, id) ?? ''}`.trim() })),
+    [live, names],
+  )
+  const nodeField = options.length > MAX_NODE_OPTIONS ? identifier : ({ kind: 'choice', options } as const)
+  const control = useExclusiveOpen()
+  return (
+    <>
+      <ActionForm
+        {...control('lookup')}
+        label="Look up a key"
+        fields={[
+          { name: 'key', label: 'Key', ...identifier, initial: String(latest?.key ?? keys.sought) },
+          { name: 'from', label: 'Start at node', ...nodeField, initial: String(start) },
+          ...(routingChoice ? [routingChoice.field] : []),
+        ]}
+        onSubmit={({ key, from, routing }) =>
+          performWithHashedNames(
+            {
+              do: 'lookup',
+              key: parseIdentifierOrName(key),
+              from: parseIdentifierOrName(from),
+              ...(routing === routingChoice?.defaultValue ? {} : { routing }),
+            },
+            bits,
+          )
+        }
+      />
+      <ActionForm
+        {...control('join')}
+        label="Add a node"
+        fields={[
+          {
+            name: 'node',
+            label: 'New node',
+            ...identifier,
+            initial: String(suggestFreeIdentifier(world, live, last)),
+          },
+          { name: 'via', label: 'Join through node', ...nodeField, initial: String(first) },
+        ]}
+        onSubmit={({ node, via }) =>
+          performWithHashedNames(
+            { do: 'join', node: parseIdentifierOrName(node), via: parseIdentifierOrName(via) },
+            bits,
+            node,
+          )
+        }
+      />
+      <MoreActionsMenu>
+        <ActionForm
+          {...control('get')}
+          label="Read a key"
+          fields={[
+            { name: 'key', label: 'Key', ...identifier, initial: String(keys.stored) },
+            { name: 'from', label: 'Start at node', ...nodeField, initial: String(first) },
+          ]}
+          onSubmit={({ key, from }) =>
+            performWithHashedNames(
+              { do: 'get', key: parseIdentifierOrName(key), from: parseIdentifierOrName(from) },
+              bits,
+            )
+          }
+        />
+        <ActionForm
+          {...control('put')}
+          label="Write a key"
+          fields={[
+            { name: 'key', label: 'Key', ...identifier, initial: String(keys.stored) },
+            {
+              name: 'value',
+              label: 'Value',
+              kind: 'text',
+              initial: `V${keys.stored}`,
+              follows: ({ key }) => `V${key}`,
+            },
+            { name: 'from', label: 'Start at node', ...nodeField, initial: String(first) },
+          ]}
+          onSubmit={({ key, value, from }) =>
+            performWithHashedNames(
+              { do: 'put', key: parseIdentifierOrName(key), value: value as string, from: parseIdentifierOrName(from) },
+              bits,
+            )
+          }
+        />
+        <ActionForm
+          {...control('fail')}
+          label="Crash many nodes"
+          submitLabel={({ percent }) => (percent === '50' ? 'Crash half' : `Crash ${percent}%`)}
+          fields={[
+            { name: 'percent', label: 'Percent of nodes', kind: 'integer', min: 1, max: 99, initial: '50' },
+            { name: 'seed', label: 'Random seed', kind: 'integer', min: 0, max: 999_999, initial: '1' },
+          ]}
+          onSubmit={({ percent, seed }) => crashRandomNodes(Number(percent), Number(seed))}
+        />
+        {children}
+      </MoreActionsMenu>
+    </>
+  )
+}
+
+export function findLatestLookup({ operations }: World<unknown>): DhtOperation | undefined {
+  return operations.map(({ description }) => description as DhtOperation).findLast((item) => item.do === 'lookup')
+}
+
+/** Returns an identifier for a new node: the middle of the widest gap between live nodes. */
+function suggestFreeIdentifier(world: World<unknown>, live: readonly DhtId[], last: number): DhtId {
+  const size = last + 1
+  let best: { gap: number; id: DhtId } = { gap: 0, id: 0 }
+  live.forEach((id, i) => {
+    const next = live[(i + 1) % live.length] as DhtId
+    const gap = (next - id + size) % size || size
+    const middle = (id + Math.floor(gap / 2)) % size
+    if (gap > best.gap && inHalfOpenInterval(middle, id, next) && world.status(middle) === undefined)
+      best = { gap, id: middle }
+  })
+  return best.id
+}

@@ -1,0 +1,46 @@
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import type { FrameFocus } from '../../scene/frameFocus.ts'
+import { findFocusedChange } from '../../scene/frameFocus.ts'
+import pane from '../../ui/panes/NodeInspector.module.css'
+
+/** Up to this many keys are always shown in full. A longer list is limited by its total number of digits. */
+const MIN_SHOWN_KEYS = 3
+const MAX_TOTAL_DIGITS = 10
+
+/** Lists a node's stored keys, and highlights the keys that the current event adds or removes. */
+export function StoredKeyList<K extends object>({
+  id,
+  keys,
+  focus,
+  formatTooltip,
+}: {
+  id: DhtId
+  keys: K
+  focus: FrameFocus
+  formatTooltip(keys: K): string
+}) {
+  const change = findFocusedChange(focus, id, 'keys')
+  const before = (change?.before ?? keys) as K
+  const after = (change?.after ?? keys) as K
+  const all = [...new Set([...Object.keys(before), ...Object.keys(after)])]
+  if (all.length === 0) return <span className={pane.none}>none</span>
+  const shown =
+    all.length <= MIN_SHOWN_KEYS
+      ? all
+      : all.slice(0, Math.floor(MAX_TOTAL_DIGITS / Math.max(2, ...all.map((key) => key.length))))
+  return (
+    <span className={pane.keys} title={formatTooltip(after)}>
+      {shown.map((key) => {
+        const isRemoved = !(key in after)
+        const isAdded = !(key in before)
+        return (
+          <span key={key} className={`${pane.key} ${isRemoved || isAdded ? pane.changed : ''}`}>
+            {isRemoved ? <s>{key}</s> : key}
+            {isAdded && <span className="visually-hidden"> new</span>}
+          </span>
+        )
+      })}
+      {all.length > shown.length && <span className={pane.none}>and {all.length - shown.length} more</span>}
+    </span>
+  )
+}

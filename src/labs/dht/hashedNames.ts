@@ -1,0 +1,53 @@
+import { useMemo } from 'react'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { currentBranchScenario } from '../../features/model-check/codeMutations.ts'
+import { hashNamesInPart, listNamedIdentifiers, type NamedIdentifier } from '../../protocols/dht/hashedNames.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { isNumeral, isPrefixedNumber } from '../../protocols/dht/nameHashing.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import { useSession } from '../../store/session/session.ts'
+import type { FieldClarification } from '../../ui/controls/ActionForm.tsx'
+import { createIdentifierQuestion } from './identifierQuestion.ts'
+
+/** Returns the names of the nodes and keys in the current branch. */
+export function useHashedNames(): readonly NamedIdentifier[] {
+  const scenario: Scenario | undefined = useSession(({ opened }) => opened && currentBranchScenario(opened))
+  return useMemo(() => (scenario === undefined ? [] : listNamedIdentifiers(scenario)), [scenario])
+}
+
+export const findHashedNodeName = (names: readonly NamedIdentifier[], id: DhtId): string | undefined =>
+  names.find(({ kind, identifier }) => kind === 'node' && identifier === id)?.name
+
+/** Creates a form field that accepts an identifier or a name. */
+export const createIdentifierField = (bits: number) =>
+  ({
+    kind: 'text',
+    hint: `0 to ${2 ** bits - 1}, or a name`,
+    ask: (text: string) => confirmUnlessKnown(text.trim(), bits),
+  }) as const
+
+/** A name that the scenario already uses was confirmed before, or caused a warning when its file was opened. */
+function confirmUnlessKnown(text: string, bits: number): FieldClarification | undefined {
+  const { opened } = useSession.getState()
+  const scenario = opened && currentBranchScenario(opened)
+  if (scenario !== undefined && listNamedIdentifiers(scenario).some(({ name }) => name === text)) return undefined
+  return createIdentifierQuestion(text, { ...(scenario?.config as object | undefined), bits })
+}
+
+/** Parses the text of an identifier field as a number, or else returns it as a name. */
+export const parseIdentifierOrName = (text = ''): DhtId | string =>
+  isNumeral(text.trim()) ? Number(text) : text.trim()
+
+/** Error messages name nodes in decimal, so a node that was typed as "0x2c" needs this explanation. */
+export function describeTypedNumber(text = ''): string[] {
+  const input = text.trim()
+  return isPrefixedNumber(input) ? [`“${input}” is identifier ${Number(input)}.`] : []
+}
+
+/**
+ * Hashes the names in an action to identifiers, then performs it.
+ *
+ * @param typedNode the action's node as the user typed it.
+ */
+export const performWithHashedNames = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
+  performAction(hashNamesInPart(action, bits), 1, describeTypedNumber(typedNode))

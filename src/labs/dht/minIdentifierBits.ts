@@ -1,0 +1,23 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { restoreScenarioNames } from '../../protocols/dht/hashedNames.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+
+/**
+ * Returns the smallest number of bits that fits every identifier of a scenario. Names are hashed, so they fit any
+ * number of bits.
+ */
+export function minIdentifierBits(scenario: Scenario): number {
+  const { config, actions } = restoreScenarioNames(scenario)
+  const { nodes, keys } = config as {
+    nodes: readonly DhtId[] | { count: number }
+    keys: Record<string, unknown>
+  }
+  const actionIds = actions.flatMap(({ node, via, from, key }) => [node, via, from, key])
+  const nodeIds = 'count' in nodes ? [nodes.count - 1] : nodes
+  const stored = typeof keys.count === 'number' ? [keys.count - 1] : Object.keys(keys).map(Number)
+  const greatest = [...actionIds, ...nodeIds, ...stored].reduce<number>(
+    (max, id) => (typeof id === 'number' && id > max ? id : max),
+    0,
+  )
+  return Math.max(3, Math.ceil(Math.log2(greatest + 1)))
+}

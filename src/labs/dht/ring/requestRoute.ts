@@ -1,0 +1,50 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { NarrationLabels } from '../../../engine/record/narrate.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import { narratedMessages } from '../../../scene/visibleMessages.ts'
+
+/** One delivered message on the route of a request. */
+export interface RouteHop {
+  readonly from: Address
+  readonly to: Address
+}
+
+/** The maximum number of hops drawn. The oldest hops are omitted. */
+const MAX_HOPS = 64
+
+/**
+ * Returns the route of the current request so far, oldest hop first: a chain of messages with the same label, each
+ * caused by the previous one. The route remains while the reply is in flight and when the reply arrives. A request that
+ * was never forwarded has no route.
+ */
+export function findRequestRoute(frame: Frame<unknown>, names: NarrationLabels): RouteHop[] {
+  const { last } = frame
+  const inFlight = narratedMessages(frame)[0]
+  const arrived = last !== undefined && isMessage(last) ? last : undefined
+  const head = inFlight?.message ?? arrived?.input
+  if (head === undefined) return []
+  const before = sendingStep(frame, inFlight === undefined ? arrived?.causedBy : inFlight.sentStep)
+  const labelOf = (message: unknown) => names.label(message)
+  const isAnswer = before !== undefined && isMessage(before) && labelOf(before.input) !== labelOf(head)
+  const route: RouteHop[] = []
+  let step = inFlight !== undefined || isAnswer ? before : arrived
+  const label = step && labelOf(step.input)
+  while (step !== undefined && isMessage(step) && labelOf(step.input) === label && route.length < MAX_HOPS) {
+    route.unshift({ from: step.from as Address, to: step.node as Address })
+    step = sendingStep(frame, step.causedBy)
+  }
+  const isForwarded = route.length > 1 || (inFlight !== undefined && !isAnswer && route.length === 1)
+  return isForwarded ? route : []
+}
+
+function isMessage(step: Step<unknown>): boolean {
+  return step.kind === 'message' || step.kind === 'lost'
+}
+
+/** Returns the step that sent a message. For a retry after a timeout, returns the step that set the timer. */
+function sendingStep({ recording }: Frame<unknown>, sentStep: number | null | undefined): Step<unknown> | undefined {
+  const found = sentStep == null ? undefined : recording.step(sentStep)
+  if (found?.kind !== 'timer' || found.causedBy === null) return found
+  return recording.step(found.causedBy)
+}

@@ -1,0 +1,75 @@
+import { arc } from 'd3-shape'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+
+/** The geometry of an identifier ring. Identifier 0 is at the top, and identifiers increase clockwise. */
+export interface RingLayout {
+  readonly centre: Point
+  readonly radius: number
+  /** Number of identifiers: 2^bits. */
+  readonly size: number
+  /** The scale factor for everything except the ring itself. */
+  readonly zoom: number
+  /** The radius when the whole ring is visible. Defaults to `radius`. */
+  readonly unzoomedRadius?: number
+  /** The height of the figure, which pointers outside the ring must stay within. Undefined means no limit. */
+  readonly height?: number
+  /** Whether a letter is drawn between each node and its identifier. Nodes are then always drawn as dots. */
+  readonly lettered?: boolean
+}
+
+/** The distance of node letters from the ring and the space that they need, in pixels before zoom. */
+export const RING_LETTER_SPACING = { outside: 27, space: 36 } as const
+
+/** The width of the band that shows which node owns which keys, in pixels before zoom. */
+export const RING_BAND_WIDTH = 15
+
+/** Returns the angle of an identifier in radians, clockwise from the top. */
+export function ringAngleOf({ size }: RingLayout, id: number): number {
+  return (id / size) * 2 * Math.PI
+}
+
+/** Returns the point at `angle` (clockwise from the top), `offset` pixels outside the ring. */
+export function ringPointAtAngle({ centre, radius }: RingLayout, angle: number, offset = 0): Point {
+  const r = radius + offset
+  return { x: centre.x + r * Math.sin(angle), y: centre.y - r * Math.cos(angle) }
+}
+
+/** Returns the unit vector from the center of the ring toward an identifier. */
+export function ringDirectionOf(layout: RingLayout, id: number): Point {
+  const angle = ringAngleOf(layout, id)
+  return { x: Math.sin(angle), y: -Math.cos(angle) }
+}
+
+/** Returns the fractional identifier, in [0, size), that lies in the direction of a point. */
+export function ringIdAtPoint({ centre, size }: RingLayout, { x, y }: Point): number {
+  const turn = Math.atan2(x - centre.x, centre.y - y) / (2 * Math.PI)
+  return ((turn < 0 ? turn + 1 : turn) * size) % size
+}
+
+/** Returns the position of an identifier, `offset` pixels outside the ring. */
+export function ringPointOf(layout: RingLayout, id: number, offset = 0): Point {
+  return ringPointAtAngle(layout, ringAngleOf(layout, id), offset)
+}
+
+/** Returns the clockwise angle from one identifier to another, in (0, 2π]. Equal identifiers give a full turn. */
+export function clockwiseAngle(layout: RingLayout, from: number, to: number): number {
+  const steps = (to - from + layout.size) % layout.size
+  return (steps === 0 ? layout.size : steps) * ((2 * Math.PI) / layout.size)
+}
+
+const band = arc<{ inner: number; outer: number; start: number; end: number }>()
+  .innerRadius((d) => d.inner)
+  .outerRadius((d) => d.outer)
+  .startAngle((d) => d.start)
+  .endAngle((d) => d.end)
+
+/**
+ * Returns the SVG path of the band from identifier `from` (exclusive) to `to` (inclusive), relative to the ring's
+ * center.
+ */
+export function ringBandPath(layout: RingLayout, from: number, to: number): string {
+  const half = (RING_BAND_WIDTH * layout.zoom) / 2
+  const start = ringAngleOf(layout, from)
+  const span = clockwiseAngle(layout, from, to)
+  return band({ inner: layout.radius - half, outer: layout.radius + half, start, end: start + span }) ?? ''
+}

@@ -1,0 +1,70 @@
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import { clockwiseAngle, RING_LETTER_SPACING, type RingLayout, ringDirectionOf, ringPointOf } from './ringGeometry.ts'
+
+/** The character width, height and spacing of a node's identifier label, in pixels before zoom. */
+const LABEL = { character: 9.4, height: 17, gap: 6 } as const
+
+/** Returns the width of an identifier label in pixels. */
+export function ringLabelWidth(id: number, zoom: number): number {
+  return String(id).length * LABEL.character * zoom
+}
+
+/**
+ * Returns the label position for a node of radius `r`: outside the ring, and far enough that the label does not touch
+ * the node.
+ */
+export function ringLabelPosition(layout: RingLayout, id: number, r: number): Point {
+  const { zoom, lettered } = layout
+  const { x, y } = ringDirectionOf(layout, id)
+  if (lettered) r = RING_LETTER_SPACING.space * zoom
+  const reach = (Math.abs(x) * ringLabelWidth(id, zoom)) / 2 + (Math.abs(y) * LABEL.height * zoom) / 2
+  return ringPointOf(layout, id, Math.max(30 * zoom, r + LABEL.gap * zoom + reach))
+}
+
+/** Whether two identifier labels would overlap. */
+export function ringLabelsOverlap(
+  a: { readonly id: number; readonly at: Point },
+  b: { readonly id: number; readonly at: Point },
+  zoom: number,
+): boolean {
+  return (
+    Math.abs(a.at.x - b.at.x) < (ringLabelWidth(a.id, zoom) + ringLabelWidth(b.id, zoom)) / 2 + LABEL.gap * zoom &&
+    Math.abs(a.at.y - b.at.y) < LABEL.height * zoom
+  )
+}
+
+/**
+ * Chooses the nodes that get an identifier label: going clockwise from 0, each node whose label does not overlap the
+ * previous label. The choice depends only on the zoom, so labels do not change during panning. `sorted` holds the
+ * identifiers in ascending order. Returns a predicate on its indices.
+ */
+export function selectRingLabels(layout: RingLayout, sorted: readonly number[]): (index: number) => boolean {
+  const { radius, zoom } = layout
+  const kept = new Uint8Array(sorted.length)
+  let last: number | undefined
+  for (let i = 0; i < sorted.length; i++) {
+    const id = sorted[i] as number
+    if (last === undefined || clockwiseAngle(layout, last, id) * radius >= labelArcLength(layout, id)) {
+      kept[i] = 1
+      last = id
+    }
+  }
+  // The last label may overlap the first label at the top of the ring.
+  const [first, end] = [sorted[0], last]
+  if (first !== undefined && end !== undefined && end !== first) {
+    if (clockwiseAngle(layout, end, first) * radius < ringLabelWidth(end, zoom) + LABEL.gap * zoom)
+      kept[sorted.lastIndexOf(end)] = 0
+  }
+  return (index) => kept[index] === 1
+}
+
+/**
+ * Returns the arc length that a label needs: its width at the top and bottom of the ring, and its height at the sides.
+ */
+function labelArcLength(layout: RingLayout, id: number): number {
+  const { zoom } = layout
+  const { x, y } = ringDirectionOf(layout, id)
+  const wide = (ringLabelWidth(id, zoom) + LABEL.gap * zoom) / Math.max(Math.abs(y), 1e-6)
+  const high = ((LABEL.height + 2) * zoom) / Math.max(Math.abs(x), 1e-6)
+  return Math.min(wide, high)
+}

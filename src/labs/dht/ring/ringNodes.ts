@@ -1,0 +1,57 @@
+import { clockwiseAngle, type RingLayout } from './ringGeometry.ts'
+
+/** With at least this many nodes, nodes are drawn as dots without an identifier inside. */
+const MIN_DENSE_NODES = 33
+
+/** Whether the nodes are drawn as dots, with identifier labels next to only a few of them. */
+export function isRingDense(nodes: number): boolean {
+  return nodes >= MIN_DENSE_NODES
+}
+
+/** Returns the average distance between adjacent nodes, in pixels. */
+export function meanNodeSpacing({ radius }: RingLayout, nodes: number): number {
+  return (2 * Math.PI * radius) / Math.max(1, nodes)
+}
+
+/** The average spacing at which dots can have identifier labels next to them, in pixels before zoom. */
+export const MIN_LABELED_NODE_SPACING = 32
+
+/** The maximum radius of a node that is too small to contain its identifier, in pixels before zoom. */
+const MAX_DOT_RADIUS = 8
+
+/** The minimum and maximum radius of a node with a letter next to it, in pixels before zoom. */
+const LETTERED_RADIUS_RANGE = [4, 6] as const
+
+/** Returns the minimum radius of a circle that can contain an identifier of this ring, in pixels before zoom. */
+function minRadiusForId({ size }: RingLayout): number {
+  return Math.max(9, 3.7 * String(size - 1).length)
+}
+
+/** Returns the radius of node number `i`. Nodes with close neighbors are smaller so that they do not overlap. */
+export function ringNodeRadius(layout: RingLayout, sorted: readonly number[], i: number): number {
+  const { zoom, radius } = layout
+  const count = sorted.length
+  const id = sorted[i] as number
+  const before = sorted[(i - 1 + count) % count] as number
+  const after = sorted[(i + 1) % count] as number
+  const gap = Math.min(clockwiseAngle(layout, before, id), clockwiseAngle(layout, id, after)) * radius
+  const maxRadius = 18 * zoom
+  const fits = Math.min(maxRadius, gap / 2 - 2)
+  if (layout.lettered) return Math.max(LETTERED_RADIUS_RANGE[0] * zoom, Math.min(LETTERED_RADIUS_RANGE[1] * zoom, fits))
+  if (!isRingDense(count)) return Math.max(9, fits)
+  const minRadius = minRadiusForId(layout) * zoom
+  const spacing = meanNodeSpacing(layout, count)
+  const dot = Math.max(3, Math.min(6, spacing / Math.PI)) * zoom
+  if (spacing < MIN_LABELED_NODE_SPACING * zoom) return dot
+  if (fits >= minRadius && minRadius <= maxRadius) return fits
+  return Math.max(dot, Math.min(MAX_DOT_RADIUS * zoom, fits))
+}
+
+/** Whether the identifier fits inside a node of this radius. */
+export function idFitsInsideNode(layout: RingLayout, radius: number, nodes: number): boolean {
+  if (layout.lettered) return false
+  if (isRingDense(nodes)) return radius >= minRadiusForId(layout) * layout.zoom
+  // On a sparse ring a long identifier may overflow its circle, except where nodes are close together.
+  const crowded = Math.min(12, 3.7 * String(layout.size - 1).length - 3)
+  return radius >= Math.max(8.5, crowded)
+}

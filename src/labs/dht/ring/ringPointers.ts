@@ -1,0 +1,176 @@
+import { curveBasis, line } from 'd3-shape'
+import {
+  type BezierCurve,
+  curveToSvgPath,
+  distance,
+  lerp,
+  type Point,
+  pointBeforeEnd,
+  roundToTenth,
+} from '../../../scene/graphics/geometry.ts'
+import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle, ringPointOf } from './ringGeometry.ts'
+
+/** The space that a pointer's stroke needs on each side of its center line, in pixels. */
+const LINE_MARGIN = 3
+
+const outside = line<Point>()
+  .x((p) => roundToTenth(p.x))
+  .y((p) => roundToTenth(p.y))
+  .curve(curveBasis)
+
+/**
+ * Returns the SVG path of a successor pointer: a clockwise arc outside the ring, higher for longer distances. A node's
+ * pointer to itself is a small loop.
+ */
+export function successorPointerPath(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): string {
+  if (from === to) return curveToSvgPath(selfLoop(layout, from, rFrom))
+  const { start, sweep, offsetAt } = successorArc(layout, from, to, rFrom, rTo)
+  const points = SAMPLE_POSITIONS.map((t) => ringPointAtAngle(layout, start + sweep * t, offsetAt(t)))
+  return outside(points) ?? ''
+}
+
+/** The positions (0..1) at which a pointer's arc is sampled. */
+const SAMPLE_POSITIONS = Array.from({ length: 25 }, (_, i) => i / 24)
+
+/**
+ * Returns the arc of a successor pointer to another node: its start angle, its clockwise sweep, and its distance from
+ * the ring at each position in 0..1.
+ */
+export function successorArc(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
+  const span = clockwiseAngle(layout, from, to)
+  const reach = reachOf(span)
+  // A long pointer arrives at a steeper angle than a short pointer, so that their ends do not coincide.
+  const slant = Math.PI * (0.46 - 0.18 * reach)
+  const leave = onCircle(layout, rFrom + 1, Math.PI * 0.2)
+  const meet = onCircle(layout, rTo + 3 * layout.zoom, slant)
+  const start = ringAngleOf(layout, from) + Math.min(leave.angle, span / 3)
+  const sweep = span - Math.min(leave.angle, span / 3) - Math.min(meet.angle, span / 3)
+  const endsAt = (t: number) => (1 - t) * leave.offset + t * meet.offset
+  // Lower the whole arc to fit its tightest spot. Clipping only that spot would flatten one side of the arc.
+  const height = SAMPLE_POSITIONS.reduce(
+    (min, t) => {
+      const shape = arcShape(t)
+      const space = Math.max(0, spaceOutsideRing(layout, start + sweep * t) - endsAt(t))
+      return shape < 0.5 ? min : Math.min(min, endsAt(t) + space / shape)
+    },
+    Math.max(rFrom, rTo) + (10 + 20 * reach) * layout.zoom,
+  )
+  return { start, sweep, offsetAt: (t: number) => endsAt(t) + (height - endsAt(t)) * arcShape(t) }
+}
+
+/** The radial and sideways offsets of a self-loop's control points from the node, in pixels before zoom. */
+const LOOP = { outside: 46, beside: 34 } as const
+
+/** Returns a node's pointer to itself: a small clockwise loop outside the ring, next to the node's label. */
+function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
+  const angle = ringAngleOf(layout, id)
+  const { zoom } = layout
+  const leave = onCircle(layout, r + 1, Math.PI * 0.2)
+  const meet = onCircle(layout, r + 3 * zoom, Math.PI * 0.2)
+  const height = r + LOOP.outside * zoom
+  // Keep the loop inside the figure. The middle of the curve reaches three quarters of the height of its control
+  // points.
+  const max = (4 * spaceOutsideRing(layout, angle) - leave.offset) / 3
+  const control = Math.max(r, Math.min(height, max))
+  const beside = (LOOP.beside * zoom) / layout.radius
+  return {
+    from: ringPointAtAngle(layout, angle - leave.angle, leave.offset),
+    control: ringPointAtAngle(layout, angle - beside, control),
+    control2: ringPointAtAngle(layout, angle + beside, control),
+    to: ringPointAtAngle(layout, angle + meet.angle, meet.offset),
+  }
+}
+
+/** Returns the relative length of a pointer: 1 for an eighth of the ring, and at most 2. */
+function reachOf(span: number): number {
+  return Math.min(span / (Math.PI / 4), 2)
+}
+
+/** Returns the distance from the ring to the top or bottom edge of the figure at `angle` (clockwise from the top). */
+export function spaceOutsideRing({ centre, radius, height }: RingLayout, angle: number): number {
+  const down = -Math.cos(angle)
+  if (height === undefined || Math.abs(down) < 1e-6) return Number.POSITIVE_INFINITY
+  return ((down > 0 ? height - centre.y : centre.y) - LINE_MARGIN) / Math.abs(down) - radius
+}
+
+/** Returns a pointer's height at position `t`, as a fraction of its height in the middle. */
+function arcShape(t: number): number {
+  return Math.sin(Math.PI * t) ** 0.75
+}
+
+/**
+ * Returns the radial and angular offset of a point that is `r` pixels from a node, at the angle `slant` from the
+ * outward direction.
+ */
+function onCircle(layout: RingLayout, r: number, slant: number): { offset: number; angle: number } {
+  return { offset: r * Math.cos(slant), angle: (r * Math.sin(slant)) / layout.radius }
+}
+
+/** Returns the curve of a predecessor pointer, which runs inside the ring and is nearly straight. */
+export function predecessorCurve(
+  layout: RingLayout,
+  from: number,
+  to: number,
+  rFrom: number,
+  rTo: number,
+): BezierCurve {
+  return curveBetween(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, 0.22)
+}
+
+/**
+ * Returns the curve of a finger, which runs deeper inside the ring than predecessor pointers but not as deep as
+ * messages.
+ */
+export function fingerCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): BezierCurve {
+  return curveBetween(layout, from, to, rFrom + 2, rTo + 4 * layout.zoom, 0.34)
+}
+
+/**
+ * How far message paths curve toward the center of the ring. The next depth is tried if a message capsule would overlap
+ * something.
+ */
+export const MESSAGE_CURVE_DEPTHS = [0.72, 0.9, 1.1, 1.3] as const
+
+/**
+ * Returns the path of a message, which runs deeper inside the ring than any pointer. A node's message to itself loops
+ * toward the center.
+ */
+export function ringMessageCurve(
+  layout: RingLayout,
+  from: number,
+  to: number,
+  rFrom: number,
+  rTo: number,
+  depth: number = MESSAGE_CURVE_DEPTHS[0],
+): BezierCurve {
+  if (from !== to) return curveBetween(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, depth)
+  const angle = ringAngleOf(layout, from)
+  const { radius, unzoomedRadius = radius } = layout
+  const half = (0.06 * unzoomedRadius) / radius
+  return {
+    from: ringPointAtAngle(layout, angle - half, -rFrom),
+    control: ringPointAtAngle(layout, angle, -unzoomedRadius * (depth + 0.18)),
+    to: ringPointAtAngle(layout, angle + half, -rTo - 4 * layout.zoom),
+  }
+}
+
+/**
+ * Returns a curve between two nodes whose control point is pulled toward the center by `depth` (0: straight, 1: at the
+ * center). When zoomed in, a short curve is pulled no further than on the unzoomed ring, because it would look like a
+ * spike.
+ */
+function curveBetween(
+  layout: RingLayout,
+  a: number,
+  b: number,
+  cutFrom: number,
+  cutTo: number,
+  depth: number,
+): BezierCurve {
+  const from = ringPointOf(layout, a)
+  const to = ringPointOf(layout, b)
+  const { centre, radius, unzoomedRadius = radius } = layout
+  const max = Math.min(1, Math.max(unzoomedRadius, distance(from, to)) / radius)
+  const control = lerp(lerp(from, to, 0.5), centre, depth * max)
+  return { from: pointBeforeEnd(control, from, cutFrom), control, to: pointBeforeEnd(control, to, cutTo) }
+}

@@ -1,0 +1,93 @@
+import { range } from 'd3-array'
+import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
+import {
+  clockwiseAngle,
+  RING_BAND_WIDTH,
+  type RingLayout,
+  ringAngleOf,
+  ringDirectionOf,
+  ringPointOf,
+} from './ringGeometry.ts'
+import { successorArc } from './ringPointers.ts'
+
+const MAX_TICKS = 64
+
+/** Width of a character of a tick's label, in pixels before zoom. */
+const TICK_CHARACTER_WIDTH = 7.6
+
+const TICK_GAP = 12
+
+/** The radius of a node on a sparse ring, in pixels before zoom. */
+const NODE_RADIUS = 18
+
+/** The ticks of a ring. Every `step`-th identifier has a tick, and every `labelled`-th tick is long and has a label. */
+interface Ticks {
+  readonly count: number
+  readonly step: number
+  readonly labelled: number
+}
+
+/**
+ * Chooses one tick per identifier, up to 64 ticks, with a label every eighth of the ring. The number of ticks doubles
+ * each time the zoom doubles.
+ */
+function ticksOf({ size, radius, unzoomedRadius = radius }: RingLayout): Ticks {
+  const fewest = Math.min(size, MAX_TICKS)
+  const closer = 2 ** Math.max(0, Math.floor(Math.log2(radius / unzoomedRadius)))
+  const count = Math.min(size, fewest * closer)
+  return { count, step: size / count, labelled: count > fewest ? 8 : fewest / 8 }
+}
+
+/**
+ * Returns the SVG path of the ring's ticks, and their labels. Omits labels that are close to a `taken` identifier or
+ * under one of the `crossed` (from, to) pointers outside the ring.
+ * @param pieces the visible arcs of the ring.
+ */
+export function layOutRingTicks(
+  layout: RingLayout,
+  taken: readonly number[],
+  crossed: readonly (readonly [number, number])[] = [],
+  pieces: readonly { readonly from: number; readonly to: number }[] = [{ from: 0, to: layout.size }],
+): { path: string; labels: { id: number; at: Point }[] } {
+  const { count, step, labelled } = ticksOf(layout)
+  const inner = (RING_BAND_WIDTH / 2 + 4) * layout.zoom
+  let path = ''
+  const labels: { id: number; at: Point }[] = []
+  // A label needs about 52 pixels of the circumference, or more for long identifiers.
+  const digits = String(layout.size - 1).length
+  const clearance = (Math.max(52, 9 * digits) * layout.zoom) / layout.radius
+  const drawn = pieces.flatMap(({ from, to }) =>
+    range(Math.ceil(from / step), Math.min(Math.ceil(to / step), Math.ceil(from / step) + count)),
+  )
+  for (const i of drawn.map((tick) => tick % count)) {
+    const id = i * step
+    const long = i % labelled === 0
+    path += `M${formatSvgPoint(ringPointOf(layout, id, inner))}L${formatSvgPoint(ringPointOf(layout, id, inner + (long ? 8 : 3) * layout.zoom))}`
+    if (!long) continue
+    const near = taken.some(
+      (other) =>
+        other === id || Math.min(clockwiseAngle(layout, id, other), clockwiseAngle(layout, other, id)) < clearance,
+    )
+    const beside = (Math.abs(ringDirectionOf(layout, id).x) * TICK_CHARACTER_WIDTH * String(id).length) / 2 + TICK_GAP
+    const offset = inner + Math.max(20, beside) * layout.zoom
+    const under = crossed.some(([from, to]) => pointerCrossesLabel(layout, from, to, id, offset))
+    if (!near && !under) labels.push({ id, at: ringPointOf(layout, id, offset) })
+  }
+  return { path, labels }
+}
+
+/** Returns how far the tick labels extend beyond a ring with `size` identifiers, in pixels before zoom. */
+export function tickLabelExtent(size: number): number {
+  return RING_BAND_WIDTH / 2 + 4 + TICK_GAP + TICK_CHARACTER_WIDTH * String(size - 1).length
+}
+
+/** Whether the successor pointer between two nodes crosses a label at `id`, `offset` pixels outside the ring. */
+function pointerCrossesLabel(layout: RingLayout, from: number, to: number, id: number, offset: number): boolean {
+  // A node's pointer to itself stays next to the node, where there are no tick labels.
+  if (from === to) return false
+  const { zoom } = layout
+  const { start, sweep, offsetAt } = successorArc(layout, from, to, NODE_RADIUS * zoom, NODE_RADIUS * zoom)
+  const turn = 2 * Math.PI
+  const t = ((((ringAngleOf(layout, id) - start) % turn) + turn) % turn) / sweep
+  return t <= 1 && Math.abs(offsetAt(t) - offset) < 15 * zoom
+}

@@ -1,0 +1,131 @@
+import { bisectLeft, bisector } from 'd3-array'
+import { boundsContain, type Camera, type PixelBounds } from '../../../scene/graphics/camera.ts'
+import { distance, type Point } from '../../../scene/graphics/geometry.ts'
+import { RING_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from './ringGeometry.ts'
+
+/** Applies a camera to a ring layout. The circle grows, but nodes and labels keep their size. */
+export function zoomRingLayout(layout: RingLayout, { k, x, y }: Camera): RingLayout {
+  if (k === 1 && x === 0 && y === 0) return layout
+  const { centre, radius } = layout
+  const moved = { x: centre.x * k + x, y: centre.y * k + y }
+  return { ...layout, centre: moved, radius: radius * k, unzoomedRadius: radius, height: undefined }
+}
+
+/** Converts a camera from one layout to another so that the same point stays in the middle of the viewport. */
+export function transferRingCamera(
+  { k, x, y }: Camera,
+  before: { readonly layout: RingLayout; readonly middle: Point },
+  after: { readonly layout: RingLayout; readonly middle: Point },
+): Camera {
+  const scale = after.layout.radius / before.layout.radius
+  const carried = (axis: 'x' | 'y', offset: number) =>
+    after.middle[axis] -
+    after.layout.centre[axis] * k -
+    (before.middle[axis] - before.layout.centre[axis] * k - offset) * scale
+  return { k, x: carried('x', x), y: carried('y', y) }
+}
+
+/**
+ * The maximum distance from the unzoomed center to the nearest part of the zoomed ring, in unzoomed radii. It is above
+ * 1 so that a point of the ring can stay under the mouse pointer during zooming.
+ */
+const MAX_RING_DISTANCE = 1.1
+
+/**
+ * Shifts the camera so that part of the ring is visible. Otherwise, zooming into the center would show an empty screen.
+ * `layout` is the unzoomed layout.
+ */
+export function keepRingVisible({ centre, radius }: RingLayout, camera: Camera): Camera {
+  const { k, x, y } = camera
+  const from = { x: centre.x * k + x, y: centre.y * k + y }
+  const away = distance(from, centre)
+  const maxOffset = radius * (k + MAX_RING_DISTANCE)
+  const minOffset = radius * (k - MAX_RING_DISTANCE)
+  if (k <= 1 || (away >= minOffset && away <= maxOffset)) return camera
+  // At the exact center all directions are equally near, so move to the top of the ring.
+  const out = away < 1e-6 ? { x: 0, y: 1 } : { x: (from.x - centre.x) / away, y: (from.y - centre.y) / away }
+  const by = (away < minOffset ? minOffset : maxOffset) - away
+  return { k, x: x + out.x * by, y: y + out.y * by }
+}
+
+/** The space for a node and its identifier label at maximum zoom, in pixels. */
+const NODE_SPACING_AT_MAX_ZOOM = 96
+const MIN_ZOOM_LIMIT = 8
+
+/** Returns the maximum zoom factor, at which each node has enough space for its label. */
+export function maxRingZoom({ radius }: RingLayout, nodes: number): number {
+  return Math.max(MIN_ZOOM_LIMIT, (NODE_SPACING_AT_MAX_ZOOM * nodes) / (2 * Math.PI * radius))
+}
+
+/** A range of fractional identifiers on the ring. `from` is in [0, size), and `to` may exceed size. */
+export interface RingArc {
+  readonly from: number
+  readonly to: number
+}
+
+/** Returns the arcs of the ring that are inside `box`, in clockwise order. */
+export function visibleRingArcs(layout: RingLayout, box: PixelBounds): RingArc[] {
+  const { centre, radius, size } = layout
+  const cuts: number[] = []
+  const cut = (x: number, y: number) => cuts.push(ringIdAtPoint(layout, { x: centre.x + x, y: centre.y + y }))
+  for (const x of [box.left - centre.x, box.right - centre.x]) {
+    if (Math.abs(x) > radius) continue
+    const y = Math.sqrt(radius * radius - x * x)
+    cut(x, y)
+    cut(x, -y)
+  }
+  for (const y of [box.top - centre.y, box.bottom - centre.y]) {
+    if (Math.abs(y) > radius) continue
+    const x = Math.sqrt(radius * radius - y * y)
+    cut(x, y)
+    cut(-x, y)
+  }
+  cuts.sort((a, b) => a - b)
+  if (cuts.length === 0) return boundsContain(box, ringPointOf(layout, 0)) ? [{ from: 0, to: size }] : []
+  const arcs: RingArc[] = []
+  cuts.forEach((from, i) => {
+    const to = cuts[i + 1] ?? (cuts[0] as number) + size
+    if (to <= from || !boundsContain(box, ringPointOf(layout, (from + to) / 2))) return
+    const last = arcs.at(-1)
+    if (last?.to === from) arcs[arcs.length - 1] = { from: last.from, to }
+    else arcs.push({ from, to })
+  })
+  return arcs
+}
+
+/**
+ * Returns the indices of the nodes on the given arcs. Includes one more node at each end of an arc, because that node's
+ * key range may extend into the arc. `sorted` must be ascending.
+ */
+export function nodeIndicesOnArcs(arcs: readonly RingArc[], sorted: readonly number[], size: number): number[] {
+  const count = sorted.length
+  if (count === 0) return []
+  const found = new Set<number>()
+  for (const { from, to } of arcs) {
+    const first = bisectLeft(sorted, from) - 1
+    const last = to < size ? bisectLeft(sorted, to) : count + bisectLeft(sorted, to - size)
+    for (let i = first; i <= last && found.size < count; i++) found.add((i + count) % count)
+  }
+  return [...found].sort((a, b) => a - b)
+}
+
+const { center: nearestIndex } = bisector((id: number) => id)
+
+/** Returns the node nearest to a point, if the node is within `reach` pixels. */
+export function findNearestRingNode(
+  layout: RingLayout,
+  sorted: readonly number[],
+  at: Point,
+  reach: number,
+): number | undefined {
+  const away = Math.abs(distance(at, layout.centre) - layout.radius)
+  if (sorted.length === 0 || away > Math.max(reach, (RING_BAND_WIDTH / 2) * layout.zoom)) return undefined
+  const id = ringIdAtPoint(layout, at)
+  const near = [sorted[nearestIndex(sorted, id)], sorted[0], sorted[sorted.length - 1]] as number[]
+  const gap = (other: number) => {
+    const steps = Math.abs(other - id)
+    return Math.min(steps, layout.size - steps)
+  }
+  const nearest = near.reduce((best, other) => (gap(other) < gap(best) ? other : best))
+  return distance(at, ringPointOf(layout, nearest)) <= reach ? nearest : undefined
+}

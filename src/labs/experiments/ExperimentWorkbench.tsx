@@ -1,0 +1,166 @@
+import { useEffect, useMemo, useRef, useState } from 'react'
+import type { Experiment, ParameterValue } from '../../experiments/experiment.ts'
+import { defaultParameterValues, validateCliParameters } from '../../experiments/parameterValues.ts'
+import { useNotices } from '../../store/notices.ts'
+import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
+import type { LabPageProps } from '../lab.ts'
+import { ExperimentParameterForm } from './components/ExperimentParameterForm.tsx'
+import { ExperimentProgressBar } from './components/ExperimentProgressBar.tsx'
+import { ExperimentResultView } from './components/ExperimentResultView.tsx'
+import { ExperimentRunList } from './components/ExperimentRunList.tsx'
+import styles from './ExperimentsPage.module.css'
+import { MAX_COMPARED_RUNS } from './model/charts.ts'
+import { experimentRunKey, findShownRunEntry, useExperimentRuns } from './model/experimentRunsStore.ts'
+import { experimentSlug, formatExperimentUrl, hasDefaultParameters, parseExperimentUrl } from './model/urlState.ts'
+
+/** The delay between an edit and the URL update. Browsers refuse to update the URL on every keystroke. */
+const URL_DEBOUNCE_ms = 300
+
+/** The breakpoint from SetupPage.module.css, below which the result appears under the form. */
+const NARROW_QUERY = '(max-width: 899px)'
+
+/** The selected experiment, its values as they were typed, and the URL state that they came from. */
+interface Setup {
+  readonly rest: string
+  readonly experiment: Experiment
+  readonly drafts: Readonly<Record<string, ParameterValue>>
+}
+
+/** Shows the list of experiments and the parameter form beside the results of the selected experiment. */
+export function ExperimentWorkbench({
+  experiments,
+  urlState,
+  saveUrlState,
+}: {
+  experiments: readonly Experiment[]
+} & Pick<LabPageProps, 'urlState' | 'saveUrlState'>) {
+  const [setup, change] = useSetup(experiments, urlState, saveUrlState)
+  const { experiment, drafts } = setup
+  const busy = useExperimentRuns(({ work }) => work?.state === 'running' && !work.isAutomatic)
+  const start = useExperimentRuns((runs) => runs.start)
+  // Cancel the running job when the user leaves the page. The results are kept for when the user returns.
+  useEffect(() => useExperimentRuns.getState().cancel, [])
+  const isUnchanged = hasDefaultParameters(experiment, drafts)
+  // Run automatically with the default values, which takes seconds, so that the page is not empty. Other values, such
+  // as those from a link, wait for the Run button.
+  useEffect(() => {
+    if (isUnchanged) useExperimentRuns.getState().autoStart(experiment)
+  }, [experiment, isUnchanged])
+  const narrow = useMediaQuery(NARROW_QUERY)
+  const result = useRef<HTMLDivElement>(null)
+  const run = (sweep?: number) => {
+    const checked = validateCliParameters(experiment, drafts)
+    if (!('values' in checked)) return
+    start(experiment, checked.values, sweep)
+    // On a narrow screen, the result is below the form and out of view.
+    if (narrow) result.current?.scrollIntoView({ block: 'start' })
+  }
+  return (
+    <div className={styles.workbench} data-projected>
+      <div className={styles.setup}>
+        <nav aria-label="Experiments" data-aside>
+          <ul className={styles.list}>
+            {experiments.map((item) => (
+              <li key={item.name}>
+                <button
+                  type="button"
+                  aria-current={item === experiment ? 'true' : undefined}
+                  title={item.summary}
+                  onClick={() => item !== experiment && change(item, defaultParameterValues(item))}
+                >
+                  {item.title}
+                </button>
+              </li>
+            ))}
+          </ul>
+        </nav>
+        <ExperimentParameterForm
+          key={experiment.name}
+          experiment={experiment}
+          drafts={drafts}
+          busy={busy}
+          onChange={(next) => change(experiment, next)}
+          onRun={run}
+        />
+      </div>
+      <div ref={result} className={styles.result} data-experiment={experimentSlug(experiment)}>
+        <header>
+          <h1 data-aside>{experiment.title}</h1>
+          <p>{experiment.summary}</p>
+        </header>
+        <ExperimentProgressBar />
+        <Results experiment={experiment} />
+      </div>
+    </div>
+  )
+}
+
+/** Shows the results of an experiment, or a hint on how to run it. */
+function Results({ experiment }: { experiment: Experiment }) {
+  const all = useExperimentRuns((runs) => runs.entries)
+  const chosen = useExperimentRuns((runs) => runs.shown)
+  const keys = useExperimentRuns((runs) => runs.compared)
+  const shown = findShownRunEntry({ entries: all, shown: chosen }, experiment.name)
+  const entries = useMemo(() => all.filter((item) => item.experiment === experiment.name), [all, experiment])
+  const compared = useMemo(
+    () =>
+      entries
+        .filter((entry) => entry !== shown && entry.sweep === shown?.sweep && keys.includes(experimentRunKey(entry)))
+        .slice(-MAX_COMPARED_RUNS),
+    [entries, shown, keys],
+  )
+  if (shown === undefined) {
+    return (
+      <p className={styles.hint}>
+        Set the parameters, then press Run. The same parameters always give the same result.
+      </p>
+    )
+  }
+  return (
+    <ExperimentResultView key={experiment.name} experiment={experiment} shown={shown} compared={compared}>
+      <ExperimentRunList experiment={experiment} entries={entries} shown={shown} compared={compared} />
+    </ExperimentResultView>
+  )
+}
+
+/** Holds the selected experiment and its values, synchronized with the URL in both directions. */
+function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest: string) => void) {
+  const [setup, setSetup] = useState<Setup>(() => setupOf(rest, experiments))
+  const current = setup.rest === rest ? setup : setupOf(rest, experiments)
+  if (current !== setup) setSetup(current)
+
+  useEffect(() => {
+    const { error } = parseExperimentUrl(rest, experiments)
+    if (error !== undefined) useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, ...error })
+  }, [rest, experiments])
+
+  const { experiment, drafts } = current
+  useEffect(() => {
+    const checked = validateCliParameters(experiment, drafts)
+    if (!('values' in checked)) return
+    const next = formatExperimentUrl(experiment, checked.values)
+    // The first experiment with default values needs no URL state. Anything else is written out in full.
+    if (next === rest || (rest === '' && isUntouched(current, experiments))) return
+    const timer = setTimeout(() => {
+      setSetup((old) => ({ ...old, rest: next }))
+      keep(next)
+    }, URL_DEBOUNCE_ms)
+    return () => clearTimeout(timer)
+  }, [experiment, drafts, rest, keep, current, experiments])
+
+  const change = (chosen: Experiment, next: Setup['drafts']) => {
+    // Dismiss notices about the previous values, because they no longer apply.
+    useNotices.getState().clearPageNotices()
+    setSetup({ rest, experiment: chosen, drafts: next })
+  }
+  return [current, change] as const
+}
+
+function setupOf(rest: string, experiments: readonly Experiment[]): Setup {
+  const { experiment, values } = parseExperimentUrl(rest, experiments)
+  return { rest, experiment, drafts: values }
+}
+
+function isUntouched({ experiment, drafts }: Setup, experiments: readonly Experiment[]): boolean {
+  return experiment === experiments[0] && hasDefaultParameters(experiment, drafts)
+}

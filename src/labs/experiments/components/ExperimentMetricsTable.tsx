@@ -1,0 +1,75 @@
+import { type Experiment, type ExperimentResult, seriesLabel } from '../../../experiments/experiment.ts'
+import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
+import { findPublishedValues, formatRelativeDeviation, type PublishedComparison } from '../model/publishedValues.ts'
+import { formatParameterName } from '../model/text.ts'
+import styles from './ExperimentMetricsTable.module.css'
+
+/** Lists the summary metrics of a run, next to published values if there are any. */
+export function ExperimentMetricsTable({ experiment, result }: { experiment: Experiment; result: ExperimentResult }) {
+  const rows = Object.entries(result.summary).map(([name, value]) => ({
+    name,
+    value,
+    meaning: experiment.figures?.[name] ?? labelInSweep(experiment, name),
+    published: findPublishedValues(experiment, result.parameters, name),
+  }))
+  const hasPublished = rows.some(({ published }) => published.length > 0)
+  return (
+    <div className={styles.scroll}>
+      <table className={styles.figures}>
+        <caption className="visually-hidden">Results of this run</caption>
+        <thead>
+          <tr>
+            <th scope="col">Metric</th>
+            <th scope="col">Value</th>
+            {hasPublished && (
+              <>
+                <th scope="col">Published</th>
+                <th scope="col">Difference</th>
+                <th scope="col">Source</th>
+              </>
+            )}
+          </tr>
+        </thead>
+        {rows.map(({ name, value, meaning, published }) => (
+          <tbody key={name} data-figure={name}>
+            {(published.length === 0 ? [undefined] : published).map((comparison, i) => (
+              <tr key={comparison?.name ?? name}>
+                {i === 0 && (
+                  <>
+                    <th scope="rowgroup" rowSpan={Math.max(1, published.length)}>
+                      {formatParameterName(name)}
+                      <small>{meaning}</small>
+                    </th>
+                    <td className={styles.number} rowSpan={Math.max(1, published.length)}>
+                      {formatChartNumber(value)}
+                    </td>
+                  </>
+                )}
+                {hasPublished && (
+                  <>
+                    <td className={styles.number}>{comparison && formatChartNumber(comparison.value)}</td>
+                    <td className={styles.number}>
+                      {comparison && (formatRelativeDeviation(value, comparison.value) ?? '–')}
+                    </td>
+                    <td className={styles.source}>{comparison && formatSource(comparison)}</td>
+                  </>
+                )}
+              </tr>
+            ))}
+          </tbody>
+        ))}
+      </table>
+    </div>
+  )
+}
+
+function labelInSweep({ sweeps = [] }: Experiment, figure: string): string | undefined {
+  const curve = sweeps.flatMap(({ figures }) => figures).find((comparison) => comparison.figure === figure)
+  return curve && seriesLabel(curve)
+}
+
+/** Names the source of a published value, and explains why this run's value may differ. */
+function formatSource({ source, differingParameters, note }: PublishedComparison): string {
+  if (differingParameters.length === 0) return note === undefined ? source : `${source}; ${note}`
+  return `${source}; this run differs from that source in these parameters: ${differingParameters.map(formatParameterName).join(', ')}`
+}

@@ -1,0 +1,193 @@
+import { useId } from 'react'
+import type {
+  Experiment,
+  ExperimentParameter,
+  ParameterValidationError,
+  ParameterValue,
+  ParameterValues,
+} from '../../../experiments/experiment.ts'
+import { defaultParameterValues, validateParameters } from '../../../experiments/parameterValues.ts'
+import { validateSweepPoints } from '../../../experiments/sweeps.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import {
+  formatParameterBounds,
+  formatParameterError,
+  formatParameterErrorLine,
+  formatParameterName,
+  formatParameterSetting,
+} from '../model/text.ts'
+import { hasDefaultParameters } from '../model/urlState.ts'
+import styles from './ExperimentParameterForm.module.css'
+
+/**
+ * A form for an experiment's parameters, with buttons that start a run or a sweep. `drafts` holds the values as they
+ * were typed.
+ */
+export function ExperimentParameterForm({
+  experiment,
+  drafts,
+  busy,
+  onChange,
+  onRun,
+}: {
+  experiment: Experiment
+  drafts: Readonly<Record<string, ParameterValue>>
+  /** Whether an experiment is running, so that no other can be started. */
+  busy: boolean
+  onChange(drafts: Readonly<Record<string, ParameterValue>>): void
+  /** @param sweep the index of the sweep, or undefined for a single run. */
+  onRun(sweep?: number): void
+}) {
+  const checked = validateParameters(experiment, drafts)
+  const errors = 'faults' in checked ? checked.faults : []
+  const isBlocked = busy || errors.length > 0
+  // The parameter that a lecturer is most likely to change: the swept parameter, or else the first.
+  const main = experiment.sweeps?.[0]?.parameter ?? experiment.parameters[0]?.name
+  return (
+    <form
+      className={styles.form}
+      aria-label="Parameters"
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (!isBlocked) onRun()
+      }}
+    >
+      {experiment.parameters.map((parameter) => (
+        <Field
+          key={parameter.name}
+          parameter={parameter}
+          draft={drafts[parameter.name] ?? parameter.default}
+          isMain={parameter.name === main}
+          isIdle={isIdle(parameter, drafts)}
+          fault={errors.find(({ path }) => path === parameter.name)}
+          onChange={(value) => onChange({ ...drafts, [parameter.name]: value })}
+        />
+      ))}
+      <div className={styles.actions}>
+        <Button type="submit" weight="solid" disabled={isBlocked}>
+          Run
+        </Button>
+        <Button
+          data-aside
+          weight="quiet"
+          disabled={hasDefaultParameters(experiment, drafts)}
+          onClick={() => onChange(defaultParameterValues(experiment))}
+        >
+          Reset to defaults
+        </Button>
+      </div>
+      {(experiment.sweeps ?? []).map((sweep, i) => {
+        const [fault] = 'values' in checked ? validateSweepPoints(experiment, sweep, checked.values) : []
+        return (
+          <div key={sweep.title} className={styles.sweep} data-aside>
+            <Button
+              aria-label={`Run sweep: ${sweep.title}`}
+              disabled={isBlocked || fault !== undefined}
+              onClick={() => onRun(i)}
+            >
+              Run sweep
+            </Button>
+            <p>
+              {sweep.title}
+              <small>
+                {fault === undefined
+                  ? describeSweep(sweep.parameter, sweep.values.length, sweep.fixed)
+                  : `This sweep cannot run with the current values. ${formatParameterErrorLine(fault)}`}
+              </small>
+            </p>
+          </div>
+        )
+      })}
+    </form>
+  )
+}
+
+function describeSweep(parameter: string, count: number, fixed: ParameterValues = {}): string {
+  const words = Object.keys(fixed).map((name) => formatParameterSetting(name, fixed))
+  const others = words.length === 0 ? '' : `, with ${words.join(', ')}`
+  return `Tries ${count} values of “${formatParameterName(parameter)}”${others}`
+}
+
+/** Whether the parameter has no effect with the current values of the other parameters. */
+function isIdle(parameter: ExperimentParameter, drafts: Readonly<Record<string, ParameterValue>>): boolean {
+  if (parameter.kind !== 'number' || parameter.only === undefined) return false
+  return drafts[parameter.only.parameter] !== parameter.only.value
+}
+
+function Field({
+  parameter,
+  draft,
+  isMain,
+  isIdle,
+  fault,
+  onChange,
+}: {
+  parameter: ExperimentParameter
+  draft: ParameterValue
+  /** Whether the field is also shown in presenter mode. */
+  isMain: boolean
+  /** Whether the field is disabled because it currently has no effect. */
+  isIdle: boolean
+  fault: ParameterValidationError | undefined
+  onChange(value: ParameterValue): void
+}) {
+  const id = useId()
+  const title = formatParameterName(parameter.name)
+  const shared = {
+    id,
+    disabled: isIdle,
+    'aria-describedby': `${id}-help`,
+    'aria-invalid': fault !== undefined,
+  }
+  return (
+    <div className={styles.field} data-parameter={parameter.name} data-aside={isMain ? undefined : true}>
+      {parameter.name === 'seed' && parameter.kind === 'number' ? (
+        <NumberStepper
+          label={title}
+          title={parameter.meaning}
+          value={Number(draft)}
+          min={parameter.min}
+          max={parameter.max}
+          onChange={onChange}
+        />
+      ) : (
+        <>
+          <label htmlFor={id}>{title}</label>
+          {parameter.kind === 'choice' || parameter.kind === 'file' ? (
+            <select {...shared} value={String(draft)} onChange={(event) => onChange(event.target.value)}>
+              {parameter.options.map((option) => (
+                <option key={option} value={option}>
+                  {parameter.kind === 'file' ? /[^/]*(?=\.)/.exec(option)?.[0] : option}
+                </option>
+              ))}
+            </select>
+          ) : parameter.kind === 'switch' ? (
+            <input
+              {...shared}
+              type="checkbox"
+              checked={draft === true || draft === 'true'}
+              onChange={(event) => onChange(event.target.checked)}
+            />
+          ) : (
+            <input
+              {...shared}
+              type="text"
+              inputMode={parameter.kind === 'number' ? 'decimal' : 'text'}
+              autoComplete="off"
+              spellCheck={false}
+              value={String(draft)}
+              onChange={(event) => onChange(event.target.value)}
+            />
+          )}
+        </>
+      )}
+      <p id={`${id}-help`} className={fault === undefined ? styles.help : styles.fault} data-aside>
+        {fault === undefined
+          ? [parameter.meaning, formatParameterBounds(parameter)].filter(Boolean).join(' ')
+          : formatParameterError(fault)}
+      </p>
+    </div>
+  )
+}

@@ -1,0 +1,196 @@
+import { create } from 'zustand'
+import { canonicalText } from '../../../engine/text/canonical.ts'
+import type { Experiment, ExperimentResult, ParameterValues } from '../../../experiments/experiment.ts'
+import { defaultParameterValues } from '../../../experiments/parameterValues.ts'
+import { sweepPoints } from '../../../experiments/sweeps.ts'
+import { startExperimentWorker } from '../../../experiments/workerClient.ts'
+
+/** One run or sweep that was started on the page, with its results. */
+export interface ExperimentRunEntry {
+  /** The sequence number within the experiment, starting at 1. */
+  readonly number: number
+  readonly experiment: string
+  readonly values: ParameterValues
+  /** The index of the sweep, or undefined for a single run. */
+  readonly sweep: number | undefined
+  /** One result per finished point. A single run has one result once it has finished. */
+  readonly results: readonly ExperimentResult[]
+}
+
+/** The status of the running job, or the outcome of the last job. */
+export interface ExperimentJobStatus {
+  readonly entry: ExperimentRunEntry
+  readonly title: string
+  readonly state: 'running' | 'done' | 'cancelled' | 'failed'
+  /** Whether the page started the job by itself. Any job that the user starts replaces it. */
+  readonly isAutomatic: boolean
+  /** The progress from 0 to 1. */
+  readonly share: number
+  /** A timestamp from `performance.now()`. */
+  readonly startedAt_ms: number
+  readonly endedAt_ms?: number
+  /** The error message, if the job failed. */
+  readonly why?: string
+}
+
+interface ExperimentRunsState {
+  /** The runs in the order in which they were started. Runs without any result are omitted. */
+  readonly entries: readonly ExperimentRunEntry[]
+  readonly work: ExperimentJobStatus | undefined
+  /** The number of the entry to show, by experiment name. The default is the latest entry. */
+  readonly shown: Readonly<Record<string, number>>
+  /** The keys of the entries that are drawn behind the shown entry, such as `chord/path-length 2`. */
+  readonly compared: readonly string[]
+  /** Starts a run or a sweep. Does nothing while another job that the user started is running. */
+  start: (experiment: Experiment, values: ParameterValues, sweep?: number) => void
+  /** Runs an experiment with its default values, if it has no results yet. */
+  autoStart: (experiment: Experiment) => void
+  /** Cancels the running job immediately. A sweep keeps the points that it has finished. */
+  cancel: () => void
+  show: (entry: ExperimentRunEntry) => void
+  compare: (entry: ExperimentRunEntry, on: boolean) => void
+  /** Deletes the results of an experiment. */
+  clear: (experiment: string) => void
+}
+
+/** The number of results that are kept per experiment. Older results are dropped. */
+const MAX_ENTRIES = 12
+
+/** Terminates the running job. Its later reports are ignored. */
+let cancelWorker: () => void = () => {}
+
+export const experimentRunKey = ({ experiment, number }: ExperimentRunEntry) => `${experiment} ${number}`
+
+/**
+ * The store for experiment results and the running job. The results survive leaving the experiments page, but the job
+ * is canceled.
+ */
+export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
+  /** Starts a job in a web worker, unless a job that the user started is still running. */
+  const launch = (experiment: Experiment, values: ParameterValues, sweep: number | undefined, isAutomatic: boolean) => {
+    const old = get().work
+    if (old?.state === 'running') {
+      if (!old.isAutomatic) return
+      cancelWorker()
+    }
+    const definition = sweep === undefined ? undefined : experiment.sweeps?.[sweep]
+    const points = definition === undefined ? [values] : sweepPoints(definition, values)
+    const { name } = experiment
+    const before = findShownRunEntry(get(), name)
+    let entry: ExperimentRunEntry = {
+      number:
+        1 +
+        Math.max(
+          0,
+          ...get()
+            .entries.filter((entry) => entry.experiment === name)
+            .map((entry) => entry.number),
+        ),
+      experiment: name,
+      values,
+      sweep,
+      results: [],
+    }
+    const work = {
+      entry,
+      title: definition?.title ?? experiment.title,
+      isAutomatic,
+      startedAt_ms: performance.now(),
+    }
+    set({ work: { ...work, state: 'running', share: 0 } })
+    let isOver = false
+    const terminate = startExperimentWorker({ experiment: name, points, folder: document.baseURI }, (report) => {
+      const { work: current, entries, compared, shown } = get()
+      // Ignore late reports from a worker that has already been terminated.
+      if (isOver || current === undefined) return
+      isOver = report.kind === 'done' || report.kind === 'failed'
+      const endedAt_ms = performance.now()
+      switch (report.kind) {
+        case 'progress':
+          return set({ work: { ...current, share: report.share } })
+        case 'result': {
+          const isFirst = entry.results.length === 0
+          entry = { ...entry, results: [...entry.results, report.result] }
+          set({
+            work: { ...current, entry },
+            entries: dropOldestEntries([
+              ...entries.filter((candidate) => experimentRunKey(candidate) !== experimentRunKey(entry)),
+              entry,
+            ]),
+            shown: isFirst ? { ...shown, [name]: entry.number } : shown,
+            // Keep the previously shown run for comparison if it is of the same kind and has different values.
+            compared:
+              isFirst &&
+              before !== undefined &&
+              before.sweep === sweep &&
+              canonicalText(before.values) !== canonicalText(values)
+                ? [...compared, experimentRunKey(before)]
+                : compared,
+          })
+          return
+        }
+        case 'done':
+          return set({ work: { ...current, state: 'done', share: 1, endedAt_ms } })
+        case 'failed':
+          return set({ work: { ...current, state: 'failed', why: report.why, endedAt_ms } })
+      }
+    })
+    cancelWorker = () => {
+      isOver = true
+      terminate()
+    }
+  }
+
+  return {
+    entries: [],
+    work: undefined,
+    shown: {},
+    compared: [],
+    start: (experiment, values, sweep) => launch(experiment, values, sweep, false),
+    autoStart: (experiment) => {
+      if (findShownRunEntry(get(), experiment.name) === undefined) {
+        launch(experiment, defaultParameterValues(experiment), undefined, true)
+      }
+    },
+    cancel: () => {
+      const { work } = get()
+      if (work?.state !== 'running') return
+      cancelWorker()
+      set({ work: { ...work, state: 'cancelled', endedAt_ms: performance.now() } })
+    },
+    show: ({ experiment, number }) => set(({ shown }) => ({ shown: { ...shown, [experiment]: number } })),
+    compare: (entry, on) =>
+      set(({ compared }) => ({
+        compared: [
+          ...compared.filter((key) => key !== experimentRunKey(entry)),
+          ...(on ? [experimentRunKey(entry)] : []),
+        ],
+      })),
+    clear: (experiment) => {
+      if (get().work?.entry.experiment === experiment) get().cancel()
+      set(({ entries, compared, shown, work }) => ({
+        entries: entries.filter((entry) => entry.experiment !== experiment),
+        compared: compared.filter((key) => !key.startsWith(`${experiment} `)),
+        shown: Object.fromEntries(Object.entries(shown).filter(([name]) => name !== experiment)),
+        work: work?.entry.experiment === experiment ? undefined : work,
+      }))
+    },
+  }
+})
+
+/** Returns the entry to show for an experiment: the selected entry, or else the latest. */
+export function findShownRunEntry(
+  { entries, shown }: Pick<ExperimentRunsState, 'entries' | 'shown'>,
+  experiment: string,
+): ExperimentRunEntry | undefined {
+  const own = entries.filter((entry) => entry.experiment === experiment)
+  return own.find(({ number }) => number === shown[experiment]) ?? own.at(-1)
+}
+
+/** Keeps at most `MAX_ENTRIES` entries of the newest entry's experiment. */
+function dropOldestEntries(entries: readonly ExperimentRunEntry[]): readonly ExperimentRunEntry[] {
+  const newest = entries.at(-1)
+  const own = entries.filter((entry) => entry.experiment === newest?.experiment)
+  const dropped = new Set(own.slice(0, Math.max(0, own.length - MAX_ENTRIES)))
+  return entries.filter((entry) => !dropped.has(entry))
+}

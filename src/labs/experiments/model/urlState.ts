@@ -1,0 +1,81 @@
+import type {
+  Experiment,
+  ParameterValidationError,
+  ParameterValue,
+  ParameterValues,
+} from '../../../experiments/experiment.ts'
+import { defaultParameterValues, validateParameters } from '../../../experiments/parameterValues.ts'
+import { formatParameterErrorLine } from './text.ts'
+
+/** The experiment and the valid parameter values in a URL, with an error for the invalid parts. */
+export interface ExperimentUrlState {
+  readonly experiment: Experiment
+  readonly values: ParameterValues
+  /** Undefined if the URL is valid. */
+  readonly error?: { readonly title: string; readonly lines: readonly string[] }
+}
+
+/** Returns the name of an experiment within its lab, such as `path-length` for `chord/path-length`. */
+export function experimentSlug({ name }: Experiment): string {
+  return name.slice(name.indexOf('/') + 1)
+}
+
+/**
+ * Returns URL state such as `path-length/nodes=1024&seed=1`. It includes every value, so that a link keeps its meaning
+ * if a default changes.
+ */
+export function formatExperimentUrl(experiment: Experiment, values: ParameterValues): string {
+  const query = new URLSearchParams(Object.entries(values).map(([name, value]) => [name, String(value)]))
+  return `${experimentSlug(experiment)}/${query}`
+}
+
+/**
+ * Parses the untrusted URL state. An invalid value falls back to its default.
+ *
+ * @param experiments the lab's experiments. There must be at least one.
+ */
+export function parseExperimentUrl(urlState: string, experiments: readonly Experiment[]): ExperimentUrlState {
+  const [slug, query] = split(urlState)
+  const found = experiments.find((experiment) => experimentSlug(experiment) === slug)
+  const experiment = found ?? (experiments[0] as Experiment)
+  if (found === undefined) {
+    const lines = [`The available experiments are ${experiments.map(experimentSlug).join(', ')}.`]
+    const wrong = slug === '' ? undefined : { title: `There is no experiment named ${slug.slice(0, 60)}`, lines }
+    return { experiment, values: defaultParameterValues(experiment), error: wrong }
+  }
+  const given: Record<string, ParameterValue> = Object.fromEntries(new URLSearchParams(query))
+  const errors = validationErrors(experiment, given)
+  const bad = new Set(errors.map(({ path }) => path))
+  const good = Object.fromEntries(Object.entries(given).filter(([name]) => !bad.has(name)))
+  const checked = validateParameters(experiment, good)
+  const values = 'values' in checked ? checked.values : defaultParameterValues(experiment)
+  if (errors.length === 0) return { experiment, values }
+  return {
+    experiment,
+    values,
+    error: { title: 'This link has invalid parameter values', lines: errors.map(formatParameterErrorLine) },
+  }
+}
+
+function validationErrors(
+  experiment: Experiment,
+  given: Readonly<Record<string, ParameterValue>>,
+): readonly ParameterValidationError[] {
+  const checked = validateParameters(experiment, given)
+  return 'faults' in checked ? checked.faults : []
+}
+
+/**
+ * Whether all values equal the experiment's defaults. Values are compared as text, because typed values are strings.
+ */
+export function hasDefaultParameters(
+  { parameters }: Experiment,
+  drafts: Readonly<Record<string, ParameterValue>>,
+): boolean {
+  return parameters.every((parameter) => String(drafts[parameter.name]) === String(parameter.default))
+}
+
+function split(urlState: string): readonly [string, string] {
+  const slash = urlState.indexOf('/')
+  return slash < 0 ? [urlState, ''] : [urlState.slice(0, slash), urlState.slice(slash + 1)]
+}

@@ -1,0 +1,68 @@
+import { memo } from 'react'
+import type { Address } from '../../../engine/kernel/role.ts'
+import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { HdfsFrameLayout } from '../layout/hdfsFrameLayout.ts'
+import { formatRackName } from '../model/placementReasons.ts'
+import { DatanodeCard } from './DatanodeCard.tsx'
+import styles from './figure.module.css'
+import { HdfsClientCard } from './HdfsClientCard.tsx'
+import { NamenodeBox } from './NamenodeBox.tsx'
+
+/**
+ * Draws the static part of HDFS: the namenode with its metadata, the client beside it, and the racks below. Messages
+ * are drawn separately.
+ */
+export const HdfsFigure = memo(function HdfsFigure({
+  drawing,
+  selected,
+  down,
+}: {
+  drawing: HdfsFrameLayout
+  selected: Address | undefined
+  /** Contains the client's and the namenode's address if that node is down. */
+  down: readonly Address[]
+}) {
+  const { layout, datanodes } = drawing
+  const { fontSizes, zoom } = layout
+  const boxes = new Map<Address, PixelRect>([
+    [MAPREDUCE_CLIENT, layout.client],
+    [NAMENODE, layout.namenode],
+    ...layout.cards.map((card): [Address, PixelRect] => [card.name, card]),
+  ])
+  const hasRoles = datanodes.every(({ hasRole, daemons }) => hasRole || daemons !== undefined)
+  const chosen = selected === undefined ? undefined : boxes.get(selected)
+  return (
+    <g data-key-object>
+      <HdfsClientCard drawing={drawing} isUp={!down.includes(MAPREDUCE_CLIENT)} />
+      <NamenodeBox drawing={drawing} isUp={!down.includes(NAMENODE)} />
+      {layout.racks.map(({ name, x, y, width, height }) => (
+        <g key={name} data-rack={name}>
+          <rect className={styles.rack} x={x} y={y} width={width} height={height} rx={12 * zoom} />
+          <text className={styles.rackName} x={x + width / 2} y={y + height - 7 * zoom} fontSize={fontSizes.text}>
+            {hasRoles ? formatRackName(name) : `${name} datanodes`}
+          </text>
+        </g>
+      ))}
+      {datanodes.map((mark) => (
+        <DatanodeCard key={mark.name} mark={mark} drawing={drawing} />
+      ))}
+      {chosen && <SelectionOutline box={chosen} zoom={zoom} />}
+    </g>
+  )
+})
+
+/** The extra outline around the selected node, as in every lab. */
+function SelectionOutline({ box: { x, y, width, height }, zoom }: { box: PixelRect; zoom: number }) {
+  const gap = 4 * zoom
+  return (
+    <rect
+      className={styles.halo}
+      x={x - gap}
+      y={y - gap}
+      width={width + 2 * gap}
+      height={height + 2 * gap}
+      rx={9 * zoom + gap}
+    />
+  )
+}

@@ -1,0 +1,85 @@
+import { useMemo, useRef } from 'react'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { useView } from '../../../store/view.ts'
+import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
+import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
+import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
+import { useMapReduceLayers } from '../../mapreduce/controls/useMapReduceLayers.ts'
+import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
+import { hdfsMenuItems } from '../controls/menuItems.ts'
+import { layOutHdfsFrame } from '../layout/hdfsFrameLayout.ts'
+import { layOutHdfs } from '../layout/hdfsLayout.ts'
+import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
+import { reserveBlockSlots } from '../model/reservedSlots.ts'
+import { HdfsFigure } from './HdfsFigure.tsx'
+import { HdfsTable } from './HdfsTable.tsx'
+
+/** The HDFS stage. It shows the namenode's metadata above the racks and their datanodes. */
+export function HdfsStage({ opened }: { opened: OpenRun }) {
+  const { frame, scenario, recording, isRecording } = opened
+  const config = scenario.config as MapReduceConfig
+  const presenting = useView((view) => view.presenting)
+  const chosen = useView((view) => view.selected)
+  const viewMenu = useMapReduceLayers().layers
+  const layers = useLayerVisibility(viewMenu)
+  const hasJob = config.input !== undefined
+  const Actions = hasJob ? JobActionBar : HdfsActionBar
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const zoom = useFigureZoom()
+  const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
+  const blocks = useMemo(
+    () => [
+      ...new Set(
+        viewModel.racks.flatMap(({ datanodes }) =>
+          datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)),
+        ),
+      ),
+    ],
+    [viewModel],
+  )
+  // Presenter mode reserves a slot for every block, so that nothing jumps between steps. Otherwise the current blocks
+  // use all the space.
+  const slots = useMemo(
+    () => (presenting && !isRecording ? reserveBlockSlots(recording, config) : undefined),
+    [presenting, isRecording, recording, config],
+  )
+  const frameLayout = useMemo(() => {
+    if (size === undefined) return undefined
+    const block = blocks.find((id) => id === chosen) ?? viewModel.block
+    return layOutHdfsFrame(frame, viewModel, layOutHdfs(size, zoom, viewModel.racks, presenting), layers, block, slots)
+  }, [frame, viewModel, blocks, chosen, size, zoom, presenting, layers, slots])
+  const world = frame as World<MapReduceState>
+  const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))
+  return (
+    <StageFigure
+      box={box}
+      size={size}
+      label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
+      ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
+      selected={chosen}
+      menuTitle={String}
+      menuOf={(id) => hdfsMenuItems(String(id), world, viewModel)}
+      staticLayer={
+        frameLayout && (
+          <HdfsFigure
+            drawing={frameLayout}
+            selected={chosen}
+            down={[MAPREDUCE_CLIENT, NAMENODE].filter((address) => frame.status(address) !== 'up')}
+          />
+        )
+      }
+      messages={frameLayout?.messages ?? []}
+      zoom={zoom}
+      tableView={layers.table && <HdfsTable picture={viewModel} />}
+      layers={viewMenu}
+      showActionsOnPhone={!hasJob}
+      actions={<Actions world={world} selected={chosen} />}
+    />
+  )
+}

@@ -1,0 +1,45 @@
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { minWorkerCount, withWorkerCount } from '../../mapreduce/jobSizes.ts'
+import { listRackNames, withRackCount } from '../racks.ts'
+
+const MAX_REPLICAS = 10
+
+/** The parameter controls for an HDFS-only scenario. Every change reruns the scenario immediately. */
+export function HdfsParameters({ scenario }: { scenario: Scenario }) {
+  const config = scenario.config as MapReduceConfig
+  const datanodes = workerConfigsOf(config).length
+  const racks = listRackNames(config).length
+  const edit = (settingName: string, change: (config: MapReduceConfig) => MapReduceConfig) =>
+    editScenario(settingName, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
+  return (
+    <>
+      <NumberStepper
+        label="Nodes"
+        title="Number of datanodes"
+        value={datanodes}
+        min={Math.max(racks, minWorkerCount(scenario))}
+        max={MAPREDUCE_LIMITS.workers}
+        onChange={(count) => edit('datanodes', (old) => withRackCount(withWorkerCount(old, count), racks))}
+      />
+      <NumberStepper
+        label="Replicas"
+        title="Replication factor: the number of datanodes that store each block"
+        value={config.replication}
+        min={1}
+        max={MAX_REPLICAS}
+        onChange={(replication) => edit('copies', (old) => ({ ...old, replication }))}
+      />
+      <NumberStepper
+        label="Racks"
+        title="Number of racks"
+        value={racks}
+        min={1}
+        max={datanodes}
+        onChange={(count) => edit('racks', (old) => withRackCount(old, count))}
+      />
+    </>
+  )
+}

@@ -1,0 +1,71 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
+import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
+import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
+import type { ReservedBlockSlots } from '../model/reservedSlots.ts'
+import { layOutHdfsMessages } from './capsules.ts'
+import type { HdfsLayers } from './datanodeCard.ts'
+import { type DatanodeShape, layOutDatanodes } from './diskBlocks.ts'
+import type { HdfsLayout } from './hdfsLayout.ts'
+import { layOutFilesInSlots, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
+
+/** One row of the re-replication queue. */
+export interface ReplicationQueueRow {
+  readonly lack: UnderReplicatedBlock
+  readonly y: number
+}
+
+/** Everything that the HDFS figure draws for one frame. */
+export interface HdfsFrameLayout {
+  readonly viewModel: HdfsViewModel
+  readonly layout: HdfsLayout
+  readonly layers: HdfsLayers
+  /** The highlighted block: the block that the user selected, or else the block in the current event. */
+  readonly block: string | undefined
+  readonly map: NamenodeFilesLayout
+  readonly queue: { readonly rows: readonly ReplicationQueueRow[]; readonly rowHeight: number }
+  readonly datanodes: readonly DatanodeShape[]
+  readonly messages: readonly DrawnMessage<RoundedPolyline>[]
+}
+
+export function layOutHdfsFrame(
+  frame: Frame<unknown>,
+  viewModel: HdfsViewModel,
+  layout: HdfsLayout,
+  layers: HdfsLayers,
+  block: string | undefined,
+  slots?: ReservedBlockSlots,
+): HdfsFrameLayout {
+  const datanodes = layOutDatanodes(
+    layout,
+    viewModel.racks.flatMap((rack) => rack.datanodes),
+    layers,
+    slots,
+  )
+  return {
+    viewModel,
+    layout,
+    layers,
+    block,
+    map:
+      (slots && layOutFilesInSlots(layout, viewModel, slots)) ??
+      layOutNamenodeFiles(layout, viewModel.files, viewModel.targetReplicas),
+    queue: layOutQueue(viewModel.lacking, layout),
+    datanodes,
+    messages: layOutHdfsMessages(frame, layout, datanodes, layers),
+  }
+}
+
+function layOutQueue(
+  lacking: readonly UnderReplicatedBlock[],
+  { queue, fontSizes, zoom, isShort }: HdfsLayout,
+): HdfsFrameLayout['queue'] {
+  const rowHeight = isShort ? fontSizes.text + 6 * zoom : 31 * zoom
+  const top = queue.y + fontSizes.text + (isShort ? 9 : 22) * zoom
+  const fits = Math.max(1, Math.floor((queue.y + queue.height - top - (isShort ? 0 : 4 * zoom)) / rowHeight))
+  return {
+    rows: lacking.slice(0, fits).map((lack, i) => ({ lack, y: top + i * rowHeight })),
+    rowHeight,
+  }
+}

@@ -1,0 +1,315 @@
+import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import { formatCountWithUnit } from '../../mapreduce/text/statusText.ts'
+import type {
+  BlockReplicaLocation,
+  HdfsBlockViewModel,
+  HdfsFileViewModel,
+  HdfsViewModel,
+} from '../model/hdfsViewModel.ts'
+import type { ReservedBlockSlots } from '../model/reservedSlots.ts'
+import type { HdfsLayout } from './hdfsLayout.ts'
+
+export interface ReplicaLocationChip extends PixelRect, BlockReplicaLocation {
+  readonly label: string
+}
+
+/**
+ * A block in the namenode's metadata. It is drawn as a document icon with its replica locations, or as a small square.
+ */
+export interface NamenodeBlockShape extends PixelRect {
+  readonly block: HdfsBlockViewModel
+  readonly label: string | undefined
+  readonly replicas: readonly ReplicaLocationChip[]
+}
+
+export interface NamenodeFileShape extends Point {
+  readonly file: HdfsFileViewModel
+  readonly name: string
+  /** A caption such as "3 replicas" or "leased to w1", or the number of blocks if they are not drawn. */
+  readonly caption: string
+  readonly captionX: number
+  readonly blocks: readonly NamenodeBlockShape[]
+}
+
+export interface NamenodeFilesLayout {
+  readonly files: readonly NamenodeFileShape[]
+  /** The number of files that do not fit. */
+  readonly more: number
+  readonly moreAt: Point
+}
+
+/** Returns the padding between the edge of the namenode's box and its text. */
+export const namenodePadding = ({ map, zoom }: HdfsLayout) => (map.width < 320 * zoom ? 10 : 18) * zoom
+
+/**
+ * Lays out the files in the most detailed form that fits: with replica locations, with blocks as small squares, or with
+ * block counts only.
+ */
+export function layOutNamenodeFiles(
+  layout: HdfsLayout,
+  files: readonly HdfsFileViewModel[],
+  wanted: number,
+): NamenodeFilesLayout {
+  const { map, zoom, fontSizes } = layout
+  const inset = namenodePadding(layout)
+  const head = fontSizes.title * 1.25 + (layout.isShort ? 7 : 12) * zoom
+  const area = {
+    x: map.x + inset,
+    y: map.y + head,
+    width: map.width - 2 * inset,
+    height: map.height - head - (layout.isShort ? 2 : 6) * zoom,
+  }
+  // A surplus replica goes into the same row as the others if a second row does not fit.
+  const maxCount = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
+  return (
+    layOutWithReplicas(area, files, wanted, Math.min(wanted, 3), layout) ??
+    layOutWithReplicas(area, files, wanted, maxCount, layout) ??
+    layOutInColumns(area, files, maxCount, layout) ??
+    layOutInColumns(area, files, 0, layout) ??
+    layOutInLines(area, files, layout)
+  )
+}
+
+/** Lays out the current files in slots that stay fixed for the whole run. Returns undefined if a block has no slot. */
+export function layOutFilesInSlots(
+  layout: HdfsLayout,
+  { files, targetReplicas }: HdfsViewModel,
+  slots: ReservedBlockSlots,
+): NamenodeFilesLayout | undefined {
+  const openFile = (name: string) => files.find((file) => file.name === name && file.isOpen)
+  const whole = layOutNamenodeFiles(
+    layout,
+    slots.files.map((file) => ({ ...file, ...openFile(file.name), blocks: file.blocks })),
+    targetReplicas,
+  )
+  const shapes: NamenodeFileShape[] = []
+  for (const file of files) {
+    const shape = whole.files.find((candidate) => candidate.file.name === file.name)
+    const blocks = file.blocks.flatMap((block) => {
+      const slot = shape?.blocks.find((candidate) => candidate.block.id === block.id)
+      if (slot === undefined) return []
+      const replicas = slot.replicas.flatMap((box, k) => {
+        const place = block.locations[k]
+        return place === undefined ? [] : { ...box, ...place, label: place.datanode }
+      })
+      return { ...slot, block, replicas }
+    })
+    if (shape === undefined || blocks.length < file.blocks.length) return undefined
+    shapes.push({ ...shape, file, blocks })
+  }
+  return shapes.length === 0 ? undefined : { ...whole, files: shapes, more: 0 }
+}
+
+/** Lays out each block with its replica locations below it. Returns undefined if that does not fit. */
+function layOutWithReplicas(
+  area: PixelRect,
+  files: readonly HdfsFileViewModel[],
+  wanted: number,
+  inRow: number,
+  { fontSizes, zoom }: HdfsLayout,
+): NamenodeFilesLayout | undefined {
+  const names = files.flatMap(({ blocks }) =>
+    blocks.flatMap(({ locations }) => locations.map((place) => place.datanode)),
+  )
+  const defaultPerRow = Math.min(wanted, 3)
+  // A row with more replicas than normal uses less padding, and reserves no width for the file's caption.
+  const isTight = inRow > defaultPerRow
+  const padding = (isTight ? 4 : 9) * zoom
+  const chip = padding + Math.max(19 * zoom, ...names.map((name) => estimateTextWidth(name, fontSizes.small)))
+  const chipHeight = 21 * zoom
+  const perRow = Math.max(1, inRow)
+  const sheet = { width: 56 * zoom, height: 28 * zoom }
+  const widthOf = (blocks: readonly HdfsBlockViewModel[]) =>
+    blocks.reduce((sum, { locations }) => {
+      const chips = Math.min(perRow, Math.max(defaultPerRow, locations.length))
+      return sum + Math.max(sheet.width, chips * (chip + 3 * zoom) - 3 * zoom) + 14 * zoom
+    }, 0)
+  const title = fontSizes.text + 8 * zoom
+  const maxCount = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
+  const lineHeight = title + sheet.height + Math.ceil(maxCount / perRow) * (chipHeight + 3 * zoom) + 8 * zoom
+  const shapes: NamenodeFileShape[] = []
+  let [x, y] = [area.x, area.y]
+  for (const file of files) {
+    const width = Math.max(
+      widthOf(file.blocks),
+      estimateTextWidth(isTight ? file.name : `${file.name} ${fileCaption(file, wanted)}`, fontSizes.text) + 26 * zoom,
+    )
+    if (x > area.x && x + width - 14 * zoom > area.x + area.width) {
+      x = area.x
+      y += lineHeight
+    }
+    if (x + width - 14 * zoom > area.x + area.width || y + lineHeight - 8 * zoom > area.y + area.height)
+      return undefined
+    shapes.push({
+      ...layOutFileLabel(
+        file,
+        { x, y: y + fontSizes.text },
+        width - 14 * zoom,
+        fontSizes.text,
+        fileCaption(file, wanted),
+      ),
+      blocks: file.blocks.map((block, i): NamenodeBlockShape => {
+        const at = { x: x + widthOf(file.blocks.slice(0, i)), y: y + title }
+        return {
+          ...at,
+          ...sheet,
+          block,
+          label: block.id,
+          replicas: block.locations.map((place, k) => ({
+            ...place,
+            label: place.datanode,
+            x: at.x + (k % perRow) * (chip + 3 * zoom),
+            y: at.y + sheet.height + 5 * zoom + Math.floor(k / perRow) * (chipHeight + 3 * zoom),
+            width: chip,
+            height: chipHeight,
+          })),
+        }
+      }),
+    })
+    x += width + 8 * zoom
+  }
+  return { files: shapes, more: 0, moreAt: area }
+}
+
+/** Bold text is wider than regular text by this factor. */
+const BOLD_WIDTH_FACTOR = 1.06
+
+/**
+ * Lays out many single-block files, as a job produces them, with one line per file and up to `places` replica
+ * locations. Returns undefined if that does not fit.
+ */
+function layOutInColumns(
+  area: PixelRect,
+  files: readonly HdfsFileViewModel[],
+  places: number,
+  { fontSizes, zoom }: HdfsLayout,
+): NamenodeFilesLayout | undefined {
+  const [height, sheet, gap] = [20 * zoom, 26 * zoom, 2 * zoom]
+  const lines = Math.min(Math.max(4, Math.ceil(files.length / 2)), Math.floor((area.height + gap) / (height + gap)))
+  if (files.length < 3 || lines < 1 || files.some(({ blocks }) => blocks.length > 1)) return undefined
+  const widest = (names: readonly string[], size: number) =>
+    Math.max(0, ...names.map((name) => estimateTextWidth(name, size)))
+  const datanodes = files.flatMap(({ blocks }) => blocks[0]?.locations.map(({ datanode }) => datanode) ?? [])
+  const chip = widest(datanodes, fontSizes.small) + 2 * gap
+  const shapes: NamenodeFileShape[] = []
+  let x = area.x
+  for (let first = 0; first < files.length; first += lines) {
+    const column = files.slice(first, first + lines)
+    const left =
+      x +
+      widest(
+        column.map(({ name }) => name),
+        fontSizes.text,
+      ) *
+        BOLD_WIDTH_FACTOR +
+      3 * gap
+    const placeX = (k: number) => left + sheet + gap + k * (chip + gap)
+    if (placeX(places) > area.x + area.width) return undefined
+    for (const [i, file] of column.entries()) {
+      const y = area.y + i * (height + gap)
+      const blocks = file.blocks.map(
+        (block): NamenodeBlockShape => ({
+          block,
+          x: left,
+          y,
+          width: sheet,
+          height,
+          label: block.id.replace(/^blk_/, ''),
+          replicas: block.locations
+            .slice(0, places)
+            .map((place, k) => ({ ...place, label: place.datanode, x: placeX(k), y, width: chip, height })),
+        }),
+      )
+      shapes.push({
+        file,
+        name: file.name,
+        caption: '',
+        captionX: left,
+        x,
+        y: y + height / 2 + fontSizes.text * 0.36,
+        blocks,
+      })
+    }
+    x = placeX(places) + 6 * gap
+  }
+  return { files: shapes, more: 0, moreAt: area }
+}
+
+/** The possible sizes of blocks that are drawn without replica locations, largest first. */
+const SQUARES = [
+  { width: 30, height: 24, gap: 4, isNamed: true },
+  { width: 12, height: 13, gap: 3, isNamed: false },
+] as const
+
+/** Lays out each file as its name followed by its blocks, or by the number of blocks if they do not fit. */
+function layOutInLines(
+  area: PixelRect,
+  files: readonly HdfsFileViewModel[],
+  { fontSizes, zoom, isShort }: HdfsLayout,
+): NamenodeFilesLayout {
+  const textHeight = fontSizes.text + (isShort ? 5 : 8) * zoom
+  const maxCount = Math.max(1, Math.floor(area.height / textHeight))
+  const shown = files.length <= maxCount ? files : files.slice(0, maxCount - 1)
+  const names = shown.map(({ name }) => estimateTextWidth(name, fontSizes.text))
+  const nameWidth = Math.min(0.45 * area.width, Math.max(0, ...names) + 10 * zoom)
+  const sizes = SQUARES.map((square) => {
+    const columns = Math.floor((area.width - nameWidth + square.gap * zoom) / ((square.width + square.gap) * zoom))
+    const lineHeight = (square.height + square.gap) * zoom
+    const heights = shown.map(({ blocks }) =>
+      Math.max(textHeight, Math.ceil(blocks.length / Math.max(1, columns)) * lineHeight),
+    )
+    return { ...square, columns, lineHeight, heights }
+  })
+  const square = sizes.find(
+    ({ columns, heights }) => columns > 0 && heights.reduce((sum, height) => sum + height, 0) <= area.height + 2,
+  )
+  let y = area.y
+  const shapes = shown.map((file, i): NamenodeFileShape => {
+    const top = y
+    y += square?.heights[i] ?? textHeight
+    const name = fitText(file.name, nameWidth, fontSizes.text)
+    const caption = square === undefined ? formatCountWithUnit(file.blocks.length, 'block') : ''
+    const at = {
+      file,
+      name,
+      caption,
+      x: area.x,
+      y: top + (square?.isNamed ? square.height * zoom * 0.5 + fontSizes.text * 0.36 : fontSizes.text),
+      captionX: area.x + nameWidth,
+    }
+    if (square === undefined) return { ...at, blocks: [] }
+    const { columns, lineHeight, width, height, gap, isNamed } = square
+    return {
+      ...at,
+      blocks: file.blocks.map((block, k) => ({
+        block,
+        label: isNamed ? block.id.replace(/^blk_/, '') : undefined,
+        replicas: [],
+        x: area.x + nameWidth + (k % columns) * (width + gap) * zoom,
+        y: top + Math.floor(k / columns) * lineHeight + (isNamed ? 0 : 2 * zoom),
+        width: width * zoom,
+        height: height * zoom,
+      })),
+    }
+  })
+  return { files: shapes, more: files.length - shown.length, moreAt: { x: area.x, y: y + fontSizes.text } }
+}
+
+function fileCaption({ isOpen, leaseHolder, blocks }: HdfsFileViewModel, wanted: number): string {
+  if (leaseHolder !== undefined) return `leased to ${leaseHolder}`
+  if (!isOpen && blocks.length === 0) return 'empty'
+  return isOpen ? 'being written' : `${wanted} ${wanted === 1 ? 'replica' : 'replicas'}`
+}
+
+function layOutFileLabel(file: HdfsFileViewModel, at: Point, width: number, size: number, caption: string) {
+  const name = fitText(file.name, width, size)
+  const wordsX = at.x + estimateTextWidth(name, size) + 8
+  return {
+    file,
+    name,
+    ...at,
+    captionX: wordsX,
+    caption: wordsX + estimateTextWidth(caption, size) > at.x + width ? '' : caption,
+  }
+}

@@ -1,0 +1,223 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { BlockId, NamenodeState, UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
+import { type MapReduceCluster, mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapAttempt, MapReduceState, ReduceAttempt } from '../../../protocols/mapreduce/state.ts'
+import { type FrameFocus, frameFocus } from '../../../scene/frameFocus.ts'
+import { hasAttemptEnded } from '../../mapreduce/model/attempts.ts'
+import { findCurrentBlock } from './currentBlock.ts'
+import { findLastHdfsRequest, type HdfsRequestSummary } from './lastRequest.ts'
+
+/**
+ * The location of a replica as the namenode sees it. The replica is on a live datanode, on a datanode that is marked
+ * dead, or in transfer.
+ */
+export interface BlockReplicaLocation {
+  readonly datanode: string
+  readonly status: 'live' | 'dead' | 'coming'
+}
+
+export interface HdfsBlockViewModel {
+  readonly id: BlockId
+  readonly file: string
+  readonly index: number
+  /** The size of the block. Undefined while its file is being written. */
+  readonly bytes: number | undefined
+  readonly locations: readonly BlockReplicaLocation[]
+}
+
+export interface HdfsFileViewModel {
+  readonly name: string
+  /**
+   * Whether the file is being written. The namenode has then only allocated its blocks, so their locations are taken
+   * from the disks.
+   */
+  readonly isOpen: boolean
+  /** The user who holds the lease on an open file. */
+  readonly leaseHolder?: Address | undefined
+  readonly blocks: readonly HdfsBlockViewModel[]
+}
+
+/**
+ * A block on a datanode's disk. `incoming` means in transfer to this disk, `garbage` means that the namenode no longer
+ * lists the replica, and `lost` means that the datanode is down.
+ */
+export interface DiskBlockViewModel {
+  readonly id: BlockId
+  readonly status: 'stored' | 'coming' | 'garbage' | 'lost'
+}
+
+export interface DatanodeViewModel {
+  readonly name: string
+  readonly rack: string
+  readonly isUp: boolean
+  /** Whether the namenode has marked this datanode dead. */
+  readonly isMarkedDead: boolean
+  /** The number of heartbeats that the namenode has missed. */
+  readonly missed: number
+  readonly silent_s: number
+  readonly blocks: readonly DiskBlockViewModel[]
+  /** The bytes in use, and the capacity of the disk in bytes if it is limited. */
+  readonly used: number
+  readonly disk: number | undefined
+  /** The number of additional blocks that fit on the disk. Undefined if the capacity is unlimited. */
+  readonly freeBlocks: number | undefined
+  /** The tasks that the machine's tasktracker is running, such as "map 0". */
+  readonly tasks: readonly string[]
+}
+
+export interface RackViewModel {
+  readonly name: string
+  readonly datanodes: readonly DatanodeViewModel[]
+}
+
+type Sizes = Pick<MapReduceConfig, 'heartbeat_s' | 'block_bytes'>
+
+/** The state of HDFS for one frame: the namenode's metadata and the contents of the disks. */
+export interface HdfsViewModel {
+  /** The replication factor, limited to the number of datanodes. */
+  readonly targetReplicas: number
+  readonly blockBytes: number
+  readonly files: readonly HdfsFileViewModel[]
+  readonly lacking: readonly UnderReplicatedBlock[]
+  readonly racks: readonly RackViewModel[]
+  /** The current or most recent file system request. */
+  readonly lastRequest: HdfsRequestSummary | undefined
+  /** The block that the current event concerns. */
+  readonly block: BlockId | undefined
+  /** The nodes that take part in the event. */
+  readonly active: ReadonlySet<Address>
+}
+
+export function buildHdfsViewModel(
+  frame: Frame<unknown>,
+  config: Sizes,
+  focus: FrameFocus = frameFocus(frame),
+): HdfsViewModel {
+  const cluster = mapReduceClusterOf(frame as World<MapReduceState>)
+  const { namenode } = cluster
+  const incoming = findIncomingReplicas(cluster)
+  const racks = new Map<string, DatanodeViewModel[]>()
+  for (const worker of cluster.workers) {
+    const { rack } = worker.state
+    const datanode = datanodeOf(worker, namenode, incoming, config)
+    racks.set(rack, [...(racks.get(rack) ?? []), datanode])
+  }
+  return {
+    targetReplicas: Math.min(namenode.replication, cluster.workers.length),
+    blockBytes: config.block_bytes,
+    files: filesOf(cluster, incoming),
+    lacking: namenode.lacking ?? [],
+    racks: [...racks].map(([name, datanodes]) => ({ name, datanodes })),
+    lastRequest: findLastHdfsRequest(cluster, frame.operations),
+    block: findCurrentBlock(frame, focus),
+    active: new Set(focus.nodes),
+  }
+}
+
+type IncomingReplicas = ReadonlyMap<BlockId, readonly string[]>
+
+/**
+ * Returns the datanodes that each block is being transferred to, by order of the namenode or in a writer's pipeline.
+ */
+function findIncomingReplicas({ namenode, client, workers }: MapReduceCluster): IncomingReplicas {
+  const incoming = new Map<BlockId, readonly string[]>()
+  for (const { block, copy } of namenode.lacking ?? []) if (copy !== null) incoming.set(block, [copy.to])
+  for (const { block, phase, to } of namenode.balancing?.moves ?? []) if (phase === 'copying') incoming.set(block, [to])
+  for (const user of [client, ...workers.map(({ state }) => state)]) {
+    for (const { phase, block, pipeline } of Object.values(user.writes ?? {})) {
+      if (phase === 'send' && block !== null) incoming.set(block, pipeline)
+    }
+  }
+  return incoming
+}
+
+function filesOf({ namenode, workers }: MapReduceCluster, incoming: IncomingReplicas): HdfsFileViewModel[] {
+  const statusOf = (datanode: string) => (namenode.datanodes[datanode]?.alive ? 'live' : 'dead')
+  const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
+  const files = Object.entries(namenode.files).map(
+    ([name, blocks]): HdfsFileViewModel => ({
+      name,
+      isOpen: false,
+      blocks: blocks.map(({ id, bytes, replicas }, index) => ({
+        id,
+        file: name,
+        index,
+        // An append makes a block longer without notifying the namenode, so check the disks too.
+        bytes: Math.max(bytes, ...replicas.map((name) => disks.get(name)?.[id]?.data.length ?? 0)),
+        locations: [
+          ...replicas.map((datanode): BlockReplicaLocation => ({ datanode, status: statusOf(datanode) })),
+          ...(incoming.get(id) ?? []).flatMap((datanode): BlockReplicaLocation[] =>
+            replicas.includes(datanode) ? [] : [{ datanode, status: 'coming' }],
+          ),
+        ],
+      })),
+    }),
+  )
+  const open = Object.values(namenode.open).map(
+    ({ file, blocks, lease }): HdfsFileViewModel => ({
+      name: file,
+      isOpen: true,
+      leaseHolder: lease?.holder,
+      blocks: blocks.map((id, index) => ({
+        id,
+        file,
+        index,
+        bytes: undefined,
+        locations: workers.flatMap(({ name, state }): BlockReplicaLocation[] => {
+          if (state.blocks[id] !== undefined) return [{ datanode: name, status: statusOf(name) }]
+          return incoming.get(id)?.includes(name) ? [{ datanode: name, status: 'coming' }] : []
+        }),
+      })),
+    }),
+  )
+  return [...files, ...open]
+}
+
+function runningTaskNames(kind: string, attempts: Readonly<Record<string, MapAttempt | ReduceAttempt>>): string[] {
+  return Object.values(attempts).flatMap((attempt) => (hasAttemptEnded(attempt) ? [] : `${kind} ${attempt.task}`))
+}
+
+function datanodeOf(
+  { name, isUp, state }: MapReduceCluster['workers'][number],
+  namenode: NamenodeState,
+  incoming: IncomingReplicas,
+  { heartbeat_s, block_bytes }: Sizes,
+): DatanodeViewModel {
+  const tracked = namenode.datanodes[name]
+  const open = new Set(Object.values(namenode.open).flatMap(({ blocks }) => blocks))
+  const counted = new Set(
+    Object.values(namenode.files).flatMap((blocks) =>
+      blocks.flatMap(({ id, replicas }) => (replicas.includes(name) ? [id] : [])),
+    ),
+  )
+  const isCounted = (id: BlockId) => counted.has(id) || open.has(id) || incoming.get(id)?.includes(name)
+  const stored = Object.keys(state.blocks).map(
+    (id): DiskBlockViewModel => ({
+      id,
+      status: !isUp ? 'lost' : isCounted(id) ? 'stored' : 'garbage',
+    }),
+  )
+  const arriving = [...incoming].flatMap(([id, to]): DiskBlockViewModel[] =>
+    to.includes(name) && state.blocks[id] === undefined ? [{ id, status: 'coming' }] : [],
+  )
+  // A datanode that is late by less than one heartbeat interval does not count as silent yet.
+  const missed = Math.max(0, namenode.tick - (tracked?.heard ?? 0) - 1)
+  const used = Object.values(state.blocks).reduce((sum, { data }) => sum + data.length, 0)
+  const disk = tracked?.disk
+  return {
+    name,
+    rack: state.rack,
+    isUp,
+    isMarkedDead: tracked?.alive === false,
+    missed,
+    silent_s: missed * heartbeat_s,
+    blocks: [...stored, ...arriving],
+    used,
+    disk,
+    freeBlocks: disk === undefined ? undefined : Math.floor((disk - used) / block_bytes) - arriving.length,
+    tasks: isUp ? [...runningTaskNames('map', state.maps), ...runningTaskNames('reduce', state.reduces)] : [],
+  }
+}

@@ -1,0 +1,136 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
+import { formatHdfsFailure } from '../../../protocols/hdfs/failures.ts'
+import type { HdfsClientState, NamenodeState } from '../../../protocols/hdfs/state.ts'
+import type { MapReduceCluster } from '../../../protocols/mapreduce/cluster.ts'
+import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
+import { CLIENT_PHASE_LABELS } from '../../mapreduce/text/statusText.ts'
+
+/** A record starts with its name, such as "rec 2". */
+const RECORD_NAME_LENGTH = 7
+
+/** A user's current or most recent operation on a file. */
+export interface HdfsRequestSummary {
+  readonly user: Address
+  /** A summary such as "reads log.txt" or "has written log.txt". */
+  readonly words: string
+  /** A detail such as "32 bytes at offset 48", or the reason for a failure. */
+  readonly detail: string
+  readonly file: string
+  readonly isOver: boolean
+  /** The data that a read has returned so far. */
+  readonly text: string | undefined
+}
+
+/**
+ * Returns the most recently started request of any user. Operations are numbered in the order in which they start.
+ * Finished requests on files that no longer exist are ignored.
+ */
+export function findLastHdfsRequest(
+  { client, workers, namenode }: MapReduceCluster,
+  operations: readonly UserOperation[],
+): HdfsRequestSummary | undefined {
+  const users: [Address, HdfsClientState][] = [
+    [MAPREDUCE_CLIENT, client],
+    ...workers.map(({ name, state }): [Address, HdfsClientState] => [name, state]),
+  ]
+  const requests = users.flatMap(([user, userState]) => requestsOf(user, userState, namenode))
+  const deletions = operations.flatMap(finishedDeletion)
+  if (requests.length + deletions.length === 0 && client.input.length > 0 && client.phase !== 'writing')
+    return {
+      user: MAPREDUCE_CLIENT,
+      words: CLIENT_PHASE_LABELS[client.phase],
+      detail: '',
+      file: '',
+      isOver: false,
+      text: undefined,
+    }
+  // Writing a job's input is not a numbered operation, so it needs a special case.
+  if (requests.length === 0 && client.write)
+    return requestsOf(MAPREDUCE_CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
+  const isRelevant = ({ use }: (typeof requests)[number]) => !use.isOver || Object.hasOwn(namenode.files, use.file)
+  return [...requests.filter(isRelevant), ...deletions].sort((a, b) => b.number - a.number)[0]?.use
+}
+
+/** A client forgets a deletion once it has ended, so only the list of operations has it. */
+function finishedDeletion({
+  id,
+  node,
+  description,
+  result,
+  returned_us,
+}: UserOperation): { number: number; use: HdfsRequestSummary }[] {
+  const { do: action, file } = description as { do: string; file: string }
+  if (action !== 'delete' || returned_us === undefined) return []
+  const { why } = result as { why?: string | null }
+  const words = `${why ? 'cannot delete' : 'has deleted'} ${file}`
+  return [{ number: id, use: { user: node, words, detail: why ?? '', file, isOver: true, text: undefined } }]
+}
+
+function requestsOf(
+  user: Address,
+  { reads = {}, writes = {}, deletes = {}, appends = {} }: HdfsClientState,
+  { revokedLeases, files }: NamenodeState,
+) {
+  const numbered = (operation: string, use: Omit<HdfsRequestSummary, 'user'>) => ({
+    number: Number(operation.split(' ')[1]),
+    use: { user, ...use },
+  })
+  return [
+    ...Object.values(reads)
+      .filter(({ reader }) => reader.startsWith('read '))
+      .map(({ reader, file, from, to, phase, why, data }) =>
+        numbered(reader, {
+          file,
+          isOver: phase === 'done',
+          words: `${verbForPhase(phase, 'reads', 'has read', 'cannot read')} ${file}`,
+          detail: why
+            ? formatHdfsFailure(why)
+            : `${phase === 'done' ? data.length : to - from} bytes at offset ${from}`,
+          text: decodeUtf8(data),
+        }),
+      ),
+    // The reason for a refusal is out of date once the lease has ended.
+    ...Object.values(writes)
+      .filter(({ file, why }) => why?.kind !== 'fileLeased' || !Object.hasOwn(files, file))
+      .map(({ writer, file, phase, why, data }) => {
+        const revoked = phase === 'done' ? undefined : revokedLeases?.[writer]
+        if (revoked?.cause === 'expired') {
+          const detail = `closed after ${revoked.bytes} of ${data.length} bytes`
+          return numbered(writer, {
+            file,
+            isOver: true,
+            words: `lost its lease on ${file}`,
+            detail,
+            text: undefined,
+          })
+        }
+        return numbered(writer, {
+          file,
+          isOver: phase === 'done',
+          words: `${verbForPhase(phase, 'writes', 'has written', 'cannot write')} ${file}`,
+          detail: why ? formatHdfsFailure(why) : `${data.length} bytes`,
+          text: undefined,
+        })
+      }),
+    ...Object.values(appends).map(({ writer, file, phase, why, data, offset }) =>
+      numbered(writer, {
+        file,
+        isOver: phase === 'done',
+        words: `${verbForPhase(phase, 'appends to', 'has appended to', 'cannot append to')} ${file}`,
+        detail: why
+          ? formatHdfsFailure(why)
+          : `“${data.slice(0, RECORD_NAME_LENGTH).trim()}”, ${data.length} bytes${offset === null ? '' : ` at offset ${offset}`}`,
+        text: undefined,
+      }),
+    ),
+    ...Object.entries(deletes).map(([operation, { file }]) =>
+      numbered(operation, { file, isOver: false, words: `deletes ${file}`, detail: '', text: undefined }),
+    ),
+  ]
+}
+
+function verbForPhase(phase: string, doing: string, done: string, failed: string): string {
+  return phase === 'done' ? done : phase === 'failed' ? failed : doing
+}

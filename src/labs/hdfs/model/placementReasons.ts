@@ -1,0 +1,119 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import { isSameData } from '../../../engine/record/difference.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
+import { liveReplicasOf } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
+import {
+  chooseReplicaTargets,
+  type ReplicaPlacementRequest,
+} from '../../../protocols/hdfs/namenode/replicaPlacement.ts'
+import type { BlockId, NamenodeState, PlacementReason, UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
+import { formatBlockMoveReason, formatPlacementReason } from '../../../protocols/hdfs/text/reasonTexts.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+
+/** A datanode, with the reason why it is or is not chosen for a new replica. */
+export interface PlacementCandidate {
+  readonly datanode: string
+  readonly status: PlacementCandidateStatus
+  readonly rack: string
+}
+
+export type PlacementCandidateStatus = 'chosen' | 'eligible' | 'hasReplica' | 'dead' | 'full' | 'wrongRack'
+
+const STATUS_TEXTS: Readonly<Record<Exclude<PlacementCandidateStatus, 'wrongRack'>, string>> = {
+  chosen: 'chosen',
+  eligible: 'eligible',
+  hasReplica: 'has replica',
+  dead: 'dead',
+  full: 'disk full',
+}
+
+export const formatCandidateStatus = ({ status, rack }: PlacementCandidate): string =>
+  status === 'wrongRack' ? formatRackName(rack) : STATUS_TEXTS[status]
+
+/**
+ * Returns the status of every datanode as a target for the replica that is being created. It runs the namenode's own
+ * placement rule once per datanode, with all other datanodes excluded.
+ */
+export function evaluatePlacementCandidates(
+  namenode: NamenodeState,
+  { file, index, copy }: UnderReplicatedBlock,
+): PlacementCandidate[] {
+  const info = namenode.files[file]?.[index]
+  if (copy === null || info === undefined) return []
+  const names = Object.keys(namenode.datanodes)
+  const has = liveReplicasOf(namenode, info).filter((name) => name !== copy.to)
+  const statusOf = (datanode: string): PlacementCandidateStatus => {
+    if (datanode === copy.to) return 'chosen'
+    if (has.includes(datanode)) return 'hasReplica'
+    if (namenode.datanodes[datanode]?.alive !== true) return 'dead'
+    const excluded = names.filter((name) => name !== datanode)
+    const request = { source: copy.from, has, count: has.length + 1, bytes: info.bytes, excluded }
+    // Pass a copy, because the rule advances the round-robin position and the frame must not change.
+    const [place] = chooseReplicaTargets({ ...namenode }, request)
+    if (place === undefined) return 'full'
+    return isSameData(place.reason, copy.reason) || copy.reason.kind === 'fallback' ? 'eligible' : 'wrongRack'
+  }
+  return Object.entries(namenode.datanodes).map(([datanode, { rack }]) => ({
+    datanode,
+    status: statusOf(datanode),
+    rack,
+  }))
+}
+
+/** Returns "rack r1", or the name unchanged if it already starts with "rack". */
+export const formatRackName = (name: string) => (name.startsWith('rack') ? name : `rack ${name}`)
+
+/** Returns the placement rule that chose a datanode, as a sentence. */
+export function explainPlacementRule(reason: PlacementReason): string {
+  switch (reason.kind) {
+    case 'writer':
+      return 'This datanode is on the machine that writes the file.'
+    case 'fallback':
+      return 'No datanode is available in the preferred rack, and this datanode has free space.'
+    case 'roundRobin':
+      return 'The datanodes take turns (round robin), and this datanode is next.'
+    case 'sameRack':
+      return `This datanode is in the same rack as ${reason.node}, so the transfer stays inside that rack.`
+    case 'otherRack':
+      return 'This datanode is in a different rack, so the block survives a rack failure.'
+    case 'fewestReplicas':
+      return 'This datanode’s rack has the fewest replicas of this block.'
+  }
+}
+
+/**
+ * Returns a short reason for each datanode that was given a replica of the block, such as "in another rack". It reruns
+ * the namenode's placement rule on the namenode's state at that time.
+ */
+export function explainReplicaLocations(
+  { recording, cursor }: Frame<unknown>,
+  block: BlockId,
+  { block_bytes }: Pick<MapReduceConfig, 'block_bytes'>,
+): ReadonlyMap<string, string> {
+  const found = new Map<string, string>()
+  for (const { message, sentStep } of recording.messages) {
+    if (sentStep > cursor) break
+    const sent = message as HdfsMessage
+    if (!('block' in sent) || sent.block !== block) continue
+    const namenodeAt = (step: number) => recording.stateAt(NAMENODE, step) as NamenodeState
+    if (sent.kind === 'copy') {
+      const { lacking = [], balancing } = namenodeAt(sentStep)
+      const order = lacking.find((item) => item.block === block)?.copy
+      const move = balancing?.moves.findLast((move) => move.block === block && move.to === sent.to)
+      const why = sent.moves ? move && formatBlockMoveReason(move) : order && formatPlacementReason(order.reason)
+      if (why) found.set(sent.to, why)
+    }
+    const before = namenodeAt(sentStep - 1)
+    const isNew = !Object.values(before.files).some((blocks) => blocks.some(({ id }) => id === block))
+    if (isNew && (sent.kind === 'allocated' || sent.kind === 'primary')) {
+      const step = recording.step(sentStep)
+      const { bytes = block_bytes, excluded = [] } = (step?.input ?? {}) as Partial<ReplicaPlacementRequest>
+      const request = { source: step?.from as Address, has: [], count: before.replication, bytes, excluded }
+      for (const { datanode, reason } of chooseReplicaTargets({ ...before }, request))
+        found.set(datanode, formatPlacementReason(reason))
+    }
+  }
+  return found
+}

@@ -1,0 +1,67 @@
+import type { Recording } from '../../../engine/record/recording.ts'
+import type { BlockId } from '../../../protocols/hdfs/state.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import {
+  buildHdfsViewModel,
+  type DatanodeViewModel,
+  type HdfsBlockViewModel,
+  type HdfsFileViewModel,
+} from './hdfsViewModel.ts'
+
+/**
+ * All files and blocks that appear at any time in a run. A layout that reserves these slots does not have to move
+ * anything when a block appears or disappears.
+ */
+export interface ReservedBlockSlots {
+  /** Every file with every block. Each block is taken from the moment when it has the most replicas. */
+  readonly files: readonly HdfsFileViewModel[]
+  /** The slot number of each block on each disk, by datanode. */
+  readonly disks: ReadonlyMap<string, ReadonlyMap<BlockId, number>>
+}
+
+/** The limit for the number of frames times the number of nodes. Scanning more would block the page. */
+const MAX_NODE_STATES = 5000
+
+/** Scans a whole run and assigns a slot to every block. Returns undefined if the run is too long. */
+export function reserveBlockSlots(
+  recording: Recording<unknown>,
+  config: MapReduceConfig,
+): ReservedBlockSlots | undefined {
+  const { length } = recording
+  const stops = Array.from({ length: Math.ceil(recording.timelinePositionOf(length)) + 1 }, (_, i) =>
+    recording.stopAt(i),
+  )
+  if (stops.length * recording.addressesAt(length).length > MAX_NODE_STATES) return undefined
+  const viewModels = stops.map((stop) => buildHdfsViewModel(recording.frame(stop), config))
+  const files = groupByName(viewModels.flatMap((viewModel) => viewModel.files))
+  const datanodes = groupByName(viewModels.flatMap(({ racks }) => racks.flatMap((rack) => rack.datanodes)))
+  return {
+    files: files.map(([name, snapshots]) => ({ name, isOpen: false, blocks: blocksAtPeakReplication(snapshots) })),
+    disks: new Map(datanodes.map(([name, snapshots]) => [name, assignDiskSlots(snapshots)])),
+  }
+}
+
+function groupByName<T extends { readonly name: string }>(all: readonly T[]): [string, T[]][] {
+  const names = new Set(all.map(({ name }) => name))
+  return [...names].map((name) => [name, all.filter((item) => item.name === name)])
+}
+
+function blocksAtPeakReplication(snapshots: readonly HdfsFileViewModel[]): HdfsBlockViewModel[] {
+  const found = new Map<BlockId, HdfsBlockViewModel>()
+  for (const block of snapshots.flatMap(({ blocks }) => blocks))
+    if (block.locations.length >= (found.get(block.id)?.locations.length ?? 0)) found.set(block.id, block)
+  return [...found.values()]
+}
+
+/** Gives each block the first slot that is not taken by any block that is ever on the disk at the same time. */
+function assignDiskSlots(snapshots: readonly DatanodeViewModel[]): Map<BlockId, number> {
+  const disks = snapshots.map(({ blocks }) => blocks.map(({ id }) => id))
+  const slots = new Map<BlockId, number>()
+  for (const id of new Set(disks.flat())) {
+    const taken = new Set(disks.flatMap((ids) => (ids.includes(id) ? ids.map((item) => slots.get(item)) : [])))
+    let slot = 0
+    while (taken.has(slot)) slot++
+    slots.set(id, slot)
+  }
+  return slots
+}

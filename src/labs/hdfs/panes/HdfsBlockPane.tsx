@@ -1,0 +1,131 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import { blockLeaseHolder } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
+import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import shared from '../../../ui/panes/NodeInspector.module.css'
+import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
+import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { formatCountWithUnit } from '../../mapreduce/text/statusText.ts'
+import { hdfsMenuItems } from '../controls/menuItems.ts'
+import { describeHdfsNode } from '../describeHdfsNode.ts'
+import { buildHdfsViewModel, type HdfsBlockViewModel, type HdfsViewModel } from '../model/hdfsViewModel.ts'
+import { explainReplicaLocations } from '../model/placementReasons.ts'
+import styles from './HdfsBlockPane.module.css'
+import { PlacementExplanation } from './PlacementExplanation.tsx'
+
+/**
+ * Shows the replicas of the selected block, or of the block in the current event, and explains where its next replica
+ * goes. If a node is selected, shows that node instead.
+ */
+export function HdfsBlockPane() {
+  const opened = useSession((session) => session.opened)
+  const chosen = useView((view) => view.selected)
+  if (opened === undefined) return null
+  const world = opened.frame as World<MapReduceState>
+  const config = opened.scenario.config as MapReduceConfig
+  const viewModel = buildHdfsViewModel(opened.frame, config)
+  const blocks = viewModel.files.flatMap((file) => file.blocks)
+  const datanodesStoring = (id: unknown) =>
+    viewModel.racks.flatMap(({ datanodes }) =>
+      datanodes.filter((datanode) => datanode.blocks.some((block) => block.id === id)).map(({ name }) => name),
+    )
+  const id = [chosen, viewModel.block, viewModel.lacking[0]?.block].find(
+    (item) => blocks.some((block) => block.id === item) || datanodesStoring(item).length > 0,
+  )
+  const block = blocks.find((block) => block.id === id)
+  if (chosen !== undefined && world.status(chosen) !== undefined) {
+    return (
+      <NodeInspector
+        address={chosen}
+        tone={world.status(chosen) === 'up' ? 'plain' : 'down'}
+        statusText={describeHdfsNode(String(chosen), world, viewModel)}
+        actions={hdfsMenuItems(String(chosen), world, viewModel)}
+      />
+    )
+  }
+  return (
+    <section className={`${shared.pane} ${styles.pane}`} aria-label="Block">
+      {block === undefined ? (
+        <p className={shared.hint}>
+          {id === undefined
+            ? 'Select a block to see where its replicas are and why they were placed there.'
+            : `${id} belongs to no file. It stays on ${datanodesStoring(id).join(', ')} until garbage collection deletes it.`}
+        </p>
+      ) : (
+        <BlockDetails
+          block={block}
+          reasons={explainReplicaLocations(opened.frame, block.id, config)}
+          picture={viewModel}
+          namenode={world.state(NAMENODE) as NamenodeState}
+        />
+      )}
+    </section>
+  )
+}
+
+const TONES = { live: 'plain', dead: 'down', coming: 'joining' } as const
+
+function BlockDetails({
+  block,
+  reasons,
+  picture,
+  namenode,
+}: {
+  block: HdfsBlockViewModel
+  /** The reason why each datanode was chosen for a replica, by datanode name. */
+  reasons: ReadonlyMap<string, string>
+  picture: HdfsViewModel
+  namenode: NamenodeState
+}) {
+  const { id, file, bytes, locations } = block
+  const live = locations.filter(({ status }) => status === 'live').length
+  const isOnNone = locations.length === 0
+  const primary = blockLeaseHolder(namenode, id)
+  const isComing = locations.some(({ status }) => status === 'coming') && bytes !== undefined
+  return (
+    <>
+      <header className={styles.head}>
+        <svg width="22" height="22" viewBox="0 0 26 26" aria-hidden="true">
+          <path d="M2 2h15l7 7v15h-22z" />
+        </svg>
+        <h2>Block {id}</h2>
+        <span>
+          {file}
+          {bytes !== undefined && `, ${formatCountWithUnit(bytes, 'byte')}`}
+        </span>
+      </header>
+      <dl className={shared.fields}>
+        <InspectorField title="Replicas" name="copies">
+          {isComing ? <ValueDiff before={live} after={live + 1} /> : <b>{live}</b>}
+          <span className={styles.wanted}>
+            of {picture.targetReplicas}
+            {isComing && ', once copied'}
+          </span>
+        </InspectorField>
+        <InspectorField title="Locations" name="places" wraps>
+          {locations.map(({ datanode, status }) => (
+            <span key={datanode} className={styles.place} data-copy={datanode}>
+              <NodeChip address={datanode} tone={TONES[status]} />
+              {status !== 'dead' && reasons.get(datanode)}
+            </span>
+          ))}
+          {isOnNone && <span className={styles.wanted}>none yet</span>}
+        </InspectorField>
+        {primary !== undefined && (
+          <InspectorField
+            title="Primary"
+            name="primary"
+            hint="The primary is the replica that holds the lease. It decides the order of appends to this block."
+          >
+            <NodeChip address={primary} />
+          </InspectorField>
+        )}
+      </dl>
+      <PlacementExplanation block={id} picture={picture} namenode={namenode} />
+    </>
+  )
+}

@@ -1,0 +1,164 @@
+import { memo, useMemo } from 'react'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { FeaturedKeyContext, FollowedWordContext } from '../follow-word/FollowableWords.tsx'
+import { useFeaturedKey } from '../follow-word/useFeaturedKey.ts'
+import { useWordEventNarration, useWordEvents } from '../follow-word/useWordEvents.ts'
+import { WordPathLines } from '../follow-word/WordPathLines.tsx'
+import type { WordEvent } from '../follow-word/wordEvents.ts'
+import { layOutWordPath } from '../follow-word/wordPath.ts'
+import type { JobFrameLayout } from '../layout/jobFrameLayout.ts'
+import { jobCellBox } from '../layout/jobLayout.ts'
+import styles from './boxes/boxes.module.css'
+import { InputReplicas } from './boxes/InputReplicas.tsx'
+import { InputSplitBox } from './boxes/InputSplitBox.tsx'
+import { MapOutputBox } from './boxes/MapOutputBox.tsx'
+import { MapTaskBox } from './boxes/MapTaskBox.tsx'
+import { OutputFileBox } from './boxes/OutputFileBox.tsx'
+import { ReducerBackups } from './boxes/ReducerBackups.tsx'
+import { ReduceTaskBox } from './boxes/ReduceTaskBox.tsx'
+import { JobNodeRow } from './JobNodeRow.tsx'
+import { JobPhaseHeadings } from './JobPhaseHeadings.tsx'
+import { ShuffleLines } from './ShuffleLines.tsx'
+import { TaskTextRows } from './TaskTextRows.tsx'
+import { TaskTiles } from './TaskTiles.tsx'
+
+/**
+ * Draws the static part of a job: the nodes, and the columns from the splits to the output. Messages are drawn
+ * separately.
+ */
+export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFrameLayout }) {
+  const { layout, chips, titles } = drawing
+  return (
+    <>
+      <rect
+        data-key-object
+        fill="none"
+        x={layout.margin}
+        y={layout.headings.y}
+        width={layout.right - layout.margin}
+        height={Math.max(0, layout.bottom - layout.headings.y)}
+      />
+      <JobNodeRow chips={chips} layout={layout} />
+      <JobPhaseHeadings layout={layout} titles={titles} />
+      {layout.usesTextRows ? (
+        <TaskTextRows drawing={drawing} />
+      ) : layout.scale === 'tiles' ? (
+        <TaskTiles drawing={drawing} />
+      ) : (
+        <JobColumns drawing={drawing} />
+      )}
+    </>
+  )
+})
+
+function JobColumns({ drawing }: { drawing: JobFrameLayout }) {
+  const { layout, viewModel, active, shuffle, replicas } = drawing
+  const reducers = viewModel.reduces.length
+  const writing = new Set(viewModel.pipelines.map(({ split }) => split))
+  const followed = useView((view) => view.followedWord)
+  const follow = useView((view) => view.followWord)
+  const featured = useFeaturedKey()
+  const cursor = useSession((session) => session.opened?.cursor)
+  const wordPath = useMemo(
+    () => (followed === undefined ? undefined : layOutWordPath(viewModel, layout, followed)),
+    [viewModel, layout, followed],
+  )
+  const events = useWordEvents()
+  useWordEventNarration(events)
+  const changedBoxes = events.filter(({ step }) => step === cursor).map(boxKeyOfEvent)
+  const look = (name: string) => {
+    if (wordPath === undefined) return ''
+    if (!wordPath.boxKeys.has(name)) return styles.aside
+    return `${styles.onThread} ${changedBoxes.includes(name) ? styles.now : ''}`
+  }
+  const isOnWordPath = (map: number, reducer: number) =>
+    reducer === wordPath?.reducer && wordPath.segments.some(({ name }) => name === `shuffle ${map}`)
+  return (
+    <FollowedWordContext value={followed}>
+      <FeaturedKeyContext value={followed === undefined ? featured : undefined}>
+        {/* biome-ignore lint/a11y/noStaticElementInteractions: the sidebar has a button for each word, and a search field */}
+        <g
+          className={wordPath && styles.following}
+          onClick={(event) => {
+            const word = (event.target as Element).closest<SVGElement>('[data-key]')?.dataset.key
+            if (word === undefined) return
+            event.stopPropagation()
+            follow(word === followed ? undefined : word)
+          }}
+        >
+          <g className={look('shuffle')}>
+            <ShuffleLines
+              marks={wordPath ? shuffle.filter(({ map, reducer }) => !isOnWordPath(map, reducer)) : shuffle}
+              zoom={layout.zoom}
+            />
+          </g>
+          {viewModel.splits.map((split) => {
+            const name = `split ${split.index}`
+            const box = jobCellBox(layout, 'split', split.index)
+            if (box === undefined) return null
+            return (
+              <g key={split.index} className={look(name)}>
+                <InputSplitBox
+                  split={split}
+                  map={viewModel.shape.map}
+                  box={box}
+                  layout={layout}
+                  active={active.has(name)}
+                />
+              </g>
+            )
+          })}
+          {viewModel.maps.map((map) => {
+            const name = `map ${map.index}`
+            const box = jobCellBox(layout, 'map', map.index)
+            const partition = jobCellBox(layout, 'partition', map.index)
+            if (box === undefined || partition === undefined || writing.has(map.index)) return null
+            return (
+              <g key={map.index}>
+                <g className={look(name)}>
+                  <MapTaskBox map={map} box={box} layout={layout} active={active.has(name)} />
+                </g>
+                <g className={look(`partition ${map.index}`)}>
+                  <MapOutputBox map={map} box={partition} layout={layout} active={active} reducers={reducers} />
+                </g>
+              </g>
+            )
+          })}
+          <InputReplicas marks={replicas} layout={layout} look={(split) => look(`split ${split}`)} />
+          {viewModel.reduces.map((reduce) => {
+            const box = jobCellBox(layout, 'reduce', reduce.index)
+            const output = jobCellBox(layout, 'output', reduce.index)
+            const file = viewModel.outputs[reduce.index]
+            if (box === undefined || output === undefined || file === undefined) return null
+            const name = `reduce ${reduce.index}`
+            return (
+              <g key={reduce.index}>
+                <g className={look(name)}>
+                  <ReduceTaskBox reduce={reduce} box={box} layout={layout} active={active.has(name)} />
+                </g>
+                <g className={look(`output ${reduce.index}`)}>
+                  <OutputFileBox
+                    output={file}
+                    box={output}
+                    layout={layout}
+                    active={active.has(`output ${reduce.index}`)}
+                  />
+                </g>
+              </g>
+            )
+          })}
+          <ReducerBackups reduces={viewModel.reduces} layout={layout} active={active} />
+          {wordPath && <WordPathLines path={wordPath} />}
+        </g>
+      </FeaturedKeyContext>
+    </FollowedWordContext>
+  )
+}
+
+/** Returns the key of the box in which a step affects the followed word. */
+function boxKeyOfEvent({ kind, map, reducer }: WordEvent): string {
+  if (kind === 'map') return `map ${map}`
+  if (kind === 'combine') return `partition ${map}`
+  return `${kind === 'output' ? 'output' : 'reduce'} ${reducer}`
+}

@@ -1,0 +1,99 @@
+import { Fragment, type ReactNode } from 'react'
+import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
+import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
+import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { FollowWordButton } from '../follow-word/FollowWordButton.tsx'
+import { formatSplitHosts, type InputSplitViewModel } from '../model/inputSplits.ts'
+import type { JobViewModel } from '../model/jobViewModel.ts'
+import type { MapTaskViewModel } from '../model/mapTasks.ts'
+import { type ReduceTaskViewModel, valuesInReduceOrder } from '../model/reduceTasks.ts'
+
+/** Nobody reads a longer table. The caption gives the total number of rows. */
+const MAX_ROWS = 200
+
+/** The table view of a job. It has the same content as the figure, for screen readers and for reading exact values. */
+export function JobTable({ picture }: { picture: JobViewModel }) {
+  const { splits, maps, reduces, outputs } = picture
+  return (
+    <TableView>
+      <DataTable
+        caption={<>Map tasks{formatTruncationNote(maps.length)}</>}
+        titles={['Map task', 'Split stored on', 'Status', 'Worker', 'Pairs emitted', 'Partitions']}
+      >
+        {maps.slice(0, MAX_ROWS).map((map) => (
+          <tr key={map.index} data-row={`m${map.index}`}>
+            <th scope="row">{map.index}</th>
+            <td>{splits[map.index] && formatSplitHosts(splits[map.index] as InputSplitViewModel)}</td>
+            <td>{map.activity ?? map.status}</td>
+            <td>{formatWorkers(map)}</td>
+            <td>{map.lineOf === undefined ? map.pairs : `0 (map task ${map.lineOf} reads this split’s text)`}</td>
+            <td>{renderPartitions(map)}</td>
+          </tr>
+        ))}
+      </DataTable>
+      <DataTable
+        caption={<>Reducers{formatTruncationNote(reduces.length)}</>}
+        titles={['Reducer', 'Keys', 'Status', 'Worker', 'Values received', 'Output']}
+      >
+        {reduces.slice(0, MAX_ROWS).map((reduce) => (
+          <tr key={reduce.index} data-row={`r${reduce.index}`}>
+            <th scope="row">{reduce.index}</th>
+            <td>{reduce.keys}</td>
+            <td>{reduce.status}</td>
+            <td>{formatWorkers({ ...reduce, backup: reduce.backup?.worker })}</td>
+            <td>{renderReducerInput(reduce)}</td>
+            <td>
+              <Pairs pairs={outputs[reduce.index]?.pairs ?? []} />
+            </td>
+          </tr>
+        ))}
+      </DataTable>
+    </TableView>
+  )
+}
+
+function formatTruncationNote(count: number): string {
+  return count > MAX_ROWS ? ` (first ${MAX_ROWS} of ${count.toLocaleString('en')})` : ''
+}
+
+/** Formats a task's workers, such as "w5, after a failed attempt on w3, backup on w6". */
+function formatWorkers({ worker, lost, backup }: Pick<MapTaskViewModel, 'worker' | 'lost' | 'backup'>): string {
+  const parts = [
+    worker,
+    lost.length > 0 && `after a failed attempt on ${lost.join(', ')}`,
+    backup && `backup on ${backup}`,
+  ]
+  return parts.filter(Boolean).join(', ')
+}
+
+function renderPartitions({ partitions = [] }: MapTaskViewModel): ReactNode {
+  return partitions.map(({ pairs, records }, reducer) => (
+    <Fragment key={reducer}>
+      {reducer > 0 && '; '}reducer {reducer}: {records === 0 ? 'empty' : <Pairs pairs={pairs} />}
+      {records > pairs.length && ' …'}
+    </Fragment>
+  ))
+}
+
+/** A list such as `("be", 2), ("it", 2)`. Clicking a pair follows its word. */
+function Pairs({ pairs }: { pairs: readonly KeyValuePair[] }) {
+  return pairs.map(([word, value], i) => (
+    <Fragment key={i}>
+      {i > 0 && ', '}
+      <FollowWordButton word={word}>{formatKeyValuePair(word, value)}</FollowWordButton>
+    </Fragment>
+  ))
+}
+
+function renderReducerInput({ rows }: ReduceTaskViewModel): ReactNode {
+  return rows
+    .filter(({ values, fresh }) => values.length + fresh.length > 0)
+    .map((row, i) => (
+      <Fragment key={i}>
+        {i > 0 && '; '}
+        <FollowWordButton
+          word={row.word}
+        >{`"${row.word}" → [${valuesInReduceOrder(row).join(', ')}]`}</FollowWordButton>
+      </Fragment>
+    ))
+}

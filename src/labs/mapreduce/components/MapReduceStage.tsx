@@ -1,0 +1,12 @@
+import { useSession } from '../../../store/session/session.ts'
+import { HdfsStage } from '../../hdfs/components/HdfsStage.tsx'
+import { useMapReduceLayers } from '../controls/useMapReduceLayers.ts'
+import { JobStage } from './JobStage.tsx'
+
+/** Shows either the job's columns or the HDFS machines, depending on the scenario and the View menu. */
+export function MapReduceStage() {
+  const opened = useSession((session) => session.opened)
+  const { showsMachines } = useMapReduceLayers()
+  if (opened === undefined) return null
+  return showsMachines ? <HdfsStage opened={opened} /> : <JobStage />
+}

@@ -1,0 +1,40 @@
+import type { ReactNode } from 'react'
+import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
+import { punctuationKerning } from '../layout/text/flowTokens.ts'
+import ink from './textStyles.module.css'
+
+/** Monospaced text with narrow punctuation. `children` may color the same characters as `text`. */
+export function MonospaceText({
+  text,
+  x,
+  y,
+  size,
+  className,
+  children = text,
+}: {
+  text: string
+  x: number
+  y: number
+  size: number
+  className: string | undefined
+  children?: ReactNode
+}) {
+  return (
+    <text className={className} x={x} y={y} dx={punctuationKerning(text, size)} fontSize={size}>
+      {children}
+    </text>
+  )
+}
+
+/** The characters of `formatKeyValuePair`, with the key and the value in their own colors. */
+export function KeyValuePairSpans({ pair: [key, value] }: { pair: KeyValuePair }) {
+  return (
+    <>
+      {'("'}
+      <tspan className={ink.data}>{key}</tspan>
+      {'", '}
+      <tspan className={ink.count}>{value}</tspan>
+      {')'}
+    </>
+  )
+}

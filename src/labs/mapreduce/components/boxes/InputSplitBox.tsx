@@ -1,0 +1,65 @@
+import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
+import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
+import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import {
+  boxPadding,
+  boxTitleBaseline,
+  lastBaselineAboveFooter,
+  layOutSplitText,
+  showsSplitLocation,
+  splitFooterBaseline,
+} from '../../layout/text/boxText.ts'
+import { truncateUiText } from '../../layout/text/fitText.ts'
+import { formatSplitLocation, type InputSplitViewModel } from '../../model/inputSplits.ts'
+import { ColumnArrow, DocumentShape } from '../shapes.tsx'
+import ink from '../textStyles.module.css'
+import styles from './boxes.module.css'
+
+/** A split of the input, with the datanodes that store it. */
+export function InputSplitBox({
+  split,
+  map,
+  box,
+  layout,
+  active,
+}: {
+  split: InputSplitViewModel
+  map: MapInputMode
+  box: FigureRect
+  layout: JobLayout
+  active: boolean
+}) {
+  const { fontSizes, zoom, columns } = layout
+  const { index, hosts } = split
+  const stored = hosts.length > 0
+  const pad = boxPadding(box, layout)
+  const head = boxTitleBaseline(box, layout)
+  const words = layOutSplitText(split, map, layout)
+  const foot = splitFooterBaseline(box, layout)
+  const hasLocation = showsSplitLocation(split, layout)
+  const hasFoot =
+    hasLocation && (words.at(-1)?.y ?? head) <= lastBaselineAboveFooter(box, layout) && box.height >= 7 * fontSizes.text
+  const isInTitle = hasLocation && !hasFoot
+  const numberWidth = isInTitle ? String(index).length * fontSizes.text * 0.62 + 12 * zoom : 0
+  const location = truncateUiText(formatSplitLocation(split), box.width - pad - numberWidth, fontSizes.text)
+  const middle = box.y + box.height / 2
+  return (
+    <g data-split={index} data-stored={stored}>
+      <DocumentShape
+        box={box}
+        zoom={zoom}
+        className={`${stored ? '' : styles.pale} ${active ? styles.activeBox : ''}`}
+      />
+      <text x={box.x + pad} y={head} fontSize={fontSizes.text}>
+        <tspan className={stored ? ink.strong : ink.faint}>{isInTitle ? index : `Split ${index}`}</tspan>
+        {hasLocation && (
+          <tspan className={stored ? ink.plain : ink.faint} {...(hasFoot ? { x: box.x + pad, y: foot } : { dx: 5 })}>
+            {location}
+          </tspan>
+        )}
+      </text>
+      <FollowableWords words={words} tone={stored ? (ink.data ?? '') : (ink.dataPale ?? '')} size={fontSizes.mono} />
+      <ColumnArrow from={box.x + box.width} to={columns.map.x - 2} y={middle} pale={!stored} />
+    </g>
+  )
+}

@@ -1,0 +1,132 @@
+import { useContext } from 'react'
+import { FollowableWords, FollowedWordContext } from '../../follow-word/FollowableWords.tsx'
+import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import { layOutPartitionPairs, layOutPartitionRows, partitionIndent } from '../../layout/partitionRows.ts'
+import type { MapPartitionViewModel, MapTaskViewModel } from '../../model/mapTasks.ts'
+import { ReducerSwatch } from '../shapes.tsx'
+import ink from '../textStyles.module.css'
+import styles from './boxes.module.css'
+
+/** Draws the output that a map task writes to its worker's disk, with one row of pairs for each reducer. */
+export function MapOutputBox({
+  map,
+  box,
+  layout,
+  active,
+  reducers,
+}: {
+  map: MapTaskViewModel
+  box: FigureRect
+  layout: JobLayout
+  active: ReadonlySet<string>
+  reducers: number
+}) {
+  const { zoom, detailed } = layout
+  const { partitions, index } = map
+  return (
+    <g
+      className={`${styles.partitions} ${partitions === undefined ? styles.pale : ''}`}
+      data-partitions={index}
+      data-node={partitions === undefined ? undefined : map.worker}
+    >
+      <rect
+        className={styles.frame}
+        x={box.x}
+        y={box.y}
+        width={box.width}
+        height={box.height}
+        rx={Math.min(8 * zoom, box.height / 4)}
+      />
+      {partitions !== undefined &&
+        (detailed.maps ? (
+          <PartitionRows map={map} layout={layout} active={active} />
+        ) : (
+          <PartitionCounts partitions={partitions} box={box} layout={layout} reducers={reducers} />
+        ))}
+    </g>
+  )
+}
+
+function PartitionRows({
+  map,
+  layout,
+  active,
+}: {
+  map: MapTaskViewModel
+  layout: JobLayout
+  active: ReadonlySet<string>
+}) {
+  const followed = useContext(FollowedWordContext)
+  const { mono } = layout.fontSizes
+  const side = mono * 0.9
+  return layOutPartitionRows(map, layout).map((row) => {
+    const { reducer, lines, x, y, width, height } = row
+    const partition = map.partitions?.[reducer] as MapPartitionViewModel
+    return (
+      <g key={reducer} data-partition={`${map.index} ${reducer}`}>
+        {active.has(`partition ${map.index} ${reducer}`) && (
+          <rect className={styles.activeRow} x={x + 3} y={y} width={width - 6} height={height} rx={4} />
+        )}
+        <ReducerSwatch
+          reducer={reducer}
+          x={x + (partitionIndent(layout) - side) / 2}
+          y={y + (height / lines - side) / 2}
+          side={side}
+        />
+        <FollowableWords
+          words={layOutPartitionPairs(partition, row, layout, followed)}
+          tone={ink.data ?? ''}
+          size={mono}
+        />
+      </g>
+    )
+  })
+}
+
+/** The compact form for a small box: one swatch per reducer, with the number of pairs if it fits. */
+function PartitionCounts({
+  partitions,
+  box,
+  layout,
+  reducers,
+}: {
+  partitions: readonly MapPartitionViewModel[]
+  box: FigureRect
+  layout: JobLayout
+  reducers: number
+}) {
+  const { zoom, fontSizes } = layout
+  const cell = (box.width - 12 * zoom) / reducers
+  const beside = cell >= 40 * zoom
+  const under = !beside && box.height >= 36 * zoom
+  const side = Math.min(12 * zoom, box.height * 0.45, cell - 4)
+  const middle = box.y + box.height / 2
+  return partitions.map(({ records }, reducer) => {
+    const x = box.x + 6 * zoom + reducer * cell
+    const text = records > 9999 ? `${Math.round(records / 1000)}k` : String(records)
+    const fits = text.length * fontSizes.text * 0.58 <= (beside ? cell - side - 6 : cell)
+    return (
+      <g key={reducer}>
+        <ReducerSwatch
+          reducer={reducer}
+          x={beside ? x : x + (cell - side) / 2}
+          y={under ? middle - side - 1 : middle - side / 2}
+          side={side}
+          empty={records === 0}
+        />
+        {(beside || under) && fits && (
+          <text
+            className={ink.plain}
+            x={beside ? x + side + 5 * zoom : x + cell / 2}
+            y={under ? middle + fontSizes.text * 0.95 : middle}
+            dy={under ? 0 : '0.35em'}
+            textAnchor={beside ? 'start' : 'middle'}
+            fontSize={13 * Math.max(1, zoom)}
+          >
+            {text}
+          </text>
+        )}
+      </g>
+    )
+  })
+}

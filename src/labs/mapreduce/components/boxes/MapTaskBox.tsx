@@ -1,0 +1,186 @@
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
+import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import { boxPadding, boxTitleBaseline, layOutEmittedPairs } from '../../layout/text/boxText.ts'
+import { truncateUiText, uiCharsThatFit } from '../../layout/text/fitText.ts'
+import type { MapTaskViewModel } from '../../model/mapTasks.ts'
+import { formatCountWithUnit } from '../../text/statusText.ts'
+import { ColumnArrow } from '../shapes.tsx'
+import ink from '../textStyles.module.css'
+import styles from './boxes.module.css'
+import { WrappedBoxText } from './WrappedBoxText.tsx'
+
+/** Draws a map task with its worker and its progress. */
+export function MapTaskBox({
+  map,
+  box,
+  layout,
+  active,
+}: {
+  map: MapTaskViewModel
+  box: FigureRect
+  layout: JobLayout
+  active: boolean
+}) {
+  const { fontSizes, zoom, columns } = layout
+  const { status, again, byBackup, backup, worker } = map
+  const redone = again || byBackup || backup !== undefined || (map.lost.length > 0 && status !== 'done')
+  const look = status === 'planned' || status === 'waiting' ? styles.pale : redone ? styles.again : ''
+  const pad = boxPadding(box, layout)
+  const lines = statusLinesOf(map)
+  if (layout.withPairs)
+    return (
+      <MapTaskBoxWithPairs
+        map={map}
+        lines={lines}
+        box={box}
+        layout={layout}
+        look={`${look} ${active ? styles.activeBox : ''}`}
+      />
+    )
+  const maxLines = Math.max(1, Math.floor((box.height - 8 * zoom) / (fontSizes.text * 1.25)))
+  const shown = lines.slice(0, Math.max(0, maxLines - 1))
+  const idSize = fontSizes.text
+  const lineHeight = Math.min(25 * zoom, (box.height - idSize - 12 * zoom) / Math.max(1, shown.length))
+  const inline = shown.length === 0 && worker !== undefined && status !== 'waiting'
+  const fullName = `Map task ${map.index}`
+  const fits = fullName.length + (inline ? worker.length + 1 : 0) <= uiCharsThatFit(box.width - 2 * pad, idSize)
+  const first =
+    shown.length === 0 ? box.y + box.height / 2 + idSize * 0.36 : box.y + Math.min(30 * zoom, idSize + 7 * zoom)
+  const middle = box.y + box.height / 2
+  return (
+    <g
+      className={`${styles.task} ${look} ${active ? styles.activeBox : ''}`}
+      data-task={`m${map.index}`}
+      data-standing={status}
+      data-node={worker}
+    >
+      <rect
+        className={styles.frame}
+        x={box.x}
+        y={box.y}
+        width={box.width}
+        height={box.height}
+        rx={Math.min(14 * zoom, box.height / 4)}
+      />
+      <text x={box.x + pad} y={first} fontSize={idSize}>
+        <tspan className={look === styles.pale ? ink.faint : ink.strong}>{fits ? fullName : `Map ${map.index}`}</tspan>
+        {inline && (
+          <tspan className={ink.plain} dx={5} fontSize={fontSizes.text}>
+            {worker}
+          </tspan>
+        )}
+      </text>
+      {shown.map(({ text, tone }, i) => (
+        <text key={i} className={ink[tone]} x={box.x + pad} y={first + lineHeight * (i + 1)} fontSize={fontSizes.text}>
+          {truncateUiText(text, box.width - pad, fontSizes.text)}
+        </text>
+      ))}
+      <ColumnArrow
+        from={box.x + box.width + 1}
+        to={columns.partition.x - 4}
+        y={middle}
+        pale={map.partitions === undefined}
+      />
+    </g>
+  )
+}
+
+/** Draws a map task with the pairs that it emits, aligned with the lines of its split. */
+function MapTaskBoxWithPairs({
+  map,
+  lines,
+  box,
+  layout,
+  look,
+}: {
+  map: MapTaskViewModel
+  lines: readonly StatusLine[]
+  box: FigureRect
+  layout: JobLayout
+  look: string
+}) {
+  const { fontSizes, zoom } = layout
+  const { index, status, worker, lineOf } = map
+  const [pad, head] = [boxPadding(box, layout), boxTitleBaseline(box, layout)]
+  const [first, second] = lines
+  const isPale = status === 'planned' || status === 'waiting'
+  const fits = (...texts: readonly (string | undefined)[]) =>
+    estimateTextWidth([`Map task ${index}`, ...texts].join(' '), fontSizes.text) * 0.95 <= box.width - 2 * pad
+  const canAddOn = first?.text === worker && fits(`on ${worker}`, second?.text)
+  return (
+    <g className={`${styles.task} ${look}`} data-task={`m${index}`} data-standing={status} data-node={worker}>
+      <rect className={styles.frame} {...box} rx={Math.min(10 * zoom, box.height / 4)} />
+      <text x={box.x + pad} y={head} fontSize={fontSizes.text}>
+        <tspan className={isPale ? ink.faint : ink.strong}>Map task {index}</tspan>
+        {first && (
+          <tspan className={ink[first.tone]} dx={6}>
+            {canAddOn ? `on ${worker}` : first.text}
+          </tspan>
+        )}
+      </text>
+      {second && fits(first?.text, second.text) && (
+        <text
+          className={ink[second.tone]}
+          x={box.x + box.width - pad}
+          y={head}
+          textAnchor="end"
+          fontSize={fontSizes.text}
+        >
+          {second.text}
+        </text>
+      )}
+      <FollowableWords words={layOutEmittedPairs(map, layout)} tone={ink.data ?? ''} size={fontSizes.mono} />
+      {lineOf !== undefined && (
+        <WrappedBoxText
+          text={`Map task ${lineOf} reads this text.`}
+          box={box}
+          from={head}
+          pad={pad}
+          fontSizes={fontSizes}
+        />
+      )}
+      <ColumnArrow
+        from={box.x + box.width}
+        to={layout.columns.partition.x - 2}
+        y={box.y + box.height / 2}
+        pale={map.partitions === undefined}
+      />
+    </g>
+  )
+}
+
+interface StatusLine {
+  readonly text: string
+  readonly tone: 'plain' | 'faint' | 'struck' | 'greenInk'
+}
+
+/** Returns the status lines of a task, most important first. */
+function statusLinesOf({
+  status,
+  worker,
+  down,
+  lost,
+  again,
+  backup,
+  byBackup,
+  activity,
+  pairs,
+}: MapTaskViewModel): StatusLine[] {
+  if (status === 'planned') return []
+  const lines: StatusLine[] = []
+  if (down) {
+    lines.push({ text: `${worker} ✕`, tone: 'struck' })
+    return status === 'done' ? [...lines, { text: 'lost', tone: 'faint' }] : lines
+  }
+  const failed = lost.at(-1)
+  if (failed !== undefined) lines.push({ text: `${failed} ✕`, tone: 'struck' })
+  if (status === 'waiting') return [...lines, { text: 'waiting', tone: 'faint' }]
+  if (failed !== undefined) return [...lines, { text: `${again ? 'now ' : ''}${worker}`, tone: 'greenInk' }]
+  lines.push({ text: `${worker}`, tone: byBackup ? 'greenInk' : 'plain' })
+  if (byBackup) lines.push({ text: 'backup', tone: 'greenInk' })
+  else if (backup !== undefined) lines.push({ text: `backup ${backup}`, tone: 'greenInk' })
+  else if (activity !== undefined && pairs === undefined) lines.push({ text: activity, tone: 'plain' })
+  else if (pairs !== undefined) lines.push({ text: formatCountWithUnit(pairs, 'pair'), tone: 'plain' })
+  return lines
+}

@@ -1,0 +1,82 @@
+import { useContext } from 'react'
+import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
+import { FollowedWordContext, FollowWordTarget, rowHighlightBox } from '../../follow-word/FollowableWords.tsx'
+import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import { layOutOutputRows } from '../../layout/keyRows.ts'
+import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
+import { monoCharsThatFit, monoTextWidth, truncateToCharCount } from '../../layout/text/fitText.ts'
+import type { OutputFileViewModel } from '../../model/outputFiles.ts'
+import { formatCountWithUnit } from '../../text/statusText.ts'
+import { DocumentShape } from '../shapes.tsx'
+import ink from '../textStyles.module.css'
+import styles from './boxes.module.css'
+import { MoreKeysLabel } from './MoreKeysLabel.tsx'
+import { WrappedBoxText } from './WrappedBoxText.tsx'
+
+const STATUS_LABELS = { none: 'empty', writing: 'writing', gone: 'no live replica' } as const
+
+/** Draws an output file in HDFS. Its keys and values appear once the file is complete. */
+export function OutputFileBox({
+  output,
+  box,
+  layout,
+  active,
+}: {
+  output: OutputFileViewModel
+  box: FigureRect
+  layout: JobLayout
+  active: boolean
+}) {
+  const { fontSizes, zoom, detailed } = layout
+  const { status, index, pairs } = output
+  const stored = status === 'stored'
+  const pad = boxPadding(box, layout)
+  const head = boxTitleBaseline(box, layout)
+  const look = stored ? '' : styles.pale
+  return (
+    <g data-output={index} data-standing={status}>
+      <DocumentShape box={box} zoom={zoom} className={`${look} ${active ? styles.activeBox : ''}`} />
+      <text className={stored ? ink.strong : ink.faint} x={box.x + pad} y={head} fontSize={fontSizes.text}>
+        File {index}
+      </text>
+      {!stored && <WrappedBoxText text={STATUS_LABELS[status]} box={box} from={head} pad={pad} fontSizes={fontSizes} />}
+      {stored && detailed.reduces && <Pairs output={output} layout={layout} />}
+      {stored && !detailed.reduces && (
+        <WrappedBoxText text={summaryOf(pairs)} box={box} from={head} pad={pad} fontSizes={fontSizes} />
+      )}
+    </g>
+  )
+}
+
+function summaryOf(pairs: readonly KeyValuePair[]): string {
+  if (pairs.length > 12) return formatCountWithUnit(pairs.length, 'word')
+  return pairs.map(([word, count]) => `${word}\u00a0${count}`).join(', ')
+}
+
+function Pairs({ output, layout }: { output: OutputFileViewModel; layout: JobLayout }) {
+  const placed = layOutOutputRows(output, layout, useContext(FollowedWordContext))
+  if (placed === undefined) return null
+  const { rows } = placed
+  const { mono } = layout.fontSizes
+  return (
+    <>
+      {rows.map(({ row: [word, count], x, y, width }) => {
+        const number = truncateToCharCount(
+          String(count),
+          Math.max(monoCharsThatFit(width * 0.6, mono), monoCharsThatFit(width, mono) - word.length - 1),
+        )
+        return (
+          <FollowWordTarget key={word} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
+            <text className={ink.data} x={x} y={y} fontSize={mono}>
+              {truncateToCharCount(word, monoCharsThatFit(width - monoTextWidth(number, mono) - 6, mono))}
+            </text>
+            <text className={ink.count} x={x + width} y={y} textAnchor="end" fontSize={mono}>
+              {number}
+            </text>
+          </FollowWordTarget>
+        )
+      })}
+      <MoreKeysLabel rows={placed} layout={layout} />
+    </>
+  )
+}

@@ -1,0 +1,55 @@
+import { useContext } from 'react'
+import {
+  FeaturedKeyContext,
+  FollowedWordContext,
+  FollowWordTarget,
+  rowHighlightBox,
+} from '../../follow-word/FollowableWords.tsx'
+import type { JobLayout } from '../../layout/jobLayout.ts'
+import { layOutReducerRows } from '../../layout/keyRows.ts'
+import { monoTextWidth } from '../../layout/text/fitText.ts'
+import { formatKeyGroups } from '../../layout/text/keyGroups.ts'
+import type { ReduceTaskViewModel } from '../../model/reduceTasks.ts'
+import { MonospaceText } from '../MonospaceText.tsx'
+import ink from '../textStyles.module.css'
+import { MoreKeysLabel } from './MoreKeysLabel.tsx'
+
+/** The input of a reducer as key → [values], followed by the result once reduce has run. */
+export function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layout: JobLayout }) {
+  const followed = useContext(FollowedWordContext)
+  const featured = useContext(FeaturedKeyContext)
+  const placed = layOutReducerRows(reduce, layout, followed ?? featured)
+  if (placed === undefined) return null
+  const { mono } = layout.fontSizes
+  const cell = monoTextWidth('0', mono)
+  const groups = formatKeyGroups(
+    placed.rows.map(({ row }) => row),
+    (placed.rows[0]?.width ?? 0) / cell,
+  )
+  return (
+    <>
+      {placed.rows.map((place, i) => {
+        const { row, x, y } = place
+        const { key = '', values = '' } = groups.texts[i] ?? {}
+        const isFresh = row.fresh.length > 0
+        const isHighlighted = values !== '' && (featured === undefined ? isFresh : row.word === featured)
+        const area = rowHighlightBox(place, mono)
+        return (
+          <FollowWordTarget key={i} keys={[row.word]} highlightBox={area}>
+            <g data-word={row.word} data-fresh={isFresh || undefined}>
+              {isHighlighted && followed === undefined && (
+                <>
+                  <rect className={ink.highlight} {...area} rx={3} />
+                  <path className={ink.highlightLine} d={`M${area.x} ${area.y + area.height}h${area.width}`} />
+                </>
+              )}
+              <MonospaceText text={key} className={values === '' ? ink.faintMono : ink.data} x={x} y={y} size={mono} />
+              <MonospaceText text={values} className={ink.count} x={x + groups.valuesAt * cell} y={y} size={mono} />
+            </g>
+          </FollowWordTarget>
+        )
+      })}
+      <MoreKeysLabel rows={placed} layout={layout} />
+    </>
+  )
+}

@@ -1,0 +1,28 @@
+import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import { uiCharsThatFit, wrapToColumns } from '../../layout/text/fitText.ts'
+import ink from '../textStyles.module.css'
+
+/** Draws a text wrapped into as many lines as fit under the title of a box. */
+export function WrappedBoxText({
+  text,
+  box,
+  from,
+  pad,
+  fontSizes,
+}: {
+  text: string
+  box: FigureRect
+  /** The baseline of the box's title. */
+  from: number
+  pad: number
+  fontSizes: JobLayout['fontSizes']
+}) {
+  const lineHeight = fontSizes.text * 1.3
+  const maxLines = Math.floor((box.y + box.height - from - 4) / lineHeight)
+  if (text === '' || maxLines < 1) return null
+  return wrapToColumns(text, uiCharsThatFit(box.width - 2 * pad, fontSizes.text), maxLines).map((line, i) => (
+    <text key={i} className={ink.plain} x={box.x + pad} y={from + lineHeight * (i + 1) + 1} fontSize={fontSizes.text}>
+      {line}
+    </text>
+  ))
+}

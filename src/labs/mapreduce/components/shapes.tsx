@@ -1,0 +1,61 @@
+import { categoryFill, categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
+import type { FigureRect } from '../layout/jobLayout.ts'
+import styles from './boxes/boxes.module.css'
+
+/** A rectangle with a folded corner, used for a block or a file. */
+export function DocumentShape({ box, zoom, className = '' }: { box: FigureRect; zoom: number; className?: string }) {
+  const { x, y, width, height } = box
+  const fold = Math.min(10 * zoom, height / 3)
+  return (
+    <g className={`${styles.sheet} ${className}`}>
+      <path d={`M${x} ${y}h${width - fold}l${fold} ${fold}v${height - fold}h${-width}z`} />
+      <path className={styles.fold} d={`M${x + width - fold} ${y}v${fold}h${fold}`} />
+    </g>
+  )
+}
+
+/** Returns the fill color or pattern that identifies a reducer. */
+export function reducerFill(reducer: number): string {
+  return categoryFill(categoryStyleOf(reducer))
+}
+
+/**
+ * A square in a reducer's pattern: solid, striped or dotted. It is only an outline if there is no data for the reducer.
+ */
+export function ReducerSwatch({
+  reducer,
+  x,
+  y,
+  side,
+  empty = false,
+}: {
+  reducer: number
+  x: number
+  y: number
+  side: number
+  empty?: boolean
+}) {
+  return (
+    <rect
+      className={empty ? styles.emptySwatch : styles.swatch}
+      x={x}
+      y={y}
+      width={side}
+      height={side}
+      rx={side / 5}
+      fill={empty ? 'none' : reducerFill(reducer)}
+    />
+  )
+}
+
+/** The arrow from one column to the next. */
+export function ColumnArrow({ from, to, y, pale = false }: { from: number; to: number; y: number; pale?: boolean }) {
+  if (to - from < 7) return null
+  return (
+    <path
+      className={pale ? styles.arrowPale : styles.arrow}
+      d={`M${from} ${y}H${to}`}
+      markerEnd={`url(#${pale ? 'head-pale' : 'head-route'})`}
+    />
+  )
+}

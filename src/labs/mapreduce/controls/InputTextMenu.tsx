@@ -1,0 +1,163 @@
+import { type ChangeEvent, type FormEvent, useState } from 'react'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
+import { mapInputModeOf } from '../../../protocols/mapreduce/settings.ts'
+import { readTextFile } from '../../../store/loading/readTextFile.ts'
+import { fetchTextFile } from '../../../store/loading/scenarioFiles.ts'
+import { useNotices } from '../../../store/notices.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { Popup } from '../../../ui/menus/Popup.tsx'
+import { isWordCountJob, urlSegmentForFile } from '../pages/word-counts/inputUrl.ts'
+import { BUILT_IN_TEXTS, type BuiltInText, createScenarioFromText } from '../textScenario.ts'
+import styles from './Menus.module.css'
+
+const WORD_MODES = {
+  asTheyStand: { title: 'Keep', hint: '“It”, “it” and “it,” count as three different words.' },
+  plain: {
+    title: 'Ignore',
+    hint: '“It”, “it” and “it,” count as the same word. “e-mail” counts as two words.',
+  },
+} as const satisfies Record<NonNullable<MapReduceConfig['words']>, unknown>
+
+/** A popup that runs the job on another text. The user can type it, open a file, or pick a built-in text. */
+export function InputTextMenu() {
+  const [open, setOpen] = useState(false)
+  const scenario = useSession((session) => session.opened?.scenario)
+  const config = scenario?.config as MapReduceConfig | undefined
+  const words = config?.words ?? 'asTheyStand'
+  const hasOwnFunctions = config !== undefined && config.job !== 'wordcount'
+  // Kept here, because the popup unmounts its form when it closes.
+  const [edited, setEdited] = useState<string>()
+  const typed = edited ?? (open && scenario ? editableText(scenario) : '')
+  const openLargeFile = hasOwnFunctions ? refuseLargeFile : openWordCountPage
+  const run = (title: string, text: string) => {
+    setOpen(false)
+    if (encodeUtf8(text).length > MAPREDUCE_LIMITS.bytes) return openLargeFile(new File([text], title))
+    // Restart at step 0, because the steps for the new text are unrelated to the steps of the previous run.
+    editScenario('text', (old) => createScenarioFromText(title, text, old), 0)
+  }
+  const paste = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault()
+    run('Your text', typed)
+  }
+  const openFile = (event: ChangeEvent<HTMLInputElement>) => {
+    const file = event.target.files?.[0]
+    event.target.value = ''
+    if (file === undefined) return
+    if (file.size > MAPREDUCE_LIMITS.bytes) {
+      setOpen(false)
+      return openLargeFile(file)
+    }
+    readTextFile(file, MAPREDUCE_LIMITS.bytes).then(
+      (text) => run(file.name, text),
+      (error: unknown) => showReadError(file.name, error),
+    )
+  }
+  const openBuiltIn = (chosen: BuiltInText) => {
+    fetchTextFile(chosen.path).then(
+      (text) => run(chosen.title, text),
+      (error: unknown) => showReadError(chosen.title, error),
+    )
+  }
+  return (
+    <Popup trigger={<Button>Edit the text</Button>} open={open} onOpenChange={setOpen} aria-label="Input text">
+      <form className={`${styles.form} ${styles.text}`} onSubmit={paste}>
+        <label>
+          <span>{hasOwnFunctions ? 'Input text for your functions' : 'Text to count'}</span>
+          <textarea
+            name="text"
+            rows={6}
+            required
+            placeholder="a rose is a rose"
+            value={typed}
+            onChange={({ target }) => setEdited(target.value)}
+          />
+        </label>
+        {hasOwnFunctions && mapInputModeOf(config) === 'pairs' && (
+          <p className={styles.hint}>
+            If you enter text, your map function receives (file, line) instead of (key, value).
+          </p>
+        )}
+        {config && isWordCountJob(config) && (
+          <>
+            <label>
+              <span>Case and punctuation</span>
+              <select
+                value={words}
+                onChange={(event) => {
+                  const chosen = event.target.value as keyof typeof WORD_MODES
+                  editScenario('words', (old) => ({
+                    ...old,
+                    config: { ...(old.config as MapReduceConfig), words: chosen },
+                  }))
+                }}
+              >
+                {Object.entries(WORD_MODES).map(([value, { title }]) => (
+                  <option key={value} value={value}>
+                    {title}
+                  </option>
+                ))}
+              </select>
+            </label>
+            <p className={styles.hint}>{WORD_MODES[words].hint}</p>
+          </>
+        )}
+        <Button type="submit" weight="solid">
+          Run on this text
+        </Button>
+        <label>
+          <span>Or open a text file</span>
+          <input type="file" accept=".txt,text/plain" onChange={openFile} />
+        </label>
+        <div className={styles.choices} role="group" aria-label="Built-in texts">
+          {BUILT_IN_TEXTS.map((text) => (
+            <Button key={text.path} onClick={() => openBuiltIn(text)}>
+              {text.title}
+            </Button>
+          ))}
+        </div>
+      </form>
+    </Popup>
+  )
+}
+
+/** A longer text would make the field slow. */
+const MAX_EDITABLE_BYTES = 20_000
+
+/** Returns the job's input as one text, or an empty string if the input is large or a list of pairs. */
+function editableText(scenario: Scenario): string {
+  const config = scenario.config as MapReduceConfig
+  const files = mapInputModeOf(config) === 'pairs' ? [] : jobInputFiles(config, scenario.files).map(({ data }) => data)
+  if (files.reduce((sum, { length }) => sum + length, 0) > MAX_EDITABLE_BYTES) return ''
+  return files.map((data) => decodeUtf8(data).trimEnd()).join('\n')
+}
+
+/** Opens a file that is too large to simulate step by step on the page that counts all its words. */
+function openWordCountPage(file: File): void {
+  location.hash = `/mapreduce/result/${urlSegmentForFile(file)}`
+}
+
+/** The page for large texts can only count words, so it would ignore the user's functions. */
+function refuseLargeFile({ name }: File): void {
+  useNotices.getState().show({
+    kind: 'error',
+    clearsOnNavigation: true,
+    title: `${name} is too large for your functions`,
+    lines: [
+      `In the browser, your functions can process up to ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a larger text, choose “Edit the functions”, then “Download for Hadoop”.`,
+    ],
+  })
+}
+
+function showReadError(name: string, error: unknown): void {
+  useNotices.getState().show({
+    kind: 'error',
+    clearsOnNavigation: true,
+    title: `Cannot count the words in ${name}`,
+    lines: [error instanceof Error ? error.message : String(error)],
+  })
+}

@@ -1,0 +1,154 @@
+import { ChartBarDecreasing, Play } from 'lucide-react'
+import { use } from 'react'
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
+import { readJobOutput } from '../../../protocols/mapreduce/result.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { performAction } from '../../../store/session/performAction.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { useExclusiveOpen } from '../../../ui/menus/useExclusiveOpen.ts'
+import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
+import { FollowWordMenu } from '../follow-word/FollowWordMenu.tsx'
+import { JobFunctionsMenu } from '../functions/JobFunctionsMenu.tsx'
+import { listWorkerNames } from '../model/jobViewModel.ts'
+import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from '../pages/word-counts/inputUrl.ts'
+import { InputTextMenu } from './InputTextMenu.tsx'
+import styles from './JobActionBar.module.css'
+import { DEFAULT_SLOWDOWN_FACTOR } from './nodeActions.ts'
+import { useMapReduceLayers } from './useMapReduceLayers.ts'
+
+/** The buttons under the job figure. They inject faults at the current step, run the job, or edit the scenario. */
+export function JobActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
+  const live = listWorkerNames(world).filter((name) => world.status(name) === 'up')
+  const first = live.find((name) => name === selected) ?? live[0]
+  const namenode = world.state(NAMENODE)
+  const files = namenode?.role === 'namenode' ? Object.keys(namenode.files) : []
+  const client = world.state(MAPREDUCE_CLIENT)
+  const hasJob = client?.role === 'client' && client.input.length > 0
+  const scenario = useSession((session) => session.opened?.scenario)
+  const hasResult = hasJob && client.phase === 'done'
+  const { layers } = useMapReduceLayers()
+  const control = useExclusiveOpen()
+  const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
+  if (use(StackLayerContext))
+    return (
+      <div className={styles.bar}>
+        <FollowWordMenu />
+        <PhoneViewMenu layers={layers} />
+      </div>
+    )
+  const faultControls = first !== undefined && (
+    <>
+      <ActionForm
+        {...control('crash')}
+        label="Crash a worker"
+        fields={[{ name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first }]}
+        onSubmit={({ node }) => performAction({ do: 'crash', node: node as string })}
+      />
+      <ActionForm
+        {...control('slow')}
+        label="Slow down a worker"
+        fields={[
+          { name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first },
+          {
+            name: 'factor',
+            label: 'Slowdown factor',
+            kind: 'integer',
+            min: 1,
+            max: 100,
+            initial: String(DEFAULT_SLOWDOWN_FACTOR),
+          },
+        ]}
+        onSubmit={({ node, factor }) => performAction({ do: 'slow', node: node as string, factor: Number(factor) })}
+      />
+    </>
+  )
+  // A challenge is solved by injecting faults, and its text cannot be edited.
+  const isChallenge = scenario?.goal !== undefined
+  return (
+    <div className={styles.bar}>
+      {isChallenge
+        ? faultControls
+        : hasJob && (
+            <>
+              <InputTextMenu />
+              <FollowWordMenu />
+            </>
+          )}
+      {canSubmit && (
+        <Button onClick={() => performAction({ do: 'submit' })}>
+          <Play size={15} aria-hidden="true" />
+          Run the job
+        </Button>
+      )}
+      {hasResult && scenario && (
+        <Button
+          onClick={() => {
+            location.hash = `/mapreduce/result/${resultPathOf(scenario, world)}`
+          }}
+        >
+          <ChartBarDecreasing size={15} aria-hidden="true" />
+          Show the result
+        </Button>
+      )}
+      <MoreActionsMenu>
+        {isChallenge ? <FollowWordMenu /> : faultControls}
+        {files.length > 0 && (
+          <ActionForm
+            {...control('read')}
+            label="Read a file"
+            fields={[
+              { name: 'file', label: 'File', kind: 'choice', options: files, initial: files[0] as string },
+              {
+                name: 'offset',
+                label: 'Offset (bytes)',
+                kind: 'integer',
+                min: 0,
+                max: 20_000_000,
+                initial: '0',
+              },
+              {
+                name: 'length',
+                label: 'Length (bytes)',
+                kind: 'integer',
+                min: 1,
+                max: 20_000_000,
+                initial: '16',
+              },
+            ]}
+            onSubmit={({ file, offset, length }) =>
+              performAction({
+                do: 'read',
+                client: MAPREDUCE_CLIENT,
+                file,
+                offset: Number(offset),
+                length: Number(length),
+              })
+            }
+          />
+        )}
+        {hasJob && <JobFunctionsMenu />}
+      </MoreActionsMenu>
+      <PhoneViewMenu layers={layers} />
+    </div>
+  )
+}
+
+/**
+ * Returns the URL segment for the result page. A word count links to its input text, so that the page can show where
+ * each word occurs. Any other job links to its output pairs.
+ */
+function resultPathOf(scenario: Scenario, world: World<MapReduceState>): string {
+  if (isWordCountJob(scenario.config as MapReduceConfig)) return urlSegmentForJob(scenario)
+  const pairs = readJobOutput(world).flatMap(({ reducer, pairs }) =>
+    pairs.map(([key, value]) => [reducer, key, value] as const),
+  )
+  return urlSegmentForOutput(scenario.title, pairs)
+}

@@ -1,0 +1,94 @@
+import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { Popup } from '../../../ui/menus/Popup.tsx'
+import styles from './Menus.module.css'
+
+const PARTITIONERS: readonly { value: Partitioner; words: string; hint: string }[] = [
+  {
+    value: 'hash',
+    words: 'String hash',
+    hint: 'A key goes to reducer hash(key) mod the number of reducers. The hash is Java’s String.hashCode.',
+  },
+  {
+    value: 'text',
+    words: 'Hadoop Text hash',
+    hint: 'A key goes to reducer hash(key) mod the number of reducers. The hash is Hadoop’s Text.hashCode.',
+  },
+  {
+    value: 'firstLetter',
+    words: 'First letter',
+    hint: 'Each reducer gets one part of the alphabet. Keys that do not start with a to z go to reducer 0.',
+  },
+]
+
+/** A popup with the job's settings. Every change reruns the job immediately. */
+export function JobSettingsMenu() {
+  const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
+  if (config === undefined) return null
+  const edit = (settingName: string, change: Partial<MapReduceConfig>) =>
+    editScenario(settingName, (old) => ({ ...old, config: { ...(old.config as MapReduceConfig), ...change } }))
+  return (
+    <Popup trigger={<Button>Job settings…</Button>} side="bottom" aria-label="Job settings">
+      <div className={styles.form}>
+        <label>
+          <span>Partition by</span>
+          <select
+            value={config.partitioner}
+            onChange={(event) => edit('partitioner', { partitioner: event.target.value as Partitioner })}
+          >
+            {PARTITIONERS.map(({ value, words }) => (
+              <option key={value} value={value}>
+                {words}
+              </option>
+            ))}
+          </select>
+        </label>
+        <p className={styles.hint}>{PARTITIONERS.find(({ value }) => value === config.partitioner)?.hint}</p>
+        <label className={styles.check}>
+          <input
+            type="checkbox"
+            checked={config.combiner}
+            onChange={(event) => edit('combiner', { combiner: event.target.checked })}
+          />
+          Use a combiner
+        </label>
+        <label className={styles.check}>
+          <input
+            type="checkbox"
+            checked={config.speculative}
+            onChange={(event) => edit('backups', { speculative: event.target.checked })}
+          />
+          Start backup tasks for stragglers
+        </label>
+        <NumberStepper
+          label="Start reducers at (% of maps done)"
+          title="The percentage of map tasks that must finish before the reducers start to fetch"
+          value={Math.round(config.slowstart * 100)}
+          min={0}
+          max={100}
+          step={25}
+          onChange={(percent) => edit('slowstart', { slowstart: percent / 100 })}
+        />
+        <NumberStepper
+          label="Replicas per block"
+          title="The number of datanodes that store each block"
+          value={config.replication}
+          min={1}
+          max={10}
+          onChange={(replication) => edit('replicas', { replication })}
+        />
+        <NumberStepper
+          label="Heartbeat interval (s)"
+          title="How often the master pings each worker to check that it is alive"
+          value={config.heartbeat_s}
+          min={1}
+          max={60}
+          onChange={(heartbeat_s) => edit('heartbeat', { heartbeat_s })}
+        />
+      </div>
+    </Popup>
+  )
+}

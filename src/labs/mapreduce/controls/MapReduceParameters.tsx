@@ -1,0 +1,78 @@
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
+import { getCachedBuiltIn } from '../../../store/loading/builtInScenarios.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { HdfsParameters } from '../../hdfs/controls/HdfsParameters.tsx'
+import { configuredSplitBytes, countSplitsOfFiles, findSplitSize } from '../jobSizes.ts'
+import { JobSettingsMenu } from './JobSettingsMenu.tsx'
+import { WorkersStepper } from './WorkersStepper.tsx'
+
+/** The controls for a job's parameters. Every change reruns the job immediately. */
+export function MapReduceParameters() {
+  const scenario = useSession((session) => session.opened?.scenario)
+  if (scenario === undefined) return null
+  const config = scenario.config as MapReduceConfig
+  if (config.input === undefined) return <HdfsParameters scenario={scenario} />
+  const edit = (settingName: string, change: (config: MapReduceConfig) => MapReduceConfig) =>
+    editScenario(settingName, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
+  return (
+    <>
+      <MappersStepper scenario={scenario} />
+      <NumberStepper
+        label="Reducers"
+        title="The number of reducers. Each writes one output file."
+        value={config.reducers}
+        min={1}
+        max={MAPREDUCE_LIMITS.reducers}
+        onChange={(reducers) => edit('reducers', (old) => ({ ...old, reducers }))}
+      />
+      <WorkersStepper />
+      <JobSettingsMenu />
+    </>
+  )
+}
+
+/** Sets the number of mappers. There is one mapper per split, so this control changes the split size. */
+function MappersStepper({ scenario }: { scenario: Scenario }) {
+  const config = scenario.config as MapReduceConfig
+  const files = jobInputFiles(config, scenario.files).map(({ data }) => data)
+  const bytes = configuredSplitBytes(config)
+  const mappers = countSplitsOfFiles(files, bytes)
+  // Each list of pairs goes to exactly one mapper, regardless of its size.
+  const fixed = config.input !== undefined && 'pairs' in config.input
+  const more = fixed ? undefined : findSplitSize(files, mappers + 1, 'more')
+  const fewer = fixed ? undefined : findSplitSize(files, mappers - 1, 'fewer')
+  return (
+    <NumberStepper
+      label="Mappers"
+      title={
+        fixed
+          ? 'The number of map tasks: one for each list of pairs'
+          : `The number of map tasks. Each task reads one input split of up to ${bytes.toLocaleString('en')} bytes. There cannot be more tasks than lines of text.`
+      }
+      value={mappers}
+      min={fewer === undefined ? mappers : 1}
+      max={more === undefined ? mappers : MAPREDUCE_LIMITS.splits}
+      onChange={(wanted) => {
+        const split_bytes = wanted > mappers ? more : fewer
+        if (split_bytes === undefined) return
+        // Several sizes give the same number of splits. Prefer the built-in scenario's size, so that stepping back
+        // restores that scenario.
+        const original = getCachedBuiltIn(scenario.basedOn)?.config as MapReduceConfig | undefined
+        const isBack =
+          original &&
+          countSplitsOfFiles(files, configuredSplitBytes(original)) === countSplitsOfFiles(files, split_bytes)
+        editScenario('mappers', (old) => ({
+          ...old,
+          config: {
+            ...(old.config as MapReduceConfig),
+            split_bytes: isBack ? original.split_bytes : split_bytes,
+          },
+        }))
+      }}
+    />
+  )
+}

@@ -1,0 +1,52 @@
+import { useMemo } from 'react'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { usePlayer } from '../../../store/player/player.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+
+type LayerName = 'nodes' | 'machines' | 'heartbeats' | 'daemons' | 'table'
+
+interface StageLayer {
+  readonly name: LayerName
+  readonly label: string
+  readonly on: boolean
+}
+
+const TABLE: StageLayer = { name: 'table', label: 'Table view', on: false }
+
+/** The built-in job that teaches the structure of the cluster. It opens with the machines view. */
+const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
+
+/** The entries of the View menu. They depend on the figure that is shown: a job's columns, or the machines. */
+export function useMapReduceLayers(): {
+  readonly layers: readonly StageLayer[]
+  readonly showsMachines: boolean
+} {
+  const scenario = useSession((session) => session.opened?.scenario)
+  const builtIn = useSession((session) => session.opened?.source.builtIn)
+  const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
+  const chosen = useView((view) => view.layers.machines)
+  return useMemo(() => {
+    const hasJob = (scenario?.config as MapReduceConfig | undefined)?.input !== undefined
+    const machines: StageLayer = {
+      name: 'machines',
+      label: 'Machines and racks',
+      on: (builtIn ?? scenario?.basedOn) === CLUSTER_SCENARIO,
+    }
+    if (!hasJob || (chosen ?? machines.on)) {
+      const layers: StageLayer[] = [
+        ...(hasJob ? [machines] : []),
+        { name: 'heartbeats', label: 'Heartbeats', on: !hasJob },
+        { name: 'daemons', label: 'Daemons', on: hasJob },
+        TABLE,
+      ]
+      return { layers, showsMachines: true }
+    }
+    // Key steps follow the data, and need the row of nodes only if a headline points to the master.
+    const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
+    return {
+      layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines, TABLE],
+      showsMachines: false,
+    }
+  }, [scenario, builtIn, isInKeySteps, chosen])
+}

@@ -1,0 +1,81 @@
+import { createContext, useContext } from 'react'
+import { KeyValuePairSpans, MonospaceText } from '../components/MonospaceText.tsx'
+import ink from '../components/textStyles.module.css'
+import type { PositionedToken } from '../layout/text/boxText.ts'
+import type { FigureTextToken } from '../layout/text/flowTokens.ts'
+import styles from './FollowableWords.module.css'
+
+/** The word that the user follows. */
+export const FollowedWordContext = createContext<string | undefined>(undefined)
+
+/** The key that the headline quotes. */
+export const FeaturedKeyContext = createContext<string | undefined>(undefined)
+
+/** Returns whether the keys of a piece of text include the followed word. */
+export function useHasFollowedWord(keys: readonly string[]): boolean {
+  const followed = useContext(FollowedWordContext)
+  return followed !== undefined && keys.includes(followed)
+}
+
+/** Draws words that the user can click to follow. The followed word is highlighted. */
+export function FollowableWords({
+  words,
+  tone,
+  size,
+}: {
+  words: readonly PositionedToken[]
+  tone: string
+  size: number
+}) {
+  return words.map((word, i) => <FollowableWord key={i} word={word} tone={tone} size={size} />)
+}
+
+export function FollowableWord({ word, tone, size }: { word: PositionedToken; tone: string; size: number }) {
+  const { text, keys, pair, x, y, width } = word
+  return (
+    <FollowWordTarget keys={keys} highlightBox={{ x: x - 2, y: y - size * 0.9, width: width + 4, height: size * 1.16 }}>
+      <MonospaceText text={text} className={pair ? ink.faintMono : tone} x={x} y={y} size={size}>
+        {pair && <KeyValuePairSpans pair={pair} />}
+      </MonospaceText>
+    </FollowWordTarget>
+  )
+}
+
+/**
+ * Wraps content that represents a word. Clicking it follows the word, and it is highlighted while the word is followed.
+ */
+export function FollowWordTarget({
+  keys,
+  highlightBox,
+  children,
+}: {
+  keys: FigureTextToken['keys']
+  /** The rectangle of the highlight behind the content. */
+  highlightBox: { readonly x: number; readonly y: number; readonly width: number; readonly height: number }
+  children: React.ReactNode
+}) {
+  const isFollowed = useHasFollowedWord(keys)
+  const featured = useContext(FeaturedKeyContext)
+  const isFeatured = keys.length === 1 && keys[0] === featured
+  return (
+    <g
+      className={isFollowed ? styles.lit : keys.length > 0 ? styles.word : ''}
+      data-key={keys[0]}
+      data-lit={isFollowed || undefined}
+    >
+      {(isFollowed || isFeatured) && (
+        <rect
+          className={isFollowed ? ink.lit : ink.featured}
+          {...highlightBox}
+          rx={Math.min(5, highlightBox.height / 4)}
+        />
+      )}
+      {children}
+    </g>
+  )
+}
+
+/** Returns the highlight rectangle for a whole row of a box. */
+export function rowHighlightBox({ x, y, width }: { x: number; y: number; width: number }, size: number) {
+  return { x: x - 3, y: y - size * 0.92, width: width + 6, height: size * 1.2 }
+}

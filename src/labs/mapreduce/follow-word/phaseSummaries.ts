@@ -1,0 +1,101 @@
+import type { JobPipeline } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
+import type { WordEvent, WordEventKind } from './wordEvents.ts'
+
+/** A summary of the followed word in one phase of the job. */
+export interface WordPhaseSummary {
+  readonly kind: WordEventKind | 'text'
+  /** The number of occurrences, pairs or lines. Undefined while there are none. */
+  readonly count: number | undefined
+  /** The noun for the count, such as "pairs emitted". */
+  readonly label: string
+  /** Where the counted items are, or how many came from each task. */
+  readonly detail: string
+}
+
+/** Returns the counts for a word in each phase, from its occurrences in the text to its line in the output. */
+export function summarizeWordByPhase(
+  word: string,
+  events: readonly WordEvent[],
+  { own, map, combiner }: JobPipeline,
+): readonly WordPhaseSummary[] {
+  const emitted = latestPerMapTask(events, 'map')
+  const left = latestPerMapTask(events, 'combine')
+  const shuffled = latestPerMapTask(events, 'shuffle')
+  const [written] = latestPerMapTask(events, 'output')
+  const stage = (
+    kind: WordPhaseSummary['kind'],
+    count: number,
+    one: string,
+    detail: string,
+    many = `${one}s`,
+  ): WordPhaseSummary => ({
+    kind,
+    count: count === 0 ? undefined : count,
+    label: count === 1 ? one : many,
+    detail: count === 0 ? 'not yet' : detail,
+  })
+  const pairs = (found: readonly WordEvent[]) => found.reduce((sum, { values }) => sum + values.length, 0)
+  const times = pairs(emitted)
+  const bytes = shuffled.reduce((sum, event) => sum + event.bytes, 0)
+  const perMap = formatShortList(
+    emitted.map((event) => `${spellOutCount(event.values.length)} in task ${event.map}`),
+    ', ',
+  )
+  const inSplits = emitted.map((event) => String(event.map))
+  const text =
+    map === 'pairs'
+      ? stage('text', times, 'pair in the input', splits(inSplits), 'pairs in the input')
+      : stage('text', times, 'time in the text', splits(inSplits), 'times in the text')
+  // A custom map function can emit keys that do not occur in the text, so the text phase is left out.
+  const first = own === undefined ? [text] : []
+  const uncombined = shuffled.length > 0 && shuffled.length === left.length ? uncombinedBytes(shuffled, times) : bytes
+  return [
+    ...first,
+    stage('map', times, 'pair emitted', perMap, 'pairs emitted'),
+    combiner
+      ? stage('combine', pairs(left), 'combined pair', formatShortList(left.map(valuesText)), 'combined pairs')
+      : stage('combine', pairs(left), 'pair on local disk', perMap, 'pairs on local disks'),
+    stage(
+      'shuffle',
+      pairs(shuffled),
+      'pair shuffled',
+      uncombined > bytes && own === undefined && map !== 'pairs'
+        ? `${bytes} B, down from ${uncombined} B`
+        : `${bytes} B`,
+      'pairs shuffled',
+    ),
+    stage(
+      'output',
+      written === undefined ? 0 : 1,
+      'line in the output',
+      `file ${written?.reducer}: ${formatKeyValuePair(word, written?.values[0] ?? '')}`,
+    ),
+  ]
+}
+
+/** Estimates the bytes that the shuffle would send for this word without a combiner. */
+function uncombinedBytes(shuffled: readonly WordEvent[], times: number): number {
+  const [first] = shuffled
+  return first === undefined ? 0 : (first.bytes / first.values.length) * times
+}
+
+/** Returns the last event of a kind for each map task, so that a re-executed task counts only once. */
+function latestPerMapTask(events: readonly WordEvent[], kind: WordEventKind): readonly WordEvent[] {
+  const found = new Map(events.filter((event) => event.kind === kind).map((event) => [event.map, event]))
+  return [...found.values()].sort((a, b) => (a.map ?? 0) - (b.map ?? 0))
+}
+
+const valuesText = ({ values }: WordEvent) => values.join(' and ')
+
+const splits = (indexes: readonly string[]) => `split${indexes.length === 1 ? '' : 's'} ${formatShortList(indexes)}`
+
+/** Formats a list such as "3 and 1" or "1, 2 and 4 more". */
+function formatShortList(names: readonly string[], and = ' and '): string {
+  if (names.length > 3) return `${names.slice(0, 2).join(', ')} and ${names.length - 2} more`
+  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')}${and}${names.at(-1)}`
+}
+
+const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
+
+export const spellOutCount = (count: number) => NUMBERS[count] ?? count.toLocaleString('en')

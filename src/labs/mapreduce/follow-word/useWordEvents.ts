@@ -1,0 +1,50 @@
+import { useEffect, useMemo } from 'react'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import type { FollowedWord } from '../layout/capsules.ts'
+import { describeWordEvent } from './describeWordEvent.ts'
+import { findWordEvents, type WordEvent } from './wordEvents.ts'
+
+/**
+ * Replaces the narration of the current step with a sentence about the followed word, if the step affects that word.
+ */
+export function useWordEventNarration(events: readonly WordEvent[]): void {
+  const cursor = useSession((session) => session.opened?.cursor)
+  const combiner = useSession(
+    (session) => (session.opened?.scenario.config as MapReduceConfig | undefined)?.combiner === true,
+  )
+  const word = useView((view) => view.followedWord)
+  const setNarration = useView((view) => view.overrideNarration)
+  const event = events.find(({ step }) => step === cursor)
+  useEffect(() => {
+    if (event === undefined || word === undefined) return
+    setNarration(describeWordEvent(event, word, events, combiner))
+    return () => setNarration(undefined)
+  }, [event, word, events, combiner, setNarration])
+}
+
+const NO_EVENTS: readonly WordEvent[] = []
+
+/** Returns the steps that affect the followed word. In Predict mode, future steps are left out. */
+export function useWordEvents(): readonly WordEvent[] {
+  const opened = useSession((session) => session.opened)
+  const word = useView((view) => view.followedWord)
+  const predicting = useView((view) => view.predicting)
+  const { recording, length = 0, cursor = 0, tree, branch = 0 } = opened ?? {}
+  const config = tree?.branch(branch).scenario.config as MapReduceConfig | undefined
+  const end = predicting ? cursor : length
+  return useMemo(() => {
+    if (recording === undefined || word === undefined || config === undefined) return NO_EVENTS
+    return findWordEvents(recording, length, word, mapReduceSettingsOf(config).shape).filter(({ step }) => step <= end)
+  }, [recording, length, word, config, end])
+}
+
+/** Returns the followed word, and whether the current step affects it. */
+export function useFollowedWord(): FollowedWord | undefined {
+  const word = useView((view) => view.followedWord)
+  const cursor = useSession((session) => session.opened?.cursor)
+  const isTold = useWordEvents().some(({ step }) => step === cursor)
+  return useMemo(() => (word === undefined ? undefined : { word, isNarrated: isTold }), [word, isTold])
+}

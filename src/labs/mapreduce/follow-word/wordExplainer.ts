@@ -1,0 +1,74 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import type { CausalLink } from '../../../features/why/causalChain.ts'
+import type { LabExplanations } from '../../../features/why/labExplanations.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import {
+  firstLetterIndex,
+  formatReducerLetterRange,
+  hadoopTextHash,
+  javaStringHash,
+} from '../../../protocols/mapreduce/data/partitioners.ts'
+import type { JobPipeline } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { outputPairsByCount } from '../model/outputKeys.ts'
+import { describeWordEvent } from './describeWordEvent.ts'
+import { findWordEvents, type WordEventKind } from './wordEvents.ts'
+
+const MAX_SUGGESTED_WORDS = 60
+const NEXT_EVENT_KIND: Partial<Record<WordEventKind, WordEventKind>> = {
+  map: 'combine',
+  combine: 'shuffle',
+  shuffle: 'reduce',
+  reduce: 'output',
+}
+
+/**
+ * Explains why a word ends up at its reducer. It lists the partitioner's rule first, then the word's steps in reverse
+ * order.
+ */
+export const followedWordExplainer: NonNullable<LabExplanations['wordTracing']> = {
+  listWords({ recording, length, scenario, frame }) {
+    const config = scenario.config as MapReduceConfig
+    if (config.input === undefined) return []
+    const world = (frame.revealsFuture ? recording.frame(length) : frame) as World<MapReduceState>
+    return outputPairsByCount(world, config)
+      .slice(0, MAX_SUGGESTED_WORDS)
+      .map(([word]) => word)
+  },
+  traceWord({ recording, length, scenario }, word, until) {
+    const { shape } = mapReduceSettingsOf(scenario.config as MapReduceConfig)
+    const events = findWordEvents(recording, length, word, shape).filter(({ step }) => step <= until)
+    const chain = events
+      .map(
+        (event): CausalLink => ({
+          step: event.step,
+          parentStep: events.find(
+            ({ step, kind, map = event.map }) =>
+              step >= event.step && kind === NEXT_EVENT_KIND[event.kind] && map === event.map,
+          )?.step,
+          kind: 'chain',
+          relation: event.kind === 'combine' && !shape.combiner ? 'partition' : event.kind,
+          sentence: describeWordEvent(event, word, events, shape.combiner),
+        }),
+      )
+      .reverse()
+    const first = events.find(({ kind }) => kind === 'combine')
+    if (first?.reducer === undefined) return chain
+    const rule = `The key “${word}” goes to reducer ${first.reducer}, because ${explainReducerChoice(word, first.reducer, shape)}. Every map task uses the same partitioner.`
+    return [{ step: first.step, kind: 'state', relation: 'partitioner', sentence: [rule] }, ...chain]
+  },
+}
+
+function explainReducerChoice(word: string, reducer: number, { partitioner, reducers }: JobPipeline): string {
+  const key = encodeUtf8(word)
+  if (reducers === 1) return 'there is only one reducer'
+  if (partitioner === 'firstLetter') {
+    return firstLetterIndex(key) === undefined
+      ? 'it does not start with a letter from a to z'
+      : `it starts with ${word[0]} and this reducer gets the letters ${formatReducerLetterRange(reducer, reducers)}`
+  }
+  const hash = (partitioner === 'hash' ? javaStringHash(word) : hadoopTextHash(key)) & 0x7fffffff
+  return `its hash is ${hash}, there are ${reducers} reducers, and ${hash} mod ${reducers} = ${reducer}`
+}

@@ -1,0 +1,118 @@
+import { encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { reducerForKey } from '../../../protocols/mapreduce/data/partitioners.ts'
+import { curveToSvgPath, type Point } from '../../../scene/graphics/geometry.ts'
+import { type FigureRect, type JobLayout, jobCellBox } from '../layout/jobLayout.ts'
+import { layOutOutputRows, layOutReducerRows } from '../layout/keyRows.ts'
+import { reducerEntryPoint, shuffleCurve } from '../layout/messageCurves.ts'
+import { findPartitionRowBox } from '../layout/partitionRows.ts'
+import { layOutEmittedPairs, layOutSplitText, type PositionedToken } from '../layout/text/boxText.ts'
+import type { JobViewModel } from '../model/jobViewModel.ts'
+import { countOccurrences } from './countOccurrences.ts'
+import { findValuesForKey } from './wordEvents.ts'
+
+/** One segment of the followed word's path through the job. */
+export interface WordPathSegment {
+  /** The part of the job that the segment covers: `map 0`, `shuffle 0` or `output`. */
+  readonly name: string
+  /** The `d` attribute of the SVG path. */
+  readonly line: string
+  readonly width: number
+  /** Whether the word has already traveled along this segment. */
+  readonly isTraveled: boolean
+}
+
+/** The path of the followed word through the whole job. */
+export interface FollowedWordPath {
+  readonly segments: readonly WordPathSegment[]
+  /** The boxes that contain the word now or later, keyed by `jobEndpointKey`. All other boxes are dimmed. */
+  readonly boxKeys: ReadonlySet<string>
+  readonly reducer: number
+}
+
+/** Stroke widths in pixels: per occurrence of the word, the maximum for all occurrences together, and the minimum. */
+const THICKNESS = { each: 2.4, all: 16, least: 1.75 } as const
+
+/** Computes the path of a word through the boxes of the figure. */
+export function layOutWordPath(viewModel: JobViewModel, layout: JobLayout, word: string): FollowedWordPath {
+  const { splits, maps, reduces, outputs, shape } = viewModel
+  const key = encodeUtf8(word)
+  const reducer = reducerForKey(key, shape.partitioner, Math.max(1, reduces.length))
+  const hasWord = ({ keys }: PositionedToken) => keys.includes(word)
+  const combined = maps.map(({ partitions }) => findValuesForKey(partitions?.[reducer]?.data ?? '', key))
+  const counts = combined.map(countOccurrences)
+  const total = counts.reduce((sum, count) => sum + count, 0)
+  const each = Math.min(THICKNESS.each, THICKNESS.all / Math.max(1, total))
+  const thickness = (count: number) => Math.max(THICKNESS.least, count * each) * layout.zoom
+  const boxKeys = new Set([`reduce ${reducer}`, `output ${reducer}`])
+  const segments: WordPathSegment[] = []
+  maps.forEach((map, i) => {
+    const split = splits[i]
+    const inText = split === undefined ? [] : layOutSplitText(split, shape.map, layout).filter(hasWord)
+    const emitted = layOutEmittedPairs(map, layout).filter(hasWord)
+    const row = findPartitionRowBox(map, reducer, layout)
+    const isThere = (combined[i] ?? []).length > 0
+    if (inText.length > 0 || isThere || emitted.length > 0) boxKeys.add(`split ${i}`).add(`map ${i}`)
+    if (isThere) boxKeys.add(`partition ${i}`)
+    const line = pathThroughMap(inText, emitted, jobCellBox(layout, 'map', i), isThere ? row : undefined, layout)
+    if (line !== '') segments.push({ name: `map ${i}`, line, width: thickness(1), isTraveled: true })
+  })
+  const box = jobCellBox(layout, 'reduce', reducer)
+  const own = reduces[reducer]
+  if (box === undefined || own === undefined) return { segments, boxKeys, reducer }
+  const rowOf = layOutReducerRows(own, layout, word)?.rows.find(({ row }) => row.word === word)
+  const mono = layout.fontSizes.mono
+  // The lines arrive stacked below each other, centered on the word's row in the reducer.
+  let y = rowOf && rowOf.y - mono * 0.33 - thickness(total) / 2
+  counts.forEach((count, i) => {
+    const row = findPartitionRowBox(maps[i], reducer, layout)
+    if (count === 0 || row === undefined) return
+    const width = thickness(count)
+    const end =
+      rowOf === undefined || y === undefined
+        ? reducerEntryPoint(box, i, maps.length, layout.zoom)
+        : { x: rowOf.x - mono * 0.5 + 5 * layout.zoom, y: y + width / 2 }
+    if (y !== undefined) y += width
+    const line = curveToSvgPath(shuffleCurve(row, end, layout.zoom))
+    segments.push({ name: `shuffle ${i}`, line, width, isTraveled: own.pieces[i] === 'here' })
+  })
+  const file = outputs[reducer]
+  const written = file && layOutOutputRows(file, layout, word)?.rows.find(({ row }) => row[0] === word)
+  if (rowOf !== undefined && written !== undefined) {
+    const start = { x: rowOf.x + rowOf.width + mono * 0.5, y: rowOf.y - mono * 0.33 }
+    const line = horizontalCurve(start, { x: written.x - mono * 0.5, y: written.y - mono * 0.33 })
+    segments.push({ name: 'output', line, width: thickness(total), isTraveled: true })
+  }
+  return { segments, boxKeys, reducer }
+}
+
+/**
+ * Returns the SVG path from each occurrence in the text, under its emitted pair, to the partition that holds the
+ * combined pairs.
+ */
+function pathThroughMap(
+  inText: readonly PositionedToken[],
+  emitted: readonly PositionedToken[],
+  box: FigureRect | undefined,
+  row: FigureRect | undefined,
+  { fontSizes, zoom }: JobLayout,
+): string {
+  if (box === undefined) return ''
+  const under = fontSizes.mono * 0.26
+  return emitted
+    .map((pair, i) => {
+      const source = inText[Math.min(i, inText.length - 1)]
+      const at = { x: pair.x, y: pair.y + under }
+      const come = source === undefined ? '' : horizontalCurve({ x: source.x + source.width, y: source.y + under }, at)
+      if (row === undefined) return come
+      const right = { x: box.x + box.width - 4 * zoom, y: at.y }
+      const end = { x: row.x + 4 * zoom, y: row.y + row.height / 2 }
+      return `${come}M${at.x} ${at.y}H${right.x}${horizontalCurve(right, end).replace(/^M[^C]*/, '')}`
+    })
+    .join('')
+}
+
+/** Returns an SVG curve that is horizontal at both ends. */
+function horizontalCurve(from: Point, to: Point): string {
+  const middle = (from.x + to.x) / 2
+  return `M${from.x} ${from.y}C${middle} ${from.y} ${middle} ${to.y} ${to.x} ${to.y}`
+}

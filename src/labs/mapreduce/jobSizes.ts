@@ -1,0 +1,78 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
+import { countInputSplits, inputSplitRanges } from '../../protocols/mapreduce/data/inputSplits.ts'
+import { splitLines } from '../../protocols/mapreduce/data/lineEndings.ts'
+import { rangeReadBySplit } from '../../protocols/mapreduce/data/recordReader.ts'
+import type { ByteString } from '../../protocols/mapreduce/state.ts'
+
+/** Returns the total number of splits that the files are divided into. */
+export function countSplitsOfFiles(files: readonly ByteString[], splitBytes: number): number {
+  return files.reduce((count, { length }) => count + countInputSplits(length, splitBytes), 0)
+}
+
+/**
+ * Returns a split size that gives `maps` map tasks, each with at least one line. Not every count is possible, because
+ * each file is divided into equal parts. In that case the next larger or smaller count is used, as `otherwise` says.
+ * Returns undefined if there is no such count.
+ */
+export function findSplitSize(
+  files: readonly ByteString[],
+  maps: number,
+  otherwise: 'more' | 'fewer',
+): number | undefined {
+  const bytes = files.reduce((sum, { length }) => sum + length, 0)
+  const lines = files.reduce((sum, data) => sum + splitLines(data).length, 0)
+  const maxSplits = Math.min(MAPREDUCE_LIMITS.splits, lines)
+  const [first, step] = otherwise === 'more' ? [maps, 1] : [Math.min(maps, maxSplits), -1]
+  for (let count = first; count >= files.length && count <= maxSplits; count += step) {
+    const size = [Math.ceil(bytes / count) || 1, smallestSplitSize(files, count)].find(
+      (size) => countSplitsOfFiles(files, size) === count && files.every((data) => hasLineInEverySplit(data, size)),
+    )
+    if (size !== undefined) return size
+  }
+  return undefined
+}
+
+/** Returns the smallest split size that gives at most `count` splits. */
+function smallestSplitSize(files: readonly ByteString[], count: number): number {
+  let [low, high] = [0, Math.max(1, ...files.map(({ length }) => length))]
+  while (high - low > 1) {
+    const middle = (low + high) >> 1
+    if (countSplitsOfFiles(files, middle) > count) low = middle
+    else high = middle
+  }
+  return high
+}
+
+/** Whether every map task of the file gets at least one line. Always true for a file with a single split. */
+function hasLineInEverySplit(data: ByteString, splitBytes: number): boolean {
+  const splits = inputSplitRanges(data.length, splitBytes)
+  return splits.length === 1 || splits.every((split) => rangeReadBySplit(split, data).length > 0)
+}
+
+/** Returns the split size of a scenario, which defaults to the block size. */
+export function configuredSplitBytes(config: Pick<MapReduceConfig, 'split_bytes' | 'block_bytes'>): number {
+  return config.split_bytes ?? config.block_bytes
+}
+
+/**
+ * Returns the configuration with `count` workers. Removes workers from the end, or adds workers that are modeled on the
+ * last worker.
+ */
+export function withWorkerCount(config: MapReduceConfig, count: number): MapReduceConfig {
+  if (typeof config.workers === 'number') return { ...config, workers: count }
+  const workers = workerConfigsOf(config).slice(0, count)
+  const names = new Set(workers.map(({ name }) => name))
+  const model = workers.at(-1) ?? { rack: 'rack1', slots: 2, speed: 1 }
+  for (let i = 1; workers.length < count; i++) {
+    const name = `w${i}`
+    if (!names.has(name)) workers.push({ ...model, name, speed: 1 })
+  }
+  return { ...config, workers }
+}
+
+/** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
+export function minWorkerCount({ config, actions }: Pick<Scenario, 'config' | 'actions'>): number {
+  const names = workerConfigsOf(config as MapReduceConfig).map(({ name }) => name)
+  return actions.reduce((maxSplits, { node }) => Math.max(maxSplits, names.indexOf(String(node)) + 1), 1)
+}

@@ -1,0 +1,73 @@
+import type { CursorTense } from '../../../scene/timeline/spaceTimeLayout.ts'
+import { JOB_DISPLAY_PHASES, type JobDisplayPhase } from '../model/jobPhase.ts'
+import type { FigureRect, HorizontalExtent, JobLayout } from './jobLayout.ts'
+
+/** The heading of a column. The box encloses its text. */
+export interface JobColumnHeading extends FigureRect {
+  readonly name: string
+  /** The extent of the arrow-shaped band behind the text. */
+  readonly band: HorizontalExtent
+  readonly tense: CursorTense
+}
+
+/** Returns the font size in pixels. */
+export function columnHeadingFontSize({ zoom, fontSizes }: Pick<JobLayout, 'zoom' | 'fontSizes'>): number {
+  return Math.max(13, Math.min(15 * zoom, fontSizes.text * 1.05))
+}
+
+/** A name, the first phase that it covers, and its left edge. */
+type Heading = readonly [name: string, phase: JobDisplayPhase, x: number]
+
+function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): readonly Heading[] {
+  const { columns, margin, scale, part, usesTextRows, zoom } = layout
+  if (usesTextRows) return [[{ map: 'Map', shuffle: 'Shuffle', output: 'Output' }[part ?? 'map'], 'input', margin]]
+  const reduce = columns.reduce.x
+  if (scale === 'tiles')
+    return [
+      ['Map', 'input', columns.split.x],
+      ['Reduce', 'shuffle', reduce],
+    ]
+  const input: Heading = ['Input', 'input', columns.split.x]
+  const output: Heading = ['Output', 'output', columns.output.x]
+  if (isWriting) return [input, ['Replicas', 'map', columns.map.x], ['Reduce', 'reduce', reduce], output]
+  // The gap is narrower than the word, so the heading of the shuffle overlaps its neighbors' columns.
+  const overlap = 10 * zoom
+  return [
+    input,
+    ['Map', 'map', columns.map.x],
+    [combiner ? 'Combine' : 'Partition', 'combine', columns.partition.x],
+    ['Shuffle', 'shuffle', columns.partition.x + columns.partition.width - overlap],
+    ['Reduce', 'reduce', reduce + overlap],
+    output,
+  ]
+}
+
+/** Lays out the column headings. While the input is being written, its replicas replace the map tasks. */
+export function layOutColumnHeadings(
+  layout: JobLayout,
+  combiner: boolean,
+  isWriting: boolean,
+  now: JobDisplayPhase,
+): JobColumnHeading[] {
+  const { columns, titleY, zoom, right, usesTextRows } = layout
+  const fontSize = columnHeadingFontSize(layout)
+  const headings = headingsOf(layout, combiner, isWriting)
+  const current = headings.findLastIndex(
+    ([, phase]) => JOB_DISPLAY_PHASES.indexOf(phase) <= JOB_DISPLAY_PHASES.indexOf(now),
+  )
+  const end = usesTextRows ? right : columns.output.x + columns.output.width
+  return headings.map(([name, , x], i) => {
+    const next = headings[i + 1]?.[2]
+    const band = { x, width: (next === undefined ? end : next + 3 * zoom) - x }
+    const width = name.length * fontSize * 0.52
+    return {
+      name,
+      band,
+      tense: i < current ? 'past' : i === current ? 'now' : 'future',
+      x: x + (band.width - width) / 2,
+      y: titleY - fontSize * 0.75,
+      width,
+      height: fontSize,
+    }
+  })
+}

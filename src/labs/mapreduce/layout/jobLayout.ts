@@ -1,0 +1,313 @@
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import {
+  BASE_JOB_WIDTH_PX,
+  COMPACT_COLUMN_WIDTHS,
+  columnWidthsFor,
+  JOB_COLUMNS,
+  type JobColumn,
+  type JobColumnWidths,
+  type JobContentKind,
+} from './columnWidths.ts'
+
+/** A rectangle in pixels, measured from the top left corner of the figure. */
+export interface FigureRect {
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
+}
+
+/** A horizontal range in pixels. */
+export interface HorizontalExtent {
+  readonly x: number
+  readonly width: number
+}
+
+/** The group of columns that a narrow stage shows at one time. */
+export type JobSection = 'map' | 'shuffle' | 'output'
+
+/** Whether each task is drawn as a box, or as a small tile because boxes do not fit. */
+export type TaskDisplayMode = 'boxes' | 'tiles'
+
+/** The positions of the nodes, headings, columns and rows on the job stage. */
+export interface JobLayout {
+  readonly size: ElementSize
+  /** The scale factor for everything except the column widths. */
+  readonly zoom: number
+  readonly scale: TaskDisplayMode
+  /**
+   * Whether a map task's box is tall enough for one line per reducer, and whether a reducer's box is tall enough to
+   * list its keys.
+   */
+  readonly detailed: { readonly maps: boolean; readonly reduces: boolean }
+  /** Whether the boxes of the map tasks are large enough to show the emitted pairs. */
+  readonly withPairs: boolean
+  /** Whether each task is drawn as a row of text, because the stage is narrow and boxes do not fit. */
+  readonly usesTextRows: boolean
+  /** The section that a narrow stage shows. Undefined if all columns are visible. */
+  readonly part: JobSection | undefined
+  readonly margin: number
+  /** The right edge of the nodes and the columns. */
+  readonly right: number
+  /** Whether the row of nodes is drawn, with the messages that start or end there. */
+  readonly hasNodes: boolean
+  /** The row of nodes at the top. It wraps to two lines on a narrow stage. */
+  readonly nodeRow: { readonly y: number; readonly height: number; readonly lines: 1 | 2 }
+  /** The vertical center of the corridor for messages between the nodes and the column headings. */
+  readonly corridorY: number
+  readonly headings: { readonly y: number; readonly height: number }
+  /** The baseline of the column headings. */
+  readonly titleY: number
+  readonly columns: Readonly<Record<JobColumn, HorizontalExtent>>
+  /** The position and height of each map row and each reducer row. Empty if tasks are drawn as tiles. */
+  readonly rows: readonly { readonly y: number; readonly height: number }[]
+  readonly reduceRows: readonly { readonly y: number; readonly height: number }[]
+  /** The top and bottom edges of the columns. */
+  readonly top: number
+  readonly bottom: number
+  /** The box for a reducer's backup task, below the reducers. */
+  readonly backup: FigureRect
+  /** The font sizes in pixels. */
+  readonly fontSizes: { readonly text: number; readonly mono: number }
+}
+
+/** The properties of a job that determine its layout. */
+export interface JobDimensions {
+  readonly maps: number
+  readonly reducers: number
+  /** The number of keys that each reducer has at the end of the run, if known. */
+  readonly keys?: readonly number[] | undefined
+  readonly content?: JobContentKind
+  /** Whether space is kept under the reducers for a backup task. */
+  readonly hasBackups?: boolean
+}
+
+/** A smaller stage or row, before zoom, has no space for the pairs that map emits. */
+const MIN_SIZE_FOR_PAIRS = { width: 840, row: 50 } as const
+
+/** The line height as a multiple of the font size. */
+export const JOB_LINE_HEIGHT = { high: 1.35, low: 1.14 } as const
+/** The height that the title of a box and its padding take, in lines. */
+const TITLE_LINES = 1.55
+/** A reducer with more keys than this gets no extra height for them. */
+const MAX_WEIGHTED_KEYS = 10
+
+/** The first and last column of each section on a narrow stage. */
+const SECTION_COLUMNS: Readonly<Record<JobSection, readonly [JobColumn, JobColumn]>> = {
+  map: ['split', 'partition'],
+  shuffle: ['partition', 'reduce'],
+  output: ['reduce', 'output'],
+}
+/** A stage narrower than this shows only one section of the columns at a time. */
+export const NARROW_JOB_STAGE_PX = 600
+/** A stage shorter than this, such as on a 1280 x 720 projector, uses tighter spacing. */
+const SHORT_STAGE_PX = 460
+/** A stage shorter than this has space for only one line of nodes. */
+const MIN_TWO_ROW_HEIGHT_PX = { upright: 260, wide: 320 } as const
+/** At this width and above, the node names fit on one line. */
+const ONE_NODE_ROW_WIDTH_PX = 460
+/** On a stage narrower than this, the action buttons are placed elsewhere (see `Figure`). */
+const PHONE_WIDTH_PX = 560
+
+/** The height of a task that is drawn as a row of text. */
+const TEXT_ROW_HEIGHT_PX = 18
+
+/** The gap after the last column in presenter mode, where the code pane may be directly to the right. */
+export const GAP_BEFORE_CODE_PX = 32
+
+/** A job with more tasks than this is drawn as tiles. */
+const MAX_MAP_BOXES = 12
+const MAX_REDUCER_BOXES = 8
+
+/**
+ * Lays out the job figure for a stage of the given size. In presenter mode, no space is reserved for action buttons.
+ */
+export function layOutJob(
+  size: ElementSize,
+  zoom: number,
+  shape: JobDimensions,
+  part: JobSection,
+  { presenting = false, hasNodes = true } = {},
+): JobLayout {
+  const narrow = size.width < NARROW_JOB_STAGE_PX
+  const phone = size.width < PHONE_WIDTH_PX
+  const isShort = size.height < SHORT_STAGE_PX * Math.max(1, zoom)
+  const margin = phone ? 12 : narrow ? 20 : 32
+  const chip = (isShort ? 24 : 26) * zoom
+  const lines = narrow && size.height >= minTwoRowHeight(size) ? 2 : 1
+  const strip = { y: isShort ? 4 : 5, height: chip, lines } as const
+  const stripEnd = strip.y + lines * chip + (lines - 1) * 5
+  // A message between two nodes fits between the nodes and the headings.
+  const corridorY = stripEnd + 16 * zoom
+  const headings = {
+    y: hasNodes ? stripEnd + 31 * zoom : strip.y,
+    height: Math.max(20, (isShort ? 24 : 28) * zoom),
+  }
+  const top = headings.y + headings.height + (isShort ? 6 : 9) * zoom
+  const bottom = size.height - spaceBelowColumns(size, phone, presenting, zoom, shape.hasBackups ?? true)
+  const shown = narrow ? SECTION_COLUMNS[part] : (['split', 'output'] as const)
+  // In presenter mode, the code pane may be directly to the right of the figure.
+  const right = size.width - margin - (presenting && !narrow ? GAP_BEFORE_CODE_PX : 0)
+  // In presenter mode, the map rows extend to the bottom edge, because a reducer's backup task is in another column.
+  const mapBottom = presenting ? size.height - 8 : bottom
+  const gap = (isShort || presenting ? 6 : 12) * zoom
+  const rows = layOutRows(shape.maps, top, mapBottom, 150 * zoom, gap)
+  const evenRows = layOutRows(shape.reducers, top, bottom, 260 * zoom, gap)
+  // An empty text has no map tasks, and an HDFS-only scenario has no reducers. Missing rows do not limit the height.
+  const row = rows[0]?.height ?? Number.POSITIVE_INFINITY
+  const reduceRow = evenRows[0]?.height ?? Number.POSITIVE_INFINITY
+  const scale = chooseDisplayMode(shape, row, reduceRow, zoom)
+  const withPairs =
+    size.width >= MIN_SIZE_FOR_PAIRS.width * zoom && row >= MIN_SIZE_FOR_PAIRS.row * zoom && scale === 'boxes'
+  const { content = 'words' } = shape
+  const columns = layOutColumns(
+    withPairs ? columnWidthsFor(content, hasNodes) : COMPACT_COLUMN_WIDTHS,
+    margin,
+    right,
+    shown,
+  )
+  const keys = evenRows.map((_, i) => Math.min(MAX_WEIGHTED_KEYS, Math.max(1, shape.keys?.[i] ?? 1)))
+  const smallest = 13 * Math.max(1, zoom)
+  // Text grows with the columns, as long as three lines of a split and the keys of the reducers still fit.
+  const reduceLines = keys.reduce((sum, count) => sum + count + TITLE_LINES, 0)
+  const fitting = Math.min(
+    presenting ? Number.POSITIVE_INFINITY : 17 * zoom,
+    row / ((content === 'pairs' ? 2 : 3) + TITLE_LINES) / 1.25,
+    (reduceRow * keys.length) / reduceLines / 1.25 || Number.POSITIVE_INFINITY,
+  )
+  const grown = (base: number) =>
+    Math.max(smallest, withPairs ? Math.min(fitting, (base * (right - margin)) / BASE_JOB_WIDTH_PX) : 0)
+  const letters = { text: grown(12.4), mono: grown(content === 'pairs' ? 15 : 12.6) }
+  const line = letters.mono * JOB_LINE_HEIGHT.low
+  const reduceRows = weightRowsByKeys(evenRows, keys, (1 + TITLE_LINES) * line)
+  const lastRow = reduceRows.at(-1)
+  return {
+    size,
+    zoom,
+    scale,
+    detailed: {
+      maps: row >= Math.max(MIN_SIZE_FOR_PAIRS.row * zoom, shape.reducers * line + 4 * zoom),
+      reduces: reduceRow >= (2 + TITLE_LINES) * line,
+    },
+    withPairs,
+    usesTextRows:
+      narrow &&
+      scale === 'tiles' &&
+      (bottom - top) / Math.max(shape.maps, shape.reducers, 1) >= TEXT_ROW_HEIGHT_PX * zoom,
+    part: narrow ? part : undefined,
+    margin,
+    right,
+    hasNodes,
+    nodeRow: strip,
+    corridorY,
+    headings,
+    titleY: headings.y + headings.height / 2 + smallest * 0.38,
+    columns,
+    rows: scale === 'tiles' ? [] : rows,
+    reduceRows: scale === 'tiles' ? [] : reduceRows,
+    top,
+    bottom,
+    backup: {
+      x: columns.reduce.x - 36 * zoom,
+      y: (lastRow?.y ?? top) + (lastRow?.height ?? 0) + 8 * zoom,
+      width: columns.reduce.width + 36 * zoom,
+      height: 30 * zoom,
+    },
+    fontSizes: letters,
+  }
+}
+
+/**
+ * Redistributes the height of equal rows by their number of keys. Every row gets at least `minHeight`, if there is
+ * space.
+ */
+function weightRowsByKeys(rows: JobLayout['rows'], keys: readonly number[], minHeight: number): JobLayout['rows'] {
+  const even = rows[0]?.height ?? 0
+  const base = Math.min(even, minHeight)
+  const weights = keys.map((count) => count - 0.8)
+  const unit = ((even - base) * rows.length) / weights.reduce((sum, weight) => sum + weight, 0)
+  let shift = 0
+  return rows.map(({ y }, i) => {
+    const row = { y: y + shift, height: base + (weights[i] ?? 0) * unit }
+    shift += row.height - even
+    return row
+  })
+}
+
+const minTwoRowHeight = ({ width }: ElementSize) =>
+  width < ONE_NODE_ROW_WIDTH_PX ? MIN_TWO_ROW_HEIGHT_PX.upright : MIN_TWO_ROW_HEIGHT_PX.wide
+
+/**
+ * Returns the height to reserve below the columns for a backup task and the action buttons. Presenter mode has no
+ * buttons.
+ */
+function spaceBelowColumns(
+  size: ElementSize,
+  phone: boolean,
+  presenting: boolean,
+  zoom: number,
+  hasBackups: boolean,
+): number {
+  const { height } = size
+  if ((height < minTwoRowHeight(size) || !hasBackups) && (phone || presenting)) return 8
+  if (phone) return 40
+  return presenting ? 44 * zoom : height < SHORT_STAGE_PX ? 62 : 64
+}
+
+/**
+ * Scales the columns so that the range from `first` to `last` fills the space from `start` to `end`. The other columns
+ * lie outside that space.
+ */
+function layOutColumns(
+  widths: JobColumnWidths,
+  start: number,
+  end: number,
+  [first, last]: readonly [JobColumn, JobColumn],
+): Record<JobColumn, HorizontalExtent> {
+  const from = JOB_COLUMNS.indexOf(first)
+  const to = JOB_COLUMNS.indexOf(last)
+  const units = JOB_COLUMNS.slice(from, to + 1).reduce(
+    (sum, column, i) => sum + widths[column].width + (from + i < to ? widths[column].gap : 0),
+    0,
+  )
+  const unit = Math.max(0.2, (end - start) / units)
+  const before = JOB_COLUMNS.slice(0, from).reduce((sum, column) => sum + widths[column].width + widths[column].gap, 0)
+  let x = start - before * unit
+  const found = {} as Record<JobColumn, HorizontalExtent>
+  for (const column of JOB_COLUMNS) {
+    found[column] = { x, width: widths[column].width * unit }
+    x += (widths[column].width + widths[column].gap) * unit
+  }
+  return found
+}
+
+/** Stacks `count` equal rows from `top` toward `bottom`. No row is taller than `maxHeight`. */
+function layOutRows(
+  count: number,
+  top: number,
+  bottom: number,
+  maxHeight: number,
+  widestGap: number,
+): { y: number; height: number }[] {
+  const availableHeight = Math.max(40, bottom - top)
+  const gap = Math.min(widestGap, availableHeight / Math.max(1, count) / 5)
+  const height = Math.min(maxHeight, (availableHeight - gap * (count - 1)) / Math.max(1, count))
+  if (count > MAX_MAP_BOXES) return []
+  return Array.from({ length: count }, (_, i) => ({ y: top + i * (height + gap), height }))
+}
+
+function chooseDisplayMode(
+  { maps, reducers }: JobDimensions,
+  row: number,
+  reduceRow: number,
+  zoom: number,
+): TaskDisplayMode {
+  const tooMany = maps > MAX_MAP_BOXES || reducers > MAX_REDUCER_BOXES
+  return tooMany || row < 24 * zoom || reduceRow < 34 * zoom ? 'tiles' : 'boxes'
+}
+
+/** Returns the box at the given column and row. */
+export function jobCellBox(layout: JobLayout, column: JobColumn, index: number): FigureRect | undefined {
+  const row = (column === 'reduce' || column === 'output' ? layout.reduceRows : layout.rows)[index]
+  return row && { ...layout.columns[column], ...row }
+}

@@ -1,0 +1,75 @@
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import type { ReducerKeyGroup, ReduceTaskViewModel } from '../model/reduceTasks.ts'
+import { type FigureRect, type JobLayout, jobCellBox } from './jobLayout.ts'
+import { boxPadding, boxTitleBaseline, measureBoxLines } from './text/boxText.ts'
+
+/** One row of a box, with its position. */
+export interface PlacedKeyRow<T> {
+  readonly row: T
+  readonly x: number
+  /** The text baseline. */
+  readonly y: number
+  readonly width: number
+}
+
+/** The visible rows of a box, and the number of rows that do not fit. */
+export interface KeyRowsLayout<T> {
+  readonly rows: readonly PlacedKeyRow<T>[]
+  readonly more: number
+  /** The position of the "… N more" line. */
+  readonly moreAt: Point
+}
+
+/**
+ * Places rows under the title of a box.
+ *
+ * @param isWanted selects a row that must be shown. If necessary, it replaces the last visible row.
+ */
+function placeRows<T>(
+  all: readonly T[],
+  box: FigureRect,
+  layout: JobLayout,
+  isWanted: (row: T) => boolean,
+): KeyRowsLayout<T> {
+  const { maxLines, lineHeight } = measureBoxLines(box, layout, all.length)
+  const shown = takeIncludingWanted(all, all.length > maxLines ? Math.max(0, maxLines - 1) : all.length, isWanted)
+  const pad = boxPadding(box, layout)
+  const startOf = (line: number) => ({ x: box.x + pad, y: boxTitleBaseline(box, layout) + lineHeight * (line + 1) })
+  return {
+    rows: shown.map((row, i) => ({ row, ...startOf(i), width: box.width - 2 * pad })),
+    more: all.length - shown.length,
+    moreAt: startOf(shown.length),
+  }
+}
+
+/** Returns the first `count` rows. If the wanted row comes later, it replaces the last of them. */
+function takeIncludingWanted<T>(rows: readonly T[], count: number, isWanted: (row: T) => boolean): readonly T[] {
+  const wanted = rows.findIndex(isWanted)
+  if (wanted < count || count === 0) return rows.slice(0, count)
+  return [...rows.slice(0, count - 1), rows[wanted] as T]
+}
+
+/**
+ * Lays out a reducer's keys. If not all keys fit, the followed word stays visible, or else a key that has just arrived.
+ */
+export function layOutReducerRows(
+  { index, rows }: Pick<ReduceTaskViewModel, 'index' | 'rows'>,
+  layout: JobLayout,
+  followed: string | undefined,
+): KeyRowsLayout<ReducerKeyGroup> | undefined {
+  const box = jobCellBox(layout, 'reduce', index)
+  if (box === undefined || !layout.detailed.reduces) return undefined
+  const isWanted = ({ word, fresh }: ReducerKeyGroup) => (followed === undefined ? fresh.length > 0 : word === followed)
+  return placeRows(rows, box, layout, isWanted)
+}
+
+/** Lays out the lines of an output file. */
+export function layOutOutputRows<T extends readonly [string, unknown]>(
+  { index, pairs }: { readonly index: number; readonly pairs: readonly T[] },
+  layout: JobLayout,
+  followed: string | undefined,
+): KeyRowsLayout<T> | undefined {
+  const box = jobCellBox(layout, 'output', index)
+  if (box === undefined || !layout.detailed.reduces) return undefined
+  return placeRows(pairs, box, layout, ([word]) => word === followed)
+}

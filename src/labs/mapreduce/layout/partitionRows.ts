@@ -1,0 +1,90 @@
+import { displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { findValuesForKey } from '../follow-word/wordEvents.ts'
+import type { MapPartitionViewModel, MapTaskViewModel } from '../model/mapTasks.ts'
+import { type FigureRect, JOB_LINE_HEIGHT, type JobLayout, jobCellBox } from './jobLayout.ts'
+import { type PositionedToken, positionTokenLines } from './text/boxText.ts'
+import { monoTextWidth } from './text/fitText.ts'
+import { ELLIPSIS_TOKEN, type FigureTextToken, flowTextTokens, tokenOfPair } from './text/flowTokens.ts'
+
+/** The lines of a map task's output that go to one reducer. */
+export interface PartitionRow extends FigureRect {
+  readonly reducer: number
+  readonly lines: number
+}
+
+const MAX_LINE_HEIGHT = 1.6
+
+/** The distance from the left edge of the box to the pairs, which leaves space for the reducer's swatch. */
+export const partitionIndent = ({ fontSizes }: JobLayout) => fontSizes.mono * 2
+
+const columnsIn = (layout: JobLayout) =>
+  (layout.columns.partition.width - partitionIndent(layout) - 4 * layout.zoom) /
+  monoTextWidth('0', layout.fontSizes.mono)
+
+function tokensOf({ pairs, records }: MapPartitionViewModel): FigureTextToken[] {
+  return [...pairs.map(tokenOfPair), ...(records > pairs.length ? [ELLIPSIS_TOKEN] : [])]
+}
+
+/** Returns one row for each partition that has pairs. Spare lines go to the rows that need them. */
+export function layOutPartitionRows({ index, partitions = [] }: MapTaskViewModel, layout: JobLayout): PartitionRow[] {
+  const box = jobCellBox(layout, 'partition', index)
+  if (box === undefined || !layout.detailed.maps) return []
+  const { mono } = layout.fontSizes
+  const space = box.height - 4 * layout.zoom
+  const capacity = Math.floor(space / (mono * JOB_LINE_HEIGHT.low))
+  const rows = partitions.flatMap((partition, reducer) =>
+    partition.records === 0
+      ? []
+      : { reducer, lines: 1, wanted: flowTextTokens([tokensOf(partition)], columnsIn(layout), capacity).length },
+  )
+  let used = rows.length
+  for (let lines = 2; lines <= capacity; lines++) {
+    for (const row of rows.filter(({ wanted }) => wanted >= lines).slice(0, Math.max(0, capacity - used))) {
+      row.lines = lines
+      used++
+    }
+  }
+  const lineHeight = Math.min(mono * MAX_LINE_HEIGHT, space / used)
+  let end = box.y + (box.height - used * lineHeight) / 2
+  return rows.map(({ reducer, lines }) => {
+    end += lines * lineHeight
+    return { ...box, y: end - lines * lineHeight, height: lines * lineHeight, reducer, lines }
+  })
+}
+
+/** Returns the row of one partition, or the whole box if the partition has no row. */
+export function findPartitionRowBox(
+  map: MapTaskViewModel | undefined,
+  reducer: number,
+  layout: JobLayout,
+): FigureRect | undefined {
+  if (map === undefined) return undefined
+  return (
+    layOutPartitionRows(map, layout).find((row) => row.reducer === reducer) ??
+    jobCellBox(layout, 'partition', map.index)
+  )
+}
+
+/** Positions the pairs in a row. The followed word comes first if it would otherwise be cut off. */
+export function layOutPartitionPairs(
+  partition: MapPartitionViewModel,
+  row: PartitionRow,
+  layout: JobLayout,
+  followed?: string,
+): PositionedToken[] {
+  const { mono } = layout.fontSizes
+  const set = (tokens: readonly FigureTextToken[]) => flowTextTokens([tokens], columnsIn(layout), row.lines)
+  let lines = set(tokensOf(partition))
+  if (followed !== undefined && !lines.flat().some(({ pair }) => pair?.[0] === followed)) {
+    const values = findValuesForKey(partition.data, encodeUtf8(followed)).slice(0, partition.pairs.length)
+    const own = values.map((value) => tokenOfPair([followed, displayPairValue(value)]))
+    lines = set([...own, ...tokensOf(partition).filter(({ keys }) => keys[0] !== followed)])
+  }
+  const lineHeight = row.height / row.lines
+  return positionTokenLines(
+    lines,
+    { x: row.x + partitionIndent(layout), y: row.y + lineHeight / 2 + mono * 0.35 },
+    lineHeight,
+    mono,
+  )
+}

@@ -1,0 +1,188 @@
+import { decodeUtf8, encodeUtf8 } from '../../../../protocols/mapreduce/data/byteStrings.ts'
+import { wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'
+import type { KeyValuePair, MapInputMode } from '../../../../protocols/mapreduce/state.ts'
+import type { Point } from '../../../../scene/graphics/geometry.ts'
+import type { InputSplitViewModel } from '../../model/inputSplits.ts'
+import type { JobViewModel } from '../../model/jobViewModel.ts'
+import type { MapTaskViewModel } from '../../model/mapTasks.ts'
+import { valuesInReduceOrder } from '../../model/reduceTasks.ts'
+import { type FigureRect, JOB_LINE_HEIGHT, type JobLayout, jobCellBox } from '../jobLayout.ts'
+import { monoCharsThatFit, monoTextWidth } from './fitText.ts'
+import {
+  ELLIPSIS_TOKEN,
+  type FigureTextToken,
+  flowTextTokens,
+  type PlacedTextToken,
+  tokenOfPair,
+  widthInColumns,
+} from './flowTokens.ts'
+
+/** A text token with its pixel position in the figure. */
+export interface PositionedToken extends FigureTextToken {
+  readonly x: number
+  /** The text baseline. */
+  readonly y: number
+  readonly width: number
+}
+
+/** Returns the baseline of a box's title. */
+export function boxTitleBaseline(box: FigureRect, { fontSizes }: JobLayout): number {
+  const isLow = box.height < 6 * fontSizes.text
+  return box.y + Math.min(fontSizes.text * (isLow ? 1.2 : 1.45), box.height * 0.5 + fontSizes.text * 0.35)
+}
+
+export const boxPadding = (box: FigureRect, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
+
+/** Returns how many lines fit under the title of a box, and the line height to use if `wanted` lines are needed. */
+export function measureBoxLines(
+  box: FigureRect,
+  layout: JobLayout,
+  wanted: number,
+): { maxLines: number; lineHeight: number } {
+  const { mono } = layout.fontSizes
+  const space = box.y + box.height - boxTitleBaseline(box, layout) - mono * 0.42
+  const most = Math.max(0, Math.floor(space / (mono * JOB_LINE_HEIGHT.low) + 0.05))
+  return {
+    maxLines: most,
+    lineHeight: Math.min(mono * JOB_LINE_HEIGHT.high, space / Math.max(1, Math.min(most, wanted))),
+  }
+}
+
+/** Returns the baseline of a split's footer, which says where the split is stored. */
+export const splitFooterBaseline = (box: FigureRect, { fontSizes }: JobLayout) =>
+  box.y + box.height - fontSizes.text * 0.6
+
+/** Returns the lowest baseline for a split's text that leaves space for the footer. */
+export const lastBaselineAboveFooter = (box: FigureRect, layout: JobLayout) =>
+  splitFooterBaseline(box, layout) - layout.fontSizes.text * 1.2
+
+export const showsSplitLocation = ({ hosts }: InputSplitViewModel, { hasNodes }: JobLayout) =>
+  hasNodes || hosts.length === 0
+
+/** A split that has space for fewer lines above its location puts the location in its title instead. */
+const MIN_LINES_ABOVE_FOOT = 5
+
+/** Positions the words of a split's text inside its box. */
+export function layOutSplitText(
+  split: InputSplitViewModel,
+  mapFunction: MapInputMode,
+  layout: JobLayout,
+): PositionedToken[] {
+  const box = jobCellBox(layout, 'split', split.index)
+  if (box === undefined) return []
+  const { lineHeight } = measureBoxLines(box, layout, Number.POSITIVE_INFINITY)
+  const aboveFoot = Math.floor((lastBaselineAboveFooter(box, layout) - boxTitleBaseline(box, layout)) / lineHeight)
+  const keepsFoot = showsSplitLocation(split, layout) && aboveFoot >= MIN_LINES_ABOVE_FOOT
+  return layOutInBox(tokensOf(split.text, mapFunction), box, layout, keepsFoot ? aboveFoot : undefined)
+}
+
+/** Positions the pairs that map emits. Each input line starts a new line of pairs. */
+export function layOutEmittedPairs({ index, emission }: MapTaskViewModel, layout: JobLayout): PositionedToken[] {
+  const box = jobCellBox(layout, 'map', index)
+  if (box === undefined || emission === undefined || !layout.withPairs) return []
+  const lines = emission.lines.filter((line) => line.length > 0).map((line) => line.map(tokenOfPair))
+  return layOutInBox(emission.count === undefined ? [...lines, [ELLIPSIS_TOKEN]] : lines, box, layout)
+}
+
+/** Positions a task's current data (text, pairs or output) as a row of text across a narrow stage. */
+export function layOutTaskTextRow(
+  { splits, maps, reduces, outputs, shape }: JobViewModel,
+  index: number,
+  box: FigureRect,
+  { part, fontSizes }: JobLayout,
+): PositionedToken[] {
+  const pairs = (all: readonly KeyValuePair[]) =>
+    all.map(([key, value], i): FigureTextToken => {
+      const text = `${key} ${value}`.trim()
+      return { text: i < all.length - 1 ? `${text},` : text, keys: [key] }
+    })
+  const ofMap = () => {
+    const { partitions, emission } = maps[index] ?? {}
+    if (partitions !== undefined) return pairs(partitions.flatMap((partition) => partition.pairs))
+    return emission?.lines.flat().map(tokenOfPair) ?? tokensOf(splits[index]?.text ?? '', shape.map).flat()
+  }
+  const ofReduce = () => {
+    const written = outputs[index]?.pairs ?? []
+    if (part === 'output' && written.length > 0) return pairs(written)
+    const rows = reduces[index]?.rows ?? []
+    return rows
+      .filter((row) => valuesInReduceOrder(row).length > 0)
+      .map(
+        (row): FigureTextToken => ({ text: `${row.word}→[${valuesInReduceOrder(row).join(', ')}]`, keys: [row.word] }),
+      )
+  }
+  const x = box.x + monoTextWidth('m00 ', fontSizes.mono)
+  const lineHeight = fontSizes.mono * JOB_LINE_HEIGHT.low
+  const maxColumns = monoCharsThatFit(box.x + box.width - x, fontSizes.mono)
+  const most = Math.max(1, Math.floor(box.height / lineHeight))
+  const lines = flowTextTokens([part === 'map' ? ofMap() : ofReduce()], maxColumns, most)
+  return positionTokenLines(lines, { x, y: box.y + lineHeight }, lineHeight, fontSizes.mono)
+}
+
+/** Gives pixel positions to lines of tokens, whose first baseline starts at `start`. */
+export function positionTokenLines(
+  lines: readonly (readonly PlacedTextToken[])[],
+  start: Point,
+  lineHeight: number,
+  size: number,
+): PositionedToken[] {
+  const cell = monoTextWidth('0', size)
+  return lines.flatMap((line, i) =>
+    line.map(({ at, ...token }) => ({
+      ...token,
+      x: start.x + cell * at,
+      y: start.y + lineHeight * i,
+      width: cell * widthInColumns(token.text),
+    })),
+  )
+}
+
+function layOutInBox(
+  lines: readonly (readonly FigureTextToken[])[],
+  box: FigureRect,
+  layout: JobLayout,
+  maxLines?: number,
+): PositionedToken[] {
+  const { mono } = layout.fontSizes
+  const pad = boxPadding(box, layout)
+  // The same line height in every box keeps the pairs beside the text that they come from.
+  const { maxLines: most, lineHeight } = measureBoxLines(box, layout, Number.POSITIVE_INFINITY)
+  if (most < 1) return []
+  const maxColumns = (box.width - 2 * pad) / monoTextWidth('0', mono)
+  const flowed = flowTextTokens(lines, maxColumns, maxLines ?? most)
+  return positionTokenLines(flowed, { x: box.x + pad, y: boxTitleBaseline(box, layout) + lineHeight }, lineHeight, mono)
+}
+
+const tokenCache = new Map<string, readonly (readonly FigureTextToken[])[]>()
+const MAX_CACHED_TEXTS = 256
+
+/** Splits each line of a text into tokens, each with the keys that map emits for it. */
+function tokensOf(text: string, mapFunction: MapInputMode): readonly (readonly FigureTextToken[])[] {
+  const name = `${mapFunction} ${text}`
+  let lines = tokenCache.get(name)
+  if (lines === undefined) {
+    const shown = text.replace(/\n+$/, '').split('\n')
+    lines = shown.map((line) =>
+      mapFunction === 'pairs' ? tokensOfPair(line) : line.split(' ').map(tokenOfWord(mapFunction)),
+    )
+    if (tokenCache.size >= MAX_CACHED_TEXTS) tokenCache.clear()
+    tokenCache.set(name, lines)
+  }
+  return lines
+}
+
+const tokenOfWord = (mapFunction: MapInputMode) => (text: string) => ({
+  text,
+  keys: wordCountMap(encodeUtf8(text), mapFunction).map(([key]) => decodeUtf8(key)),
+})
+
+/** Splits the line of an input pair into its key and its value, which the figure separates with a space. */
+function tokensOfPair(line: string): readonly FigureTextToken[] {
+  const space = line.lastIndexOf(' ')
+  if (space < 0) return [{ text: line, keys: [] }]
+  const key = line.slice(0, space)
+  return [
+    { text: key, keys: [key] },
+    { text: line.slice(space + 1), keys: [] },
+  ]
+}

@@ -1,0 +1,107 @@
+import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
+import { formatKeyValuePair } from '../../../../protocols/mapreduce/text/phrases.ts'
+import { monoTextWidth } from './fitText.ts'
+
+/** A piece of figure text that is kept on one line, with the job's keys that it represents. */
+export interface FigureTextToken {
+  readonly text: string
+  readonly keys: readonly string[]
+  /** Set if the text is one whole pair. */
+  readonly pair?: KeyValuePair
+}
+
+export const tokenOfPair = (pair: KeyValuePair): FigureTextToken => ({
+  text: formatKeyValuePair(...pair),
+  keys: [pair[0]],
+  pair,
+})
+
+export const ELLIPSIS_TOKEN: FigureTextToken = { text: '…', keys: [] }
+
+/** A token with its start column, `at`, in its line. */
+export interface PlacedTextToken extends FigureTextToken {
+  readonly at: number
+}
+
+/** East Asian characters and emoji are wider than other characters in the monospace font. */
+const WIDE_CHARACTERS =
+  /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe4f\uff00-\uff60\uffe0-\uffe6]|[\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/gu
+
+/** Punctuation is drawn narrower than a letter by this fraction, so that more pairs fit on a line. */
+const SQUEEZE = 0.4
+const NARROW_CHARACTERS = /[()[\]", ]/
+
+const squeezeOf = (character = '') => (NARROW_CHARACTERS.test(character) ? SQUEEZE : 0)
+
+/** Returns the SVG `dx` attribute that narrows the punctuation, so that the text is `widthInColumns(text)` wide. */
+export function punctuationKerning(text: string, size: number): string | undefined {
+  if (!NARROW_CHARACTERS.test(text)) return undefined
+  const half = monoTextWidth('0', size) / 2
+  // SVG's `dx` has one entry for each code point.
+  return Array.from(text)
+    .map((character, i, all) => (-half * (squeezeOf(all[i - 1]) + squeezeOf(character))).toFixed(2))
+    .join(' ')
+}
+
+/** Returns the width of a text, measured in monospace characters. */
+export function widthInColumns(text: string): number {
+  const maxColumns = text.match(WIDE_CHARACTERS) ?? []
+  const units = maxColumns.reduce((sum, character) => sum + character.length, 0)
+  const narrow = text.split(NARROW_CHARACTERS).length - 1
+  return text.length - units + (maxColumns.length * 5) / 3 - narrow * SQUEEZE
+}
+
+/**
+ * Wraps paragraphs of tokens into at most `maxLines` lines of `maxColumns` characters. Tokens that do not fit are
+ * replaced by one ellipsis token that carries all their keys.
+ */
+export function flowTextTokens(
+  paragraphs: readonly (readonly FigureTextToken[])[],
+  maxColumns: number,
+  maxLines: number,
+): readonly (readonly PlacedTextToken[])[] {
+  const lines: PlacedTextToken[][] = []
+  for (const paragraph of paragraphs) {
+    let end = Number.POSITIVE_INFINITY
+    for (const token of paragraph.flatMap((whole) => breakLongToken(whole, maxColumns))) {
+      const width = widthInColumns(token.text)
+      if (end + 1 + width > maxColumns + 0.01) {
+        lines.push([])
+        end = -1
+      }
+      lines.at(-1)?.push({ ...token, at: end + 1 })
+      end += 1 + width
+    }
+    if (paragraph.length === 0) lines.push([])
+  }
+  if (lines.length <= maxLines) return lines
+  const shown = lines.slice(0, maxLines)
+  const last = shown.at(-1)
+  if (last === undefined) return []
+  const rest = lines.slice(maxLines).flat()
+  while (last.length > 1 && endOf(last) + 2 > maxColumns) rest.push(last.pop() as PlacedTextToken)
+  const [first] = last
+  if (first !== undefined && endOf(last) > maxColumns - 1) {
+    // A fragment of a long word fills the whole line, so shorten it to fit the ellipsis.
+    last[0] = { keys: first.keys, at: first.at, text: breakLongToken(first, maxColumns - 1)[0]?.text ?? '' }
+  }
+  last.push({ text: '…', keys: rest.flatMap(({ keys }) => keys), at: Math.min(endOf(last) + 1, maxColumns - 1) })
+  return shown
+}
+
+const endOf = (line: readonly PlacedTextToken[]) => {
+  const last = line.at(-1)
+  return last === undefined ? -1 : last.at + widthInColumns(last.text)
+}
+
+/** Breaks a token that is longer than a line into fragments. */
+function breakLongToken(token: FigureTextToken, maxColumns: number): readonly FigureTextToken[] {
+  if (widthInColumns(token.text) <= maxColumns) return [token]
+  const pieces = ['']
+  for (const character of token.text) {
+    const longer = `${pieces.at(-1)}${character}`
+    if (widthInColumns(longer) <= maxColumns) pieces[pieces.length - 1] = longer
+    else pieces.push(character)
+  }
+  return pieces.map((text) => ({ keys: token.keys, text }))
+}

@@ -1,0 +1,45 @@
+import { type ReducerKeyGroup, valuesInReduceOrder } from '../../model/reduceTasks.ts'
+import { formatValuesToFit, truncateToCharCount } from './fitText.ts'
+import { widthInColumns } from './flowTokens.ts'
+
+/** The rows of a reducer as text, such as `"rose"` and `→ [1, 3] → 4`. */
+export interface KeyGroupTexts {
+  readonly texts: readonly { readonly key: string; readonly values: string }[]
+  /** The column at which the values of every row start. */
+  readonly valuesAt: number
+}
+
+const GAP = 0.8
+/** If both keys and value lists are long, the lists get up to this fraction of the line. */
+const MAX_LIST_SHARE = 0.6
+
+/**
+ * Formats rows for lines of `maxColumns` characters. If a row does not fit, the result of reduce is dropped before any
+ * value is.
+ */
+export function formatKeyGroups(rows: readonly ReducerKeyGroup[], maxColumns: number): KeyGroupTexts {
+  const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(widthInColumns))
+  const lists = rows.map((row) => formatValues(row, maxColumns))
+  const keyWidth = Math.min(
+    widest(rows.map(({ word }) => `"${word}"`)),
+    maxColumns - GAP - Math.min(widest(lists), maxColumns * MAX_LIST_SHARE),
+  )
+  const keyLength = Math.max(2, Math.floor(keyWidth - widthInColumns('""') + 0.01))
+  const valuesAt = keyWidth + GAP
+  return {
+    valuesAt,
+    texts: rows.map((row) => ({
+      key: `"${truncateToCharCount(row.word, keyLength)}"`,
+      values: formatValues(row, maxColumns - valuesAt),
+    })),
+  }
+}
+
+function formatValues(row: ReducerKeyGroup, maxColumns: number): string {
+  const values = valuesInReduceOrder(row)
+  if (values.length === 0) return ''
+  const list = `→ [${values.join(', ')}]`
+  const candidates = row.sum === undefined ? [list] : [`${list} → ${row.sum}`, list]
+  const fitting = candidates.find((text) => widthInColumns(text) <= maxColumns + 0.01)
+  return fitting ?? `→ [${formatValuesToFit(values, Math.floor(maxColumns - widthInColumns('→ []')))}]`
+}

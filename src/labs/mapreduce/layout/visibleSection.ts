@@ -1,0 +1,72 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
+import { tryParseAttemptId } from '../model/attempts.ts'
+import type { JobSection } from './jobLayout.ts'
+
+/** How many steps to search backward. In a large cluster, many heartbeats can lie between two relevant steps. */
+const MAX_LOOKBACK_STEPS = 500
+
+/**
+ * Returns the section of columns in which the current event happens, for a narrow stage to show. If the event involves
+ * only nodes, such as a heartbeat, the most recent event within the columns decides.
+ */
+export function findCurrentJobSection(frame: Frame<unknown>): JobSection {
+  for (let index = frame.cursor; index > 0 && index > frame.cursor - MAX_LOOKBACK_STEPS; index--) {
+    const found = sectionOfStep(frame.recording.step(index) as Step<unknown>)
+    if (found !== undefined) return found
+  }
+  return 'map'
+}
+
+function sectionOfStep({ kind, input }: Step<unknown>): JobSection | undefined {
+  if (kind === 'message') return sectionOfMessage(input as MapReduceMessage)
+  return kind === 'timer' ? sectionOfTimer(input as MapReduceTimer) : undefined
+}
+
+function sectionOfMessage(message: MapReduceMessage): JobSection | undefined {
+  switch (message.kind) {
+    case 'assignMap':
+    case 'mapDone':
+    case 'blocks':
+    case 'submit':
+      return 'map'
+    case 'assignReduce':
+    case 'outputs':
+    case 'fetch':
+    case 'piece':
+    case 'fetchFailed':
+    case 'copied':
+      return 'shuffle'
+    case 'reduceDone':
+    case 'jobEnded':
+      return 'output'
+    case 'attemptFailed':
+    case 'kill':
+      return sectionOfAttempt(message.attempt)
+    case 'write':
+    case 'stored':
+    case 'allocate':
+    case 'allocated':
+    case 'complete':
+    case 'completed':
+      return tryParseAttemptId(message.writer) === undefined ? 'map' : 'output'
+    case 'locate':
+    case 'located':
+    case 'read':
+    case 'data':
+      return tryParseAttemptId(message.reader) === undefined ? undefined : 'map'
+    default:
+      return undefined
+  }
+}
+
+function sectionOfTimer(timer: MapReduceTimer): JobSection | undefined {
+  if (timer.kind === 'noPiece') return 'shuffle'
+  if (timer.kind !== 'mapped' && timer.kind !== 'worked') return undefined
+  return tryParseAttemptId(timer.attempt)?.kind === 'map' ? 'map' : 'output'
+}
+
+function sectionOfAttempt(id: string): JobSection {
+  return tryParseAttemptId(id)?.kind === 'map' ? 'map' : 'shuffle'
+}

@@ -1,0 +1,83 @@
+import type { FileRead } from '../../../protocols/hdfs/state.ts'
+import { PREVIEW_LINES } from '../../../protocols/mapreduce/constants.ts'
+import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { readSplitRecords } from '../../../protocols/mapreduce/data/recordReader.ts'
+import { type JobPipeline, mapEachRecord, wordCountMap } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import type {
+  ByteString,
+  KeyValuePair,
+  MapAttempt,
+  MapInputMode,
+  PairValue,
+} from '../../../protocols/mapreduce/state.ts'
+import { catchUserFunctionError, UserFunctionError } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
+
+/** The pairs that map emits, limited to the lines that the figure can show. */
+export interface EmittedPairs {
+  /** The pairs for each input line, with the keys decoded to text. */
+  readonly lines: readonly (readonly KeyValuePair[])[]
+  /** The total number of pairs. Undefined if the split has more lines than are shown. */
+  readonly count: number | undefined
+}
+
+type Functions = Pick<JobPipeline, 'own' | 'map'>
+
+const emissionCache = new WeakMap<FileRead, EmittedPairs>()
+
+/**
+ * Returns the pairs that an attempt has emitted, or undefined if it has not emitted yet. No node stores them, so they
+ * are recomputed from the attempt's input.
+ */
+export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: Functions): EmittedPairs | undefined {
+  if (attempt?.phase !== 'writing' && attempt?.phase !== 'done') return undefined
+  let emission = emissionCache.get(attempt.read)
+  if (emission === undefined) {
+    const records = readSplitRecords(attempt.split, attempt.read.data, functions.map)
+    const pairs = runMap(records.slice(0, PREVIEW_LINES.drawn), attempt, functions)
+    emission = {
+      lines: pairs.map((line) => line.map(([key, value]) => [decodeUtf8(key), displayPairValue(value)])),
+      count: records.length > PREVIEW_LINES.drawn ? undefined : pairs.flat().length,
+    }
+    emissionCache.set(attempt.read, emission)
+  }
+  return emission
+}
+
+/** Returns the values that an attempt has emitted for a key. */
+export function emittedValuesForKey({ split, read }: MapAttempt, key: ByteString, functions: Functions): PairValue[] {
+  const records = readSplitRecords(split, read.data, functions.map)
+  // A custom map function can emit any key for any line, so the lines cannot be filtered first.
+  const wanted = functions.own === undefined ? records.flatMap(partsContainingKey(key, functions.map)) : records
+  return runMap(wanted, { split }, functions)
+    .flat()
+    .filter(([emitted]) => emitted === key)
+    .map(([, value]) => displayPairValue(value))
+}
+
+/**
+ * Returns a filter for the parts of a line that may contain the key. Running map again on a whole large text would take
+ * seconds.
+ */
+function partsContainingKey(key: ByteString, mapFunction: MapInputMode): (record: ByteString) => ByteString[] {
+  if (mapFunction !== 'plainWords') return (record) => (record.includes(key) ? [record] : [])
+  const word = decodeUtf8(key)
+  // The lowercase form of Σ depends on the next character, so a substring test is unreliable for such words.
+  const skipsPrefilter = /[σς]/.test(word)
+  const mayHave = (part: ByteString) => skipsPrefilter || decodeUtf8(part).toLowerCase().includes(word)
+  return (record) =>
+    mayHave(record)
+      ? wordCountMap(record, 'words')
+          .map(([part]) => part)
+          .filter(mayHave)
+      : []
+}
+
+/** Runs map on the records. Returns no pairs if a custom function fails, because the task itself reports that error. */
+function runMap(
+  records: readonly ByteString[],
+  { split }: Pick<MapAttempt, 'split'>,
+  functions: Functions,
+): readonly (readonly KeyValuePair[])[] {
+  const pairs = catchUserFunctionError(() => mapEachRecord(records, functions, split.file))
+  return pairs instanceof UserFunctionError ? [] : pairs
+}

@@ -1,0 +1,19 @@
+import type { Step } from '../../../engine/record/step.ts'
+import type { JobViewModel } from './jobViewModel.ts'
+
+/** The phases of a job, in order. */
+export const JOB_DISPLAY_PHASES = ['input', 'map', 'combine', 'shuffle', 'reduce', 'output'] as const
+export type JobDisplayPhase = (typeof JOB_DISPLAY_PHASES)[number]
+
+/** Returns the phase that a job is in. Tasks overlap, so the last step decides between map and combine. */
+export function currentJobPhase({ maps, reduces }: JobViewModel, last: Step<unknown> | undefined): JobDisplayPhase {
+  if (maps.every(({ status }) => status === 'planned')) return 'input'
+  if (reduces.every(({ status }) => status === 'done')) return 'output'
+  if (reduces.some(({ status }) => status === 'writing' || status === 'done')) return 'reduce'
+  const hasRun = (line: string) => last?.notes.some((note) => note.line === line) ?? false
+  if (hasRun('map.write')) return 'combine'
+  const areMapsDone = maps.every(({ status }) => status === 'done')
+  const isFetching = reduces.some(({ pieces }) => pieces.includes('here') || pieces.includes('asked'))
+  if (isFetching && (areMapsDone || hasRun('reduce.fetch'))) return 'shuffle'
+  return areMapsDone ? 'combine' : 'map'
+}

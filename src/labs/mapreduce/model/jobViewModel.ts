@@ -1,0 +1,93 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { JobPipeline } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
+import {
+  MAPREDUCE_CLIENT,
+  MAPREDUCE_MASTER,
+  type MapReduceClientState,
+  type MapReduceJob,
+  type MapReduceState,
+} from '../../../protocols/mapreduce/state.ts'
+import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import { findInputPipelines, type InputWritePipeline } from './inputPipelines.ts'
+import { buildSplitViewModels, type InputSplitViewModel, planInputSplits } from './inputSplits.ts'
+import { buildMapTaskViewModels, type MapTaskViewModel } from './mapTasks.ts'
+import { buildOutputFileViewModels, type OutputFileViewModel } from './outputFiles.ts'
+import { buildReduceTaskViewModels, type ReduceTaskViewModel } from './reduceTasks.ts'
+
+/** The state of a job for one frame, column by column, collected from the states of all nodes. */
+export interface JobViewModel {
+  readonly job: MapReduceJob | null
+  /** The job's functions and partitioning settings. */
+  readonly shape: JobPipeline
+  readonly splits: readonly InputSplitViewModel[]
+  /** The write pipeline of each block, while the input is being written to HDFS. */
+  readonly pipelines: readonly InputWritePipeline[]
+  readonly maps: readonly MapTaskViewModel[]
+  readonly reduces: readonly ReduceTaskViewModel[]
+  readonly outputs: readonly OutputFileViewModel[]
+}
+
+/**
+ * Builds the view model for a frame.
+ *
+ * @param detailed whether to include texts and pairs, or only the status of each task.
+ */
+export function buildJobViewModel(
+  frame: Frame<unknown>,
+  focus: FrameFocus,
+  config: MapReduceConfig,
+  detailed: boolean,
+): JobViewModel {
+  const world = frame as World<MapReduceState>
+  const job = findMasterJob(world)
+  const client = findJobClient(world)
+  const { shape } = mapReduceSettingsOf(config)
+  const splits = buildSplitViewModels(world, client?.input ?? [], job, config, detailed)
+  const maps =
+    config.input === undefined ? [] : buildMapTaskViewModels(world, job, splits, detailed ? shape : undefined)
+  const { reducers } = countJobTasks(world, config)
+  const reduces = buildReduceTaskViewModels(world, job, maps, { ...config, reducers }, focus, detailed)
+  return {
+    job,
+    shape,
+    splits,
+    pipelines: job === null && client !== undefined ? findInputPipelines(world, client, splits, config) : [],
+    maps,
+    reduces,
+    outputs: buildOutputFileViewModels(
+      world,
+      reduces.map(({ status }) => status === 'writing'),
+      detailed,
+    ),
+  }
+}
+
+/** Returns the master's job, or null before it is submitted. */
+export function findMasterJob(world: World<MapReduceState>): MapReduceJob | null {
+  const master = world.state(MAPREDUCE_MASTER)
+  return master?.role === 'master' ? master.job : null
+}
+
+export function findJobClient(world: World<MapReduceState>): MapReduceClientState | undefined {
+  const client = world.state(MAPREDUCE_CLIENT)
+  return client?.role === 'client' ? client : undefined
+}
+
+/** Returns the workers in the order of the scenario. */
+export function listWorkerNames(world: World<MapReduceState>): string[] {
+  return world.addresses.filter((address) => world.state(address)?.role === 'worker').map(String)
+}
+
+/** Returns how many map and reduce tasks the job has, or will have once it starts. */
+export function countJobTasks(
+  world: World<MapReduceState>,
+  config: MapReduceConfig,
+): { readonly maps: number; readonly reducers: number } {
+  const job = findMasterJob(world)
+  if (job !== null && job.maps.length > 0) return { maps: job.maps.length, reducers: job.reduces.length }
+  const reducers = config.input === undefined ? 0 : config.reducers
+  return { maps: planInputSplits(findJobClient(world)?.input ?? [], config).length, reducers }
+}

@@ -1,0 +1,54 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { parseOutputFile, reduceReportOf } from '../../../protocols/mapreduce/data/outputFile.ts'
+import {
+  type ByteString,
+  type KeyValuePair,
+  type MapReduceState,
+  NAMENODE,
+  outputFileName,
+} from '../../../protocols/mapreduce/state.ts'
+import { readFromLiveReplicas } from './inputSplits.ts'
+
+/** A file that a reducer writes to HDFS. */
+export interface OutputFileViewModel {
+  readonly index: number
+  /** `gone` means that a block of the file has no replica on a live datanode. */
+  readonly status: 'none' | 'writing' | 'stored' | 'gone'
+  readonly pairs: readonly KeyValuePair[]
+}
+
+/** Returns the output files. `writing` says for each reducer whether it is writing its file now. */
+export function buildOutputFileViewModels(
+  world: World<MapReduceState>,
+  writing: readonly boolean[],
+  withPairs: boolean,
+): OutputFileViewModel[] {
+  const namenode = world.state(NAMENODE)
+  const files = namenode?.role === 'namenode' ? namenode.files : {}
+  return writing.map((isWriting, index) => {
+    const name = outputFileName(index)
+    if (!Object.hasOwn(files, name)) {
+      return { index, status: isWriting ? 'writing' : 'none', pairs: [] }
+    }
+    if (!withPairs) return { index, status: 'stored', pairs: [] }
+    const content = readFromLiveReplicas(world, name)
+    if (content === undefined) return { index, status: 'gone', pairs: [] }
+    return { index, status: 'stored', pairs: pairsOf(content, reduceReportOf(world, index)?.stringLines) }
+  })
+}
+
+/** Recently parsed files are cached, because every frame shows the same files. */
+const parsedFileCache = new Map<ByteString, readonly KeyValuePair[]>()
+const MAX_CACHED_FILES = 64
+
+function pairsOf(content: ByteString, stringLines: string | undefined): readonly KeyValuePair[] {
+  const id = stringLines === undefined ? content : content + stringLines
+  let pairs = parsedFileCache.get(id)
+  if (pairs === undefined) {
+    pairs = parseOutputFile(content, stringLines).map(([word, count]) => [decodeUtf8(word), displayPairValue(count)])
+    if (parsedFileCache.size >= MAX_CACHED_FILES) parsedFileCache.clear()
+    parsedFileCache.set(id, pairs)
+  }
+  return pairs
+}

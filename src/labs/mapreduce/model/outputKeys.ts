@@ -1,0 +1,14 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { KeyValuePair, MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { countJobTasks } from './jobViewModel.ts'
+import { buildOutputFileViewModels } from './outputFiles.ts'
+
+/** Returns the words in the output with their counts, most frequent first. Empty until there is output. */
+export function outputPairsByCount(world: World<MapReduceState>, config: MapReduceConfig): readonly KeyValuePair[] {
+  const { reducers } = countJobTasks(world, config)
+  const outputs = buildOutputFileViewModels(world, Array(reducers).fill(false), true)
+  return outputs
+    .flatMap(({ pairs }) => pairs)
+    .sort(([a, x], [b, y]) => Number(y) - Number(x) || (a < b ? -1 : a > b ? 1 : 0))
+}

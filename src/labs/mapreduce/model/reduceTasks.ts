@@ -1,0 +1,267 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import {
+  comparePairKeys,
+  comparePairValues,
+  parseKeyGroups,
+  parsePairs,
+} from '../../../protocols/mapreduce/data/pairs.ts'
+import { firstLetterIndex, formatReducerLetterRange } from '../../../protocols/mapreduce/data/partitioners.ts'
+import {
+  type ByteString,
+  type FetchedPartition,
+  formatAttemptId,
+  type JobInputFile,
+  type KeyValuePair,
+  MAPREDUCE_CLIENT,
+  type MapReduceClientState,
+  type MapReduceJob,
+  type MapReduceState,
+  type PairValue,
+  type ReduceAttempt,
+  type ReduceTask,
+  type TaskAttemptId,
+} from '../../../protocols/mapreduce/state.ts'
+import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import { findReduceAttempt, summarizeAttempts } from './attempts.ts'
+import type { MapTaskViewModel } from './mapTasks.ts'
+
+/** One key at its reducer, with its values. */
+export interface ReducerKeyGroup {
+  readonly word: string
+  /** The values that arrived in earlier steps. Empty if the word has not arrived yet. */
+  readonly values: readonly PairValue[]
+  /** The values that arrived in the current step. */
+  readonly fresh: readonly PairValue[]
+  /** The result of reduce. Undefined until reduce has run. */
+  readonly sum: PairValue | undefined
+}
+
+/**
+ * Returns the values of a row in the order in which reduce gets them. The simulator fixes that order to make runs
+ * repeatable.
+ */
+export function valuesInReduceOrder({ values, fresh, sum }: ReducerKeyGroup): readonly PairValue[] {
+  return sum === undefined ? [...values, ...fresh].sort(comparePairValues) : values
+}
+
+/** How far a reducer has got with fetching one map task's partition. */
+export type PartitionFetchStatus = 'here' | 'asked' | 'coming' | 'none'
+
+/** A reduce task as the figure shows it. */
+export interface ReduceTaskViewModel {
+  readonly index: number
+  readonly status: 'planned' | 'waiting' | 'copying' | 'sorting' | 'writing' | 'done'
+  readonly worker: string | undefined
+  /** Whether that worker has crashed, even if the master has not noticed yet. */
+  readonly down: boolean
+  readonly lost: readonly string[]
+  readonly again: boolean
+  /** The backup attempt that runs in addition to a slow attempt. */
+  readonly backup: { readonly worker: string; readonly id: TaskAttemptId } | undefined
+  readonly byBackup: boolean
+  /** A description of the reducer's keys: "a to i", "a–i, others", or "hash mod 3". */
+  readonly keys: string
+  readonly rows: readonly ReducerKeyGroup[]
+  /** The fetch status for each map task. */
+  readonly pieces: readonly PartitionFetchStatus[]
+  /** Whether any data arrived in the current step. */
+  readonly brought: boolean
+}
+
+/** Returns the job's reduce tasks, or the planned tasks before the job starts. */
+export function buildReduceTaskViewModels(
+  world: World<MapReduceState>,
+  job: MapReduceJob | null,
+  maps: readonly MapTaskViewModel[],
+  config: Pick<MapReduceConfig, 'reducers' | 'partitioner'>,
+  focus: FrameFocus,
+  withRows: boolean,
+): ReduceTaskViewModel[] {
+  const tasks: readonly (ReduceTask | undefined)[] =
+    job !== null && job.reduces.length > 0 ? job.reduces : Array.from({ length: config.reducers }, () => undefined)
+  const client = world.state(MAPREDUCE_CLIENT)
+  const others = client?.role === 'client' && config.partitioner === 'firstLetter' && hasNonLetterKeys(client)
+  return tasks.map((task, index) => {
+    const keys = describeReducerKeys(index, config, others)
+    if (task === undefined) return { ...PLANNED_TASK, index, keys, pieces: maps.map(() => 'none') }
+    return buildReduceTask(world, task, index, keys, maps, focus, withRows)
+  })
+}
+
+const PLANNED_TASK = {
+  status: 'planned',
+  worker: undefined,
+  down: false,
+  lost: [],
+  again: false,
+  backup: undefined,
+  byBackup: false,
+  rows: [],
+  brought: false,
+} as const
+
+/** Describes briefly which keys a reducer gets. `others` says whether some keys do not start with a letter. */
+export function describeReducerKeys(
+  reducer: number,
+  { partitioner, reducers }: Pick<MapReduceConfig, 'reducers' | 'partitioner'>,
+  others = false,
+): string {
+  if (partitioner === 'firstLetter') {
+    const letters = formatReducerLetterRange(reducer, reducers)
+    // Such keys go to the first reducer. The short form fits beside the reducer's name.
+    if (reducer === 0 && others)
+      return letters === '' ? 'others' : `${formatReducerLetterRange(reducer, reducers, '–')}, others`
+    return letters || 'no keys'
+  }
+  return reducers === 1 ? 'all keys' : `hash mod ${reducers}`
+}
+
+const nonLetterKeyCache = new WeakMap<readonly JobInputFile[], boolean>()
+
+/** Whether the input has keys that do not start with a letter. The result is cached for each input. */
+function hasNonLetterKeys({ input, map }: MapReduceClientState): boolean {
+  let found = nonLetterKeyCache.get(input)
+  if (found === undefined) {
+    // A word starts after whitespace. The key of a pair starts at the beginning of its line.
+    const starts = map === 'words' ? /[^ \t\n\r\f]+/g : /^[^\t\n]+/gm
+    found = input.some(({ data }) => {
+      for (const [key] of data.matchAll(starts)) if (firstLetterIndex(key) === undefined) return true
+      return false
+    })
+    nonLetterKeyCache.set(input, found)
+  }
+  return found
+}
+
+function buildReduceTask(
+  world: World<MapReduceState>,
+  task: ReduceTask,
+  index: number,
+  keys: string,
+  maps: readonly MapTaskViewModel[],
+  focus: FrameFocus,
+  withRows: boolean,
+): ReduceTaskViewModel {
+  const { main, backup, lost, again } = summarizeAttempts(task.attempts, task.winner?.attempt)
+  const id = main && formatAttemptId('reduce', index, main.attempt)
+  const attempt = main && findReduceAttempt(world, main.worker, formatAttemptId('reduce', index, main.attempt))
+  const fresh = id === undefined ? [] : freshPieces(focus, id)
+  const rows = withRows ? rowsOf(attempt, fresh, expectedWords(maps, index)) : []
+  return {
+    index,
+    status: task.winner !== null ? 'done' : unfinishedStatus(main !== undefined, attempt),
+    worker: main?.worker,
+    down: main !== undefined && world.status(main.worker) !== 'up',
+    lost,
+    again,
+    backup: backup && { worker: backup.worker, id: formatAttemptId('reduce', index, backup.attempt) },
+    byBackup: main?.backup === true,
+    keys,
+    rows,
+    pieces: fetchStatusesOf(attempt, maps, index),
+    brought: fresh.length > 0,
+  }
+}
+
+function unfinishedStatus(begun: boolean, attempt: ReduceAttempt | undefined): ReduceTaskViewModel['status'] {
+  if (!begun) return 'waiting'
+  switch (attempt?.phase) {
+    case 'sorting':
+    case 'writing':
+    case 'done':
+      return attempt.phase
+    default:
+      return 'copying'
+  }
+}
+
+function fetchStatusesOf(
+  attempt: ReduceAttempt | undefined,
+  maps: readonly MapTaskViewModel[],
+  reducer: number,
+): PartitionFetchStatus[] {
+  const copied = new Set(attempt?.copied)
+  return maps.map(({ index, partitions }) => {
+    const records = partitions?.[reducer]?.records
+    if (records === 0) return 'none'
+    if (copied.has(index)) return 'here'
+    if (attempt?.fetching?.map === index) return 'asked'
+    return records === undefined ? 'none' : 'coming'
+  })
+}
+
+/** Returns the partitions that the last step added to an attempt. */
+function freshPieces(focus: FrameFocus, id: TaskAttemptId): readonly FetchedPartition[] {
+  const step = focus.lastStep
+  const before = piecesIn(step?.before, id)
+  const after = piecesIn(step?.after, id)
+  return before === after ? [] : after.slice(before.length)
+}
+
+const NO_PIECES: readonly FetchedPartition[] = []
+
+function piecesIn(state: unknown, id: TaskAttemptId): readonly FetchedPartition[] {
+  const worker = state as MapReduceState | undefined
+  return worker?.role === 'worker' ? (worker.reduces[id]?.pieces ?? NO_PIECES) : NO_PIECES
+}
+
+const parsed = new WeakMap<object, readonly KeyValuePair[]>()
+
+function pairsOf(piece: { readonly data: ByteString }): readonly KeyValuePair[] {
+  let pairs = parsed.get(piece)
+  if (pairs === undefined) {
+    pairs = parsePairs(piece.data).map(([key, value]) => [key, displayPairValue(value)])
+    parsed.set(piece, pairs)
+  }
+  return pairs
+}
+
+/** Returns the words for one reducer in the finished map outputs, limited to the pairs that the figure shows. */
+function expectedWords(maps: readonly MapTaskViewModel[], reducer: number): string[] {
+  return maps.flatMap(({ partitions }) => partitions?.[reducer]?.pairs.map(([word]) => word) ?? [])
+}
+
+/**
+ * Returns the words with their values, sorted by the words' bytes. Values from the current step are kept separately.
+ */
+function rowsOf(
+  attempt: ReduceAttempt | undefined,
+  fresh: readonly FetchedPartition[],
+  toCome: readonly string[],
+): ReducerKeyGroup[] {
+  if (attempt?.grouped != null) return sortedRows(attempt.grouped, attempt.output)
+  const values = new Map<ByteString, PairValue[]>()
+  const freshOf = new Map<ByteString, PairValue[]>()
+  const pieces = attempt?.pieces ?? []
+  const before = pieces.slice(0, pieces.length - fresh.length)
+  for (const piece of before) for (const pair of pairsOf(piece)) append(values, pair)
+  for (const piece of fresh) for (const pair of pairsOf(piece)) append(freshOf, pair)
+  const words = new Set([...values.keys(), ...freshOf.keys()])
+  const known = new Set([...words].map(decodeUtf8))
+  const rows: [ByteString, ReducerKeyGroup][] = [...words].map((word) => [
+    word,
+    { word: decodeUtf8(word), values: values.get(word) ?? [], fresh: freshOf.get(word) ?? [], sum: undefined },
+  ])
+  for (const word of new Set(toCome)) {
+    if (!known.has(word)) rows.push([word, { word, values: [], fresh: [], sum: undefined }])
+  }
+  return rows.sort(comparePairKeys).map(([, row]) => row)
+}
+
+function append(values: Map<ByteString, PairValue[]>, [key, value]: KeyValuePair): void {
+  const known = values.get(key)
+  if (known === undefined) values.set(key, [value])
+  else known.push(value)
+}
+
+function sortedRows(grouped: ByteString, output: ByteString | null): ReducerKeyGroup[] {
+  const sums = new Map(output === null ? [] : pairsOf({ data: output }))
+  return parseKeyGroups(grouped).map(([word, values]) => ({
+    word: decodeUtf8(word),
+    values: values.map(displayPairValue),
+    fresh: [],
+    sum: sums.get(word),
+  }))
+}

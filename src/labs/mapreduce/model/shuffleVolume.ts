@@ -1,0 +1,81 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import { pairPayloadBytes, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
+import {
+  formatAttemptId,
+  type MapOutputPartition,
+  type MapReduceJob,
+  type MapReduceState,
+} from '../../../protocols/mapreduce/state.ts'
+import { findMapAttempt } from './attempts.ts'
+
+/** The size of the finished map tasks' output, with and without the combiner. */
+export interface ShuffleVolume {
+  /** The bytes and pairs with the combiner, and without it. */
+  readonly with: ShuffleAmount
+  readonly without: ShuffleAmount
+  /** Whether the combiner is on. The amount for the other setting is derived from the map tasks' reports or output. */
+  readonly combiner: boolean
+  /** The bytes that the reducers have fetched so far. */
+  readonly fetched: number
+}
+
+export interface ShuffleAmount {
+  readonly bytes: number
+  readonly pairs: number
+}
+
+/** Adds up the output sizes that the finished map tasks have reported. */
+export function measureShuffleVolume(
+  world: World<MapReduceState>,
+  job: MapReduceJob | null,
+  combiner: boolean,
+): ShuffleVolume {
+  let combined: ShuffleAmount = { bytes: 0, pairs: 0 }
+  let emitted: ShuffleAmount = { bytes: 0, pairs: 0 }
+  job?.maps.forEach((task, index) => {
+    const { report, output } = task
+    if (report === null) return
+    emitted = sum(emitted, { bytes: report.pairBytes, pairs: report.outputRecords })
+    if (combiner)
+      combined = report.partitions.reduce((all, { bytes, records }) => sum(all, { bytes, pairs: records }), combined)
+    else if (output !== null) {
+      const attempt = findMapAttempt(world, output.worker, formatAttemptId('map', index, output.attempt))
+      combined = (attempt?.output ?? []).map(estimateCombinedSize).reduce(sum, combined)
+    }
+  })
+  return { with: combined, without: emitted, combiner, fetched: fetchedBytes(world, job) }
+}
+
+function sum(a: ShuffleAmount, b: ShuffleAmount): ShuffleAmount {
+  return { bytes: a.bytes + b.bytes, pairs: a.pairs + b.pairs }
+}
+
+const combinedSizeCache = new WeakMap<MapOutputPartition, ShuffleAmount>()
+
+/** Estimates the size of a partition after a combiner, which would leave one pair per key. */
+function estimateCombinedSize(partition: MapOutputPartition): ShuffleAmount {
+  let amount = combinedSizeCache.get(partition)
+  if (amount === undefined) {
+    const pairs = [...new Map(parsePairs(partition.data)).entries()]
+    amount = { bytes: pairs.reduce((all, pair) => all + pairPayloadBytes(pair), 0), pairs: pairs.length }
+    combinedSizeCache.set(partition, amount)
+  }
+  return amount
+}
+
+/**
+ * Returns the bytes fetched by the accepted or running attempts. Data that a lost attempt had fetched does not count.
+ */
+function fetchedBytes(world: World<MapReduceState>, job: MapReduceJob | null): number {
+  let bytes = 0
+  job?.reduces.forEach(({ attempts, winner }, task) => {
+    const main =
+      attempts.find(({ attempt }) => attempt === winner?.attempt) ??
+      attempts.find(({ state, backup }) => state === 'running' && !backup)
+    if (main === undefined) return
+    const state = world.state(main.worker)
+    if (state?.role !== 'worker') return
+    for (const piece of state.reduces[formatAttemptId('reduce', task, main.attempt)]?.pieces ?? []) bytes += piece.bytes
+  })
+  return bytes
+}

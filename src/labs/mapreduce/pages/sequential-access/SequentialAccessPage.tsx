@@ -1,0 +1,114 @@
+import { useId, useMemo, useState } from 'react'
+import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
+import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
+import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { formatByteSize, formatHumanDuration, formatLargeNumber } from '../../../../ui/page/formatQuantities.ts'
+import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import {
+  countUpdatedRecords,
+  randomAccessSeconds,
+  SEEKS_PER_UPDATE,
+  sequentialScanSeconds,
+  type UpdateWorkload,
+} from './accessTimes.ts'
+import { buildAccessTimeChart } from './chart.ts'
+import { describeAccessTimes } from './comparisonText.ts'
+import styles from './SequentialAccessPage.module.css'
+import { formatUpdateWorkload, parseUpdateWorkload, parseWorkloadField, UPDATE_WORKLOAD_FIELDS } from './urlState.ts'
+
+/**
+ * Compares sequential with random access (R7): updating some records in place, or reading and rewriting all of them.
+ */
+export function SequentialAccessPage({ urlState, saveUrlState }: LabPageProps) {
+  const [update, change] = useUrlState(urlState, saveUrlState, parseUpdateWorkload, formatUpdateWorkload)
+  const picture = useMemo(() => buildAccessTimeChart(update), [update])
+  const set = (name: keyof UpdateWorkload, value: number) => change((old) => ({ ...old, [name]: value }))
+  const { records, bytes, seek_ms, rate_mb_s, percent } = update
+  const all = formatByteSize(records * bytes)
+  return (
+    <div className={styles.page} data-projected>
+      <form data-aside className={styles.setup} aria-label="Parameters" noValidate onSubmit={(e) => e.preventDefault()}>
+        <h1>Sequential vs. random access</h1>
+        {UPDATE_WORKLOAD_FIELDS.map((value) => (
+          <NumberField key={value.name} value={value} now={update[value.name]} onChange={(to) => set(value.name, to)} />
+        ))}
+        <p className={styles.note}>
+          {formatLargeNumber(records)} records, {all} in total, on one disk.
+        </p>
+      </form>
+      <div className={styles.result} data-percent={percent}>
+        <PageNarration sentence={[describeAccessTimes(update).join(' ')]} />
+        <ChartPanel
+          chart={picture}
+          height={380}
+          fileName="seek-against-scan"
+          choice={{ x: percent, choose: (to) => set('percent', to) }}
+        />
+        <table className={styles.ways} data-aside>
+          <tbody>
+            <tr data-way="seek">
+              <th scope="row">Random access</th>
+              <td>
+                {formatLargeNumber(countUpdatedRecords(update))} updates × ({SEEKS_PER_UPDATE} seeks ×{' '}
+                {formatChartNumber(seek_ms)} ms + time to read and write one record)
+              </td>
+              <td>{formatHumanDuration(randomAccessSeconds(update))}</td>
+            </tr>
+            <tr data-way="scan">
+              <th scope="row">Sequential scan</th>
+              <td>
+                2 × {all} / {formatChartNumber(rate_mb_s)} MB/s (read everything, then write everything)
+              </td>
+              <td>{formatHumanDuration(sequentialScanSeconds(update))}</td>
+            </tr>
+          </tbody>
+        </table>
+        <p className={styles.note} data-aside>
+          Disk seeks are slow, but sequential transfer is fast. MapReduce therefore reads and writes whole blocks
+          sequentially.
+        </p>
+      </div>
+    </div>
+  )
+}
+
+/** An input for a number. An invalid value changes nothing and shows the allowed range. */
+function NumberField({
+  value,
+  now,
+  onChange,
+}: {
+  value: (typeof UPDATE_WORKLOAD_FIELDS)[number]
+  now: number
+  onChange(to: number): void
+}) {
+  const id = useId()
+  const [typed, setTyped] = useState<string>()
+  const isBad = typed !== undefined && parseWorkloadField(value, typed) === undefined
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>{value.title}</label>
+      <input
+        id={id}
+        type="text"
+        inputMode="decimal"
+        autoComplete="off"
+        value={typed ?? now.toLocaleString('en', { maximumSignificantDigits: 12 })}
+        aria-invalid={isBad}
+        aria-describedby={isBad ? `${id}-fault` : undefined}
+        onChange={(event) => {
+          setTyped(event.target.value)
+          const to = parseWorkloadField(value, event.target.value)
+          if (to !== undefined) onChange(to)
+        }}
+        onBlur={() => setTyped(undefined)}
+      />
+      {isBad && (
+        <p id={`${id}-fault`} className={styles.fault}>
+          Enter a number from {formatChartNumber(value.min)} to {formatChartNumber(value.max)}.
+        </p>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,37 @@
+import type { ChartModel, ChartPoint } from '../../../../ui/chart/chartModel.ts'
+import { breakEvenPercent, randomAccessSeconds, sequentialScanSeconds, type UpdateWorkload } from './accessTimes.ts'
+import { MIN_UPDATED_PERCENT } from './urlState.ts'
+
+/** Six sample points per power of ten. */
+const STEPS = [1, 1.5, 2, 3, 5, 7]
+const PERCENTS = [0, 1, 2, 3, 4, 5]
+  .flatMap((power) => STEPS.map((step) => Number((step * MIN_UPDATED_PERCENT * 10 ** power).toPrecision(2))))
+  .concat(100)
+
+/**
+ * Charts the time of both access methods against the percentage of updated records. Vertical lines mark the user's
+ * setting and the break-even point.
+ */
+export function buildAccessTimeChart(update: UpdateWorkload): ChartModel {
+  const percents = [...new Set([...PERCENTS, update.percent])].sort((a, b) => a - b)
+  const hours = (of: (update: UpdateWorkload) => number): readonly ChartPoint[] =>
+    percents.map((percent) => [percent, of({ ...update, percent }) / 3600])
+  const verticalLine = (x: number): readonly ChartPoint[] => [
+    [x, hours(sequentialScanSeconds)[0]?.[1] ?? 0],
+    [x, hours(randomAccessSeconds)[0]?.[1] ?? 0],
+  ]
+  const breakEven = breakEvenPercent(update)
+  return {
+    title: 'Update time vs. percentage of records updated',
+    x: { label: 'Records updated (%)', scale: 'log10', from: MIN_UPDATED_PERCENT, to: 100 },
+    y: { label: 'Time (hours)', scale: 'log10' },
+    curves: [
+      { name: 'Random access', points: hours(randomAccessSeconds), shape: 'line', tone: 'now', mark: 0 },
+      { name: 'Sequential scan', points: hours(sequentialScanSeconds), shape: 'line', tone: 'cat-2', mark: 1 },
+      { name: 'Your setting', points: verticalLine(update.percent), shape: 'line', tone: 'reference', mark: 0 },
+      ...(breakEven > MIN_UPDATED_PERCENT
+        ? [{ name: 'Break-even', points: verticalLine(breakEven), shape: 'line', tone: 'reference', mark: 1 } as const]
+        : []),
+    ],
+  }
+}

@@ -1,0 +1,67 @@
+import type { LabPageKeySteps } from '../../../lab.ts'
+import { breakEvenPercent, randomAccessSeconds, sequentialScanSeconds, type UpdateWorkload } from './accessTimes.ts'
+import { buildAccessTimeChart } from './chart.ts'
+import { DEFAULT_UPDATE_WORKLOAD, formatUpdateWorkload, parseUpdateWorkload } from './urlState.ts'
+
+const urlStateWith = (update: Partial<UpdateWorkload>) =>
+  formatUpdateWorkload({ ...DEFAULT_UPDATE_WORKLOAD, ...update })
+
+/** The key steps that explain why MapReduce reads all its input sequentially. */
+export const sequentialAccessKeySteps: LabPageKeySteps = {
+  beats: [
+    {
+      rest: urlStateWith({}),
+      claim:
+        'With random access, updating 1% of the records in a 1 TB database takes *35 days*, because every update needs disk seeks.',
+      check: [
+        { path: 'bytes', equals: 1e12 },
+        { path: 'percent', equals: 1 },
+        { path: 'seeking_days', equals: 35 },
+      ],
+      question: 'Is it faster to rewrite all the records?',
+    },
+    {
+      rest: urlStateWith({ percent: 100 }),
+      claim: 'Sequential access avoids the seeks: a scan that rewrites the whole database takes only *5.6 hours*.',
+      check: [{ path: 'scanning_hours', equals: 5.6 }],
+    },
+    {
+      rest: urlStateWith({ percent: 0.1 }),
+      claim:
+        'Even if only one record in 1,000 changes, random access takes *3.5 days*, so the sequential scan still wins.',
+      check: [
+        { path: 'percent', equals: 0.1 },
+        { path: 'seeking_days', equals: 3.5 },
+      ],
+    },
+    {
+      rest: urlStateWith({ percent: 0.0067 }),
+      claim:
+        'Random access and sequential access *take the same time* when 0.0067% of the records change. That is one record in 15,000.',
+      check: [{ path: 'turning_percent', equals: 0.0067 }],
+    },
+    {
+      rest: urlStateWith({ seek_ms: 0.1, rate_mb_s: 500 }),
+      claim:
+        'A solid-state drive seeks much faster, but the sequential scan still wins if more than *0.13%* of the records change.',
+      check: [{ path: 'turning_percent', equals: 0.13 }],
+      notes:
+        'This drive needs 0.1 ms for a seek and transfers 500 MB/s. Compared with the hard disk, it seeks 100 times as fast but transfers data only 5 times as fast.',
+    },
+  ],
+  draw: async (rest, size) =>
+    (await import('../../../../ui/chart/drawChartThumbnail.tsx')).drawChartThumbnail(
+      buildAccessTimeChart(parseUpdateWorkload(rest)),
+      size,
+    ),
+  async facts(rest) {
+    const update = parseUpdateWorkload(rest)
+    return {
+      bytes: update.records * update.bytes,
+      percent: update.percent,
+      seeking_days: randomAccessSeconds(update) / 86_400,
+      scanning_hours: sequentialScanSeconds(update) / 3600,
+      turning_percent: breakEvenPercent(update),
+    }
+  },
+}

@@ -1,0 +1,173 @@
+import { Download, Search } from 'lucide-react'
+import { type ReactNode, useMemo, useState } from 'react'
+import { encodeUtf8 } from '../../../../protocols/mapreduce/data/byteStrings.ts'
+import { reducerForKey } from '../../../../protocols/mapreduce/data/partitioners.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
+import { downloadFile } from '../../../../ui/dom/download.ts'
+import {
+  filterRankedWords,
+  formatSpreadsheetCsv,
+  type RankedWord,
+  sortRankedWords,
+  type WordMatchingMode,
+} from './counting/wordTables.ts'
+import { SplitOccurrenceStrip } from './SplitOccurrenceStrip.tsx'
+import { simulateWordCount } from './simulateText.ts'
+import { type TextWithWordCounts, useWordSearch } from './useWordCounts.ts'
+import { WordCountList } from './WordCountList.tsx'
+import styles from './WordCountResults.module.css'
+import { WordDetailsPane } from './WordDetailsPane.tsx'
+
+const MODES = { asTheyStand: 'Exact words', plain: 'Ignore case and punctuation' } as const
+const ORDERS = { count: 'By count', alphabet: 'A to Z' } as const
+
+/** Lists all words of a text and shows where the selected word occurs. */
+export function WordCountResults({
+  counted,
+  mode,
+  word,
+  picker,
+  onShow,
+}: {
+  counted: TextWithWordCounts
+  mode: WordMatchingMode
+  /** The selected word. If undefined, the most frequent word is selected. */
+  word: string | undefined
+  /** The control for choosing another text. */
+  picker: ReactNode
+  onShow(change: { mode?: WordMatchingMode; word?: string }): void
+}) {
+  const { text } = counted
+  const words = counted.words[mode]
+  const total = useMemo(() => words.reduce((sum, { count }) => sum + count, 0), [words])
+  const [search, setSearch] = useState('')
+  const [order, setOrder] = useState<keyof typeof ORDERS>('count')
+  const ordered = useMemo(() => sortRankedWords(words, order), [words, order])
+  const rows = useMemo(() => filterRankedWords(ordered, search), [ordered, search])
+  const chosen = useMemo(
+    () =>
+      words.find((candidate) => candidate.word === word) ??
+      words.find((candidate) => candidate.word === word?.toLowerCase()) ??
+      words[0],
+    [words, word],
+  )
+  const { found, share } = useWordSearch(counted, chosen?.word, mode)
+  const [selection, setSelection] = useState<{ of: RankedWord; split: number; hit: number }>()
+  const busiestSplit =
+    found?.splits.reduce((best, { count }, i, all) => (count > (all[best]?.count ?? 0) ? i : best), 0) ?? 0
+  const { split, hit } =
+    selection !== undefined && selection.of === chosen ? selection : { split: busiestSplit, hit: 0 }
+  const select = (place: { split: number; hit: number }) => chosen && setSelection({ of: chosen, ...place })
+  const { job } = text
+  const reducer = chosen === undefined ? 0 : reducerForKey(encodeUtf8(chosen.word), job.partitioner, job.reducers)
+  const size = text.source.size
+  return (
+    <div className={styles.page} data-counted={words.length} data-projected>
+      <section className={styles.main}>
+        <h1>
+          {chosen === undefined ? (
+            `${text.name} has no words.`
+          ) : (
+            <>
+              <mark>{chosen.word}</mark> occurs {formatTimes(chosen.count)} in the text.{' '}
+              {found && (
+                <span>
+                  Reducer {reducer} sums the counts from{' '}
+                  {formatMapTaskCount(found.splits.filter(({ count }) => count > 0).length)}.
+                </span>
+              )}
+            </>
+          )}
+        </h1>
+        <div className={styles.about} data-aside>
+          <p>
+            <b>{text.name}</b>, {total.toLocaleString('en')} words, {formatSize(size)}, read as {text.encoding}
+            {text.note && <span> The file {text.note}.</span>}
+          </p>
+          {picker}
+        </div>
+        <div className={styles.tools} data-aside>
+          <label className={styles.search}>
+            <Search size={16} aria-hidden="true" />
+            <input
+              type="search"
+              value={search}
+              placeholder={`Search ${words.length.toLocaleString('en')} words`}
+              aria-label="Search the words"
+              onChange={({ target }) => setSearch(target.value)}
+            />
+          </label>
+          <SegmentedControl label="Sort order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
+          <span className={styles.gap} />
+          <div className={styles.mode}>
+            <SegmentedControl
+              label="Word matching"
+              options={MODES}
+              value={mode}
+              onChange={(to) => onShow({ mode: to, word: chosen?.word })}
+            />
+          </div>
+          <Button
+            onClick={() =>
+              downloadFile(
+                `${text.name.replace(/\.\w+$/, '')}-words.csv`,
+                'text/csv',
+                formatSpreadsheetCsv(
+                  ['word', 'count'],
+                  rows.map(({ word, count }) => [word, count]),
+                ),
+              )
+            }
+          >
+            <Download size={16} aria-hidden="true" />
+            CSV
+          </Button>
+        </div>
+        <WordCountList words={rows} all={words} chosen={chosen} onChoose={(to) => onShow({ mode, word: to })} />
+      </section>
+      {chosen && (
+        <>
+          <aside className={styles.rail} aria-label={`Details of “${chosen.word}”`} data-aside>
+            <WordDetailsPane
+              word={chosen}
+              mode={mode}
+              words={counted.words}
+              total={total}
+              found={found}
+              share={share}
+              split={split}
+              hit={hit}
+              onHit={(to) => select({ split, hit: to })}
+              onStep={(lines) => simulateWordCount(`Lines with “${chosen.word}”`, lines.join('\n'), mode)}
+            />
+          </aside>
+          <section className={styles.strip} aria-label="Input splits">
+            <SplitOccurrenceStrip
+              word={chosen.word}
+              count={chosen.count}
+              reducer={reducer}
+              splits={text.splits}
+              found={found}
+              size={size}
+              split={split}
+              hit={hit}
+              onSplit={(to) => select({ split: to, hit: 0 })}
+              onHit={(to) => select({ split, hit: to })}
+            />
+          </section>
+        </>
+      )}
+    </div>
+  )
+}
+
+const formatTimes = (count: number) =>
+  count === 1 ? 'once' : count === 2 ? 'twice' : `${count.toLocaleString('en')} times`
+const formatMapTaskCount = (count: number) => (count === 1 ? 'one map task' : `${count} map tasks`)
+
+function formatSize(bytes: number): string {
+  if (bytes < 1000) return `${bytes} bytes`
+  const [size, unit] = bytes < 1e6 ? [bytes / 1000, 'kB'] : [bytes / 1e6, 'MB']
+  return `${size.toLocaleString('en', { maximumFractionDigits: size < 10 ? 1 : 0 })} ${unit}`
+}

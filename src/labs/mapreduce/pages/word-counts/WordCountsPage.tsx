@@ -1,0 +1,145 @@
+import { type ReactNode, useEffect, useMemo, useState } from 'react'
+import { MAPREDUCE_LIMITS } from '../../../../protocols/mapreduce/config.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import type { WordMatchingMode } from './counting/wordTables.ts'
+import { parseWordCountInput, urlSegmentForFile, urlSegmentForOpenJob, type WordCountInput } from './inputUrl.ts'
+import { JobOutputTable } from './JobOutputTable.tsx'
+import { simulateStartOfFile } from './simulateText.ts'
+import { type TextWithWordCounts, useWordCounts } from './useWordCounts.ts'
+import { WordCountResults } from './WordCountResults.tsx'
+import styles from './WordCountsPage.module.css'
+import { WordCountTextPicker } from './WordCountTextPicker.tsx'
+
+/** The state in the URL: the text, the word matching mode and the selected word. */
+interface UrlState {
+  readonly text: string
+  readonly mode?: WordMatchingMode | undefined
+  readonly word?: string | undefined
+}
+
+const MODES: Readonly<Record<string, WordMatchingMode>> = { plain: 'plain', standing: 'asTheyStand' }
+
+function parseUrlState(rest: string): UrlState {
+  const [text = '', mode = '', word] = rest.split('/')
+  try {
+    return { text, mode: MODES[mode], word: word && decodeURIComponent(word) }
+  } catch {
+    return { text }
+  }
+}
+
+function formatUrlState({ text, mode, word }: UrlState): string {
+  if (mode === undefined && word === undefined) return text
+  const words = [text || 'declaration', mode === 'asTheyStand' ? 'standing' : 'plain']
+  return [...words, ...(word === undefined ? [] : [encodeURIComponent(word)])].join('/')
+}
+
+/** The page that counts the words of a whole text and shows where each word occurs. */
+export function WordCountsPage({ lab, urlState, saveUrlState }: LabPageProps) {
+  // If the URL names no text, use the text of the open scenario and write it into the URL.
+  const [open] = useState(urlSegmentForOpenJob)
+  const segment = urlState || open
+  useEffect(() => {
+    if (segment !== urlState) saveUrlState(segment)
+  })
+  const [{ text, mode, word }, show] = useUrlState(segment, saveUrlState, parseUrlState, formatUrlState)
+  const input = useMemo(() => parseWordCountInput(text), [text])
+  // Adds an entry to the browser history, so that Back returns to the previous text.
+  const goTo = (place: string) => {
+    location.hash = `/${lab}/result/${place}`
+  }
+  const picker = <WordCountTextPicker onFile={(file) => goTo(urlSegmentForFile(file))} onBuiltIn={goTo} />
+  if (typeof input === 'string') {
+    return (
+      <MessageScreen title="The text for this link is not available" why={input}>
+        {picker}
+      </MessageScreen>
+    )
+  }
+  if (input.kind === 'written') return <JobOutputTable {...input} />
+  return (
+    <ConfirmThenCount key={text} brought={input} picker={picker}>
+      {(counted) => (
+        <WordCountResults
+          counted={counted}
+          mode={mode ?? counted.text.job.words ?? 'asTheyStand'}
+          word={word}
+          picker={picker}
+          onShow={(change) => show((old) => ({ ...old, ...change }))}
+        />
+      )}
+    </ConfirmThenCount>
+  )
+}
+
+interface CountingProps {
+  readonly brought: WordCountInput
+  /** The control for choosing another text. */
+  readonly picker: ReactNode
+  children(counted: TextWithWordCounts): ReactNode
+}
+
+/** Counts the words of a text. If the file is too large to simulate, asks the user first. */
+function ConfirmThenCount({ brought, picker, children }: CountingProps) {
+  const file = brought.kind === 'file' ? brought.file : undefined
+  const [state, setState] = useState<'asks' | 'counts' | 'cancelled'>(
+    file !== undefined && file.size > MAPREDUCE_LIMITS.bytes ? 'asks' : 'counts',
+  )
+  const size = file && `${(file.size / 1e6).toLocaleString('en', { maximumFractionDigits: 1 })} MB`
+  if (state !== 'counts') {
+    return (
+      <MessageScreen
+        title={state === 'asks' ? `${brought.name} is ${size}` : `${brought.name} was not counted`}
+        why={
+          state === 'asks'
+            ? 'This file is too large to simulate step by step. You can count all its words at once, or step through its first lines.'
+            : 'You canceled the word count.'
+        }
+      >
+        <Button weight="solid" onClick={() => setState('counts')}>
+          Count all words
+        </Button>
+        {file && <Button onClick={() => void simulateStartOfFile(file)}>Step through the first lines</Button>}
+        {picker}
+      </MessageScreen>
+    )
+  }
+  return (
+    <Counting brought={brought} picker={picker} onCancel={() => setState('cancelled')}>
+      {children}
+    </Counting>
+  )
+}
+
+function Counting({ brought, picker, children, onCancel }: CountingProps & { onCancel(): void }) {
+  const counting = useWordCounts(brought)
+  if (counting.kind === 'counted') return children(counting)
+  if (counting.kind === 'failed') {
+    return (
+      <MessageScreen title={`Cannot count the words in ${brought.name}`} why={counting.why}>
+        {picker}
+      </MessageScreen>
+    )
+  }
+  return (
+    <div className={`${styles.plain} ${styles.working}`}>
+      <h1>Counting the words in {brought.name}</h1>
+      <progress value={counting.share} aria-label="Counting progress" />
+      <div className={styles.buttons}>
+        <Button onClick={onCancel}>Cancel</Button>
+      </div>
+    </div>
+  )
+}
+
+function MessageScreen({ title, why, children }: { title: string; why: string; children: ReactNode }) {
+  return (
+    <section className={styles.plain} role="alert">
+      <h1>{title}</h1>
+      <p>{why}</p>
+      <div className={styles.buttons}>{children}</div>
+    </section>
+  )
+}

@@ -1,0 +1,163 @@
+import { CircleCheck, CircleDashed, CircleX } from 'lucide-react'
+import { useMemo } from 'react'
+import { normalizeWords } from '../../../../protocols/mapreduce/data/normalizeWords.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import type { WordOccurrence, WordSearchResult } from './counting/wordSearch.ts'
+import {
+  MAX_LISTED_SPELLINGS,
+  type RankedWord,
+  type WordCountTables,
+  type WordMatchingMode,
+} from './counting/wordTables.ts'
+import styles from './WordDetailsPane.module.css'
+
+/** This many spellings are listed individually. The rest are summed in one row. */
+const MAX_NAMED_SPELLINGS = MAX_LISTED_SPELLINGS - 3
+/** The number of characters that fit before the word in a line. */
+const MAX_CHARS_BEFORE = 17
+
+/** Shows the details of a word: its spellings, the lines that contain it, and checks of the counts. */
+export function WordDetailsPane({
+  word,
+  mode,
+  words,
+  total,
+  found,
+  share,
+  split,
+  hit,
+  onHit,
+  onStep,
+}: {
+  word: RankedWord
+  mode: WordMatchingMode
+  /** All words of the text. */
+  words: WordCountTables
+  /** The sum of all counts. */
+  total: number
+  /** The result of searching the text. Undefined while the search runs. */
+  found: WordSearchResult | undefined
+  /** The progress of the search, from 0 to 1. */
+  share: number
+  /** The split whose lines are shown. */
+  split: number
+  /** The index of the selected line. */
+  hit: number
+  onHit(hit: number): void
+  onStep(lines: readonly string[]): void
+}) {
+  const { count = 0, hits = [] } = found?.splits[split] ?? {}
+  return (
+    <>
+      <header className={styles.head}>
+        <h2>
+          <i /> <span>{word.word}</span> {word.count.toLocaleString('en')}
+        </h2>
+        <p>
+          Rank {word.rank.toLocaleString('en')} of {words[mode].length.toLocaleString('en')}
+        </p>
+      </header>
+      <Spellings word={word} mode={mode} words={words} />
+      <section className={styles.lines}>
+        <header>
+          <h3>
+            {found === undefined
+              ? 'Lines with this word'
+              : `${count.toLocaleString('en')} ${count === 1 ? 'time' : 'times'} in split ${split}`}
+          </h3>
+          {hits.length > 0 && (
+            <Button onClick={() => onStep([...new Set(hits.map(({ text }) => text))])}>Step through</Button>
+          )}
+        </header>
+        {found === undefined ? (
+          <p className={styles.reading}>
+            Searching the text… <progress value={share} aria-label="Search progress" />
+          </p>
+        ) : (
+          <ol>
+            {hits.map((one, i) => (
+              <li key={`${one.line} ${one.offset}`}>
+                <button type="button" aria-pressed={i === hit} onClick={() => onHit(i)}>
+                  <OccurrenceLine hit={one} />
+                </button>
+              </li>
+            ))}
+            {count > hits.length && hits.length > 0 && <li className={styles.more}>Only the first lines are shown.</li>}
+          </ol>
+        )}
+      </section>
+      <section className={styles.checks} aria-label="Invariants">
+        <Check holds={found && found.count === word.count} label="Matches a sequential count" />
+        <Check holds={found && found.words === total} label={`All counts add up to ${total.toLocaleString('en')}`} />
+      </section>
+    </>
+  )
+}
+
+/** Lists the spellings that are counted as this word, or that would be if case and punctuation were ignored. */
+function Spellings({
+  word: { word, count },
+  mode,
+  words,
+}: Pick<Parameters<typeof WordDetailsPane>[0], 'word' | 'mode' | 'words'>) {
+  const { forms, all } = useMemo(() => {
+    const [plain, ...more] = normalizeWords(word)
+    const counted =
+      more.length === 0 ? words.plain.find((item) => item.word === (mode === 'plain' ? word : plain)) : undefined
+    const forms = (counted?.forms ?? []).map(([place, times]) => [words.asTheyStand[place]?.word, times] as const)
+    if (mode === 'plain') return { forms, all: count }
+    return { forms: forms.filter(([form]) => form !== word), all: (counted?.count ?? count) - count }
+  }, [word, count, mode, words])
+  const named = forms.length === MAX_NAMED_SPELLINGS + 1 ? forms : forms.slice(0, MAX_NAMED_SPELLINGS)
+  const others = named.reduce((left, [, times]) => left - times, all)
+  return (
+    <section className={styles.forms}>
+      <header>
+        <h3>{mode === 'plain' ? 'Counted as one word' : 'Spellings counted separately'}</h3>
+        {mode === 'plain' && <span>By spelling</span>}
+      </header>
+      <dl>
+        {named.map(([form, times]) => (
+          <div key={form}>
+            <dt>{form}</dt>
+            <dd>{times.toLocaleString('en')}</dd>
+          </div>
+        ))}
+        {others > 0 && (
+          <div className={styles.others}>
+            <dt>Other spellings</dt>
+            <dd>{others.toLocaleString('en')}</dd>
+          </div>
+        )}
+      </dl>
+      {forms.length === 0 && (
+        <p>All occurrences of this word ({count.toLocaleString('en')}) are spelled the same way.</p>
+      )}
+    </section>
+  )
+}
+
+/** Shows a line with the word in a fixed column, so that the occurrences are aligned vertically. */
+function OccurrenceLine({ hit: { line, text, at, length } }: { hit: WordOccurrence }) {
+  // Cut the preceding text at a word boundary.
+  const before = text.slice(0, at).match(new RegExp(`(?:^|(?<=\\s)).{0,${MAX_CHARS_BEFORE}}$`))?.[0] ?? ''
+  return (
+    <>
+      <span className={styles.number}>{line.toLocaleString('en')}</span>
+      <span className={styles.before}>{before}</span>
+      <mark>{text.slice(at, at + length)}</mark>
+      <span className={styles.after}>{text.slice(at + length, at + length + 60)}</span>
+    </>
+  )
+}
+
+function Check({ holds, label }: { holds: boolean | undefined; label: string }) {
+  const Sign = holds === undefined ? CircleDashed : holds ? CircleCheck : CircleX
+  return (
+    <p data-holds={holds}>
+      <Sign size={17} aria-hidden="true" />
+      {label}
+      <b>{holds === undefined ? 'checking' : holds ? 'holds' : 'violated'}</b>
+    </p>
+  )
+}

@@ -1,0 +1,93 @@
+import {
+  type ChunkResult,
+  type ChunkTask,
+  type ChunkWordCounts,
+  countWordsInChunks,
+  transferablesOfCountTask,
+  type WordCountTask,
+  WorkerRequestQueue,
+} from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
+import type { CountableText } from './openText.ts'
+import type { WordCountPageTask } from './wordCountWorker.ts'
+import { type ChunkSearchResult, searchTextForWord, type WordSearchQuery, type WordSearchResult } from './wordSearch.ts'
+import { type NormalizedWord, rankExactWords, type WordCountTables, type WordMatchingMode } from './wordTables.ts'
+
+/** Additional workers would only wait for the file to be read. */
+const MAX_WORKERS = 8
+
+/** The web workers that process one text while its page is open. */
+export class WordCountWorkerPool {
+  readonly #text: CountableText
+  readonly #workers: readonly Worker[]
+  readonly #channels: readonly WorkerRequestQueue<WordCountPageTask, unknown>[]
+  #searchId = 0
+  /** The total number of words from a direct count, for each matching mode. */
+  readonly #wordTotals = new Map<WordMatchingMode, number>()
+
+  constructor(text: CountableText) {
+    this.#text = text
+    const count = Math.min(MAX_WORKERS, navigator.hardwareConcurrency, Math.ceil(text.source.size / 1e6))
+    this.#workers = Array.from(
+      { length: Math.max(1, count) },
+      () => new Worker(new URL('./wordCountWorker.ts', import.meta.url), { type: 'module' }),
+    )
+    this.#channels = this.#workers.map((worker) => {
+      const thread = new WorkerRequestQueue<WordCountPageTask, unknown>((task) =>
+        worker.postMessage(task, 'piece' in task ? transferablesOfCountTask(task) : []),
+      )
+      worker.addEventListener('message', ({ data }: MessageEvent<unknown>) => thread.onReply(data))
+      worker.addEventListener('error', (event) => {
+        event.preventDefault()
+        thread.onError(new Error(event.message || 'The word counter could not be loaded. Check your connection.'))
+      })
+      return thread
+    })
+  }
+
+  /** Counts all words. Returns undefined if the text turns out not to be UTF-8. */
+  async count(progress: (share: number) => void): Promise<WordCountTables | undefined> {
+    const { source } = this.#text
+    const how = { splitBytes: Math.max(1, source.size), splits: 1 }
+    const threads = this.#channels.map(
+      (thread) => (task: WordCountTask) => thread.request({ ...task, how }) as Promise<ChunkResult<ChunkWordCounts>>,
+    )
+    const standing = (await countWordsInChunks(source, threads, progress))?.top(Number.POSITIVE_INFINITY)
+    if (standing === undefined) return undefined
+    const plain = (await this.#channels[0]?.request({ standing })) as NormalizedWord[]
+    return { asTheyStand: rankExactWords(standing), plain }
+  }
+
+  /** Searches the text for a word. Returns undefined if a newer search has started in the meantime. */
+  async find(
+    word: string,
+    mode: WordMatchingMode,
+    progress: (share: number) => void,
+  ): Promise<WordSearchResult | undefined> {
+    const { source, splits } = this.#text
+    const known = this.#wordTotals.get(mode)
+    const searchId = ++this.#searchId
+    const wanted: WordSearchQuery = {
+      word,
+      mode,
+      borders: splits.map(({ border }) => border),
+      size: source.size,
+      countsAll: known === undefined,
+    }
+    const threads = this.#channels.map(
+      (thread) => (task: ChunkTask) => thread.request({ ...task, wanted }) as Promise<ChunkResult<ChunkSearchResult>>,
+    )
+    const found = await searchTextForWord(source, threads, splits.length, (share) => {
+      if (searchId === this.#searchId) progress(share)
+      return searchId === this.#searchId
+    })
+    if (found === undefined) return undefined
+    const words = known ?? found.words
+    this.#wordTotals.set(mode, words)
+    return { ...found, words }
+  }
+
+  end(): void {
+    this.#searchId++
+    for (const worker of this.#workers) worker.terminate()
+  }
+}

@@ -1,0 +1,126 @@
+import { decodeToUtf8, FILE_SNIFF_BYTES, findUtf8Start } from '../../../../../engine/text/decode.ts'
+import { jobInputFiles } from '../../../../../protocols/mapreduce/data/inputFiles.ts'
+import { inputSplitRanges } from '../../../../../protocols/mapreduce/data/inputSplits.ts'
+import type { TextSource } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
+import type { ByteString } from '../../../../../protocols/mapreduce/state.ts'
+import { fetchTextFile } from '../../../../../store/loading/scenarioFiles.ts'
+import { findSplitSize } from '../../../jobSizes.ts'
+import { defaultWordCountJob, type WordCountInput, type WordCountJobConfig } from '../inputUrl.ts'
+
+/** The part of the text that one map task reads. */
+export interface WordCountSplit {
+  readonly offset: number
+  readonly length: number
+  /** The first byte offset at which a line of this split can start. */
+  readonly border: number
+}
+
+/** A text that is ready to be counted. */
+export interface CountableText {
+  readonly name: string
+  readonly encoding: string
+  /** A note for the user about how the file was decoded. */
+  readonly note?: string | undefined
+  readonly blob: Blob
+  readonly source: TextSource
+  readonly splits: readonly WordCountSplit[]
+  readonly job: WordCountJobConfig
+}
+
+/** The number of splits if the job does not specify a size. This many fit in one row on the page. */
+const DEFAULT_SPLIT_COUNT = 15
+/** For a larger text, every split is assumed to contain a line, without checking. */
+const MAX_INSPECTED_BYTES = 1_000_000
+/** This limit keeps the count of any word within 32 bits. */
+const MAX_FILE_BYTES = 4_000_000_000
+/** The size limit for a file that is not UTF-8, because such a file must be converted in memory. */
+const MAX_IN_MEMORY_BYTES = 512_000_000
+
+/**
+ * Opens a text. Throws an error with a message for the user if the text cannot be read.
+ *
+ * @param asWhole whether to detect the encoding from the whole file. Use this if the start was valid UTF-8 but the rest
+ * was not.
+ */
+export async function openTextForCounting(input: WordCountInput, asWhole = false): Promise<CountableText> {
+  return input.kind === 'file' ? openFile(input.file, asWhole) : openJob(input)
+}
+
+async function openFile(file: File, asWhole: boolean): Promise<CountableText> {
+  const { name } = file
+  const job = defaultWordCountJob(undefined)
+  if (file.size > MAX_FILE_BYTES) throw new RangeError(`${name} is too large. The limit is ${MAX_FILE_BYTES / 1e9} GB.`)
+  try {
+    const head = new Uint8Array(await file.slice(0, FILE_SNIFF_BYTES).arrayBuffer())
+    const start = asWhole || file.size <= FILE_SNIFF_BYTES ? undefined : findUtf8Start(head)
+    if (start !== undefined) return await withSplits(name, file.slice(start), false, { encoding: 'UTF-8', job })
+    if (file.size > MAX_IN_MEMORY_BYTES) {
+      throw new RangeError(
+        `${name} is not in UTF-8. Files larger than ${MAX_IN_MEMORY_BYTES / 1e6} MB must be in UTF-8.`,
+      )
+    }
+    const decoded = decodeToUtf8(new Uint8Array(await file.arrayBuffer()))
+    if (!decoded.ok) throw new RangeError(`${name} ${decoded.why}.`)
+    const { encoding, note } = decoded
+    return await withSplits(name, new Blob([decoded.bytes]), true, { encoding, note, job })
+  } catch (error) {
+    if (error instanceof RangeError) throw error
+    throw new Error(`${name} cannot be read. It may be a folder, or it may have been moved or changed.`)
+  }
+}
+
+async function withSplits(
+  name: string,
+  blob: Blob,
+  isText: boolean,
+  rest: Pick<CountableText, 'encoding' | 'note' | 'job'>,
+): Promise<CountableText> {
+  const ranges = inputSplitRanges(blob.size, await chooseSplitBytes(blob))
+  const splits = ranges.map((range, i) => ({ ...range, border: i === 0 ? 0 : range.offset + 1 }))
+  return { name, blob, source: sourceOf(blob, isText), splits, ...rest }
+}
+
+async function chooseSplitBytes(blob: Blob): Promise<number> {
+  if (blob.size > MAX_INSPECTED_BYTES) return Math.ceil(blob.size / DEFAULT_SPLIT_COUNT)
+  const bytes = new Uint8Array(await blob.arrayBuffer())
+  return splitBytesIn(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
+}
+
+const splitBytesIn = (data: ByteString) => findSplitSize([data], DEFAULT_SPLIT_COUNT, 'fewer') ?? data.length
+
+/** Concatenates the input files of a job. Each file gets its own splits. */
+async function openJob({ name, job, files }: Extract<WordCountInput, { kind: 'job' }>): Promise<CountableText> {
+  const { input, split_bytes, block_bytes } = job
+  const path = input !== undefined && 'file' in input ? input.file : undefined
+  const texts = files ?? (path === undefined ? {} : { [path]: await fetchTextFile(path) })
+  const splits: WordCountSplit[] = []
+  let all: ByteString = ''
+  for (const { data } of jobInputFiles(job, texts)) {
+    const begin = all.length
+    const size = split_bytes ?? (block_bytes || splitBytesIn(data))
+    splits.push(
+      ...inputSplitRanges(data.length, size).map(({ offset, length }, i) => ({
+        offset: begin + offset,
+        length,
+        // A line that starts exactly at a split boundary belongs to the previous split, except at the start of a file.
+        border: begin + offset + (i === 0 ? 0 : 1),
+      })),
+    )
+    // Replace a byte order mark with spaces, because it is not part of a word.
+    all += data.replace(/^\xef\xbb\xbf/, '   ')
+    if (!all.endsWith('\n')) all += '\n'
+  }
+  const blob = new Blob([Uint8Array.from(all, (byte) => byte.charCodeAt(0))])
+  return { name, encoding: 'UTF-8', blob, source: sourceOf(blob, true), splits, job }
+}
+
+function sourceOf(blob: Blob, isText: boolean): TextSource {
+  return {
+    size: blob.size,
+    isText,
+    async read(target, offset) {
+      const part = await blob.slice(offset, offset + target.length).arrayBuffer()
+      target.set(new Uint8Array(part))
+    },
+  }
+}

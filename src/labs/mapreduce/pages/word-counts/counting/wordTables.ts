@@ -1,0 +1,118 @@
+import type { MapReduceConfig } from '../../../../../protocols/mapreduce/config.ts'
+import { normalizeWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
+import type { ReducerOutputPair } from '../inputUrl.ts'
+
+/** Whether words are compared exactly, or ignoring case and punctuation. */
+export type WordMatchingMode = NonNullable<MapReduceConfig['words']>
+
+/** Words exactly as they are spelled in the text, with their counts, most frequent first. */
+export type ExactWordCounts = readonly (readonly [word: string, count: number])[]
+
+export interface RankedWord {
+  readonly word: string
+  readonly count: number
+  /** The number of occurrences that have exactly this spelling. */
+  readonly exactCount: number
+  /** The rank by frequency, starting at 1. */
+  readonly rank: number
+}
+
+/** A word with case and punctuation removed. */
+export interface NormalizedWord extends RankedWord {
+  /** The most frequent spellings of this word. Each has its index in the list of exact words, and its count. */
+  readonly forms: readonly (readonly [place: number, count: number])[]
+}
+
+/** All words of a text, in both matching modes. */
+export interface WordCountTables {
+  readonly asTheyStand: readonly RankedWord[]
+  readonly plain: readonly NormalizedWord[]
+}
+
+/** Further spellings of a word are counted but not listed. */
+export const MAX_LISTED_SPELLINGS = 8
+
+/** Adds a rank to each exact word. */
+export function rankExactWords(exactCounts: ExactWordCounts): RankedWord[] {
+  return exactCounts.map(([word, count], i) => ({ word, count, exactCount: count, rank: i + 1 }))
+}
+
+/**
+ * Merges words that differ only in case and punctuation. The result is sorted by count, and alphabetically for equal
+ * counts.
+ */
+export function mergeSpellings(exactCounts: ExactWordCounts): NormalizedWord[] {
+  const counts = new Map<string, { count: number; exactCount: number; forms: [number, number][] }>()
+  exactCounts.forEach(([form, count], index) => {
+    for (const word of normalizeWords(form)) {
+      const known = counts.get(word) ?? { count: 0, exactCount: 0, forms: [] }
+      counts.set(word, known)
+      known.count += count
+      if (form === word) known.exactCount += count
+      const last = known.forms.at(-1)
+      if (last?.[0] === index) last[1] += count
+      else if (known.forms.length < MAX_LISTED_SPELLINGS) known.forms.push([index, count])
+    }
+  })
+  return [...counts]
+    .sort(([a, { count: m }], [b, { count: n }]) => n - m || (a < b ? -1 : 1))
+    .map(([word, counted], i) => ({ word, ...counted, rank: i + 1 }))
+}
+
+export function sortRankedWords(words: readonly RankedWord[], order: 'count' | 'alphabet'): readonly RankedWord[] {
+  if (order === 'count') return words
+  const { compare } = new Intl.Collator('en')
+  return [...words].sort((a, b) => compare(a.word, b.word))
+}
+
+/** Returns the words that contain the search text. */
+export function filterRankedWords(words: readonly RankedWord[], search: string): readonly RankedWord[] {
+  const wanted = search.trim().toLowerCase()
+  return wanted === '' ? words : words.filter(({ word }) => word.toLowerCase().includes(wanted))
+}
+
+/**
+ * A spreadsheet treats a cell that starts with one of these characters as a formula. A leading apostrophe makes it
+ * text.
+ */
+const FORMULA_PREFIX = /^[=+\-@\t\r]/
+
+/** Formats a table as CSV. The byte order mark at the start tells spreadsheets that the file is UTF-8. */
+export function formatSpreadsheetCsv(
+  columns: readonly string[],
+  rows: readonly (readonly (string | number)[])[],
+): string {
+  const cell = (value: string | number) => {
+    const text = String(value)
+    const safe = typeof value === 'string' && FORMULA_PREFIX.test(text) ? `'${text}` : text
+    return /[",;\r\n']/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
+  }
+  return `\ufeff${[columns, ...rows].map((row) => `${row.map(cell).join(',')}\r\n`).join('')}`
+}
+
+/** Sorts a job's output pairs. When sorting by value, the largest numbers come first and strings come after numbers. */
+export function sortOutputPairs(
+  pairs: readonly ReducerOutputPair[],
+  order: 'written' | 'key' | 'value',
+): readonly ReducerOutputPair[] {
+  if (order === 'written') return pairs
+  const { compare } = new Intl.Collator('en')
+  return [...pairs].sort(([, a, m], [, b, n]) => {
+    if (order === 'key') return compare(a, b)
+    if (typeof m === 'number' && typeof n === 'number') return n - m
+    return typeof m === typeof n ? compare(String(m), String(n)) : typeof m === 'number' ? -1 : 1
+  })
+}
+
+/** Returns the pairs whose key or value contains the search text. */
+export function filterOutputPairs(pairs: readonly ReducerOutputPair[], search: string): readonly ReducerOutputPair[] {
+  const wanted = search.trim().toLowerCase()
+  if (wanted === '') return pairs
+  return pairs.filter(([, key, value]) => `${key}\n${value}`.toLowerCase().includes(wanted))
+}
+
+/** Returns the end of the bar chart's scale: a round number at or slightly above the largest visible count. */
+export function barScaleLimit(count: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, count)))
+  return ([1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10].find((step) => step * power >= count) ?? 10) * power
+}

@@ -1,0 +1,117 @@
+import * as v from 'valibot'
+import type { Scenario } from '../../../../engine/scenario/scenario.ts'
+import { type MapReduceConfig, mapReduceConfigSchema } from '../../../../protocols/mapreduce/config.ts'
+import { useSession } from '../../../../store/session/session.ts'
+import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlCompression.ts'
+import { BUILT_IN_TEXTS } from '../../textScenario.ts'
+
+/** The job settings that decide which text is counted and which reducer sums each word. */
+export type WordCountJobConfig = Pick<
+  MapReduceConfig,
+  'input' | 'split_bytes' | 'block_bytes' | 'reducers' | 'partitioner' | 'words'
+>
+
+/** A pair that a reducer wrote. */
+export type ReducerOutputPair = readonly [reducer: number, key: string, value: string | number]
+
+/** The output of a job other than word count. */
+interface JobOutput {
+  readonly kind: 'written'
+  readonly name: string
+  readonly pairs: readonly ReducerOutputPair[]
+}
+
+const writtenPairs = v.array(v.strictTuple([v.number(), v.string(), v.union([v.string(), v.number()])]))
+
+/** A text to count: a user's file, or the input of a job. */
+export type WordCountInput =
+  | { readonly kind: 'file'; readonly name: string; readonly file: File }
+  | {
+      readonly kind: 'job'
+      readonly name: string
+      readonly job: WordCountJobConfig
+      /** The contents of the files that the job refers to. */
+      readonly files?: Readonly<Record<string, string>> | undefined
+    }
+
+/** Longer URLs are not generated, because few programs can pass them on. */
+const MAX_URL_LENGTH = 30_000
+/** A longer text is not even compressed, because it is unlikely to fit into a URL. */
+const MAX_PACKED_CHARS = 1_000_000
+
+/**
+ * Inputs that are not in the URL, keyed by their placeholder in the URL. They are lost when the page is closed or
+ * reloaded.
+ */
+const inMemoryInputs = new Map<string, WordCountInput | JobOutput>()
+
+function storeInMemory(input: WordCountInput | JobOutput): string {
+  const segment = `kept-${inMemoryInputs.size + 1}`
+  inMemoryInputs.set(segment, input)
+  return segment
+}
+
+/** Keeps a file in memory and returns its placeholder for the URL. */
+export const urlSegmentForFile = (file: File): string => storeInMemory({ kind: 'file', name: file.name, file })
+
+/** Whether a job counts the words of a text. */
+export function isWordCountJob({ input, job }: MapReduceConfig): boolean {
+  return input !== undefined && !('pairs' in input) && job === 'wordcount'
+}
+
+/**
+ * Returns the URL segment for a word count scenario. It contains the compressed job, or a placeholder if the job is too
+ * large.
+ */
+export function urlSegmentForJob({ title, config, files }: Scenario): string {
+  const { input, split_bytes, block_bytes, reducers, partitioner, words } = config as MapReduceConfig
+  const counted = { input, split_bytes, block_bytes, reducers, partitioner, words }
+  const size = input !== undefined && 'text' in input ? input.text.length : 0
+  const packed = size > MAX_PACKED_CHARS ? '' : tryPack({ v: 1, name: title, job: counted })
+  return packed || storeInMemory({ kind: 'job', name: title, job: counted, files })
+}
+
+/** Returns the URL segment for a job's output pairs. */
+export function urlSegmentForOutput(name: string, pairs: readonly ReducerOutputPair[]): string {
+  const packed = pairs.length > MAX_URL_LENGTH ? '' : tryPack({ v: 1, name, pairs })
+  return packed || storeInMemory({ kind: 'written', name, pairs })
+}
+
+/** Compresses the content for a URL. Returns an empty string if the result is too long. */
+function tryPack(content: object): string {
+  const packed = `~${compressForUrl(content)}`
+  return packed.length <= MAX_URL_LENGTH ? packed : ''
+}
+
+/** Returns the URL segment for the open word count scenario, or an empty string if none is open. */
+export function urlSegmentForOpenJob(): string {
+  const scenario = useSession.getState().opened?.scenario
+  const isCounted = scenario?.lab === 'mapreduce' && isWordCountJob(scenario.config as MapReduceConfig)
+  return isCounted ? urlSegmentForJob(scenario) : ''
+}
+
+/** Returns the text or the pairs that a URL segment refers to, or an error message. The segment is untrusted input. */
+export function parseWordCountInput(segment: string): WordCountInput | JobOutput | string {
+  const builtIn = BUILT_IN_TEXTS.find(({ path }) => path === `texts/${segment || 'declaration'}.txt`)
+  if (builtIn !== undefined)
+    return { kind: 'job', name: builtIn.title, job: defaultWordCountJob({ file: builtIn.path }) }
+  const packed = /^(?:~|%7E)(.*)$/i.exec(segment)?.[1]
+  if (packed === undefined) {
+    return inMemoryInputs.get(segment) ?? 'The link does not contain the text itself. Open the text file again.'
+  }
+  const unpacked = decompressFromUrl(packed, 4 * MAX_PACKED_CHARS)
+  const { v: version, name, job, pairs } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
+  const written = v.safeParse(writtenPairs, pairs)
+  if (version === 1 && typeof name === 'string' && written.success) {
+    return { kind: 'written', name, pairs: written.output }
+  }
+  const config = v.safeParse(mapReduceConfigSchema, { ...Object(job), workers: 1 })
+  return version === 1 && typeof name === 'string' && config.success
+    ? { kind: 'job', name, job: config.output }
+    : 'The link is incomplete or damaged. Copy it again, or ask the sender for the text file.'
+}
+
+/** Returns a job with one reducer. A block size of 0 lets the page choose the splits. */
+export function defaultWordCountJob(input: WordCountJobConfig['input']): WordCountJobConfig {
+  return { input, block_bytes: 0, reducers: 1, partitioner: 'hash', words: 'plain' }
+}

@@ -1,0 +1,41 @@
+import { decodeTextFile } from '../../../../engine/text/decode.ts'
+import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
+import { useNotices } from '../../../../store/notices.ts'
+import { formatLink } from '../../../../store/url/link.ts'
+import { createScenarioFromText, truncateToFitFigure } from '../../textScenario.ts'
+import type { WordMatchingMode } from './counting/wordTables.ts'
+
+/** Opens a simulated word count job on as many lines of the text as the figure can show. */
+export function simulateWordCount(title: string, text: string, words: WordMatchingMode): void {
+  const scenario = createScenarioFromText(title, truncateToFitFigure(text), undefined)
+  const path = formatLink({
+    source: { builtIn: undefined },
+    scenario: { ...scenario, config: { ...(scenario.config as MapReduceConfig), words } },
+    tree: { branches: [{ origin: undefined }] },
+    branch: 0,
+    cursor: 0,
+  })
+  if (path !== undefined) location.hash = path
+}
+
+/** Enough bytes for the text that the figure shows, even at two bytes per character, plus the end of a line. */
+const HEAD_BYTES = 8192
+
+/** Opens a simulated word count job on the first lines of a file. */
+export async function simulateStartOfFile(file: File): Promise<void> {
+  const refuse = (why: string) =>
+    useNotices.getState().show({
+      kind: 'error',
+      clearsOnNavigation: true,
+      title: `Cannot count the words in ${file.name}`,
+      lines: [why],
+    })
+  try {
+    const decoded = decodeTextFile(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
+    if (!decoded.ok) return refuse(`The file ${decoded.why}.`)
+    // The slice may end in the middle of a character.
+    simulateWordCount(`The beginning of ${file.name}`, decoded.text.replace(/\ufffd$/, ''), 'asTheyStand')
+  } catch {
+    refuse('The file cannot be read. It may have been moved or changed.')
+  }
+}

@@ -1,0 +1,19 @@
+import { useView } from '../../../store/view.ts'
+import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
+
+/** The invariants that concern only HDFS. */
+const HDFS_INVARIANTS = [
+  'BlocksReplicated',
+  'NoDataThroughNamenode',
+  'ReadsReturnWhatWasWritten',
+  'AppendedAtLeastOnce',
+]
+
+/** These invariants never apply to a job, because a job does not append records. */
+const APPEND_INVARIANTS = ['AppendedAtLeastOnce']
+
+/** Lists the invariants of a job. While a word is followed, only the invariants about counts are shown. */
+export function JobInvariants() {
+  const following = useView((view) => view.followedWord !== undefined)
+  return <InvariantsPane hidden={following ? HDFS_INVARIANTS : APPEND_INVARIANTS} />
+}

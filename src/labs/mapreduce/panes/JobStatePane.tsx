@@ -1,0 +1,92 @@
+import { useMemo, useState } from 'react'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { frameFocus } from '../../../scene/frameFocus.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import shared from '../../../ui/panes/NodeInspector.module.css'
+import { NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
+import { JobActionBar } from '../controls/JobActionBar.tsx'
+import { mapReduceNodeActions } from '../controls/nodeActions.ts'
+import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
+import { buildJobViewModel, countJobTasks, type JobViewModel, listWorkerNames } from '../model/jobViewModel.ts'
+import { buildPhaseDetails } from '../model/phaseDetails.ts'
+import { describeMapReduceNode } from '../text/statusText.ts'
+import styles from './JobStatePane.module.css'
+import { ShuffleBytesChart } from './ShuffleBytesChart.tsx'
+import { TaskDetailsList } from './TaskDetailsList.tsx'
+import { WorkerStatusTable } from './WorkerStatusTable.tsx'
+
+type Section = 'task' | 'workers' | 'bytes'
+
+/** Reading the pairs of more tasks than this at every step is too slow. */
+const MAX_DETAILED_TASKS = 20
+
+/** The state that matters in the current phase: one task's data, the workers, or the bytes shuffled. */
+export function JobStatePane() {
+  const opened = useSession((session) => session.opened)
+  return opened && <Sections key={opened.scenario.title} opened={opened} />
+}
+
+function Sections({ opened }: { opened: OpenRun }) {
+  const selected = useView((view) => view.selected)
+  const isFollowing = useView((view) => view.followedWord !== undefined)
+  const [chosen, setChosen] = useState<Section>()
+  const { frame } = opened
+  const world = frame as World<MapReduceState>
+  const config = opened.scenario.config as MapReduceConfig
+  const { details, suggested } = useMemo(() => {
+    const state = frame as World<MapReduceState>
+    const { maps, reducers } = countJobTasks(state, config)
+    const viewModel = buildJobViewModel(frame, frameFocus(frame), config, maps + reducers <= MAX_DETAILED_TASKS)
+    const phase = currentJobPhase(viewModel, frame.last)
+    return { details: buildPhaseDetails(viewModel, phase, frame.last), suggested: sectionFor(phase, viewModel, state) }
+  }, [frame, config])
+  const section = chosen ?? suggested
+  const titles: readonly (readonly [Section, string])[] = [
+    ['task', details.title],
+    ['workers', 'Workers'],
+    ['bytes', 'Bytes shuffled'],
+  ]
+  return (
+    <div className={styles.whole} data-behind={isFollowing || undefined}>
+      <section className={`${shared.pane} ${styles.pane}`} aria-label="Job">
+        <div className={styles.sections} role="group" aria-label="Details to show">
+          {titles.map(([id, title]) => (
+            <button key={id} type="button" aria-pressed={id === section} onClick={() => setChosen(id)}>
+              {title}
+            </button>
+          ))}
+        </div>
+        {section === 'task' && <TaskDetailsList details={details} />}
+        {section === 'workers' && <WorkerStatusTable opened={opened} />}
+        {section === 'bytes' && <ShuffleBytesChart opened={opened} />}
+        <div className={shared.narrow}>
+          <JobActionBar world={world} selected={selected} />
+        </div>
+      </section>
+      {selected !== undefined && world.state(selected) !== undefined && (
+        <NodeInspector
+          address={selected}
+          tone={world.status(selected) === 'up' ? 'plain' : 'down'}
+          statusText={describeMapReduceNode(world, String(selected))}
+          actions={mapReduceNodeActions(String(selected), world)}
+        />
+      )}
+    </div>
+  )
+}
+
+function sectionFor(phase: JobDisplayPhase, { maps, reduces }: JobViewModel, world: World<MapReduceState>): Section {
+  if (phase === 'output') return 'bytes'
+  const hasTroubledWorker = listWorkerNames(world).some((worker) => {
+    const state = world.state(worker)
+    return world.status(worker) !== 'up' || (state?.role === 'worker' && state.slow > 1)
+  })
+  const isMapping = maps.some(({ status }) => status !== 'done')
+  const isDelayed = isMapping || [...maps, ...reduces].some(({ down }) => down)
+  if (hasTroubledWorker && isDelayed && phase !== 'input') return 'workers'
+  return phase === 'combine' && !isMapping && !hasTroubledWorker ? 'bytes' : 'task'
+}

@@ -1,0 +1,110 @@
+import { use } from 'react'
+import type { World } from '../../../engine/kernel/world.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { findCombinerMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { findMasterJob } from '../model/jobViewModel.ts'
+import { measureShuffleVolume, type ShuffleAmount, type ShuffleVolume } from '../model/shuffleVolume.ts'
+import { JobCountersPopup } from './JobCountersPopup.tsx'
+import styles from './ShuffleBytesChart.module.css'
+
+/**
+ * Compares the bytes that the shuffle sends with and without the combiner. It also has the button for Hadoop's
+ * counters.
+ */
+export function ShuffleBytesChart({ opened }: { opened: OpenRun }) {
+  const world = opened.frame as World<MapReduceState>
+  const config = opened.scenario.config as MapReduceConfig
+  const job = findMasterJob(world)
+  const bytes = measureShuffleVolume(world, job, config.combiner)
+  return (
+    <>
+      <header className={styles.head}>
+        <span>With and without a combiner</span>
+        {!use(StackLayerContext) && <CombinerSwitch on={config.combiner} />}
+      </header>
+      <div className={styles.bars}>
+        <Bar name="with" amount={bytes.with} bytes={bytes} counted={bytes.combiner} />
+        <Bar name="without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
+      </div>
+      <p className={styles.note}>
+        <span>{findCombinerMismatch(mapReduceClusterOf(world))?.reason ?? describeCombinerEffect(bytes)}</span>
+        <JobCountersPopup job={job} />
+      </p>
+    </>
+  )
+}
+
+function CombinerSwitch({ on }: { on: boolean }) {
+  return (
+    <button
+      type="button"
+      role="switch"
+      className={styles.switch}
+      aria-checked={on}
+      onClick={() =>
+        editScenario('combiner', (old) => ({
+          ...old,
+          config: { ...(old.config as MapReduceConfig), combiner: !on },
+        }))
+      }
+    >
+      Combiner
+      <svg width="36" height="22" viewBox="0 0 36 22" aria-hidden="true">
+        <rect x="1" y="1" width="34" height="20" rx="10" />
+        <circle cx={on ? 25 : 11} cy="11" r="7" />
+      </svg>
+      <b>{on ? 'on' : 'off'}</b>
+    </button>
+  )
+}
+
+/**
+ * The bar for the current setting is solid up to the bytes fetched so far, and pale beyond. The bar for the other
+ * setting is an outline.
+ */
+function Bar({
+  name,
+  amount,
+  bytes,
+  counted,
+}: {
+  name: 'with' | 'without'
+  amount: ShuffleAmount
+  bytes: ShuffleVolume
+  counted: boolean
+}) {
+  const maxBytes = Math.max(1, bytes.with.bytes, bytes.without.bytes)
+  const share = (value: number) => `${Math.min(100, (value / maxBytes) * 100)}%`
+  return (
+    <>
+      <span>{name === 'with' ? 'With' : 'Without'}</span>
+      <span className={styles.track}>
+        {amount.bytes > 0 && (
+          <span className={counted ? styles.counted : styles.supposed} style={{ width: share(amount.bytes) }} />
+        )}
+        {counted && bytes.fetched > 0 && (
+          <span className={styles.fetched} style={{ width: share(Math.min(bytes.fetched, amount.bytes)) }} />
+        )}
+      </span>
+      <b data-bytes={name}>{amount.bytes.toLocaleString('en')} B</b>
+    </>
+  )
+}
+
+/** Returns a note such as "The combiner merges 25 pairs into 13." */
+function describeCombinerEffect({ with: combined, without, combiner, fetched }: ShuffleVolume): string {
+  if (without.pairs === 0) return 'No map task has finished yet.'
+  const number = (value: number) => value.toLocaleString('en')
+  const counted = combiner ? combined : without
+  if (fetched < counted.bytes && fetched > 0) {
+    return `Fetched so far: ${number(fetched)} B. The map output has ${number(counted.pairs)} ${combiner ? 'combined pairs' : 'pairs'}.`
+  }
+  return combiner
+    ? `The combiner merges ${number(without.pairs)} pairs into ${number(combined.pairs)}.`
+    : `A combiner would merge ${number(without.pairs)} pairs into ${number(combined.pairs)}.`
+}

@@ -1,0 +1,68 @@
+import { useMemo } from 'react'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { useView } from '../../../store/view.ts'
+import { listWorkerNames } from '../model/jobViewModel.ts'
+import { describeWorkerActivity, formatSecondsOneDecimal } from '../text/statusText.ts'
+import { findRecentHeartbeats, heartbeatSvgPath } from '../timeline/heartbeats.ts'
+import styles from './WorkerStatusTable.module.css'
+
+/** The number of heartbeats that fit on the line. */
+const SHOWN_HEARTBEATS = 5
+const LINE_WIDTH = 84
+
+/** The task of each worker, and the heartbeats that the master has received from it. */
+export function WorkerStatusTable({ opened }: { opened: OpenRun }) {
+  const world = opened.frame as World<MapReduceState>
+  const { heartbeat_s } = opened.scenario.config as MapReduceConfig
+  const selected = useView((view) => view.selected)
+  const select = useView((view) => view.select)
+  const workers = useMemo(() => listWorkerNames(world), [world])
+  const window_us = SHOWN_HEARTBEATS * heartbeat_s * 1e6
+  return (
+    // A long list scrolls. The box is focusable so that it can be scrolled with the keyboard.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
+    <div className={styles.workers} tabIndex={0} role="region" aria-label="Workers">
+      <table>
+        <thead className="visually-hidden">
+          <tr>
+            <th scope="col">Worker</th>
+            <th scope="col">Current task</th>
+            <th scope="col">Heartbeats, sent every {heartbeat_s} s</th>
+            <th scope="col">Time since the last heartbeat</th>
+          </tr>
+        </thead>
+        <tbody>
+          {workers.map((worker) => {
+            const activity = describeWorkerActivity(world, worker)
+            const failed = activity.status === 'failed'
+            const heartbeats = findRecentHeartbeats(opened.recording, opened.cursor, worker, world.now_us, window_us)
+            return (
+              <tr key={worker} className={failed ? styles.failed : ''} data-worker={worker}>
+                <th scope="row">
+                  <button type="button" aria-pressed={worker === selected} onClick={() => select(worker)}>
+                    {worker}
+                  </button>
+                </th>
+                <td className={styles.doing} title={activity.text}>
+                  {activity.text}
+                </td>
+                <td>
+                  <svg width={LINE_WIDTH} height="22" viewBox={`0 0 ${LINE_WIDTH} 22`} aria-hidden="true">
+                    <path d={heartbeatSvgPath(heartbeats.times, world.now_us, window_us, LINE_WIDTH)} />
+                    {failed && <path d={`M${LINE_WIDTH - 10} 6l8 12m0 -12l-8 12`} />}
+                  </svg>
+                </td>
+                <td className={styles.ago}>
+                  {heartbeats.ago_us === undefined ? '–' : formatSecondsOneDecimal(heartbeats.ago_us)}
+                </td>
+              </tr>
+            )
+          })}
+        </tbody>
+      </table>
+    </div>
+  )
+}

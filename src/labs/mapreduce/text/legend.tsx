@@ -1,0 +1,59 @@
+import type { LegendEntry } from '../../lab.ts'
+
+/** The legend entries for reducer patterns, repeated tasks, the shuffle and block replicas. */
+export const mapReduceLegend: readonly LegendEntry[] = [
+  {
+    drawing: (
+      <>
+        <rect x="6" y="8" width="16" height="16" rx="2" fill="var(--cat-1)" />
+        <rect x="26" y="8" width="16" height="16" rx="2" fill="url(#pattern-cat-2)" />
+        <rect x="46" y="8" width="16" height="16" rx="2" fill="url(#pattern-cat-3)" />
+      </>
+    ),
+    name: 'Solid, stripes, dots',
+    meaning: 'Each reducer has its own pattern. The same pattern marks the map output that goes to this reducer',
+  },
+  {
+    drawing: (
+      <rect
+        x="14"
+        y="4"
+        width="36"
+        height="24"
+        rx="7"
+        fill="var(--join-tint)"
+        stroke="var(--join)"
+        strokeWidth="2"
+        strokeDasharray="5 3"
+      />
+    ),
+    name: 'Green dashed box',
+    meaning: 'A re-executed task, or a backup task for a straggler',
+  },
+  {
+    drawing: (
+      <>
+        <path d="M2 10C24 10 40 10 62 10" stroke="var(--cat-1)" strokeWidth="3" fill="none" />
+        <path d="M2 22H62" stroke="var(--line-2)" strokeWidth="2" strokeDasharray="3 3" fill="none" />
+      </>
+    ),
+    name: 'Curves',
+    meaning: 'Data moving in the shuffle. A curve is dashed until the reducer has fetched the data',
+  },
+  {
+    drawing: (
+      <>
+        <path d="M6 4h14l6 6v18h-20z" fill="var(--key-tint)" stroke="var(--key)" strokeWidth="1.5" />
+        <path
+          d="M36 4h14l6 6v18h-20z"
+          fill="var(--join-tint)"
+          stroke="var(--join)"
+          strokeWidth="2"
+          strokeDasharray="4 3"
+        />
+      </>
+    ),
+    name: 'Document icons',
+    meaning: 'Replicas of an HDFS block. A replica is green and dashed while it is being written',
+  },
+]

@@ -1,0 +1,134 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import { decodeUtf8, encodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
+import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
+import { configuredSplitBytes, countSplitsOfFiles, findSplitSize } from './jobSizes.ts'
+
+/** A sample text that ships with the app. */
+export interface BuiltInText {
+  /** The path relative to the app's base URL. */
+  readonly path: string
+  readonly title: string
+}
+
+export const BUILT_IN_TEXTS: readonly BuiltInText[] = [
+  { path: 'texts/declaration.txt', title: 'The Declaration of Independence' },
+  { path: 'texts/sonnets.txt', title: 'Shakespeare’s sonnets' },
+]
+
+/** The default number of mappers for a user's text. The figure can draw this many splits together with their text. */
+const DEFAULT_MAPPERS = 4
+
+/** The amount of text that fits into the splits in the figure. */
+const MAX_SHOWN_BYTES = DEFAULT_MAPPERS * 300
+
+/** The cluster configuration to use when there is no open job to copy it from. */
+const DEFAULT_CONFIG = {
+  job: 'wordcount',
+  reducers: 3,
+  combiner: true,
+  partitioner: 'firstLetter',
+  replication: 2,
+  workers: 6,
+  heartbeat_s: 1,
+  timeout_s: 3,
+  slowstart: 1,
+  speculative: false,
+  costs: { read_mb_s: 1, map_mb_s: 1e-5, reduce_mb_s: 1e-5, net_mb_s: 1e-3, task_start_s: 1 },
+} as const
+
+/** The input size that the speeds in `DEFAULT_CONFIG` are tuned for. */
+const DEFAULT_INPUT_BYTES = 81
+
+/**
+ * Creates a scenario that runs a job on a text.
+ *
+ * @param open the open MapReduce scenario. If it has a job, its functions, cluster, script and disabled lines are kept.
+ * Otherwise the job is word count.
+ */
+export function createScenarioFromText(name: string, text: string, open: Scenario | undefined): Scenario {
+  const data = encodeUtf8(text)
+  const bytes = checkedByteLength(text)
+  const current = (open?.config as MapReduceConfig | undefined)?.input && open
+  const base = current?.config as MapReduceConfig | undefined
+  const files = base === undefined ? [] : jobInputFiles(base, current?.files).map(({ data }) => data)
+  const splits = base === undefined ? DEFAULT_MAPPERS : countSplitsOfFiles(files, configuredSplitBytes(base))
+  const part = findSplitSize([data], Math.min(splits, DEFAULT_MAPPERS * 2), 'fewer')
+  const before = files.reduce((sum, { length }) => sum + length, 0) || DEFAULT_INPUT_BYTES
+  const config = {
+    ...(base ?? DEFAULT_CONFIG),
+    input: { text },
+    split_bytes: part,
+    block_bytes: part,
+    costs: scaleCosts((base ?? DEFAULT_CONFIG).costs, Math.max(1, bytes / before)),
+  } as MapReduceConfig
+  return {
+    schema: SCENARIO_SCHEMA_VERSION,
+    lab: 'mapreduce',
+    title: name,
+    summary:
+      config.job === 'wordcount' ? `Word count on “${name}”.` : `Your map and reduce functions, run on “${name}”.`,
+    seed: current?.seed ?? 1,
+    network: current?.network ?? { latency_ms: 10, loss: 0, duplication: 0 },
+    config,
+    actions: (current?.actions ?? [{ do: 'submit', mark: 'Start', mark_id: 'submit' }]).filter(
+      // Drop manual user actions, because they refer to step numbers of the previous run.
+      ({ at_step }) => at_step === undefined,
+    ),
+    ...(current?.without && { without: current.without }),
+    ...(current?.instead && { instead: current.instead }),
+    expect: [],
+  }
+}
+
+/** A dropped text replaces the example functions of a built-in scenario with word count. The user's functions stay. */
+export function createScenarioFromDroppedText(
+  name: string,
+  text: string,
+  open: Scenario | undefined,
+  isBuiltIn: boolean,
+): Scenario {
+  const counting = open && { ...open, config: { ...(open.config as MapReduceConfig), job: 'wordcount' } }
+  return createScenarioFromText(name, text, isBuiltIn ? counting : open)
+}
+
+/**
+ * Returns as many whole lines from the start of a text as the figure can show. If the first line is too long, returns
+ * its first words.
+ */
+export function truncateToFitFigure(text: string): string {
+  const data = encodeUtf8(text)
+  if (data.length <= MAX_SHOWN_BYTES) return text
+  const lineEnd = Math.max(data.lastIndexOf('\n', MAX_SHOWN_BYTES), data.lastIndexOf('\r', MAX_SHOWN_BYTES))
+  const end = [lineEnd, data.lastIndexOf(' ', MAX_SHOWN_BYTES)].find((at) => at > 0)
+  return decodeUtf8(data.slice(0, end ?? MAX_SHOWN_BYTES))
+}
+
+/**
+ * Returns the size of a text in bytes. Throws a RangeError with a message for the user if the text is too large to
+ * simulate.
+ */
+function checkedByteLength(text: string): number {
+  const bytes = encodeUtf8(text).length
+  if (bytes <= MAPREDUCE_LIMITS.bytes) return bytes
+  throw new RangeError(
+    `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts for a whole text”.`,
+  )
+}
+
+/**
+ * Multiplies the speeds of the disks, the network and the workers by `factor`, so that a larger text takes as long as
+ * the previous text.
+ */
+function scaleCosts(costs: MapReduceConfig['costs'], factor: number): MapReduceConfig['costs'] {
+  const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = costs
+  const faster = (rate: number) => Math.min(1e6, rate * factor)
+  return {
+    read_mb_s: faster(read_mb_s),
+    map_mb_s: faster(map_mb_s),
+    reduce_mb_s: faster(reduce_mb_s),
+    net_mb_s: faster(net_mb_s),
+    task_start_s,
+  }
+}

@@ -1,0 +1,192 @@
+import { Fragment, type ReactNode, use } from 'react'
+import type { World } from '../../engine/kernel/world.ts'
+import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
+import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
+import type { MesosState } from '../../protocols/mesos/state.ts'
+import { useNotices } from '../../store/notices.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { type ActionFieldOption, ActionForm, type ActionFormField } from '../../ui/controls/ActionForm.tsx'
+import { Button } from '../../ui/controls/Button.tsx'
+import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
+import { useExclusiveOpen } from '../../ui/menus/useExclusiveOpen.ts'
+import { StackLayerContext } from '../../ui/stage/stackLayerContext.ts'
+import { PhoneViewMenu } from '../../ui/stage/ViewMenu.tsx'
+import { startOfferAnswer } from './answer/draft.ts'
+import { MESOS_LAYERS } from './layers.ts'
+import styles from './MesosActionBar.module.css'
+import { findFreeFrameworkName, findFreeNumberedName } from './model/names.ts'
+import { createDeclineAction, findOpenManualOffers } from './model/openOffers.ts'
+import { getMesosParticipants } from './model/participants.ts'
+
+const amount = { kind: 'integer', min: 1, max: 1000 } as const
+const seconds = { kind: 'integer', min: 1, max: MESOS_LIMITS.seconds } as const
+/** The form fields for a task's resources and duration. */
+const TASK_FIELDS: readonly ActionFormField[] = [
+  { name: 'cpus', label: 'CPUs per task', ...amount, initial: '2' },
+  { name: 'mem_gb', label: 'Memory per task (GB)', ...amount, initial: '4' },
+  { name: 'duration_s', label: 'Task duration (s)', ...seconds, initial: '5' },
+]
+/** The scheduling policies with which a framework can answer offers. */
+const POLICIES: readonly ActionFieldOption[] = [
+  { value: 'greedy', text: 'Greedy: use any offer that fits' },
+  { value: 'delay', text: 'Delay: wait for data locality' },
+  { value: 'manual', text: 'Manual: you answer the offers' },
+]
+/** With more agents, the task form does not list them, and the user finds an agent by name instead. */
+const MAX_LISTED_AGENTS = 8
+
+type Values = Readonly<Record<string, string>>
+
+/** An Answer and a Decline button for each manual framework that has an open offer. */
+export function OfferAnswerButtons({ world }: { world: World<MesosState> }) {
+  return findOpenManualOffers(world).map((answer) => (
+    <Fragment key={answer.framework}>
+      <Button weight="solid" onClick={() => startOfferAnswer(answer)}>
+        Answer for {answer.framework}
+      </Button>
+      <Button
+        title={`Decline everything offered to ${answer.framework}, so that other frameworks can use it`}
+        onClick={() => performAction(createDeclineAction(answer))}
+      >
+        Decline all
+      </Button>
+    </Fragment>
+  ))
+}
+
+/**
+ * The actions that the user can perform on the cluster at any step. `children`, the buttons that answer an offer, come
+ * first.
+ */
+export function MesosActionBar({ children }: { children?: ReactNode }) {
+  const opened = useSession((session) => session.opened)
+  const formProps = useExclusiveOpen()
+  if (opened === undefined) return null
+  const world = opened.frame as World<MesosState>
+  const { agents, frameworks } = getMesosParticipants(world)
+  const live = frameworks.filter((name) => world.status(name) === 'up')
+  const names = agents.map(({ name }) => name)
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={MESOS_LAYERS} />
+  // While an offer is open, its two buttons replace the agent actions among the primary actions.
+  const isAnswering = children !== undefined && findOpenManualOffers(world).length > 0
+  const agentActions = (
+    <>
+      <ActionForm
+        {...formProps('agent')}
+        label="Add an agent"
+        fields={[
+          { name: 'name', label: 'Name', kind: 'text', initial: findFreeNumberedName(world, 'S') },
+          { name: 'cpus', label: 'CPUs', ...amount, initial: '8' },
+          { name: 'mem_gb', label: 'Memory (GB)', ...amount, initial: '16' },
+        ]}
+        onSubmit={({ name, cpus, mem_gb }) =>
+          performAction({
+            do: 'addAgent',
+            agent: { name: String(name).trim(), cpus: Number(cpus), mem_gb: Number(mem_gb) },
+          })
+        }
+      />
+      {names.length > MAX_LISTED_AGENTS && (
+        <ActionForm
+          {...formProps('find')}
+          label="Find an agent"
+          fields={[{ name: 'name', label: 'Name', kind: 'text', initial: names[0] as string }]}
+          onSubmit={({ name = '' }) => selectAgentByName(name.trim(), names)}
+        />
+      )}
+    </>
+  )
+  return (
+    <div className={styles.bar}>
+      {children}
+      {live.length > 0 && (
+        <ActionForm
+          {...formProps('submit')}
+          label="Submit tasks"
+          fields={[
+            {
+              name: 'framework',
+              label: 'Framework',
+              kind: 'choice',
+              options: live,
+              initial: live[0] as string,
+            },
+            { name: 'count', label: 'Number of tasks', kind: 'integer', min: 1, max: 100, initial: '1' },
+            ...TASK_FIELDS,
+            ...preferredField(names),
+          ]}
+          onSubmit={({ framework, prefers, ...values }) =>
+            performAction({
+              do: 'submit',
+              framework: framework as string,
+              task: { ...parseTask(values), ...parsePreferredAgents(prefers) },
+            })
+          }
+        />
+      )}
+      {!isAnswering && agentActions}
+      <MoreActionsMenu>
+        {isAnswering && agentActions}
+        <ActionForm
+          {...formProps('framework')}
+          label="Add a framework"
+          fields={[
+            { name: 'name', label: 'Name', kind: 'text', initial: findFreeFrameworkName(world) },
+            {
+              name: 'policy',
+              label: 'Scheduling policy',
+              kind: 'choice',
+              options: POLICIES,
+              initial: 'greedy',
+            },
+            { name: 'count', label: 'Number of tasks', kind: 'integer', min: 0, max: 100, initial: '1' },
+            ...TASK_FIELDS,
+          ]}
+          onSubmit={({ name, policy, ...values }) =>
+            performAction({
+              do: 'addFramework',
+              framework: {
+                name: String(name).trim(),
+                policy,
+                tasks: Number(values.count) === 0 ? [] : [parseTask(values)],
+              },
+            })
+          }
+        />
+        {world.status(mesosLeaderOf(world)) === 'up' && (
+          <Button onClick={() => performAction({ do: 'allocate' })}>Allocate now</Button>
+        )}
+      </MoreActionsMenu>
+      <PhoneViewMenu layers={MESOS_LAYERS} />
+    </div>
+  )
+}
+
+/** Selects the agent with the given name, ignoring case. Returns whether that agent exists. */
+function selectAgentByName(query: string, agents: readonly string[]): boolean {
+  const found = agents.find((agent) => agent.toLowerCase() === query.toLowerCase())
+  if (found !== undefined) useView.getState().select(found)
+  else {
+    const lines = [`There is no agent named “${query}”. The agents are ${agents[0]} to ${agents.at(-1)}.`]
+    useNotices
+      .getState()
+      .show({ kind: 'error', clearsOnNavigation: true, clearsOnStep: true, title: 'Agent not found', lines })
+  }
+  return found !== undefined
+}
+
+function parseTask({ count, cpus, mem_gb, duration_s }: Values) {
+  return { count: Number(count), cpus: Number(cpus), mem_gb: Number(mem_gb), duration_s: Number(duration_s) }
+}
+
+function preferredField(agents: readonly string[]): ActionFormField[] {
+  return agents.length === 0 || agents.length > MAX_LISTED_AGENTS
+    ? []
+    : [{ name: 'prefers', label: 'Agents that store the input', kind: 'set', options: agents, initial: '' }]
+}
+
+function parsePreferredAgents(agents: string | undefined): { prefers?: string[] } {
+  return agents === undefined || agents === '' ? {} : { prefers: agents.split(',') }
+}

@@ -1,0 +1,90 @@
+import { formatResources, NO_RESOURCES, resourcesEqual, sumResources } from '../../../protocols/mesos/resources.ts'
+import { performAction } from '../../../store/session/performAction.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import type { OpenManualOffer } from '../model/openOffers.ts'
+import {
+  closeOfferAnswer,
+  getRemainingResources,
+  type OfferAnswerDraft,
+  offerDraftToAction,
+  previewTaskPlacement,
+  updateOfferAnswerDraft,
+} from './draft.ts'
+import styles from './OfferAnswerSheet.module.css'
+
+/** With more agents, the table shows only their total. */
+const MAX_ROWS = 4
+
+/**
+ * Summarizes the answer to the master: the launched tasks, the declined resources and the filter time. Contains the
+ * send button.
+ */
+export function OfferAnswerSummary({
+  answer,
+  draft,
+  labelOf,
+}: {
+  answer: OpenManualOffer
+  draft: OfferAnswerDraft
+  labelOf(task: string): string
+}) {
+  const { places, held, over, refuse_s } = draft
+  const launches = Object.entries(places)
+  const left = [...getRemainingResources(answer, places)]
+  const preview =
+    held === undefined || over === undefined ? undefined : previewTaskPlacement(answer, places, held, over)
+  const times = [...new Set([0, answer.refuse_s, 60])].sort((a, b) => a - b)
+  return (
+    <div className={styles.stub}>
+      <h2>Your answer</h2>
+      <p className={styles.launches}>
+        {launches.length === 0
+          ? 'No tasks placed yet'
+          : launches.map(([task, agent]) => `${labelOf(task)} on ${agent}`).join(', ')}
+      </p>
+      <table>
+        <caption>Resources to decline</caption>
+        <tbody>
+          {left.length <= MAX_ROWS ? (
+            left.map(([agent, remaining]) => {
+              const previewed = agent === over && preview?.isPossible ? preview.left : remaining
+              return (
+                <tr key={agent} data-changed={!resourcesEqual(previewed, remaining)}>
+                  <th scope="row">{agent}</th>
+                  <td>{resourcesEqual(previewed, NO_RESOURCES) ? 'nothing' : formatResources(previewed)}</td>
+                </tr>
+              )
+            })
+          ) : (
+            <tr>
+              <th scope="row">{left.length} agents</th>
+              <td>{formatResources(sumResources(left.map(([, remaining]) => remaining)))}</td>
+            </tr>
+          )}
+        </tbody>
+      </table>
+      <fieldset className={styles.refuse}>
+        <legend>Block these resources for</legend>
+        {times.map((seconds) => (
+          <button
+            key={seconds}
+            type="button"
+            aria-pressed={refuse_s === seconds}
+            onClick={() => updateOfferAnswerDraft({ refuse_s: seconds })}
+          >
+            {seconds === 60 ? '1 min' : `${seconds} s`}
+          </button>
+        ))}
+      </fieldset>
+      <Button
+        weight="solid"
+        data-send=""
+        onClick={() => {
+          if (performAction(offerDraftToAction(answer, draft))) closeOfferAnswer()
+        }}
+      >
+        {launches.length === 0 ? 'Decline the offer' : 'Launch tasks'}
+      </Button>
+    </div>
+  )
+}

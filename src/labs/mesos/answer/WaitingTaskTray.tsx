@@ -1,0 +1,150 @@
+import { flushSync } from 'react-dom'
+import { formatResourceAmounts } from '../../../protocols/mesos/resources.ts'
+import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { ResourceSegment } from '../components/AgentBars.tsx'
+import type { FrameworkStyle } from '../model/frameworkStyle.ts'
+import { formatMesosTaskLabel } from '../model/frameworkStyle.ts'
+import type { OpenManualOffer } from '../model/openOffers.ts'
+import {
+  findAgentsThatFit,
+  getRemainingResources,
+  type OfferAnswerDraft,
+  previewTaskPlacement,
+  updateOfferAnswerDraft,
+} from './draft.ts'
+import styles from './OfferAnswerSheet.module.css'
+import { layOutTaskSegments, type ResourceBarScale } from './previewShapes.ts'
+import type { useTaskDrag } from './useTaskDrag.ts'
+
+/** The maximum number of unplaced tasks to show. More appear as these are placed. */
+const MAX_TASKS = 24
+/** The width and the maximum height of a task's bar, in pixels. */
+const BAR = { width: 30, most: 66 } as const
+
+/** Shows the waiting tasks. The user picks a task here and places it on an agent. */
+export function WaitingTaskTray({
+  answer,
+  draft,
+  identity,
+  scale,
+  zoom,
+  drag,
+  onPlaceRemaining,
+}: {
+  answer: OpenManualOffer
+  draft: OfferAnswerDraft
+  identity: FrameworkStyle
+  scale: ResourceBarScale
+  zoom: number
+  drag: ReturnType<typeof useTaskDrag>
+  onPlaceRemaining(): void
+}) {
+  const { places, held } = draft
+  const placed = Object.keys(places).length
+  const shown = answer.waiting.slice(0, MAX_TASKS + placed)
+  const more = answer.waiting.length - shown.length
+  const left = getRemainingResources(answer, places)
+  const canPlaceMore = answer.waiting.some(
+    ([name, task]) => places[name] === undefined && findAgentsThatFit(task, left).length > 0,
+  )
+  return (
+    <div className={styles.tray}>
+      <div className={styles.trayHead}>
+        <h2>Your tasks</h2>
+        <p>Drag a task onto an agent, or click one, then the other.</p>
+        <Button weight="quiet" disabled={!canPlaceMore} onClick={onPlaceRemaining}>
+          Place automatically
+        </Button>
+      </div>
+      <ul className={styles.tasks}>
+        {shown.map(([name, task]) => (
+          <li key={name}>
+            <button
+              type="button"
+              className={styles.task}
+              // The height is fixed, because the agents above get the remaining space and the tasks are drawn to the
+              // agents' scale.
+              style={{ height: BAR.most * zoom + 14 }}
+              data-task={name}
+              data-placed={places[name]}
+              aria-pressed={held === name}
+              {...drag.handlersOf(name)}
+              onClick={({ currentTarget, detail }) => {
+                const { [name]: _, ...others } = places
+                flushSync(() =>
+                  updateOfferAnswerDraft({ places: others, held: held === name ? undefined : name, over: undefined }),
+                )
+                // After a keyboard click, move the focus to the first agent on which the task fits.
+                if (detail === 0)
+                  currentTarget.closest('section')?.querySelector<HTMLElement>('[data-fits="true"]')?.focus()
+              }}
+            >
+              <span className={styles.place}>
+                <TaskResourceBars name={name} task={task} identity={identity} scale={scale} zoom={zoom} />
+              </span>
+              <span className={styles.about}>
+                <b>{formatMesosTaskLabel(identity, name, task.job)}</b>
+                <span className="visually-hidden">{name}</span>
+                {formatResourceAmounts(task)}
+                <small>{describePlacement(answer, draft, name, task, left)}</small>
+              </span>
+            </button>
+          </li>
+        ))}
+        {more > 0 && <li className={styles.more}>{more} more waiting</li>}
+      </ul>
+    </div>
+  )
+}
+
+/** Returns a hint about where a task is placed or could be placed. */
+function describePlacement(
+  answer: OpenManualOffer,
+  { places, held, over }: OfferAnswerDraft,
+  name: string,
+  task: FrameworkTask,
+  left: ReturnType<typeof getRemainingResources>,
+) {
+  const agent = places[name]
+  if (agent !== undefined) return `on ${agent}`
+  const agents = findAgentsThatFit(task, left)
+  if (agents.length === 0) return 'fits on no agent'
+  const wouldNotFit =
+    held !== undefined &&
+    over !== undefined &&
+    held !== name &&
+    previewTaskPlacement(answer, places, held, over).stranded.includes(name)
+  if (wouldNotFit)
+    return (
+      <mark>
+        fits on <s>{agents.length === 1 ? agents[0] : `${agents.length} agents`}</s> → none
+      </mark>
+    )
+  return task.prefers.length > 0 ? `input on ${task.prefers.join(', ')}` : ''
+}
+
+/** Draws a task as it would appear in the agents' bars. */
+export function TaskResourceBars({
+  name,
+  task,
+  identity,
+  scale,
+  zoom,
+}: {
+  name: string
+  task: FrameworkTask
+  identity: FrameworkStyle
+  scale: ResourceBarScale
+  zoom: number
+}) {
+  const bar = { width: BAR.width * zoom, most: BAR.most * zoom }
+  const { segments, width, height } = layOutTaskSegments(task, name, identity, scale, bar)
+  return (
+    <svg width={width} height={height} aria-hidden="true">
+      {segments.map((segment) => (
+        <ResourceSegment key={segment.id} segment={segment} zoom={zoom} large />
+      ))}
+    </svg>
+  )
+}

@@ -1,0 +1,107 @@
+import { memo } from 'react'
+import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import type { FrameworkShape, MesosShapes } from '../layout/shapes.ts'
+import type { MesosStageLayout } from '../layout/stageLayout.ts'
+import { getFrameworkFill } from '../model/frameworkStyle.ts'
+import { AgentBars } from './AgentBars.tsx'
+import { DominantShares } from './DominantShares.tsx'
+import { getMesosBoxClass } from './frameClass.ts'
+import styles from './MesosFigure.module.css'
+import { MesosMasterBox } from './MesosMasterBox.tsx'
+import { MesosSelectionRing } from './MesosSelectionRing.tsx'
+
+/** Draws the static part of the cluster: the frameworks, the master, the agents and the lines between them. */
+export const MesosFigure = memo(function MesosFigure({
+  shapes,
+  layout,
+}: {
+  shapes: MesosShapes
+  layout: MesosStageLayout
+}) {
+  return (
+    <>
+      <AgentConnections layout={layout} />
+      {shapes.frameworks.map((framework) => (
+        <FrameworkBox key={framework.name} mark={framework} layout={layout} />
+      ))}
+      <MesosMasterBox shapes={shapes} layout={layout} />
+      {shapes.agents.map((agent) => (
+        <AgentBars key={agent.name} mark={agent} layout={layout} />
+      ))}
+      {layout.shareTable && shapes.shareTable && (
+        <DominantShares table={shapes.shareTable} box={layout.shareTable} zoom={layout.zoom} />
+      )}
+    </>
+  )
+})
+
+/** Draws the master's connections to its agents as one trunk with a branch to each agent. */
+function AgentConnections({ layout: { master, ticket, agents, large, zoom } }: { layout: MesosStageLayout }) {
+  const top = Math.min(...agents.map(({ port }) => port.y))
+  if (!large || agents.length === 0) return null
+  const from = { x: master.x + master.width / 2, y: master.y + master.height }
+  // Stay below the offer card too, which may be taller than the master's box.
+  const low = Math.max(from.y, ticket.y + ticket.height)
+  const junctionY = low + Math.min(14 * zoom, (top - low) / 2)
+  const branches = agents.map(({ port }) => `M${port.x} ${junctionY}V${port.y}`).join('')
+  const xs = [from.x, ...agents.map(({ port }) => port.x)]
+  return (
+    <g className={styles.trunk}>
+      <path d={`M${from.x} ${from.y}V${junctionY}M${Math.min(...xs)} ${junctionY}H${Math.max(...xs)}${branches}`} />
+      {agents.map(({ name, port }) => (
+        <circle key={name} cx={port.x} cy={port.y} r={4 * zoom} />
+      ))}
+    </g>
+  )
+}
+
+/** The status text next to a framework's name is omitted if less than this width is available. */
+const MIN_STATUS_WIDTH = 90
+
+const FrameworkBox = memo(function Framework({ mark, layout }: { mark: FrameworkShape; layout: MesosStageLayout }) {
+  const { box, identity, name, status, active, selected } = mark
+  const { zoom, wordy } = layout
+  const pad = (wordy ? 18 : 10) * zoom
+  const swatch = (wordy ? 18 : 14) * zoom
+  const line = box.y + (wordy ? 25 * zoom : box.height / 2)
+  const size = (wordy ? 18 : 14.5) * zoom
+  const first = box.x + pad + swatch + 8 * zoom
+  const last = box.x + box.width - pad
+  const title = fitText(name, last - first, size)
+  // The width that remains next to the title.
+  const remainingWidth = last - first - estimateTextWidth(title, size) - 16 * zoom
+  return (
+    <g className={styles.box} data-node={name} data-standing={status}>
+      <title>{name}</title>
+      <rect className={getMesosBoxClass(status, active, selected)} {...box} rx={8 * zoom} />
+      {selected && <MesosSelectionRing box={box} zoom={zoom} />}
+      <rect
+        className={styles.swatch}
+        x={box.x + pad}
+        y={line - swatch / 2}
+        width={swatch}
+        height={swatch}
+        rx={3}
+        fill={getFrameworkFill(identity)}
+      />
+      <text className={styles.title} x={first} y={line} dy="0.34em" fontSize={size}>
+        {title}
+      </text>
+      {wordy && box.width > 270 * zoom && remainingWidth > 60 * zoom && (
+        <text className={styles.kind} x={last} y={line} dy="0.34em" fontSize={13.5 * zoom}>
+          {status === 'down' ? 'down' : 'framework'}
+        </text>
+      )}
+      {!wordy && remainingWidth > MIN_STATUS_WIDTH * zoom && (
+        <text className={styles.kind} x={last} y={line} dy="0.34em" fontSize={13.5 * zoom}>
+          {fitText(mark.words, remainingWidth, 13.5 * zoom)}
+        </text>
+      )}
+      {wordy && (
+        <text className={styles.words} x={box.x + pad} y={box.y + 56 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
+          {fitText(mark.words, box.width - 2 * pad, 14.5 * zoom)}
+        </text>
+      )}
+    </g>
+  )
+})

@@ -1,0 +1,181 @@
+import { memo } from 'react'
+import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import type { FrameworkShareRow, MesosShapes } from '../layout/shapes.ts'
+import type { MesosStageLayout } from '../layout/stageLayout.ts'
+import { getFrameworkFill } from '../model/frameworkStyle.ts'
+import { getMesosBoxClass } from './frameClass.ts'
+import styles from './MesosFigure.module.css'
+import { MesosSelectionRing } from './MesosSelectionRing.tsx'
+
+/** Draws the master with its allocation module: each framework's share, and which framework has the open offer. */
+export const MesosMasterBox = memo(function MasterBox({
+  shapes,
+  layout,
+}: {
+  shapes: MesosShapes
+  layout: MesosStageLayout
+}) {
+  const { master: box, zoom, narrow } = layout
+  const { name, active, selected, down } = shapes.master
+  const pad = (narrow ? 10 : 18) * zoom
+  const head = box.y + (narrow ? 17 : 24) * zoom
+  const step = (box.height - (narrow ? 32 : 46) * zoom) / Math.max(1, layout.rows)
+  const title = `M${name.slice(1)}`
+  const captionWidth = box.width - 2 * pad - estimateTextWidth(title, 14.5 * zoom)
+  const isShortCaptionShown =
+    shapes.moreRows === 0 && estimateTextWidth(shapes.shortScheduling, 13.5 * zoom) < captionWidth
+  const caption = box.width > 330 * zoom ? shapes.scheduling : isShortCaptionShown && shapes.shortScheduling
+  return (
+    <g className={styles.box} data-node={name} data-standing={down ? 'down' : 'member'}>
+      <rect className={getMesosBoxClass(down ? 'down' : 'member', active, selected)} {...box} rx={8 * zoom} />
+      {selected && <MesosSelectionRing box={box} zoom={zoom} />}
+      <text className={styles.title} x={box.x + pad} y={head} dy="0.34em" fontSize={(narrow ? 14.5 : 16) * zoom}>
+        {title}
+      </text>
+      {caption && (
+        <text className={styles.kind} x={box.x + box.width - pad} y={head} dy="0.34em" fontSize={13.5 * zoom}>
+          {caption}
+        </text>
+      )}
+      {shapes.rows.map((row, i) => (
+        <Share
+          key={row.identity.name}
+          row={row}
+          x={box.x + pad}
+          y={box.y + (narrow ? 28 : 42) * zoom + step * (i + 0.5)}
+          width={box.width - 2 * pad}
+          height={Math.min(step - 3, 28 * zoom)}
+          zoom={zoom}
+        />
+      ))}
+      {shapes.rows.length === 0 && (
+        <text className={styles.words} x={box.x + pad} y={head + 30 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
+          No frameworks have registered.
+        </text>
+      )}
+      {shapes.moreRows > 0 && (
+        <text className={styles.words} x={box.x + pad + 62 * zoom} y={head} dy="0.34em" fontSize={13 * zoom}>
+          +{shapes.moreRows} more
+        </text>
+      )}
+    </g>
+  )
+})
+
+/** The width at the end of a row for the old and the new share, or for the new share alone. */
+const VALUE_WIDTH = { both: 112, one: 52 } as const
+/** The minimum row width at which the old share is shown too. */
+const MIN_WIDTH_FOR_BOTH_VALUES = 300
+
+/** Draws one framework's share. The framework with the open offer is outlined. */
+function Share({
+  row: { identity, share, words, before, picked },
+  x,
+  y,
+  width,
+  height,
+  zoom,
+}: {
+  row: FrameworkShareRow
+  x: number
+  y: number
+  width: number
+  height: number
+  zoom: number
+}) {
+  const text = Math.max(13, 15 * zoom)
+  const names = Math.min(100 * zoom, width * 0.36)
+  const showsOldValue = width >= MIN_WIDTH_FOR_BOTH_VALUES * zoom
+  const track = {
+    x: x + names + 10 * zoom,
+    width: width - names - VALUE_WIDTH[showsOldValue ? 'both' : 'one'] * zoom,
+    height: 13 * zoom,
+  }
+  return (
+    <g className={picked ? styles.picked : ''} data-share={identity.name} data-picked={picked}>
+      {picked && (
+        <rect
+          className={styles.outline}
+          x={x - 8 * zoom}
+          y={y - height / 2}
+          width={width + 16 * zoom}
+          height={height}
+          rx={5 * zoom}
+        />
+      )}
+      <rect
+        className={styles.swatch}
+        x={x}
+        y={y - 6.5 * zoom}
+        width={13 * zoom}
+        height={13 * zoom}
+        rx={3}
+        fill={getFrameworkFill(identity)}
+      />
+      <text className={styles.name} x={x + 20 * zoom} y={y} dy="0.34em" fontSize={text}>
+        {fitText(identity.name, names - 16 * zoom, text)}
+      </text>
+      {track.width > 20 && (
+        <>
+          <rect className={styles.track} {...track} y={y - track.height / 2} rx={2} />
+          <rect
+            {...track}
+            width={track.width * share}
+            y={y - track.height / 2}
+            rx={2}
+            fill={getFrameworkFill(identity)}
+          />
+        </>
+      )}
+      <ShareValue x={x + width} y={y} words={words} before={before} size={text} showsOldValue={showsOldValue} />
+    </g>
+  )
+}
+
+/** Draws the share at the end of a row. A changed share is highlighted and follows its old value. */
+function ShareValue({
+  x,
+  y,
+  words,
+  before,
+  size,
+  showsOldValue,
+}: {
+  x: number
+  y: number
+  words: string
+  before: string | undefined
+  size: number
+  showsOldValue: boolean
+}) {
+  const width = words.length * size * 0.62 + 8
+  return (
+    <g data-changed={before !== undefined}>
+      {before !== undefined && (
+        <>
+          <rect
+            className={styles.highlighter}
+            x={x - width + 3}
+            y={y - size * 0.72}
+            width={width}
+            height={size * 1.44}
+          />
+          <path className={styles.highlighterEdge} d={`M${x - width + 3} ${y + size * 0.72}h${width}`} />
+          {showsOldValue && (
+            <g fontSize={size}>
+              <text className={styles.before} x={x - width - size * 1.25} y={y} dy="0.34em">
+                {before}
+              </text>
+              <text className={styles.becomes} x={x - width - size * 0.15} y={y} dy="0.34em">
+                →
+              </text>
+            </g>
+          )}
+        </>
+      )}
+      <text className={styles.figureText} x={x} y={y} dy="0.34em" fontSize={size}>
+        {words}
+      </text>
+    </g>
+  )
+}

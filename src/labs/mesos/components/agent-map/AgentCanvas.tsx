@@ -1,0 +1,36 @@
+import { memo, useLayoutEffect, useRef } from 'react'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
+import { useFigureZoom } from '../../../../ui/stage/zoom/figureZoom.ts'
+import type { FrameworkStyle } from '../../model/frameworkStyle.ts'
+import type { AgentCell } from './cells.ts'
+import type { AgentGrid } from './grid.ts'
+import { AGENT_MAP_COLOR_TOKENS, paintAgentMap } from './paintAgents.ts'
+
+/** Paints the agents of a large cluster as squares on a canvas. */
+export const AgentCanvas = memo(function AgentCanvas({
+  cells,
+  grid,
+  identities,
+  size: { width, height },
+}: {
+  cells: readonly AgentCell[]
+  grid: AgentGrid
+  identities: ReadonlyMap<string, FrameworkStyle>
+  size: ElementSize
+}) {
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const repaintKey = useCanvasRepaintKey()
+  const zoom = useFigureZoom()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another look has other colours and pixels
+  useLayoutEffect(() => {
+    const context = canvas.current?.getContext('2d')
+    if (context == null) return
+    const ratio = window.devicePixelRatio
+    context.canvas.width = Math.round(width * ratio)
+    context.canvas.height = Math.round(height * ratio)
+    context.setTransform(ratio, 0, 0, ratio, 0, 0)
+    paintAgentMap(context, cells, grid, identities, readThemeColors(AGENT_MAP_COLOR_TOKENS), zoom)
+  }, [cells, grid, identities, width, height, repaintKey, zoom])
+  return <canvas ref={canvas} style={{ width, height }} data-agents={cells.length} />
+})

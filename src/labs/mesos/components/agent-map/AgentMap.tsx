@@ -1,0 +1,73 @@
+import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import type { FrameworkStyle } from '../../model/frameworkStyle.ts'
+import { AgentCanvas } from './AgentCanvas.tsx'
+import { AgentCellOutline } from './AgentCellOutline.tsx'
+import styles from './AgentMap.module.css'
+import type { AgentCell } from './cells.ts'
+import { findAgentCellAt, layOutAgentGrid } from './grid.ts'
+import { describeAgentCell, describeAgentMap } from './summary.ts'
+
+/**
+ * Shows many agents as squares, each filled according to the frameworks' allocations. The map is a single tab stop. The
+ * up and down arrows or a click select an agent, and a click on the background clears the selection.
+ */
+export function AgentMap({
+  cells,
+  identities,
+  size,
+  selected,
+  onChoose,
+}: {
+  cells: readonly AgentCell[]
+  identities: ReadonlyMap<string, FrameworkStyle>
+  size: ElementSize
+  selected: string | undefined
+  onChoose: (name: string | undefined) => void
+}) {
+  const { width, height } = size
+  const grid = useMemo(
+    () => layOutAgentGrid(cells.length, { x: 0, y: 0, width, height }),
+    [cells.length, width, height],
+  )
+  const chosen = cells.findIndex(({ name }) => name === selected)
+  const cell = cells[chosen]
+  const choose = (event: MouseEvent<HTMLElement>) => {
+    const { left, top } = event.currentTarget.getBoundingClientRect()
+    const index = findAgentCellAt(grid, { x: event.clientX - left, y: event.clientY - top })
+    onChoose(index === undefined ? undefined : cells[index]?.name)
+  }
+  const chooseByKey = (event: KeyboardEvent) => {
+    const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    if (move === 0 || cells.length === 0) return
+    event.preventDefault()
+    const next = chosen < 0 ? (move > 0 ? 0 : cells.length - 1) : chosen + move
+    onChoose(cells[(next + cells.length) % cells.length]?.name)
+  }
+  return (
+    <div
+      className={styles.map}
+      style={{ width, height }}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the map is one tab stop; up and down choose an agent in it
+      tabIndex={0}
+      role="group"
+      aria-label={`${describeAgentMap(cells)}. Use the up and down arrow keys to select an agent.`}
+      onClick={choose}
+      onKeyDown={chooseByKey}
+    >
+      <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
+      {cell && (
+        <svg width={width} height={height} aria-hidden="true">
+          <AgentCellOutline
+            grid={grid}
+            index={chosen}
+            name={cell.name}
+            words={describeAgentCell(cell)}
+            kind="selected"
+          />
+        </svg>
+      )}
+      <output className="visually-hidden">{cell && describeAgentCell(cell)}</output>
+    </div>
+  )
+}

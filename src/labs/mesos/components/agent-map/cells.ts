@@ -1,0 +1,78 @@
+import type { World } from '../../../../engine/kernel/world.ts'
+import { leadingMasterState } from '../../../../protocols/mesos/leader.ts'
+import {
+  isOfferable,
+  type ResourceKind,
+  resourceAmount,
+  resourceKindsOf,
+  resourcesFit,
+} from '../../../../protocols/mesos/resources.ts'
+import type { AgentEntry, MesosMasterState, MesosState } from '../../../../protocols/mesos/state.ts'
+
+/** The view model of one agent in the map. Shares are fractions (0 to 1) of the agent's most heavily used resource. */
+export interface AgentCell {
+  readonly name: string
+  readonly status: 'member' | 'joining' | 'down'
+  /** The share that each framework's tasks use, largest first. */
+  readonly held: readonly { readonly framework: string; readonly share: number }[]
+  readonly offered: number
+  readonly offeredTo: readonly string[]
+  /** The frameworks that declined this agent's free resources and are therefore not offered them. */
+  readonly declinedBy: readonly string[]
+}
+
+/** Returns the agents as the master's allocation state records them, in the order of `names`. */
+export function buildAgentCells(world: World<MesosState>, names: readonly string[]): AgentCell[] {
+  const master = leadingMasterState(world)
+  const offeredTo = getOfferRecipients(master)
+  const filters = Object.entries(master.frameworks).filter(([, { state }]) => state === 'active')
+  return names.map((name) => {
+    const entry = master.agents[name]
+    const status = world.status(name) !== 'up' ? 'down' : entry?.state === 'active' ? 'member' : 'joining'
+    if (entry?.state !== 'active') return { name, status, held: [], offered: 0, offeredTo: [], declinedBy: [] }
+    const declined = filters.filter(
+      ([, framework]) =>
+        isOfferable(entry.free) && framework.filters[name]?.some((filter) => resourcesFit(entry.free, filter)),
+    )
+    const kind = findScarcestResource(entry)
+    return {
+      name,
+      status,
+      held: getFrameworkShares(entry, kind),
+      offered: resourceAmount(entry.offered, kind) / resourceAmount(entry.total, kind),
+      offeredTo: offeredTo.get(name) ?? [],
+      declinedBy: declined.map(([framework]) => framework),
+    }
+  })
+}
+
+function getOfferRecipients({ offers }: MesosMasterState): Map<string, string[]> {
+  const all = new Map<string, string[]>()
+  for (const { framework, parts } of offers) {
+    for (const { agent } of parts) {
+      const known = all.get(agent)
+      if (known === undefined) all.set(agent, [framework])
+      else if (!known.includes(framework)) known.push(framework)
+    }
+  }
+  return all
+}
+
+/** Returns the resource with the smallest free fraction. */
+function findScarcestResource({ free, total }: AgentEntry): ResourceKind {
+  const left = (kind: ResourceKind) => resourceAmount(free, kind) / resourceAmount(total, kind)
+  return resourceKindsOf(total)
+    .filter((kind) => resourceAmount(total, kind) > 0)
+    .reduce((least, kind) => (left(kind) < left(least) ? kind : least))
+}
+
+function getFrameworkShares({ tasks, total }: AgentEntry, kind: ResourceKind): AgentCell['held'] {
+  const shares = new Map<string, number>()
+  for (const task of tasks) {
+    const share = resourceAmount(task, kind) / resourceAmount(total, kind)
+    if (share > 0) shares.set(task.framework, (shares.get(task.framework) ?? 0) + share)
+  }
+  return [...shares]
+    .map(([framework, share]) => ({ framework, share }))
+    .sort((a, b) => b.share - a.share || (a.framework < b.framework ? -1 : 1))
+}

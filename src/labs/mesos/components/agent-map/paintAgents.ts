@@ -1,0 +1,180 @@
+import type { FrameworkStyle } from '../../model/frameworkStyle.ts'
+import { getColorAndPattern } from '../../model/frameworkStyle.ts'
+import type { AgentCell } from './cells.ts'
+import { type AgentGrid, getAgentCellBox } from './grid.ts'
+
+/** The CSS color tokens that the map uses. */
+export const AGENT_MAP_COLOR_TOKENS = [
+  '--paper',
+  '--ink',
+  '--ink-3',
+  '--line-2',
+  '--msg',
+  '--msg-tint',
+  '--msg-ink',
+  '--join',
+  '--fail',
+  '--fail-tint',
+  '--cat-1',
+  '--cat-1-tint',
+  '--cat-2',
+  '--cat-2-tint',
+  '--cat-3',
+  '--cat-3-tint',
+  '--cat-4',
+  '--cat-4-tint',
+  '--cat-5',
+  '--cat-5-tint',
+] as const
+type Token = (typeof AGENT_MAP_COLOR_TOKENS)[number]
+type Colors = Readonly<Record<Token, string>>
+
+/** The minimum square sizes, in pixels, for showing letters and for a dashed outline around offered resources. */
+const [MIN_LETTERED_PITCH, MIN_DASHED_PITCH] = [22, 12]
+const MIN_LETTERED_SHARE = 0.75
+
+/**
+ * Paints each agent as a square that is filled from the bottom: first the tasks in their frameworks' styles, then the
+ * offered resources. The free part is empty, or hatched if the agent is idle and was declined.
+ */
+export function paintAgentMap(
+  context: CanvasRenderingContext2D,
+  cells: readonly AgentCell[],
+  grid: AgentGrid,
+  identities: ReadonlyMap<string, FrameworkStyle>,
+  colors: Colors,
+  zoom: number,
+): void {
+  const fills = new FillBatches(context, colors)
+  const outlines = { plain: new Path2D(), offered: new Path2D(), joining: new Path2D(), down: new Path2D() }
+  cells.forEach(({ status, held, offered, declinedBy }, index) => {
+    const { x, y, width, height } = getAgentCellBox(grid, index)
+    const outline = status === 'member' ? outlines.plain : outlines[status]
+    outline.rect(x + 0.5, y + 0.5, width - 1, height - 1)
+    if (status === 'down') fills.add('down', x, y, width, height)
+    let floor = y + height
+    for (const { framework, share } of held) {
+      const style = identities.get(framework)
+      floor -= share * height
+      fills.add(style?.look ?? 'unknown', x, floor, width, share * height)
+    }
+    if (offered > 0) {
+      floor -= offered * height
+      fills.add('offered', x, floor, width, offered * height)
+      outlines.offered.rect(x + 1, floor + 1, width - 2, Math.max(1, offered * height - 2))
+    }
+    if (declinedBy.length > 0 && held.length === 0) fills.add('declined', x, y, width, floor - y)
+  })
+  fills.paint()
+  context.lineWidth = 1
+  stroke(context, outlines.plain, colors['--line-2'])
+  stroke(context, outlines.down, colors['--fail'])
+  context.setLineDash([3, 2])
+  stroke(context, outlines.joining, colors['--join'])
+  if (grid.pitch < MIN_DASHED_PITCH) context.setLineDash([])
+  context.lineWidth = grid.pitch < MIN_DASHED_PITCH ? 1 : 1.5
+  stroke(context, outlines.offered, colors['--msg'])
+  context.setLineDash([])
+  // When zoomed for a projector, require larger squares, because small letters are unreadable in a lecture hall.
+  if (grid.pitch >= MIN_LETTERED_PITCH * Math.max(1, zoom ** 2)) paintLetters(context, cells, grid, identities, colors)
+}
+
+function stroke(context: CanvasRenderingContext2D, path: Path2D, color: string): void {
+  context.strokeStyle = color
+  context.stroke(path)
+}
+
+/**
+ * Labels each square with the framework that uses most of the agent, or else with the framework that it is offered to.
+ */
+function paintLetters(
+  context: CanvasRenderingContext2D,
+  cells: readonly AgentCell[],
+  grid: AgentGrid,
+  identities: ReadonlyMap<string, FrameworkStyle>,
+  colors: Colors,
+): void {
+  const size = Math.min(15, Math.max(11, grid.pitch * 0.42))
+  context.font = `650 ${size}px Inter, system-ui, sans-serif`
+  context.textAlign = 'center'
+  context.textBaseline = 'middle'
+  cells.forEach(({ held, offeredTo }, index) => {
+    const [largest] = held
+    const text = identities.get(largest?.framework ?? offeredTo[0] ?? '')?.letters
+    // A label on a partly filled square would hide how full it is.
+    if (text === undefined || (largest !== undefined && largest.share < MIN_LETTERED_SHARE)) return
+    const { x, y, width, height } = getAgentCellBox(grid, index)
+    const [middle, line] = [x + width / 2, y + height / 2]
+    if (largest !== undefined) {
+      const tag = context.measureText(text).width + 6
+      context.fillStyle = colors['--paper']
+      context.fillRect(middle - tag / 2, line - size * 0.6, tag, size * 1.2)
+    }
+    context.fillStyle = largest === undefined ? colors['--msg-ink'] : colors['--ink']
+    context.fillText(text, middle, line + 1)
+  })
+}
+
+type Fill = FrameworkStyle['look'] | 'unknown' | 'offered' | 'declined' | 'down'
+
+/** Groups rectangles by fill, so that each canvas style is set only once. */
+class FillBatches {
+  readonly #context: CanvasRenderingContext2D
+  readonly #colors: Colors
+  readonly #paths = new Map<Fill, Path2D>()
+
+  constructor(context: CanvasRenderingContext2D, colors: Colors) {
+    this.#context = context
+    this.#colors = colors
+  }
+
+  add(fill: Fill, x: number, y: number, width: number, height: number): void {
+    let path = this.#paths.get(fill)
+    if (path === undefined) {
+      path = new Path2D()
+      this.#paths.set(fill, path)
+    }
+    path.rect(x, y, width, height)
+  }
+
+  paint(): void {
+    for (const [fill, path] of this.#paths) {
+      this.#context.fillStyle = this.#styleOf(fill)
+      this.#context.fill(path)
+    }
+  }
+
+  #styleOf(fill: Fill): string | CanvasPattern {
+    const colors = this.#colors
+    if (fill === 'unknown') return colors['--line-2']
+    if (fill === 'offered') return colors['--msg-tint']
+    if (fill === 'down') return this.#pattern('stripes', colors['--fail'], colors['--fail-tint'], 0.35)
+    if (fill === 'declined') return this.#pattern('stripes', colors['--line-2'], colors['--paper'], 0.2)
+    const { colour, pattern } = getColorAndPattern(fill)
+    const [foreground, background] = [colors[`--cat-${colour}`], colors[`--cat-${colour}-tint`]]
+    return pattern === 'solid' ? foreground : this.#pattern(pattern, foreground, background, 0.5)
+  }
+
+  /** Creates the same stripes and dots as the SVG patterns, with tiles of 6 pixels. */
+  #pattern(kind: 'stripes' | 'dots', foreground: string, background: string, part: number): string | CanvasPattern {
+    const resolution = 8
+    const tile = document.createElement('canvas')
+    tile.width = 6 * resolution
+    tile.height = 6 * resolution
+    const tileContext = tile.getContext('2d')
+    if (tileContext === null) return foreground
+    tileContext.scale(resolution, resolution)
+    tileContext.fillStyle = background
+    tileContext.fillRect(0, 0, 6, 6)
+    tileContext.fillStyle = foreground
+    if (kind === 'stripes') tileContext.fillRect(0, 0, 6 * part, 6)
+    else {
+      tileContext.arc(3, 3, 1.9, 0, 2 * Math.PI)
+      tileContext.fill()
+    }
+    const pattern = this.#context.createPattern(tile, 'repeat')
+    if (pattern === null) return foreground
+    pattern.setTransform(new DOMMatrix().rotate(kind === 'stripes' ? 45 : 0).scale(1 / resolution))
+    return pattern
+  }
+}

@@ -1,0 +1,100 @@
+import { useMemo } from 'react'
+import type { Address } from '../../../../engine/kernel/role.ts'
+import type { World } from '../../../../engine/kernel/world.ts'
+import type { MesosState } from '../../../../protocols/mesos/state.ts'
+import type { PixelRect, Point } from '../../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import type { AgentMapLayout, MesosStageLayout } from '../../layout/stageLayout.ts'
+import { getAllFrameworkStyles } from '../../model/frameworkStyle.ts'
+import { AgentCanvas } from './AgentCanvas.tsx'
+import { AgentCellOutline } from './AgentCellOutline.tsx'
+import styles from './agents.module.css'
+import { buildAgentCells } from './cells.ts'
+import { findAgentCellAt } from './grid.ts'
+import { describeAgentCell, describeAgentMap } from './summary.ts'
+
+// The parts of the agent map as used on the lab's stage, where the stage figure handles clicks and keys.
+
+/** The canvas with the squares, behind all other layers. */
+export function AgentMapBackground({
+  world,
+  squares: { grid, names },
+  size,
+}: {
+  world: World<MesosState>
+  squares: AgentMapLayout
+  size: ElementSize
+}) {
+  const cells = useMemo(() => buildAgentCells(world, names), [world, names])
+  const identities = useMemo(() => getAllFrameworkStyles(world), [world])
+  return <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
+}
+
+/** Shows the number of agents in each state above the squares. Hidden on a phone, where it does not fit. */
+export function AgentMapSummary({
+  world,
+  squares: { grid, names },
+  zoom,
+  undrawn,
+}: {
+  world: World<MesosState>
+  squares: AgentMapLayout
+  zoom: number
+  /** The number of messages that are not drawn. */
+  undrawn: number
+}) {
+  const { x, y, width } = grid.area
+  if (width < 600 * zoom) return null
+  return (
+    <text className={styles.count} x={x + width} y={y - 9 * zoom} fontSize={13 * zoom} textAnchor="end">
+      {describeAgentMap(buildAgentCells(world, names))}
+      {undrawn > 0 && ` · ${undrawn.toLocaleString('en')} messages in flight`}
+    </text>
+  )
+}
+
+/** More outlines than these would hide the allocation. */
+const MAX_OUTLINES = 12
+
+/** Outlines the agents involved in the current step and the selected agent. */
+export function AgentMapOutlines({
+  world,
+  squares: { grid, indexOf },
+  active,
+  selected,
+}: {
+  world: World<MesosState>
+  squares: AgentMapLayout
+  active: readonly Address[]
+  selected: Address | undefined
+}) {
+  const outlines = [
+    ...(active.length > MAX_OUTLINES ? [] : active).map((name) => ({ name, kind: 'active' as const })),
+    ...(selected === undefined ? [] : [{ name: selected, kind: 'selected' as const }]),
+  ]
+  return outlines.flatMap(({ name, kind }) => {
+    const index = indexOf.get(String(name))
+    if (index === undefined) return []
+    const words = buildAgentCells(world, [String(name)])
+      .map(describeAgentCell)
+      .join()
+    const shown = { grid, index, name: String(name), words, kind }
+    return [<AgentCellOutline key={`${kind} ${name}`} {...shown} />]
+  })
+}
+
+const boxContains = (box: PixelRect, { x, y }: Point) =>
+  x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height
+
+/** Returns the node at a point of a stage on which agents are drawn as squares. */
+export function findMesosNodeAt(
+  { frameworks, master }: MesosStageLayout,
+  { grid, names }: AgentMapLayout,
+  leader: string,
+  at: Point,
+): string | undefined {
+  if (boxContains(master, at)) return leader
+  const framework = [...frameworks].find(([, box]) => boxContains(box, at))
+  const index = findAgentCellAt(grid, at)
+  return framework?.[0] ?? (index === undefined ? undefined : names[index])
+}

@@ -1,0 +1,42 @@
+import { formatShortList } from '../../../../protocols/mesos/messages.ts'
+import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
+import type { AgentCell } from './cells.ts'
+
+/** The categories in which agents are counted. Each agent is in exactly one. */
+export const AGENT_CELL_STATES = ['allocated', 'offered', 'declined', 'idle', 'joining', 'down'] as const
+export type AgentCellState = (typeof AGENT_CELL_STATES)[number]
+
+/** A registered agent with tasks always counts as allocated. An agent without tasks is offered, declined or idle. */
+export function getAgentCellState({ status, held, offered, declinedBy }: AgentCell): AgentCellState {
+  if (status !== 'member') return status
+  if (held.length > 0) return 'allocated'
+  if (offered > 0) return 'offered'
+  return declinedBy.length > 0 ? 'declined' : 'idle'
+}
+
+export function countAgentCellStates(cells: readonly AgentCell[]): Readonly<Record<AgentCellState, number>> {
+  const counts = { allocated: 0, offered: 0, declined: 0, idle: 0, joining: 0, down: 0 }
+  for (const cell of cells) counts[getAgentCellState(cell)]++
+  return counts
+}
+
+/** Describes an agent in one line: "S17: 50% used by Hadoop, 25% used by MPI, offered to Spark". */
+export function describeAgentCell(cell: AgentCell): string {
+  const { name, status, held, offeredTo, declinedBy } = cell
+  if (status !== 'member') return `${name}: ${status === 'down' ? 'down' : 'not registered'}`
+  const parts = [
+    ...held.map(({ framework, share }) => `${formatResourceShare(share)} used by ${framework}`),
+    ...(offeredTo.length > 0 ? [`offered to ${formatShortList(offeredTo)}`] : []),
+    ...(declinedBy.length > 0 ? [`declined by ${formatShortList(declinedBy)}`] : []),
+  ]
+  return `${name}: ${parts.length === 0 ? 'idle' : parts.join(', ')}`
+}
+
+/** Summarizes all agents in one line: "100 agents: 52 allocated, 40 offered, 8 idle". */
+export function describeAgentMap(cells: readonly AgentCell[]): string {
+  const counts = countAgentCellStates(cells)
+  const parts = AGENT_CELL_STATES.flatMap((state) =>
+    counts[state] === 0 ? [] : [`${counts[state].toLocaleString('en')} ${state}`],
+  )
+  return `${cells.length.toLocaleString('en')} agents: ${parts.join(', ')}`
+}

@@ -1,0 +1,196 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
+import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import {
+  formatResources,
+  type ResourceKind,
+  type Resources,
+  resourceAmount,
+} from '../../../protocols/mesos/resources.ts'
+import {
+  type AgentEntry,
+  type AgentState,
+  type AllocatedTask,
+  type FrameworkState,
+  isSameAttempt,
+  type MesosMasterState,
+  type MesosState,
+} from '../../../protocols/mesos/state.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import {
+  type FrameworkStyle,
+  formatMesosTaskLabel,
+  getAllFrameworkStyles,
+  getFrameworkFill,
+} from '../model/frameworkStyle.ts'
+import { buildExecutorShapes, type ExecutorShape } from './executorShapes.ts'
+import type { AgentLayout, MesosStageLayout } from './stageLayout.ts'
+
+/** One segment of an agent's resource bar. Segments are stacked from the bottom. */
+export interface ResourceBarSegment {
+  readonly id: string
+  readonly kind: 'task' | 'offered'
+  readonly box: PixelRect
+  readonly fill: string
+  /** The task's label or the offered amount. Empty if it does not fit. */
+  readonly label: string
+  /** Whether the task was launched but its executor has not yet reported that it is running. */
+  readonly staging: boolean
+  /** Whether the last step added or changed this segment. */
+  readonly fresh: boolean
+}
+
+export interface ResourceBarShape {
+  readonly kind: ResourceKind
+  readonly box: PixelRect
+  readonly segments: readonly ResourceBarSegment[]
+  /** The label for the free amount. Undefined if it does not fit. */
+  readonly free: { readonly text: string; readonly y: number } | undefined
+}
+
+export interface AgentShape {
+  readonly name: string
+  readonly place: AgentLayout
+  readonly bars: readonly ResourceBarShape[]
+  /** `joining` if the agent is not active at the master, and `down` if it has crashed. */
+  readonly status: 'member' | 'joining' | 'down'
+  readonly active: boolean
+  readonly selected: boolean
+  /** Its capacity and status, shown if they fit. */
+  readonly lines: readonly string[]
+  readonly executors: readonly ExecutorShape[]
+  /**
+   * The name of the input that the agent stores for the tasks that prefer it. Shown before, while and after those tasks
+   * run.
+   */
+  readonly file: string | undefined
+}
+
+/**
+ * Returns the agents as the master's allocation state records them, with their tasks and offered resources. A crashed
+ * agent keeps these until the master detects the crash.
+ */
+export function buildAgentShapes(
+  frame: Frame<unknown>,
+  focus: FrameFocus,
+  layout: MesosStageLayout,
+  identities: ReadonlyMap<string, FrameworkStyle>,
+  selected: Address | undefined,
+  withFiles: boolean,
+): AgentShape[] {
+  const world = frame as World<MesosState>
+  const master = leadingMasterState(world)
+  const change = findFocusedChange(focus, mesosLeaderOf(world), 'agents')
+  const before = (change?.before ?? master.agents) as MesosMasterState['agents']
+  const files = withFiles ? getAgentInputFiles(world) : new Map<string, string>()
+  const inFocus = new Set(focus.nodes)
+  return layout.agents.map((place) => {
+    const { name } = place
+    const state = world.state(name) as AgentState
+    const known = master.agents[name]
+    const entry = known?.state === 'active' ? known : undefined
+    const isFresh = (task: AllocatedTask) =>
+      before[name]?.tasks.some((candidate) => isSameAttempt(candidate, task) && candidate.state === task.state) !== true
+    const isUp = world.status(name) === 'up'
+    const earlierExecutors = findFocusedChange(focus, name, 'executors')?.before ?? state.executors
+    const executors = isUp ? buildExecutorShapes(state, earlierExecutors as AgentState['executors'], identities) : []
+    return {
+      name,
+      place,
+      bars: place.bars.map(({ kind, box }) =>
+        buildResourceBar(kind, box, state.total, entry, identities, layout, isFresh),
+      ),
+      status: !isUp ? 'down' : entry === undefined ? 'joining' : 'member',
+      active: inFocus.has(name),
+      selected: name === selected,
+      lines: [formatResources(state.total), ...(executors.length > 0 ? [] : [formatStatus(entry, isUp)])],
+      executors,
+      file: files.get(name),
+    }
+  })
+}
+
+/** Builds the bar of one resource from the master's entry for an agent. */
+export function buildResourceBar(
+  kind: ResourceKind,
+  box: PixelRect,
+  total: Resources,
+  entry: AgentEntry | undefined,
+  identities: ReadonlyMap<string, FrameworkStyle>,
+  layout: Pick<MesosStageLayout, 'large' | 'zoom'>,
+  isFresh: (task: AllocatedTask) => boolean,
+): ResourceBarShape {
+  if (entry === undefined) return { kind, box, segments: [], free: undefined }
+  const perUnit = box.height / resourceAmount(total, kind)
+  const fitsLabel = (height: number) => layout.large && height >= 17 * layout.zoom
+  let bottom = box.y + box.height
+  const stack = (amount: number): PixelRect => {
+    const height = amount * perUnit
+    bottom -= height
+    return { ...box, y: bottom, height }
+  }
+  const segments = entry.tasks
+    .filter((task) => resourceAmount(task, kind) > 0)
+    .map((task): ResourceBarSegment => {
+      const style = identities.get(task.framework)
+      const place = stack(resourceAmount(task, kind))
+      return {
+        id: `${task.framework} ${task.task}`,
+        kind: 'task',
+        box: place,
+        fill: style === undefined ? 'var(--band-b)' : getFrameworkFill(style),
+        label: fitsLabel(place.height) ? formatMesosTaskLabel(style, task.task, task.job) : '',
+        staging: task.state === 'staging',
+        fresh: isFresh(task),
+      }
+    })
+  const offered = resourceAmount(entry.offered, kind)
+  if (offered > 0) {
+    const place = stack(offered)
+    // The label must fit inside the dashed outline.
+    const label = fitsLabel(place.height - 5 * layout.zoom) ? String(offered) : ''
+    segments.push({
+      id: 'offered',
+      kind: 'offered',
+      box: place,
+      fill: '',
+      label,
+      staging: false,
+      fresh: false,
+    })
+  }
+  const free = resourceAmount(entry.free, kind)
+  const height = free * perUnit
+  return {
+    kind,
+    box,
+    segments,
+    free: fitsLabel(height) && free > 0 ? { text: String(free), y: box.y + height / 2 } : undefined,
+  }
+}
+
+/** The status of an agent that has no executor. */
+function formatStatus(entry: AgentEntry | undefined, isUp: boolean): string {
+  if (!isUp) return 'down'
+  return entry === undefined ? 'not registered' : 'no tasks running'
+}
+
+/**
+ * Maps each agent to the input files on its disk, named after the jobs that read them. Files remain after their tasks
+ * and frameworks are gone.
+ */
+export function getAgentInputFiles(world: World<MesosState>): Map<string, string> {
+  const jobs = new Map<string, Set<string>>()
+  for (const framework of getAllFrameworkStyles(world).keys()) {
+    for (const { prefers, job } of Object.values((world.state(framework) as FrameworkState).tasks)) {
+      for (const agent of prefers) {
+        const known = jobs.get(agent) ?? new Set()
+        jobs.set(agent, job === null ? known : known.add(job))
+      }
+    }
+  }
+  return new Map([...jobs].map(([agent, names]) => [agent, names.size === 0 ? 'input' : formatShortList([...names])]))
+}

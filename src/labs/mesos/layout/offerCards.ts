@@ -1,0 +1,99 @@
+import type { MessageId } from '../../../engine/kernel/instruction.ts'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
+import type { AgentResources } from '../../../protocols/mesos/resources.ts'
+import type { MesosState } from '../../../protocols/mesos/state.ts'
+import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import { type MessageAppearance, type VisibleMessage, visibleMessages } from '../../../scene/visibleMessages.ts'
+import { getHeldOffers } from '../model/openOffers.ts'
+import type { MesosStageLayout } from './stageLayout.ts'
+
+/**
+ * An offer drawn as a card. It is either in flight from the master to the framework, or waiting for the framework's
+ * answer.
+ */
+export interface OfferCardShape {
+  readonly id: string
+  /** The offer message. Undefined once the offer has arrived. */
+  readonly message: MessageId | undefined
+  readonly framework: string
+  readonly rows: readonly AgentResources[]
+  /** The number of offered agents that do not fit on the card. */
+  readonly more: number
+  readonly box: PixelRect
+  /** The point where the card leaves the master. `end` is where it reaches the framework. */
+  readonly start: Point
+  readonly end: Point
+  readonly tone: MessageAppearance['tone'] | 'open'
+  readonly arrives: boolean
+  readonly sentNow: boolean
+  /** Whether the card stays visible after it arrives, because the user will answer it. */
+  readonly stays: boolean
+  /** Whether the framework has the offer and is deciding automatically. */
+  readonly thinks?: boolean
+}
+
+/** More cards would cover the figure, so further offers are drawn as capsules. */
+const MAX_OFFER_CARDS = 2
+
+const isOffer = ({ record }: VisibleMessage) => (record.message as MesosMessage).kind === 'offer'
+
+const isManual = (state: MesosState | undefined) => state?.role === 'framework' && state.policy === 'manual'
+
+/** Returns cards for the offers in flight, followed by the offers that are waiting for an answer. */
+export function buildOfferCardShapes(frame: Frame<unknown>, layout: MesosStageLayout): OfferCardShape[] {
+  const cards: Omit<OfferCardShape, 'box' | 'start' | 'end' | 'rows' | 'more'>[] = []
+  const parts: (readonly AgentResources[])[] = []
+  const world = frame as World<MesosState>
+  for (const { record, look } of visibleMessages(frame).filter(isOffer)) {
+    const message = record.message as Extract<MesosMessage, { kind: 'offer' }>
+    cards.push({
+      id: `message ${record.id}`,
+      message: record.id,
+      framework: String(record.to),
+      ...look,
+      stays: isManual(world.state(record.to)),
+    })
+    parts.push(message.parts)
+  }
+  for (const framework of layout.frameworks.keys()) {
+    for (const offer of getHeldOffers(world, framework)) {
+      cards.push({
+        id: `offer ${offer.id}`,
+        message: undefined,
+        framework,
+        tone: 'open',
+        arrives: false,
+        sentNow: false,
+        stays: true,
+        thinks: !isManual(world.state(framework)),
+      })
+      parts.push(offer.parts)
+    }
+  }
+  return cards.slice(0, MAX_OFFER_CARDS).map((card, i) => {
+    const all = parts[i] as readonly AgentResources[]
+    const shown = all.length > layout.ticketRows ? layout.ticketRows - 1 : layout.ticketRows
+    return {
+      ...card,
+      rows: all.slice(0, shown),
+      more: Math.max(0, all.length - shown),
+      ...layOutCard(card.framework, i, layout),
+    }
+  })
+}
+
+function layOutCard(framework: string, index: number, { ticket, master, frameworks, zoom }: MesosStageLayout) {
+  const shift = index * 26 * zoom
+  const box = { ...ticket, x: ticket.x + shift, y: ticket.y + shift }
+  const target = frameworks.get(framework) ?? master
+  const maxOffset = target.width / 2 - 16 * zoom
+  const middle = target.x + target.width / 2
+  const towards = Math.max(-maxOffset, Math.min(maxOffset, box.x + box.width / 2 - middle))
+  return {
+    box,
+    start: { x: master.x + master.width, y: master.y + master.height / 2 },
+    end: { x: middle + towards, y: target.y + target.height },
+  }
+}

@@ -1,0 +1,150 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
+import { mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
+import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
+import type { FrameworkState, MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
+import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import { type FrameworkStyle, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
+import { getHeldOffers } from '../model/openOffers.ts'
+import { getPreviousFrameworkRanking } from '../model/previousRanking.ts'
+import { SCHEDULER_RUN_LABELS } from '../pages/schedulers/labels.ts'
+import { describeFrameworkStatus } from '../text.ts'
+import { type AgentShape, buildAgentShapes } from './agentShapes.ts'
+import { countUndrawnMessages, layOutMesosMessages } from './capsules.ts'
+import { buildOfferCardShapes, type OfferCardShape } from './offerCards.ts'
+import { buildDominantShareTable, type DominantShareTable } from './shareTable.ts'
+import type { MesosStageLayout } from './stageLayout.ts'
+
+export interface FrameworkShape {
+  readonly name: string
+  readonly identity: FrameworkStyle
+  readonly box: PixelRect
+  readonly words: string
+  readonly status: 'member' | 'joining' | 'down'
+  readonly active: boolean
+  readonly selected: boolean
+}
+
+/** A framework's row in the master's box. */
+export interface FrameworkShareRow {
+  readonly identity: FrameworkStyle
+  /** The filled fraction of the bar, from 0 to 1. */
+  readonly share: number
+  readonly words: string
+  /** The text before the last step. Undefined if the step did not change it. */
+  readonly before: string | undefined
+  readonly picked: boolean
+}
+
+export interface MesosShapes {
+  readonly frameworks: readonly FrameworkShape[]
+  readonly agents: readonly AgentShape[]
+  readonly rows: readonly FrameworkShareRow[]
+  /** The number of frameworks that do not fit in the master's box. */
+  readonly moreRows: number
+  readonly shareTable: DominantShareTable | undefined
+  /** The caption that names the allocation module or the scheduler architecture. */
+  readonly scheduling: string
+  /** The caption without its prefix, for a narrow box. */
+  readonly shortScheduling: string
+  /** The leading master. */
+  readonly master: {
+    readonly name: string
+    readonly active: boolean
+    readonly selected: boolean
+    readonly down: boolean
+  }
+  readonly tickets: readonly OfferCardShape[]
+  readonly messages: readonly DrawnMessage[]
+  /** The number of messages to and from agents, if there are too many to draw; otherwise 0. */
+  readonly undrawnMessages: number
+}
+
+/** Returns everything that the stage draws for a frame. */
+export function buildMesosShapes(
+  frame: Frame<unknown>,
+  focus: FrameFocus,
+  layout: MesosStageLayout,
+  selected: Address | undefined,
+  layers: { readonly files: boolean },
+): MesosShapes {
+  const world = frame as World<MesosState>
+  const leader = mesosLeaderOf(world)
+  const master = world.state(leader) as MesosMasterState
+  const identities = getActiveFrameworkStyles(world)
+  const inFocus = new Set<Address>(focus.nodes)
+  const tickets = buildOfferCardShapes(frame, layout)
+  const rows = buildShareRows(master, focus, identities)
+  const shortScheduling =
+    master.scheduler === undefined
+      ? ALLOCATION_MODULES[master.allocator].title
+      : SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence
+  return {
+    frameworks: [...layout.frameworks].map(([name, box]) => {
+      const state = world.state(name) as FrameworkState
+      const isDown = world.status(name) !== 'up'
+      return {
+        name,
+        identity: identities.get(name) as FrameworkStyle,
+        box,
+        words: describeFrameworkStatus(state, getHeldOffers(world, name), identities.get(name) as FrameworkStyle),
+        status: isDown ? 'down' : master.frameworks[name] === undefined ? 'joining' : 'member',
+        active: inFocus.has(name),
+        selected: name === selected,
+      }
+    }),
+    agents: buildAgentShapes(frame, focus, layout, identities, selected, layers.files),
+    rows: limitRows(rows, layout.rows),
+    moreRows: Math.max(0, rows.length - layout.rows),
+    shareTable: layout.shareTable && buildDominantShareTable(master, identities),
+    scheduling: master.scheduler === undefined ? `Allocation module: ${shortScheduling}` : shortScheduling,
+    shortScheduling,
+    master: {
+      name: leader,
+      active: inFocus.has(leader),
+      selected: selected === leader,
+      down: world.status(leader) !== 'up',
+    },
+    tickets,
+    messages: layOutMesosMessages(frame, layout, new Set(tickets.map(({ message }) => message))),
+    undrawnMessages: countUndrawnMessages(frame, layout),
+  }
+}
+
+/** Returns the first `maxRows` rows, making sure that the picked framework is among them. */
+function limitRows(rows: readonly FrameworkShareRow[], maxRows: number): readonly FrameworkShareRow[] {
+  const picked = rows.findIndex((row) => row.picked)
+  return picked < maxRows ? rows.slice(0, maxRows) : [...rows.slice(0, maxRows - 1), rows[picked] as FrameworkShareRow]
+}
+
+/**
+ * Returns each framework's current share according to the allocation module. The framework with the latest open offer
+ * is marked as picked.
+ */
+function buildShareRows(
+  master: MesosMasterState,
+  focus: FrameFocus,
+  identities: ReadonlyMap<string, FrameworkStyle>,
+): FrameworkShareRow[] {
+  const module = ALLOCATION_MODULES[master.allocator]
+  const picked = master.offers.at(-1)?.framework
+  const rankings = new Map(rankFrameworks(master).map((ranking) => [ranking.framework, ranking]))
+  const previousRankings = new Map(
+    getPreviousFrameworkRanking(master, focus).map((ranking) => [ranking.framework, ranking]),
+  )
+  // Use registration order, so that rows keep their positions when shares change.
+  return Object.keys(master.frameworks).flatMap((name) => {
+    const ranking = rankings.get(name)
+    const identity = identities.get(name)
+    if (ranking === undefined || identity === undefined) return []
+    const share = master.allocator === 'priority' ? ranking.dominant : Math.min(1, ranking.figure)
+    const previous = previousRankings.get(name)
+    const before = previous === undefined ? undefined : module.formatSortKey(previous.figure)
+    const now = module.formatSortKey(ranking.figure)
+    return [{ identity, share, words: now, before: before === now ? undefined : before, picked: name === picked }]
+  })
+}

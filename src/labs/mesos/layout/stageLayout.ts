@@ -1,0 +1,309 @@
+import {
+  type ResourceKind,
+  type Resources,
+  resourceAmount,
+  resourceKindsOf,
+  sumResources,
+} from '../../../protocols/mesos/resources.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { type AgentGrid, layOutAgentGrid } from '../components/agent-map/grid.ts'
+
+/** The position of an agent's resource bars and of the text next to or below them. */
+export interface AgentLayout {
+  readonly name: string
+  /** One bar for each resource that the agent has. */
+  readonly bars: readonly { readonly kind: ResourceKind; readonly box: PixelRect }[]
+  /** The bounding box of all bars. */
+  readonly frame: PixelRect
+  /** The point at the top center where messages arrive. */
+  readonly port: { readonly x: number; readonly y: number }
+  /** The area for the text next to the bars. Undefined if there is space only for the name. */
+  readonly textArea: Omit<PixelRect, 'width'> | undefined
+  /** The maximum width of the text or the name. */
+  readonly maxTextWidth: number
+  /** The center of the name below the bars. Undefined if the name is in `textArea` or is not shown. */
+  readonly nameAt: { readonly x: number; readonly y: number } | undefined
+  /** The top center of the row of executors below the name. Undefined if the row does not fit. */
+  readonly tagsAt?: { readonly x: number; readonly y: number } | undefined
+}
+
+export interface MesosStageLayout {
+  readonly frameworks: ReadonlyMap<string, PixelRect>
+  readonly master: PixelRect
+  /** The number of frameworks that the master's box lists. */
+  readonly rows: number
+  /** The box of the first offer card. Further cards are stacked on top of it with an offset. */
+  readonly ticket: PixelRect
+  /** The number of rows on an offer card. */
+  readonly ticketRows: number
+  readonly agents: readonly AgentLayout[]
+  /** The grid of squares that replaces `agents` when there are too many agents to draw as named bars. */
+  readonly map: AgentMapLayout | undefined
+  /** The box of the dominant share table, which fits only next to a single agent. */
+  readonly shareTable: PixelRect | undefined
+  /** Whether the agents' bars are large and labeled. */
+  readonly large: boolean
+  /** Whether the frameworks' boxes have space for a line of status text. */
+  readonly wordy: boolean
+  readonly narrow: boolean
+  /** The scale factor for lengths and text. */
+  readonly zoom: number
+}
+
+/** The grid of the agent map, with the agent that each square represents. */
+export interface AgentMapLayout {
+  readonly grid: AgentGrid
+  readonly names: readonly string[]
+  readonly indexOf: ReadonlyMap<string, number>
+}
+
+/** The maximum number of agents that are drawn with large bars. */
+export const MAX_LARGE_AGENTS = 6
+/** With more frameworks, their boxes are small and wrap into `MAX_FRAMEWORK_ROWS` rows. */
+const MAX_LARGE_FRAMEWORKS = 8
+const MAX_FRAMEWORK_ROWS = 2
+/** A stage narrower than this uses the phone layout. */
+const NARROW_WIDTH = 560
+/** The number of rows on a large and a small offer card. If an offer has more agents, the last row shows a count. */
+const OFFER_CARD_ROWS = { large: 4, small: 3 } as const
+
+export interface MesosParticipants {
+  readonly frameworks: readonly string[]
+  readonly agents: readonly { readonly name: string; readonly total: Resources }[]
+}
+
+/** Lays out the stage: the frameworks at the top, the master below them, and the agents at the bottom. */
+export function layOutMesosStage(
+  participants: MesosParticipants,
+  size: ElementSize,
+  zoom: number,
+  bottomSpace: number,
+): MesosStageLayout {
+  const narrow = size.width < NARROW_WIDTH
+  const side = narrow ? 14 : 32
+  const width = size.width - 2 * side
+  const large = participants.agents.length <= MAX_LARGE_AGENTS
+  const crowded = !large || participants.frameworks.length > MAX_LARGE_FRAMEWORKS
+  const isCompact = crowded || size.height - bottomSpace < 430 * zoom
+  const frameworkRow = layOutFrameworks(participants.frameworks, { x: side, y: 6, width }, zoom, narrow || isCompact)
+  const isSmallPhone = narrow && size.height - bottomSpace < 300 * zoom
+  const gap = (isSmallPhone ? 20 : narrow || isCompact ? 40 : 58) * zoom
+  const rows = Math.min(participants.frameworks.length, narrow || isCompact ? 3 : 4)
+  const ticketRows = OFFER_CARD_ROWS[isCompact || narrow ? 'small' : 'large']
+  const ticketHeight = (isCompact || narrow ? 92 : 40 + 23 * ticketRows) * zoom
+  // The offer card next to the master needs space for its three columns.
+  const share = narrow ? 0.52 : width < 700 * zoom ? 0.5 : 0.56
+  const beside = (narrow ? 30 : width < 700 * zoom ? 40 : 70) * zoom
+  const masterHeight = Math.max(ticketHeight * 0.8, (46 + rows * (narrow || isCompact ? 24 : 30)) * zoom)
+  const master = {
+    x: side,
+    y: frameworkRow.bottom + gap,
+    width: Math.min(narrow ? width : 486 * zoom, width * share),
+    height: masterHeight,
+  }
+  const kinds = resourceKindsOf(sumResources(participants.agents.map(({ total }) => total)))
+  const ticketWidth = Math.min((252 + 66 * (kinds.length - 2)) * zoom, width - master.width - beside)
+  const ticket = {
+    x: narrow ? size.width - side - ticketWidth : master.x + master.width + beside,
+    y: master.y + (masterHeight - ticketHeight) / 2,
+    width: ticketWidth,
+    height: ticketHeight,
+  }
+  const top =
+    Math.max(master.y + masterHeight, ticket.y + ticketHeight) +
+    (isSmallPhone ? 20 : narrow ? 30 : isCompact ? 28 : 62) * zoom
+  const area = { x: side, y: top, width, height: size.height - bottomSpace - top }
+  const small = large ? undefined : layOutSmallAgents(participants.agents, area, zoom)
+  const shareTable = shareTableBox(participants, kinds.length, area, zoom)
+  const agentArea = shareTable === undefined ? area : { ...area, width: shareTable.x - area.x }
+  return {
+    frameworks: frameworkRow.boxes,
+    master,
+    rows,
+    ticket,
+    ticketRows,
+    agents: large ? layOutLargeAgents(participants.agents, agentArea, zoom, narrow ? 'narrow' : 'wide') : (small ?? []),
+    map: large || small !== undefined ? undefined : layOutAgentMap(participants.agents, area, zoom),
+    shareTable,
+    large,
+    wordy: frameworkRow.wordy,
+    narrow,
+    zoom,
+  }
+}
+
+/** Sizes before zoom: the agent with two kinds of resources or with more, and the table beside it. */
+const SHARE_TABLE = {
+  agent: 345,
+  wideAgent: 470,
+  minWidth: 330,
+  maxWidth: 560,
+  header: 20,
+  minRow: 26,
+} as const
+
+function shareTableBox(
+  { agents, frameworks }: MesosParticipants,
+  kinds: number,
+  area: PixelRect,
+  zoom: number,
+): PixelRect | undefined {
+  const { agent, wideAgent, minWidth, maxWidth, header, minRow } = SHARE_TABLE
+  const offset = (kinds > 2 ? wideAgent : agent) * zoom
+  const width = Math.min(maxWidth * zoom, area.width - offset)
+  const fits = width >= minWidth * zoom && area.height >= (header + minRow * frameworks.length) * zoom
+  return agents.length === 1 && frameworks.length > 1 && fits ? { ...area, x: area.x + offset, width } : undefined
+}
+
+interface FrameworkRowLayout {
+  readonly boxes: ReadonlyMap<string, PixelRect>
+  readonly bottom: number
+  readonly wordy: boolean
+}
+
+function layOutFrameworks(
+  names: readonly string[],
+  { x, y, width }: Omit<PixelRect, 'height'>,
+  zoom: number,
+  tight: boolean,
+): FrameworkRowLayout {
+  const many = names.length > MAX_LARGE_FRAMEWORKS
+  const gap = (many ? 6 : tight ? 10 : 24) * zoom
+  const fitting = Math.floor((width + gap) / (96 * zoom + gap))
+  const perRow = Math.max(1, many ? Math.ceil(names.length / MAX_FRAMEWORK_ROWS) : Math.min(names.length, fitting))
+  const boxWidth = Math.min(354 * zoom, (width - gap * (perRow - 1)) / perRow)
+  // Put two boxes at opposite ends, so that the messages of one framework do not pass between the other and the master.
+  const step = names.length === 2 ? width - boxWidth : boxWidth + gap
+  const wordy = !tight && boxWidth >= 190 * zoom && names.length <= perRow
+  const height = (wordy ? 78 : many ? 26 : 40) * zoom
+  const rowHeight = height + (many ? 5 : 8) * zoom
+  const boxes = new Map(
+    names.map((name, i) => [
+      name,
+      {
+        x: x + (i % perRow) * step,
+        y: y + Math.floor(i / perRow) * rowHeight,
+        width: boxWidth,
+        height,
+      },
+    ]),
+  )
+  const lines = Math.max(1, Math.ceil(names.length / perRow))
+  return { boxes, bottom: y + (lines - 1) * rowHeight + height, wordy }
+}
+
+/** The minimum column width for text next to an agent's bars. Below `roomy`, the spacing is tighter. */
+const SIDE_TEXT_MIN_WIDTH = { tight: 215, roomy: 250 } as const
+
+/** The height needed for the name, the capacity and three executors next to an agent's bars. */
+const SIDE_TEXT_HEIGHT = 156
+
+/** Lays out agents with bars to scale. For each resource, the agent with the largest amount gets the full height. */
+export function layOutLargeAgents(
+  agents: MesosParticipants['agents'],
+  area: PixelRect,
+  zoom: number,
+  captions: 'wide' | 'narrow' | 'none',
+): AgentLayout[] {
+  const column = area.width / Math.max(1, agents.length)
+  const kinds = resourceKindsOf(sumResources(agents.map(({ total }) => total)))
+  const gaps = kinds.length - 1
+  const beside = captions !== 'none' && column >= SIDE_TEXT_MIN_WIDTH.tight * zoom
+  const isTight = column < SIDE_TEXT_MIN_WIDTH.roomy * zoom
+  const between = (!beside ? 8 : isTight ? 10 : 15) * zoom
+  const apart = beside ? (isTight ? 132 : 150) * zoom : captions === 'none' ? 24 : 14
+  const bar = Math.min((kinds.length > 2 ? 44 : 60) * zoom, (column - apart - gaps * between) / kinds.length)
+  const caption = { wide: 22, narrow: 18, none: 0 }[captions] * zoom
+  const hasNameBelow = !beside && captions !== 'none'
+  const hasTags = hasNameBelow && area.height >= 100 * zoom
+  const under = (hasTags ? 42 : hasNameBelow ? 20 : 0) * zoom
+  const highest = Math.max(24, area.height - caption - under)
+  const maxAmount = (kind: ResourceKind) => Math.max(1, ...agents.map(({ total }) => resourceAmount(total, kind)))
+  const scale = new Map(kinds.map((kind) => [kind, highest / maxAmount(kind)]))
+  const width = kinds.length * bar + gaps * between
+  const floor = area.y + highest
+  const textHeight = Math.min(area.height, SIDE_TEXT_HEIGHT * zoom)
+  const textY = area.y + area.height - textHeight
+  return agents.map(({ name, total }, i) => {
+    const x = area.x + i * column
+    const bars = kinds.flatMap((kind, index) => {
+      const amount = resourceAmount(total, kind)
+      const height = Math.max(14, amount * (scale.get(kind) as number))
+      const box = { x: x + index * (bar + between), y: floor - height, width: bar, height }
+      return amount === 0 ? [] : [{ kind, box }]
+    })
+    const top = Math.min(...bars.map(({ box }) => box.y))
+    const middle = x + width / 2
+    return {
+      name,
+      bars,
+      frame: { x, y: top, width, height: floor - top },
+      port: { x: middle, y: top - 8 * zoom },
+      maxTextWidth: beside ? column - width - (isTight ? 16 : 24) * zoom : Math.max(column, width) - 6,
+      textArea: beside ? { x: x + width + (isTight ? 10 : 14) * zoom, y: textY, height: textHeight } : undefined,
+      nameAt: hasNameBelow ? { x: middle, y: floor + caption + 12 * zoom } : undefined,
+      tagsAt: hasTags ? { x: middle, y: floor + caption + 19 * zoom } : undefined,
+    }
+  })
+}
+
+function layOutAgentMap(agents: MesosParticipants['agents'], area: PixelRect, zoom: number): AgentMapLayout {
+  const names = agents.map(({ name }) => name)
+  return {
+    grid: layOutAgentGrid(names.length, area, zoom),
+    names,
+    indexOf: new Map(names.map((name, i) => [name, i])),
+  }
+}
+
+/** The minimum size of a small agent with its name, in pixels before zoom. */
+const MIN_SMALL_AGENT_SIZE = { width: 42, height: 52 } as const
+
+/** The gap between the bars of a small agent, in pixels. */
+const SMALL_GAP = 3
+
+/** Lays out many agents as a grid of small, equally tall bars. Returns undefined if their names do not fit. */
+function layOutSmallAgents(
+  agents: MesosParticipants['agents'],
+  area: PixelRect,
+  zoom: number,
+): AgentLayout[] | undefined {
+  const count = agents.length
+  const named = { width: MIN_SMALL_AGENT_SIZE.width * zoom, height: MIN_SMALL_AGENT_SIZE.height * zoom }
+  if (count > (area.width * area.height) / (named.width * named.height)) return undefined
+  const fits = (columns: number) => {
+    const rows = Math.ceil(count / columns)
+    return Math.min(area.width / columns / 40, area.height / rows / 44)
+  }
+  const columns = Array.from({ length: count }, (_, i) => i + 1).reduce(
+    (best, one) => (fits(one) > fits(best) ? one : best),
+    1,
+  )
+  const cell = {
+    width: area.width / columns,
+    height: Math.min(120 * zoom, area.height / Math.ceil(count / columns)),
+  }
+  if (cell.width < named.width || cell.height < named.height) return undefined
+  const kinds = resourceKindsOf(sumResources(agents.map(({ total }) => total)))
+  const bar = Math.min(16 * zoom, (cell.width * 0.64) / kinds.length)
+  const width = kinds.length * bar + (kinds.length - 1) * SMALL_GAP
+  const height = cell.height - 24
+  return agents.map(({ name, total }, i) => {
+    const x = area.x + (i % columns) * cell.width
+    const y = area.y + Math.floor(i / columns) * cell.height
+    const middle = x + width / 2
+    return {
+      name,
+      bars: kinds.flatMap((kind, index) => {
+        const box = { x: x + index * (bar + SMALL_GAP), y, width: bar, height }
+        return resourceAmount(total, kind) === 0 ? [] : [{ kind, box }]
+      }),
+      frame: { x, y, width, height },
+      port: { x: middle, y: y - 3 },
+      textArea: undefined,
+      maxTextWidth: cell.width - 1,
+      nameAt: { x: middle, y: y + height + 15 },
+    }
+  })
+}

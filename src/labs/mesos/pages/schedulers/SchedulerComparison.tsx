@@ -1,0 +1,58 @@
+import type { ReactNode } from 'react'
+import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { explainSchedulerWorkload, narrateSchedulerRuns } from './narration.ts'
+import styles from './SchedulerComparison.module.css'
+import { SchedulerGanttLegend } from './SchedulerGanttLegend.tsx'
+import { SchedulerRunRow } from './SchedulerRunRow.tsx'
+import { SchedulersTimeline } from './SchedulersTimeline.tsx'
+
+/** Shows several runs of the same workload, one below the other, with a shared playhead. */
+export function SchedulerComparison({
+  title,
+  outcomes,
+  wanted_us,
+  isReady,
+  onGo,
+  children,
+}: {
+  title: string
+  /** Undefined until the runs have been computed. */
+  outcomes: readonly SchedulerRunResult[] | undefined
+  /** The requested playhead time. It is clamped to the end of the longest run. */
+  wanted_us: number
+  /** Whether `outcomes` matches the user's current selection. */
+  isReady: boolean
+  onGo: (to_us: number) => void
+  /** The page's controls. */
+  children?: ReactNode
+}) {
+  const last_us = Math.max(...(outcomes?.map(({ figures }) => figures.makespan_s * 1e6) ?? [0]))
+  const now_us = Math.min(wanted_us, last_us)
+  return (
+    <div className={styles.page} data-projected data-computed={isReady || undefined} data-seconds={now_us / 1e6}>
+      <header className={styles.top}>
+        <h1 className="visually-hidden">{title}</h1>
+        <div className={styles.voice}>
+          <PageNarration sentence={[outcomes ? narrateSchedulerRuns(outcomes, now_us) : 'Computing the runs…']} />
+        </div>
+        {children && <div data-aside>{children}</div>}
+        <p className={styles.why} data-aside>
+          {outcomes && explainSchedulerWorkload(outcomes)}
+        </p>
+        {outcomes && <SchedulerGanttLegend outcomes={outcomes} />}
+      </header>
+      <div className={styles.rows}>
+        {outcomes?.map((outcome) => (
+          <SchedulerRunRow
+            key={`${outcome.scheduler} ${outcome.load}`}
+            outcome={outcome}
+            outcomes={outcomes}
+            now_us={now_us}
+          />
+        ))}
+      </div>
+      {outcomes && <SchedulersTimeline outcomes={outcomes} now_us={now_us} last_us={last_us} onGo={onGo} />}
+    </div>
+  )
+}

@@ -1,0 +1,148 @@
+import { memo, useMemo } from 'react'
+import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { getFrameworkFill } from '../../model/frameworkStyle.ts'
+import styles from './SchedulerGantt.module.css'
+import { findWastedIdleSpans, getSchedulerEventTimes, getSchedulerSnapshot } from './snapshot.ts'
+
+/** The scale of a Gantt chart. Machines are drawn above the baseline and queued tasks below it. */
+export interface SchedulerGanttScale {
+  readonly x: (at_us: number) => number
+  /** The height of a machine's row, in pixels. `task` is the height of a queued task. */
+  readonly machine: number
+  readonly task: number
+}
+
+const TOP = 8
+/** The gap between two machines, and between two bars of one machine, in pixels. */
+const GAP = 1.5
+
+/** Returns a framework's fill, which is the same as in the lab's main figure. */
+export const getWorkloadFrameworkFill = (name: string) =>
+  getFrameworkFill({ look: (WORKLOAD_FRAMEWORKS as readonly string[]).indexOf(name) })
+
+/** Returns one scale for all runs, so that their durations and queue lengths can be compared visually. */
+export function getSchedulerGanttScale(
+  outcomes: readonly SchedulerRunResult[],
+  { width, height }: ElementSize,
+): SchedulerGanttScale {
+  const last_us = Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
+  const machines = outcomes[0]?.machines.length ?? 1
+  const maxQueueLength = Math.max(
+    ...outcomes.flatMap((outcome) =>
+      getSchedulerEventTimes([outcome]).map((at_us) => getSchedulerSnapshot(outcome, at_us).waits),
+    ),
+  )
+  const availableHeight = height - TOP - 6
+  return {
+    x: (at_us) => (at_us / last_us) * width,
+    machine: (availableHeight * 0.62) / machines,
+    task: (availableHeight * 0.38) / Math.max(1, maxQueueLength),
+  }
+}
+
+/** Draws a run over time. The part after the playhead is pale. */
+export function SchedulerGantt({
+  outcome,
+  scale,
+  now_us,
+  size,
+}: {
+  outcome: SchedulerRunResult
+  scale: SchedulerGanttScale
+  now_us: number
+  size: ElementSize
+}) {
+  const x = scale.x(now_us)
+  return (
+    <svg className={styles.gantt} width={size.width} height={size.height} aria-hidden="true">
+      <Bars outcome={outcome} scale={scale} />
+      <rect className={styles.future} x={x} y={0} width={Math.max(0, size.width - x) + 2} height={size.height} />
+      <path className={styles.playhead} d={`M${x} 0V${size.height}`} />
+    </svg>
+  )
+}
+
+const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: SchedulerGanttScale }) => {
+  const { x, machine: high } = scale
+  const { machines, tasks, locked, conflicts, figures, scheduler } = outcome
+  const idleSpans = useMemo(() => findWastedIdleSpans(outcome), [outcome])
+  const y = (name: string) => TOP + machines.indexOf(name) * high
+  const line = TOP + machines.length * high
+  const end = x(figures.makespan_s * 1e6)
+  const box = (from_us: number, to_us: number, top: number, rows = 1) => ({
+    x: x(from_us) + GAP / 2,
+    y: top + GAP / 2,
+    width: Math.max(0, x(to_us) - x(from_us) - GAP),
+    height: Math.max(1, rows * high - GAP),
+    rx: 1.5,
+  })
+  return (
+    <>
+      <rect className={styles.ground} x={0} y={TOP} width={end} height={line - TOP} />
+      {tasks.map((task) => (
+        <rect
+          key={`${task.machine} ${task.from_us}`}
+          {...box(task.from_us, task.to_us, y(task.machine))}
+          fill={getWorkloadFrameworkFill(task.framework)}
+        />
+      ))}
+      {locked.map((span) => (
+        <rect
+          key={`${span.machine} ${span.from_us}`}
+          className={styles.locked}
+          {...box(span.from_us, span.to_us, y(span.machine))}
+        />
+      ))}
+      {idleSpans.map(({ row, rows, from_us, to_us }) => (
+        <rect key={`${row} ${from_us}`} className={styles.hole} {...box(from_us, to_us, TOP + row * high, rows)} />
+      ))}
+      {scheduler === 'static' && (
+        <path className={styles.border} d={`M0 ${TOP + (machines.length / 2) * high}H${end}`} />
+      )}
+      <QueuedTasks outcome={outcome} scale={scale} top={line + 2} />
+      <path className={styles.line} d={`M0 ${line + 1}H${end}M${end} ${TOP - 6}V${line + 5}`} />
+      {conflicts.map(({ machine, at_us }, i) => (
+        <path
+          key={i}
+          className={styles.conflict}
+          d={`M${x(at_us) - 3.5} ${y(machine) + high / 2 - 3.5}l7 7m0 -7l-7 7`}
+        />
+      ))}
+    </>
+  )
+})
+
+/** Draws the queued tasks below the baseline. The depth shows the length of the queue. */
+function QueuedTasks({
+  outcome,
+  scale,
+  top,
+}: {
+  outcome: SchedulerRunResult
+  scale: SchedulerGanttScale
+  top: number
+}) {
+  const stops = getSchedulerEventTimes([outcome])
+  return stops.flatMap((from_us, i) => {
+    const to_us = stops[i + 1] ?? from_us
+    const { waiting } = getSchedulerSnapshot(outcome, from_us)
+    let y = top
+    return WORKLOAD_FRAMEWORKS.map((name) => {
+      const height = waiting[name] * scale.task
+      y += height
+      return height === 0 ? undefined : (
+        <rect
+          key={`${name} ${from_us}`}
+          className={styles.waiting}
+          x={scale.x(from_us)}
+          y={y - height}
+          width={scale.x(to_us) - scale.x(from_us)}
+          height={height}
+          fill={getWorkloadFrameworkFill(name)}
+        />
+      )
+    })
+  })
+}

@@ -1,0 +1,80 @@
+import { useMemo } from 'react'
+import type { ScheduledTaskRun, SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { getSchedulerLoad } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
+import { StepButtons } from '../../../../ui/controls/StepButtons.tsx'
+import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
+import styles from './SchedulersTimeline.module.css'
+import { getSchedulerEventTimes } from './snapshot.ts'
+
+/** How long playback pauses at each stop. */
+const STOP_DURATION_ms = 700
+
+/** Controls the playhead that all runs share, with buttons, keys, a slider and autoplay. */
+export function SchedulersTimeline({
+  outcomes,
+  now_us,
+  last_us,
+  onGo,
+}: {
+  outcomes: readonly SchedulerRunResult[]
+  now_us: number
+  last_us: number
+  onGo: (to_us: number) => void
+}) {
+  const stops = useMemo(() => getSchedulerEventTimes(outcomes), [outcomes])
+  const arrivals = getSchedulerLoad(outcomes[0]?.load ?? 'bursts').bursts.map(({ at_s }) => at_s * 1e6)
+  const { moves, playing, goTo } = usePagePlayback(
+    { stops, milestones: arrivals, now: now_us, last: last_us },
+    STOP_DURATION_ms,
+    onGo,
+  )
+  const tasks = outcomes[0]?.tasks ?? []
+  /** The runs may split the same work into different numbers of tasks, so list each distinct count. */
+  const count = (predicate: (task: ScheduledTaskRun) => boolean, separator: string) =>
+    [...new Set(outcomes.map((outcome) => outcome.tasks.filter(predicate).length))].join(separator)
+  const work_s = tasks.reduce((sum, { from_us, to_us }) => sum + to_us - from_us, 0) / 1e6
+  return (
+    <section className={styles.bar} aria-label="Timeline" data-aside>
+      <div className={styles.moves}>
+        <p>
+          <b>{now_us / 1e6} s</b> of {last_us / 1e6} s
+        </p>
+        <StepButtons moves={moves} milestone="burst">
+          <PlayButton playing={playing} onClick={moves.play} />
+        </StepButtons>
+      </div>
+      <div className={styles.track}>
+        <input
+          type="range"
+          aria-label="Time"
+          aria-valuetext={`${now_us / 1e6} of ${last_us / 1e6} seconds`}
+          min={0}
+          max={last_us / 1e6}
+          step={1}
+          value={now_us / 1e6}
+          onChange={(event) => goTo(event.currentTarget.valueAsNumber * 1e6)}
+        />
+        <svg className={styles.marks} width="100%" height="22" aria-hidden="true">
+          {arrivals.map((at_us, i) => (
+            <text
+              key={at_us}
+              x={`${(at_us / last_us) * 100}%`}
+              y="15"
+              textAnchor={i === 0 ? 'start' : 'middle'}
+              data-past={at_us <= now_us || undefined}
+            >
+              +{count(({ arrived_us }) => arrived_us === at_us, '/')}
+              <tspan className={styles.wide}> tasks</tspan>
+            </text>
+          ))}
+        </svg>
+      </div>
+      <p className={styles.work}>
+        {count(() => true, ' or ')} tasks, {work_s} s of work.
+        <br />
+        Utilization = {work_s} / ({outcomes[0]?.machines.length} × total time)
+      </p>
+    </section>
+  )
+}

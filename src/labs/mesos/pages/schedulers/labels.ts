@@ -1,0 +1,55 @@
+import type { SchedulerMetrics, SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { GRANULARITY_LOADS, type TaskGranularity } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+
+interface RunLabels {
+  readonly name: string
+  /** The name as it is written inside a sentence. */
+  readonly nameInSentence: string
+  /** A short description of what distinguishes this run. */
+  readonly description: string
+  readonly decisions: (figures: SchedulerMetrics) => string
+}
+
+/** Returns a run's labels: those of its task granularity if it has one, and otherwise those of its architecture. */
+export const getSchedulerRunLabels = ({ load, scheduler }: SchedulerRunResult): RunLabels =>
+  SCHEDULER_RUN_LABELS[load in GRANULARITY_LOADS ? (load as TaskGranularity) : scheduler]
+
+/** The display texts of the scheduler architectures and the task granularities. */
+export const SCHEDULER_RUN_LABELS: Readonly<Record<SchedulerRunResult['scheduler'] | TaskGranularity, RunLabels>> = {
+  coarse: {
+    name: 'Coarse-grained',
+    nameInSentence: 'coarse-grained',
+    description: 'Hadoop runs 10 tasks of 100 s',
+    decisions: ({ decisions }) => `${decisions} offers answered`,
+  },
+  fine: {
+    name: 'Fine-grained',
+    nameInSentence: 'fine-grained',
+    description: 'Hadoop runs 100 tasks of 10 s',
+    decisions: ({ decisions }) => `${decisions} offers answered`,
+  },
+  static: {
+    name: 'Static partitioning',
+    nameInSentence: 'static partitioning',
+    description: 'Half the machines per framework',
+    decisions: ({ decisions }) => `${decisions} decisions, one per job`,
+  },
+  global: {
+    name: 'Global scheduler',
+    nameInSentence: 'global scheduler',
+    description: 'Knows every task in advance',
+    decisions: () => '1 plan, made in advance',
+  },
+  mesos: {
+    name: 'Mesos offers',
+    nameInSentence: 'Mesos offers',
+    description: 'Resources are locked while offered',
+    decisions: ({ decisions }) => `${decisions} offers answered`,
+  },
+  sharedState: {
+    name: 'Shared state',
+    nameInSentence: 'shared state',
+    description: 'No locks; the first commit wins',
+    decisions: ({ decisions, conflicts }) => `${decisions} commits, ${conflicts} conflicts`,
+  },
+}

@@ -1,0 +1,91 @@
+import type { ScheduledTaskRun, SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { WORKLOAD_FRAMEWORKS, type WorkloadFramework } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+
+/** The status of a cluster at one point in time. */
+export interface SchedulerSnapshot {
+  readonly running: number
+  /** The number of machines that are locked by an unanswered offer. */
+  readonly locked: number
+  readonly idle: number
+  /** For each framework, the number of tasks that have arrived but not started. `waits` is their total. */
+  readonly waiting: Readonly<Record<WorkloadFramework, number>>
+  readonly waits: number
+  /** The number of conflicts so far. */
+  readonly conflicts: number
+}
+
+const isDuring = (now_us: number) => (span: { readonly from_us: number; readonly to_us: number }) =>
+  span.from_us <= now_us && now_us < span.to_us
+
+const isWaiting =
+  (now_us: number) =>
+  ({ arrived_us, from_us }: ScheduledTaskRun) =>
+    arrived_us <= now_us && now_us < from_us
+
+export function getSchedulerSnapshot(
+  { tasks, awaited, locked, machines, conflicts }: SchedulerRunResult,
+  now_us: number,
+): SchedulerSnapshot {
+  const running = tasks.filter(isDuring(now_us)).length
+  const held = locked.filter(isDuring(now_us)).length
+  const queued = awaited.filter(isWaiting(now_us))
+  const [hadoop, mpi] = WORKLOAD_FRAMEWORKS.map((name) => queued.filter(({ framework }) => framework === name).length)
+  return {
+    running,
+    locked: held,
+    idle: machines.length - running - held,
+    waiting: { Hadoop: hadoop ?? 0, MPI: mpi ?? 0 },
+    waits: queued.length,
+    conflicts: conflicts.filter(({ at_us }) => at_us <= now_us).length,
+  }
+}
+
+/** Returns time 0 and every time at which something changes in one of the runs, in ascending order. */
+export function getSchedulerEventTimes(outcomes: readonly SchedulerRunResult[]): number[] {
+  const times = outcomes.flatMap(({ tasks, locked, conflicts }) => [
+    ...tasks.flatMap(({ arrived_us, from_us, to_us }) => [arrived_us, from_us, to_us]),
+    ...locked.flatMap(({ from_us, to_us }) => [from_us, to_us]),
+    ...conflicts.map(({ at_us }) => at_us),
+  ])
+  return [...new Set([0, ...times])].sort((a, b) => a - b)
+}
+
+/** A period in which adjacent machines are idle even though tasks are waiting. */
+export interface WastedIdleSpan {
+  readonly row: number
+  readonly rows: number
+  readonly from_us: number
+  readonly to_us: number
+}
+
+export function findWastedIdleSpans(outcome: SchedulerRunResult): WastedIdleSpan[] {
+  const stops = getSchedulerEventTimes([outcome])
+  const { tasks, locked, machines } = outcome
+  const spans: WastedIdleSpan[] = []
+  machines.forEach((machine, row) => {
+    const busy = [...tasks, ...locked].filter((span) => span.machine === machine)
+    let open: number | undefined
+    for (const now_us of stops) {
+      const isWaste = tasks.some(isWaiting(now_us)) && !busy.some(isDuring(now_us))
+      if (isWaste) open ??= now_us
+      else if (open !== undefined) {
+        spans.push({ row, rows: 1, from_us: open, to_us: now_us })
+        open = undefined
+      }
+    }
+  })
+  return mergeAdjacentRows(spans)
+}
+
+function mergeAdjacentRows(spans: readonly WastedIdleSpan[]): WastedIdleSpan[] {
+  const found: WastedIdleSpan[] = []
+  for (const span of spans) {
+    const i = found.findIndex(
+      ({ row, rows, from_us, to_us }) => row + rows === span.row && from_us === span.from_us && to_us === span.to_us,
+    )
+    const above = found[i]
+    if (above === undefined) found.push(span)
+    else found[i] = { ...above, rows: above.rows + 1 }
+  }
+  return found
+}

@@ -1,0 +1,35 @@
+import type { ReactNode } from 'react'
+import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
+import { parseSchedulersTime, parseSchedulersUrl } from './urlState.ts'
+import { GRANULARITY_RUNS, getSchedulerOutcome, SCHEDULER_RUNS_BY_WORKLOAD } from './useSchedulerOutcomes.ts'
+
+const MARGIN = 14
+
+/**
+ * Draws static partitioning next to the global scheduler, or next to Mesos for the workload in which MPI decides
+ * slowly.
+ */
+export function drawSchedulersThumbnail(rest: string, size: ElementSize): ReactNode {
+  const { load, now_us } = parseSchedulersUrl(rest).place
+  const other = load === 'slow' ? 'mesos' : 'global'
+  const shown = SCHEDULER_RUNS_BY_WORKLOAD[load].filter(
+    ({ scheduler }) => scheduler === 'static' || scheduler === other,
+  )
+  return drawRows(shown.map(getSchedulerOutcome), now_us, size)
+}
+
+export function drawGranularityThumbnail(rest: string, size: ElementSize): ReactNode {
+  return drawRows(GRANULARITY_RUNS.map(getSchedulerOutcome), parseSchedulersTime(rest) ?? 0, size)
+}
+
+function drawRows(outcomes: readonly SchedulerRunResult[], now_us: number, { width, height }: ElementSize): ReactNode {
+  const size = { width: width - 2 * MARGIN, height: height / outcomes.length }
+  const scale = getSchedulerGanttScale(outcomes, size)
+  return outcomes.map((outcome, i) => (
+    <g key={`${outcome.scheduler} ${outcome.load}`} transform={`translate(${MARGIN} ${i * size.height})`}>
+      <SchedulerGantt outcome={outcome} scale={scale} now_us={now_us} size={size} />
+    </g>
+  ))
+}

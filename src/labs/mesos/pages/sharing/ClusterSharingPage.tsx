@@ -1,0 +1,113 @@
+import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { useAutoplay } from '../../../../ui/page/useAutoplay.ts'
+import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import styles from './ClusterSharingPage.module.css'
+import { AGENT_USE_CATEGORIES } from './history.ts'
+import { RemedyPicker } from './RemedyPicker.tsx'
+import { SharingAgentMap } from './SharingAgentMap.tsx'
+import { SharingAreaChart } from './SharingAreaChart.tsx'
+import { SharingTimeline } from './SharingTimeline.tsx'
+import { getAgentUseFill } from './styles.ts'
+import { AGENT_USE_LABELS, narrateSharingSnapshot } from './text.ts'
+import { EARLIEST_REMEDY_s, formatSharingUrl, parseSharingUrl } from './urlState.ts'
+import { useRemedyForecasts, useSharingHistory } from './useHistories.ts'
+import { SHARING_END_s, type StarvationRemedy } from './workload.ts'
+
+/** The real time for which playback shows each simulated second. */
+const SECOND_ms = 120
+
+/**
+ * Shows 100 agents that three kinds of frameworks share over time (CS162 slide 62). Hadoop starves, and applying a
+ * remedy recomputes the rest of the run.
+ */
+export function ClusterSharingPage({ urlState, saveUrlState }: LabPageProps) {
+  const [{ now_s, tried, applied }, setUrlState] = useUrlState(
+    urlState,
+    saveUrlState,
+    parseSharingUrl,
+    formatSharingUrl,
+  )
+  const history = useSharingHistory(applied)
+  const [playing, play] = useAutoplay(SECOND_ms, () => {
+    setUrlState((old) => ({ ...old, now_s: Math.min(SHARING_END_s, old.now_s + 1) }))
+    return now_s + 1 < SHARING_END_s
+  })
+  // Remedies must be applied in chronological order.
+  const earliest_s = Math.max(EARLIEST_REMEDY_s, applied.at(-1)?.at_s ?? 0)
+  const canTry = !playing && now_s >= earliest_s && now_s < SHARING_END_s
+  const forecasts = useRemedyForecasts(applied, now_s, tried, canTry && history !== undefined)
+  const go = (to_s: number) => {
+    play(false)
+    setUrlState((old) => ({ ...old, now_s: to_s }))
+  }
+  const apply = (remedy: StarvationRemedy) =>
+    setUrlState((old) => ({
+      ...old,
+      tried: undefined,
+      applied: [...old.applied, { remedy, at_s: old.now_s }],
+    }))
+  const snapshot = history?.[now_s]
+  const counts = snapshot?.counts
+  const done = tried === undefined || forecasts[tried] !== undefined || !canTry
+  return (
+    <div className={styles.page} data-projected data-computed={(history && done) || undefined} data-seconds={now_s}>
+      <h1 className="visually-hidden">Sharing 100 nodes</h1>
+      <div className={styles.voice}>
+        <PageNarration
+          sentence={[snapshot ? narrateSharingSnapshot(snapshot, applied, now_s) : 'Computing the run…']}
+          isLive={!playing}
+        />
+      </div>
+      {history && snapshot && (
+        <>
+          <div className={styles.upper} data-aside>
+            <RemedyPicker
+              history={history}
+              forecasts={forecasts}
+              now_s={now_s}
+              earliest_s={earliest_s}
+              tried={tried}
+              applied={applied}
+              onTry={(remedy) => setUrlState((old) => ({ ...old, tried: remedy }))}
+              onApply={apply}
+              onUndo={() => setUrlState((old) => ({ ...old, applied: old.applied.slice(0, -1) }))}
+            />
+            <SharingAgentMap moment={snapshot} now_s={now_s} />
+          </div>
+          <div className={styles.lower}>
+            <ul className={styles.legend}>
+              {AGENT_USE_CATEGORIES.map((use) => (
+                <li key={use} data-count={use}>
+                  <svg width="20" height="14" aria-hidden="true">
+                    <rect width="20" height="14" rx="2" fill={getAgentUseFill(use)} />
+                  </svg>
+                  {AGENT_USE_LABELS[use]} <b>{counts?.[use]}</b>
+                </li>
+              ))}
+              {tried && forecasts[tried] && (
+                <li>
+                  <svg width="26" height="14" aria-hidden="true">
+                    <path className={styles.future} d="M0 7H26" />
+                  </svg>
+                  Hadoop with the selected change
+                </li>
+              )}
+            </ul>
+            <SharingAreaChart history={history} forecast={tried && forecasts[tried]} now_s={now_s} onGo={go} />
+          </div>
+          <SharingTimeline
+            now_s={now_s}
+            playing={playing}
+            applied_s={applied.map(({ at_s }) => at_s)}
+            onGo={go}
+            onPlay={() => {
+              if (now_s === SHARING_END_s) setUrlState((old) => ({ ...old, now_s: 0 }))
+              play(!playing)
+            }}
+          />
+        </>
+      )}
+    </div>
+  )
+}

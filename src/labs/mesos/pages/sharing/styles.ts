@@ -1,0 +1,19 @@
+import { type FrameworkStyle, getFrameworkFill } from '../../model/frameworkStyle.ts'
+import type { AgentUseCategory } from './history.ts'
+import { SPARK_NOTEBOOKS } from './workload.ts'
+
+const STYLE_INDICES = { Hadoop: 0, MPI: 1, Spark: 2 } as const
+
+/** The frameworks' styles. All notebooks share Spark's style. */
+export const SHARING_FRAMEWORK_STYLES: ReadonlyMap<string, FrameworkStyle> = new Map([
+  ['Hadoop', { name: 'Hadoop', look: STYLE_INDICES.Hadoop, letters: 'H' }],
+  ['MPI', { name: 'MPI', look: STYLE_INDICES.MPI, letters: 'M' }],
+  ...SPARK_NOTEBOOKS.map((name): [string, FrameworkStyle] => [
+    name,
+    { name, look: STYLE_INDICES.Spark, letters: name },
+  ]),
+])
+
+/** Returns the fill of a category in the area chart and in the legend. */
+export const getAgentUseFill = (use: AgentUseCategory): string =>
+  use === 'offered' ? 'var(--msg-tint)' : getFrameworkFill({ look: STYLE_INDICES[use] })

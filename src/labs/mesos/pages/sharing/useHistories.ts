@@ -1,0 +1,105 @@
+import { useEffect, useState } from 'react'
+import { type SharingHistory, simulateSharing } from './history.ts'
+import { formatAppliedRemedies } from './urlState.ts'
+import { type AppliedRemedy, STARVATION_REMEDIES, type StarvationRemedy } from './workload.ts'
+
+/** The size of the cache below, which keeps the most recently used run last. */
+const MAX_CACHED_RUNS = 24
+const historyCache = new Map<string, SharingHistory>()
+
+/** Forecasts are computed only after the playhead has been still for this long. */
+const FORECAST_DELAY_ms = 350
+
+/** The runs that are being computed. Each has callbacks that report whether its callers still need it. */
+const pendingRuns = new Map<
+  string,
+  { readonly found: Promise<SharingHistory | undefined>; readonly wanted: (() => boolean)[] }
+>()
+
+function compute(applied: readonly AppliedRemedy[], isWanted: () => boolean): Promise<SharingHistory | undefined> {
+  const key = formatAppliedRemedies(applied)
+  const other = pendingRuns.get(key)
+  if (other !== undefined) {
+    other.wanted.push(isWanted)
+    return other.found
+  }
+  const wanted = [isWanted]
+  const shouldContinue = async () => {
+    // Yield to keep the page responsive.
+    await new Promise((resume) => setTimeout(resume, 0))
+    if (wanted.some((item) => item())) return true
+    pendingRuns.delete(key)
+    return false
+  }
+  const found = simulateSharing(applied, shouldContinue).finally(() => pendingRuns.delete(key))
+  pendingRuns.set(key, { found, wanted })
+  return found
+}
+
+/**
+ * Returns the run with the given remedies, from the cache if possible. Returns undefined if all callers canceled it.
+ */
+export async function loadSharingHistory(
+  applied: readonly AppliedRemedy[],
+  isWanted: () => boolean,
+): Promise<SharingHistory | undefined> {
+  const key = formatAppliedRemedies(applied)
+  const history = historyCache.get(key) ?? (await compute(applied, isWanted))
+  if (history === undefined) return undefined
+  historyCache.delete(key)
+  historyCache.set(key, history)
+  for (const oldest of historyCache.keys()) if (historyCache.size > MAX_CACHED_RUNS) historyCache.delete(oldest)
+  return history
+}
+
+/** Returns the run with the applied remedies. The previous run stays until the new one has been computed. */
+export function useSharingHistory(applied: readonly AppliedRemedy[]): SharingHistory | undefined {
+  const [history, setHistory] = useState(historyCache.get(formatAppliedRemedies(applied)))
+  useEffect(() => {
+    let isCanceled = false
+    void loadSharingHistory(applied, () => !isCanceled).then((found) => {
+      if (found && !isCanceled) setHistory(found)
+    })
+    return () => {
+      isCanceled = true
+    }
+  }, [applied])
+  return history
+}
+
+export type RemedyForecasts = Readonly<Partial<Record<StarvationRemedy, SharingHistory>>>
+
+/**
+ * Returns the run that would result from applying each remedy now. The forecasts are computed one at a time, starting
+ * with the selected remedy.
+ */
+export function useRemedyForecasts(
+  applied: readonly AppliedRemedy[],
+  now_s: number,
+  tried: StarvationRemedy | undefined,
+  isWanted: boolean,
+): RemedyForecasts {
+  const key = `${now_s} ${formatAppliedRemedies(applied)}`
+  const [forecasts, setForecasts] = useState<{ readonly key: string; readonly found: RemedyForecasts }>()
+  useEffect(() => {
+    if (!isWanted) return
+    let isCanceled = false
+    const compute = async () => {
+      for (const remedy of new Set([...(tried ? [tried] : []), ...STARVATION_REMEDIES])) {
+        if (applied.some((item) => item.remedy === remedy)) continue
+        const history = await loadSharingHistory([...applied, { remedy, at_s: now_s }], () => !isCanceled)
+        if (isCanceled) return
+        setForecasts((old) => ({
+          key,
+          found: { ...(old?.key === key ? old.found : {}), [remedy]: history },
+        }))
+      }
+    }
+    const timer = setTimeout(() => void compute(), FORECAST_DELAY_ms)
+    return () => {
+      isCanceled = true
+      clearTimeout(timer)
+    }
+  }, [key, applied, now_s, tried, isWanted])
+  return forecasts?.key === key ? forecasts.found : {}
+}

@@ -1,0 +1,104 @@
+import { RandomStream } from '../../../../engine/kernel/random.ts'
+import type { Scenario } from '../../../../engine/scenario/scenario.ts'
+import { type MesosActionInput, mesosExperimentScenario } from '../../../../experiments/mesos/runCluster.ts'
+
+/** The length of the run that the page shows. */
+export const SHARING_END_s = 300
+export const SHARING_AGENT_COUNT = 100
+export const SHARING_HADOOP_NAME = 'Hadoop'
+/** The master treats each Spark notebook as a separate framework. */
+export const SPARK_NOTEBOOKS = ['N1', 'N2', 'N3', 'N4', 'N5', 'N6', 'N7', 'N8']
+const FIRST_NOTEBOOKS = 2
+
+/** The scripted events of the run and their times. */
+export const SHARING_EVENTS = [
+  { at_s: 30, words: 'MPI starts' },
+  { at_s: 60, words: '2 notebooks open' },
+  { at_s: 120, words: '6 more notebooks open' },
+] as const
+const [MPI, FIRST, MORE] = SHARING_EVENTS
+
+/** Enough work to keep all agents busy until the end: batches of 40 tasks that each take 12 to 28 s. */
+const HADOOP_TASKS = Array.from({ length: 38 }, (_, i) => ({ ...wholeAgentTask(12 + ((i * 7) % 17)), count: 40 }))
+export const HADOOP_TASK_COUNT = HADOOP_TASKS.reduce((sum, { count }) => sum + count, 0)
+
+/** Returns a task that needs a whole agent. */
+function wholeAgentTask(duration_s: number) {
+  return { cpus: 1, mem_gb: 1, duration_s }
+}
+
+/**
+ * The options for helping Hadoop: notebooks decline offers for longer, idle notebooks suppress offers, or Hadoop gets a
+ * quota.
+ */
+export const STARVATION_REMEDIES = ['refuse', 'suppress', 'quota'] as const
+export type StarvationRemedy = (typeof STARVATION_REMEDIES)[number]
+
+/** A remedy that is in effect from `at_s` on. */
+export interface AppliedRemedy {
+  readonly remedy: StarvationRemedy
+  readonly at_s: number
+}
+
+/** The values that the `refuse` and `quota` remedies set. */
+export const LONG_FILTER_TIME_s = 60
+export const HADOOP_QUOTA_AGENTS = 50
+
+/**
+ * Returns the scenario in which Hadoop starves. Hadoop always has short tasks waiting, MPI takes its agents once and
+ * keeps them, and the notebooks occasionally need a few agents. An idle notebook does not suppress offers; it declines
+ * them for 5 s. With eight notebooks, there is always one that has a smaller share than Hadoop and has not declined
+ * recently.
+ */
+export function createSharingScenario(applied: readonly AppliedRemedy[]): Scenario {
+  const actions: MesosActionInput[] = [
+    {
+      do: 'addFramework',
+      at_ms: MPI.at_s * 1000,
+      framework: { name: 'MPI', role: 'mpi', tasks: [{ cpus: 1, mem_gb: 1, count: 24 }] },
+    },
+    ...SPARK_NOTEBOOKS.map((name, i) => ({
+      do: 'addFramework' as const,
+      at_ms: (i < FIRST_NOTEBOOKS ? FIRST : MORE).at_s * 1000,
+      framework: { name, role: name.toLowerCase(), suppresses: false, refuse_s: 5 },
+    })),
+    ...createNotebookTasks(),
+    ...applied.flatMap(({ remedy, at_s }) => getRemedyActions(remedy).map((item) => ({ ...item, at_ms: at_s * 1000 }))),
+  ]
+  const scenario = mesosExperimentScenario(
+    {
+      agents: { count: SHARING_AGENT_COUNT, cpus: 1, mem_gb: 1 },
+      frameworks: [{ name: SHARING_HADOOP_NAME, role: 'hadoop', tasks: HADOOP_TASKS }],
+    },
+    actions.sort((a, b) => (a.at_ms ?? 0) - (b.at_ms ?? 0)),
+    1,
+  )
+  return { ...scenario, until_ms: SHARING_END_s * 1000 }
+}
+
+/** Returns the actions that run a cell in a random notebook every few seconds. */
+function createNotebookTasks(): MesosActionInput[] {
+  const random = new RandomStream(1, 'workload')
+  const every_s = 5
+  return Array.from({ length: (SHARING_END_s - FIRST.at_s) / every_s - 1 }, (_, i) => {
+    const at_s = FIRST.at_s + (i + 1) * every_s
+    const open = at_s <= MORE.at_s ? FIRST_NOTEBOOKS : SPARK_NOTEBOOKS.length
+    return {
+      do: 'submit' as const,
+      at_ms: at_s * 1000,
+      framework: SPARK_NOTEBOOKS[random.below(open)] as string,
+      task: { ...wholeAgentTask(6 + random.below(8)), count: 2 + random.below(10) },
+    }
+  })
+}
+
+function getRemedyActions(remedy: StarvationRemedy): MesosActionInput[] {
+  switch (remedy) {
+    case 'refuse':
+      return SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, refuse_s: LONG_FILTER_TIME_s }))
+    case 'suppress':
+      return SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, suppresses: true }))
+    case 'quota':
+      return [{ do: 'setQuota', role: 'hadoop', cpus: HADOOP_QUOTA_AGENTS, mem_gb: HADOOP_QUOTA_AGENTS }]
+  }
+}

@@ -1,0 +1,75 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import { inputKindOf } from '../../../engine/run/eventNames.ts'
+import type { FrameworkState, MesosState } from '../../../protocols/mesos/state.ts'
+import { usePlayer } from '../../../store/player/player.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
+import { findOfferForDraft, useOfferAnswerDraft } from '../answer/draft.ts'
+import { checkPlacementGoal, isPlacementGoalMet } from '../answer/goal.ts'
+import { findOpenManualOffers } from '../model/openOffers.ts'
+import { getMesosParticipants } from '../model/participants.ts'
+import { answerOpenOffer } from '../suggestions.ts'
+import styles from './PlacementGoalPane.module.css'
+
+const STATUS_LABELS = { holds: 'Met', violated: 'Missed', pending: 'Open' } as const
+
+/**
+ * Shows the goal for a user who answers offers. It checks the draft as it changes, and afterward shows the verdict on
+ * the answer.
+ */
+export function PlacementGoalPane() {
+  const opened = useSession((session) => session.opened)
+  const draft = useOfferAnswerDraft((answering) => answering.draft)
+  if (opened === undefined) return null
+  const world = opened.frame as World<MesosState>
+  const answer = findOfferForDraft(draft, world)
+  const framework =
+    answer?.framework ??
+    getMesosParticipants(world).frameworks.find((name) => (world.state(name) as FrameworkState).policy === 'manual')
+  if (framework === undefined) return null
+  const canPlaceTasks = findOpenManualOffers(world).some(
+    (open) => open.framework === framework && open.waiting.length > 0,
+  )
+  // Checked at the step of the answer: later, finished tasks free the resources that the answer took from others.
+  const answerStep = canPlaceTasks ? undefined : lastAnswerStep(opened, framework)
+  const checkedWorld = answerStep === undefined ? world : (opened.recording.frame(answerStep) as World<MesosState>)
+  const parts = checkPlacementGoal(checkedWorld, framework, (answer && draft?.places) ?? {})
+  const isMet = isPlacementGoalMet(parts)
+  const verdict = isMet ? 'Your answer met the goal' : 'Your answer missed the goal'
+  const retry = (step: number) => {
+    usePlayer.getState().seek(step - 1)
+    answerOpenOffer()
+  }
+  return (
+    <section className={styles.pane} aria-label="Your goal" data-goal-met={answerStep && isMet}>
+      <header>
+        <h2 aria-live="polite">
+          {answerStep === undefined || parts.length === 0 ? `Your goal as ${framework}’s scheduler` : verdict}
+        </h2>
+        {answerStep !== undefined && !isMet && <Button onClick={() => retry(answerStep)}>Try again</Button>}
+      </header>
+      {parts.length === 0 && <p>Submit tasks to {framework}, then place them on the offered agents.</p>}
+      <ul>
+        {parts.map(({ id, label, status, feedback }) => (
+          <li key={id} data-goal-part={id} data-status={status}>
+            <InvariantStatusIcon state={status} />
+            <span>
+              <span className="visually-hidden">{STATUS_LABELS[status]}: </span>
+              {label}
+              <small>{feedback}</small>
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+function lastAnswerStep({ recording, cursor }: OpenRun, framework: string): number | undefined {
+  return recording.steps.findLast(
+    ({ index, kind, node, input }) =>
+      index <= cursor && kind === 'command' && node === framework && ['accept', 'decline'].includes(inputKindOf(input)),
+  )?.index
+}

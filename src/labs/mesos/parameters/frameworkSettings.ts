@@ -1,0 +1,75 @@
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { Resources } from '../../../protocols/mesos/resources.ts'
+import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+
+/** A framework's configuration in a scenario. */
+export type FrameworkSettings = MesosConfig['frameworks'][number]
+
+/**
+ * Returns a framework's settings from the scenario's configuration, or from the action that adds the framework later.
+ */
+export function findFrameworkSettings(scenario: Scenario, name: string): FrameworkSettings | undefined {
+  return allSettings(scenario).find((item) => item.name === name)
+}
+
+/** Whether the user answers the offers of at least one framework. */
+export const hasManualFramework = (scenario: Scenario): boolean =>
+  allSettings(scenario).some(({ policy }) => policy === 'manual')
+
+function allSettings({ config, actions }: Scenario): FrameworkSettings[] {
+  const added = actions.flatMap((action) =>
+    action.do === 'addFramework' ? [action.framework as FrameworkSettings] : [],
+  )
+  return [...(config as MesosConfig).frameworks, ...added]
+}
+
+/** Changes a framework's settings and runs the scenario again. */
+export function editFrameworkSettings(name: string, description: string, settings: Partial<FrameworkSettings>): void {
+  editScenario(description, (old) => withFramework(old, name, settings))
+}
+
+function withFramework(old: Scenario, name: string, settings: Partial<FrameworkSettings>): Scenario {
+  const config = old.config as MesosConfig
+  const frameworks = config.frameworks.map((framework) =>
+    framework.name === name ? { ...framework, ...settings } : framework,
+  )
+  const actions = old.actions.map((action) => {
+    const added = action.framework as { name?: string } | undefined
+    return action.do === 'addFramework' && added?.name === name
+      ? { ...action, framework: { ...added, ...settings } }
+      : action
+  })
+  return { ...old, actions, config: { ...config, frameworks } }
+}
+
+/** The role of a framework that has no explicit role. It cannot have a quota, because all frameworks share it. */
+const DEFAULT_ROLE = '*'
+
+/**
+ * Returns the roles that can have a quota, each with its guaranteed resources (`kept`). A framework without a role
+ * counts as its own role.
+ */
+export function listRoleQuotas(scenario: Scenario): { role: string; kept: Resources | undefined }[] {
+  const { quota = [] } = scenario.config as MesosConfig
+  const roles = allSettings(scenario).map(({ name, role }) =>
+    role === DEFAULT_ROLE ? name : (role.split('/')[0] as string),
+  )
+  return [...new Set([...roles, ...quota.map(({ role }) => role)])].map((role) => {
+    const { cpus = 0, mem_gb = 0 } = quota.find((item) => item.role === role) ?? {}
+    return { role, kept: cpus + mem_gb === 0 ? undefined : { cpus, mem_gb } }
+  })
+}
+
+/** Sets or removes a role's quota and runs the scenario again. A framework without a role is given its own role. */
+export function editRoleQuota(role: string, kept: Resources | undefined): void {
+  editScenario('the quota', (old) => {
+    const hasDefaultRole = findFrameworkSettings(old, role)?.role === DEFAULT_ROLE
+    const scenario = hasDefaultRole ? withFramework(old, role, { role }) : old
+    const { quota = [], ...config } = scenario.config as MesosConfig
+    const { cpus: _cpus, mem_gb: _mem_gb, ...others } = quota.find((item) => item.role === role) ?? { role }
+    const own = { ...others, ...kept }
+    const all = [...quota.filter((item) => item.role !== role), ...(Object.keys(own).length > 1 ? [own] : [])]
+    return { ...scenario, config: all.length === 0 ? config : { ...config, quota: all } }
+  })
+}

@@ -1,0 +1,50 @@
+import type { FrameworkConfig, MesosAgentConfig, MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
+import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
+
+/**
+ * Returns the configuration with `count` agents, by removing agents from the end or adding copies of the last agent.
+ */
+export function withAgentCount(config: MesosConfig, count: number): MesosConfig {
+  if (!Array.isArray(config.agents)) return { ...config, agents: { ...config.agents, count } as MesosConfig['agents'] }
+  const agents = config.agents as MesosAgentConfig[]
+  const last = agents.at(-1) ?? { name: '', cpus: 8, mem_gb: 8 }
+  const kept = agents.slice(0, count)
+  while (kept.length < count) kept.push({ ...last, name: findUnusedName('S', config, kept) })
+  return { ...config, agents: kept, frameworks: withoutRemovedAgents(config.frameworks, kept) }
+}
+
+/**
+ * Returns the configuration with `count` frameworks, by removing frameworks from the end or adding copies of the last
+ * framework.
+ */
+export function withFrameworkCount(config: MesosConfig, count: number): MesosConfig {
+  const frameworks = config.frameworks.slice(0, count)
+  const last = config.frameworks.at(-1)
+  while (last !== undefined && frameworks.length < count) {
+    frameworks.push({ ...last, name: findUnusedName('F', config, frameworks) })
+  }
+  return { ...config, frameworks }
+}
+
+/** Removes agents that no longer exist from the tasks' preferred agents. */
+function withoutRemovedAgents(
+  frameworks: readonly FrameworkConfig[],
+  agents: readonly MesosAgentConfig[],
+): FrameworkConfig[] {
+  const names = new Set(agents.map(({ name }) => name))
+  return frameworks.map((framework) => ({
+    ...framework,
+    tasks: framework.tasks.map((task) => ({
+      ...task,
+      prefers: task.prefers.filter((name) => names.has(name)),
+    })),
+  }))
+}
+
+/** Returns a name such as `F3`, with the first unused number after the existing items. */
+function findUnusedName(stem: string, config: MesosConfig, kept: readonly { readonly name: string }[]): string {
+  const taken = new Set([...toAgentSpecs(config.agents), ...config.frameworks, ...kept].map(({ name }) => name))
+  let number = kept.length + 1
+  while (taken.has(`${stem}${number}`)) number++
+  return `${stem}${number}`
+}

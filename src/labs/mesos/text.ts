@@ -1,0 +1,194 @@
+import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
+import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
+import { formatResources, resourceKindsOf } from '../../protocols/mesos/resources.ts'
+import type { AllocatorName } from '../../protocols/mesos/scenario/config.ts'
+import type { AgentState, AllocationDecision, FrameworkState, FrameworkTask } from '../../protocols/mesos/state.ts'
+import { type FrameworkStyle, formatMesosTaskLabel } from './model/frameworkStyle.ts'
+
+/** Summarizes a framework's status in one line, such as "2 tasks: H1 on S1, H2 on S2". */
+export function describeFrameworkStatus(
+  { tasks, queue, policy }: FrameworkState,
+  offers: readonly unknown[],
+  style: FrameworkStyle,
+): string {
+  if (offers.length > 0) return policy === 'manual' ? 'waiting for your answer' : 'deciding on an offer'
+  const placed = Object.entries(tasks)
+    .filter(([, { state }]) => isPlaced(state))
+    .map(([name, { agent }]) => `${formatMesosTaskLabel(style, name)} on ${agent}`)
+  const [first] = queue
+  const next = first === undefined ? undefined : tasks[first]
+  if (placed.length > 3) {
+    const agents = new Set(
+      Object.values(tasks).flatMap(({ state, agent }) => (isPlaced(state) && agent ? [agent] : [])),
+    )
+    const rest = queue.length === 0 ? '' : `, ${queue.length} waiting`
+    const jobs = formatJobCounts(tasks)
+    if (jobs !== undefined) return `${jobs}${rest}`
+    return `${placed.length} tasks on ${formatShortList([...agents])}${rest}`
+  }
+  if (placed.length > 0 && queue.length === 0)
+    return `${formatMesosCount(placed.length, 'task')}: ${formatShortList(placed)}`
+  if (placed.length > 0) return `${placed.length} launched, ${queue.length} waiting`
+  if (next !== undefined) {
+    // More than CPU and memory would not fit in the framework's box.
+    if (resourceKindsOf(next).length > 2) return `${formatMesosCount(queue.length, 'task')} waiting`
+    return queue.length === 1
+      ? `${first} waiting: ${formatResources(next)}`
+      : `${queue.length} waiting, next: ${formatResources(next)}`
+  }
+  const done = Object.values(tasks).filter(({ state }) => state === 'finished').length
+  return done === 0 ? 'no tasks' : `${formatMesosCount(done, 'task')} finished`
+}
+
+/**
+ * Formats the number of placed tasks per job: "job 1: 4 tasks, job 2: 3 tasks". Returns undefined if a placed task has
+ * no job.
+ */
+function formatJobCounts(tasks: FrameworkState['tasks']): string | undefined {
+  const counts = new Map<string, number>()
+  for (const { job, state } of Object.values(tasks)) {
+    if (!isPlaced(state)) continue
+    if (job === null) return undefined
+    counts.set(job, (counts.get(job) ?? 0) + 1)
+  }
+  return formatShortList([...counts].map(([job, count]) => `${job}: ${formatMesosCount(count, 'task')}`))
+}
+
+const isPlaced = (state: FrameworkTask['state']) => state === 'staging' || state === 'running'
+
+/** Returns a short label for a message's capsule in the figure. */
+export function formatShortMesosMessage(message: MesosMessage): string {
+  switch (message.kind) {
+    case 'registerAgent':
+    case 'registerFramework':
+      return 'register'
+    case 'report':
+      return 'report'
+    case 'accept': {
+      const [first] = message.launches
+      return message.launches.length === 1
+        ? `accept ${first?.task}`
+        : `accept ${formatMesosCount(message.launches.length, 'task')}`
+    }
+    case 'decline':
+      return 'decline'
+    case 'runTask':
+      return `run ${message.launch.task}`
+    case 'statusUpdate':
+      return `${message.update.task} ${message.update.state}`
+    case 'acknowledge':
+      return 'ack'
+    case 'shutdownFramework':
+    case 'shutdownAgent':
+      return 'shutdown'
+    case 'agentRegistered':
+    case 'frameworkRegistered':
+      return 'registered'
+    default:
+      return message.kind
+  }
+}
+
+export function formatMesosCount(count: number, noun: string): string {
+  return count === 1 ? `1 ${noun}` : `${count} ${noun}s`
+}
+
+/** Truncates a text to at most `maxLength` characters, including the ellipsis. */
+export function truncateMesosLabel(text: string, maxLength: number): string {
+  return text.length <= maxLength ? text : `${text.slice(0, Math.max(1, maxLength - 1))}…`
+}
+
+/**
+ * Returns an unused name: `stem` alone if it is free and longer than one letter, and otherwise `stem` with the first
+ * free number.
+ */
+export function findFreeMesosName(stem: string, world: { status(name: string): unknown }): string {
+  const isShort = stem.length > 1 && world.status(stem) === undefined
+  if (isShort) return stem
+  let number = 1
+  while (world.status(`${stem}${number}`) !== undefined) number++
+  return `${stem}${number}`
+}
+
+/** Describes the tasks on an agent: "Hadoop’s task 1", or the number of tasks. */
+export function describeRunningTasks(tasks: AgentState['tasks']): string {
+  if (tasks.length === 0) return 'no tasks'
+  const [first] = tasks
+  return tasks.length === 1 && first !== undefined
+    ? `${first.framework}’s ${first.task}`
+    : formatMesosCount(tasks.length, 'task')
+}
+
+/** Lists the tasks of each executor on an agent: "Hadoop: task 1, task 4; MPI: idle". */
+export function describeAgentExecutors({ executors, tasks }: AgentState): string {
+  const parts = Object.keys(executors).map((framework) => {
+    const own = tasks.filter((task) => task.framework === framework)
+    return `${framework}: ${formatShortList(own.map(({ task }) => task)) || 'idle'}`
+  })
+  return parts.join('; ') || 'none'
+}
+
+/** Counts a framework's tasks by state: "1 waiting, 2 starting, 3 done". */
+export function formatFrameworkTaskCounts(tasks: FrameworkState['tasks']): string {
+  const count = (...states: readonly FrameworkTask['state'][]) =>
+    Object.values(tasks).filter(({ state }) => states.includes(state)).length
+  const [waiting, starting, running] = [count('waiting'), count('staging'), count('running')]
+  const [done, failed] = [count('finished'), count('killed', 'failed')]
+  const parts = [
+    waiting > 0 && `${waiting} waiting`,
+    starting > 0 && `${starting} starting`,
+    running > 0 && `${running} running`,
+    done > 0 && `${done} done`,
+    failed > 0 && `${failed} lost`,
+  ].filter((part) => part !== false)
+  return parts.length === 0 ? 'none' : parts.join(', ')
+}
+
+/** The labels for the reasons why the master skipped a framework, as shown in the offer log. */
+export const SKIP_REASON_LABELS = {
+  suppressed: 'suppressed',
+  filtered: 'declined',
+  quota: 'at quota limit',
+  kept: 'blocked by a quota',
+} as const
+
+/**
+ * Names the framework that got an offer and compares it with the others: "to MPI (0%); Hadoop 20%". For a skipped
+ * framework, gives the reason instead of its share.
+ */
+export function describeOfferDecision(
+  { picked, standings, passed }: AllocationDecision,
+  allocator: AllocatorName,
+): string {
+  const module = ALLOCATION_MODULES[allocator]
+  const own = standings
+    .filter(({ framework }) => framework === picked)
+    .map(({ figure }) => module.formatSortKey(figure))
+  const others = standings
+    .filter(({ framework }) => framework !== picked)
+    .map((standing) => {
+      const because = passed.find(({ framework }) => framework === standing.framework)?.because
+      return `${standing.framework} ${because === undefined ? module.formatSortKey(standing.figure) : SKIP_REASON_LABELS[because]}`
+    })
+  const to = [`to ${picked}`, ...own.map((share) => `(${share})`)].join(' ')
+  return others.length === 0 ? to : `${to}; ${formatShortList(others)}`
+}
+
+/** Explains why the master chose this framework over the runner-up. */
+export function explainOfferDecision({ reason, standings }: AllocationDecision, allocator: AllocatorName): string {
+  if (reason === null)
+    return standings.length === 1
+      ? 'No other framework had registered.'
+      : 'All other frameworks ranked higher but were skipped.'
+  const { by, first, second } = reason
+  const module = ALLOCATION_MODULES[allocator]
+  const [one, other] = [first, second].map(({ name }) =>
+    standings.some(({ framework }) => framework === name) ? name : `role ${name}`,
+  )
+  if (by === 'figure')
+    return `The master chose ${one}, which has ${module.criterion}${first.weight === second.weight ? '' : ' per unit of weight'} (${module.formatSortKey(first.figure)} vs. ${other}’s ${module.formatSortKey(second.figure)}).`
+  const tieText = `There is a tie between ${one} and ${other} at ${module.formatSortKey(first.figure)}`
+  return by === 'allocations'
+    ? `${tieText}, but ${one} has been offered fewer agents so far (${first.allocations} vs. ${second.allocations}).`
+    : `${tieText}, and both have been offered equally many agents, so alphabetical order decides.`
+}

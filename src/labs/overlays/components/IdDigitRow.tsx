@@ -1,0 +1,28 @@
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import type { IdDigitBox } from '../layout/digitBoxes.ts'
+import styles from './figure.module.css'
+
+/**
+ * Draws an ID digit by digit, vertically centered on `y`. Highlights either the prefix shared with the key or the
+ * digits that differ from the key.
+ */
+export function IdDigitRow({
+  x,
+  y,
+  boxes,
+  pitch,
+  height,
+  marks,
+}: Point & { boxes: readonly IdDigitBox[]; pitch: number; height: number; marks: 'prefix' | 'difference' }) {
+  return boxes.map(({ digit, isPrefix, differs }, i) => {
+    const isMarked = marks === 'prefix' ? isPrefix : differs
+    return (
+      <g key={i} className={`${styles.digit} ${isMarked ? styles[marks] : ''}`} data-marked={isMarked || undefined}>
+        {digit !== '…' && <rect x={x + i * pitch} y={y - height / 2} width={pitch - 2} height={height} rx={3} />}
+        <text x={x + (i + 0.5) * pitch - 1} y={y} dy="0.35em">
+          {digit}
+        </text>
+      </g>
+    )
+  })
+}

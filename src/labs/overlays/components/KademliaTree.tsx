@@ -1,0 +1,67 @@
+import type { IdTreeLayout } from '../layout/idTree.ts'
+import type { KademliaBucketBand } from '../layout/kademliaLayout.ts'
+import type { OverlayRequestProgress } from '../model/requestProgress.ts'
+import styles from './figure.module.css'
+import { OverlayLabel, pickFittingOverlayLabel } from './OverlayLabel.tsx'
+import { OverlayTargetMarker } from './OverlayTargetMarker.tsx'
+
+/** Draws the binary tree of IDs and highlights the path to the key. */
+export function KademliaTree({
+  tree: { edges, key, level },
+  request,
+}: {
+  tree: IdTreeLayout
+  request: OverlayRequestProgress | undefined
+}) {
+  return (
+    <>
+      <path className={styles.branches} d={edges.map(({ path }) => path).join('')} />
+      {key && <path className={styles.keyWay} d={key.path} />}
+      {level >= 24 &&
+        edges.map(({ path, bit, bitAt, leadsToKey }) => (
+          <g key={path}>
+            <rect className={styles.underBit} x={bitAt.x - 6} y={bitAt.y - 7} width={12} height={14} rx={3} />
+            <OverlayLabel {...bitAt} anchor="middle" tone={leadsToKey ? 'ofKey' : 'faint'}>
+              {bit}
+            </OverlayLabel>
+          </g>
+        ))}
+      {key && request && <OverlayTargetMarker request={request} at={key.at} />}
+    </>
+  )
+}
+
+/** Shades the part of the tree that each k-bucket of the focused node covers. Labels must fit in `labelWidth`. */
+export function KademliaBucketBands({
+  bands,
+  bits,
+  labelWidth,
+}: {
+  bands: readonly KademliaBucketBand[]
+  bits: number
+  labelWidth: number
+}) {
+  return bands.map(({ bucket, box, known, live, isChanged }) => {
+    const name = `bucket ${bucket}`
+    const count = `${known} of ${live.toLocaleString('en')}`
+    const isHigh = box.height >= 34
+    const at = { x: box.x + 7, y: box.y + Math.min(13, box.height / (isHigh ? 4 : 2)) }
+    return (
+      <g key={bucket} data-bucket={bucket}>
+        <rect className={isChanged ? styles.changed : styles.band} {...box} rx={5} />
+        <OverlayLabel {...at} tone="strong">
+          {pickFittingOverlayLabel(
+            labelWidth,
+            isHigh ? `${name}: 1/${2 ** (bits - bucket)} of IDs` : `${name}: ${count}`,
+            name,
+          )}
+        </OverlayLabel>
+        {isHigh && (
+          <OverlayLabel x={at.x} y={at.y + 17}>
+            {pickFittingOverlayLabel(labelWidth, `knows ${count} live nodes`, `knows ${count} nodes`, count)}
+          </OverlayLabel>
+        )}
+      </g>
+    )
+  })
+}

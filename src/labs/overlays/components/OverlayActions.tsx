@@ -1,0 +1,37 @@
+import { Button } from '../../../ui/controls/Button.tsx'
+import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
+import { DhtActionForms } from '../../dht/DhtActionForms.tsx'
+import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
+import { OVERLAY_LAYERS } from '../model/layers.ts'
+import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
+import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import { isRequestForKey } from '../model/requestProgress.ts'
+import styles from './OverlayActions.module.css'
+
+/** The action bar: forms for the requests that the user can send to the overlay at any step. */
+export function OverlayActions({
+  picture: { frame, ids, rules, focusedNode, request },
+}: {
+  picture: OverlayViewModel
+}) {
+  const live = ids.filter((id) => getOverlayNodeStatus(frame, id) === 'member')
+  const key = request && isRequestForKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
+  return (
+    <div className={styles.bar}>
+      {live.length > 0 && (
+        <DhtActionForms
+          bits={rules.bits}
+          world={frame}
+          live={live}
+          selected={focusedNode}
+          keys={{ sought: key, stored: key }}
+        >
+          <Button title="Every live node runs repair() once" onClick={runMaintenanceOnAllNodes}>
+            Repair all nodes
+          </Button>
+        </DhtActionForms>
+      )}
+      <PhoneViewMenu layers={OVERLAY_LAYERS[rules.overlay]} />
+    </div>
+  )
+}

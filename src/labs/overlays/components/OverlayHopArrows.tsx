@@ -1,0 +1,26 @@
+import type { OverlayHopShape } from '../layout/messageLayout.ts'
+import { HOP_BADGE_RADIUS } from '../layout/messageLayout.ts'
+import styles from './figure.module.css'
+import { OverlayLabel } from './OverlayLabel.tsx'
+
+/** Draws the path of a query so far, as numbered arrows. */
+export function OverlayHopArrows({ hops }: { hops: readonly OverlayHopShape[] }) {
+  return (
+    <g className={styles.hops}>
+      {hops.map(({ number, path }) => (
+        <path key={number} d={path} markerEnd="url(#head-finger)" data-hop={number} />
+      ))}
+      {hops.map(
+        ({ number, at }) =>
+          at && (
+            <g key={number}>
+              <circle cx={at.x} cy={at.y} r={HOP_BADGE_RADIUS} />
+              <OverlayLabel {...at} anchor="middle">
+                {number}
+              </OverlayLabel>
+            </g>
+          ),
+      )}
+    </g>
+  )
+}

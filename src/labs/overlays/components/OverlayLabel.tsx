@@ -1,0 +1,32 @@
+import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import { OVERLAY_FONT_SIZE } from '../layout/overlayLayout.ts'
+import styles from './figure.module.css'
+
+/** One line of text, vertically centered on `y`. Text wider than `maxWidth` is truncated. */
+export function OverlayLabel({
+  x,
+  y,
+  tone = 'plain',
+  anchor = 'start',
+  maxWidth,
+  children,
+}: Point & {
+  tone?: 'plain' | 'strong' | 'faint' | 'ofKey' | 'ofMessage' | 'failed'
+  anchor?: 'start' | 'middle' | 'end'
+  maxWidth?: number
+  children: string | number
+}) {
+  return (
+    <text className={`${styles.words} ${styles[tone] ?? ''}`} x={x} y={y} dy="0.35em" textAnchor={anchor}>
+      {maxWidth === undefined
+        ? children
+        : fitText(String(children), maxWidth, OVERLAY_FONT_SIZE * (tone === 'plain' || tone === 'faint' ? 0.93 : 1))}
+    </text>
+  )
+}
+
+/** Returns the first alternative that fits in `maxWidth`, or the last alternative if none fits. */
+export const pickFittingOverlayLabel = (maxWidth: number, ...alternatives: string[]): string =>
+  alternatives.find((alternative) => estimateTextWidth(alternative, OVERLAY_FONT_SIZE) <= maxWidth) ??
+  (alternatives.at(-1) as string)

@@ -1,0 +1,91 @@
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
+import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import { lossCrossPath } from '../../../scene/timeline/spaceTimeLayout.ts'
+import { svgDiamondPath } from '../layout/curves.ts'
+import type { OverlayLayout, OverlayNodeShape } from '../layout/overlayLayout.ts'
+import { getOverlayNodeFontSize } from '../layout/overlayLayout.ts'
+import type { OverlayNodeStatus } from '../model/nodeStatus.ts'
+import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
+import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import { isRequestForKey } from '../model/requestProgress.ts'
+import styles from './figure.module.css'
+
+/** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
+export function OverlayNodes({
+  picture,
+  plan,
+  badges,
+}: {
+  picture: OverlayViewModel
+  plan: OverlayLayout
+  badges: boolean
+}) {
+  return [...plan.marks.values()]
+    .sort((a, b) => Number(a.isNamed) - Number(b.isNamed) || a.id - b.id)
+    .map((mark) => (
+      <PeerShape
+        key={mark.id}
+        mark={mark}
+        status={getOverlayNodeStatus(picture.frame, mark.id)}
+        isActive={mark.id === picture.focusedNode || picture.focus.nodes.includes(mark.id)}
+        isChosen={mark.id === picture.chosen}
+        badge={badges ? badgeOf(picture, mark.id) : undefined}
+      />
+    ))
+}
+
+type Badge = 'stored' | 'pointer' | undefined
+
+function badgeOf({ frame, request }: OverlayViewModel, id: DhtId): Badge {
+  const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryState>
+  const has = (record: object) =>
+    request && isRequestForKey(request) ? request.task.key in record : Object.keys(record).length > 0
+  return has(keys) ? 'stored' : has(pointers) ? 'pointer' : undefined
+}
+
+function PeerShape({
+  mark: { id, at, width, height, isNamed, isUnknown },
+  status,
+  isActive,
+  isChosen,
+  badge,
+}: {
+  mark: OverlayNodeShape
+  status: OverlayNodeStatus
+  isActive: boolean
+  isChosen: boolean
+  badge: Badge
+}) {
+  const pill = (more: number) => ({
+    x: -width / 2 - more,
+    y: -height / 2 - more,
+    width: width + 2 * more,
+    height: height + 2 * more,
+    rx: height / 2 + more,
+  })
+  return (
+    <g
+      className={`${styles.peer} ${styles[status] ?? ''} ${isActive ? styles.active : ''} ${isUnknown ? styles.stranger : ''}`}
+      transform={`translate(${formatSvgPoint(at)})`}
+      data-node={status === 'absent' ? undefined : id}
+      data-standing={status}
+    >
+      {isChosen && <rect className={styles.halo} {...pill(4)} />}
+      <rect className={styles.disc} {...pill(0)} />
+      {status === 'down' && <path className={styles.cross} d={lossCrossPath({ x: 0, y: 0 }, height / 2)} />}
+      {isNamed && (
+        <text dy="0.35em" fontSize={getOverlayNodeFontSize(height)}>
+          {id}
+        </text>
+      )}
+      {badge && (
+        <path
+          className={styles[badge]}
+          d={svgDiamondPath({ x: -width / 2 - 2, y: -height / 4 }, 6)}
+          data-badge={badge}
+        />
+      )}
+    </g>
+  )
+}

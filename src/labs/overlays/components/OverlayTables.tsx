@@ -1,0 +1,62 @@
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import { formatOverlayTask } from '../../../protocols/overlays/messages.ts'
+import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
+import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import { getPeerKeys } from '../../../protocols/overlays/peer.ts'
+import { PlainDataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
+import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
+import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import { buildOverlayProgressTable } from '../model/progressTable.ts'
+import { describeOverlayPosition, listOverlayRoutingEntries } from '../model/routingEntries.ts'
+
+/**
+ * A row with more contacts than this shows only their count. The selected node's contacts are always listed in full.
+ */
+const MAX_LISTED_CONTACTS = 16
+
+/** The table view of the figure, for screen readers and for reading exact values. */
+export function OverlayTables({
+  picture: { frame, rules, ids, request, focusedNode, focus },
+}: {
+  picture: OverlayViewModel
+}) {
+  const shown = selectRingTableRows(ids, focus.nodes as DhtId[], focusedNode)
+  const own = frame.state(focusedNode) as OverlayPeer
+  const progress = request && buildOverlayProgressTable(request, rules)
+  return (
+    <TableView>
+      {request && progress && (
+        <PlainDataTable
+          caption={`Progress of ${formatOverlayTask(request.task)}, started by node ${request.origin}`}
+          {...progress}
+        />
+      )}
+      <PlainDataTable
+        caption={`Routing state of node ${focusedNode}`}
+        titles={['Entry', 'Nodes']}
+        rows={listOverlayRoutingEntries(own).map(({ label, nodes }) => [label, nodes.join(', ')])}
+      />
+      <PlainDataTable
+        caption={
+          shown.length === ids.length
+            ? 'All nodes'
+            : `${shown.length} of the ${ids.length.toLocaleString('en')} nodes: the nodes involved in this step, and the nodes with the next higher IDs`
+        }
+        titles={['Node', 'Status', describeOverlayPosition(focusedNode, own).label, 'Known nodes', 'Stored keys']}
+        rows={shown.map((id) => {
+          const state = frame.state(id) as OverlayPeer
+          const known = sortIdsAscending(OVERLAYS_BY_NAME[rules.overlay].contacts(state))
+          return [
+            id,
+            getOverlayNodeStatus(frame, id),
+            describeOverlayPosition(id, state).text,
+            known.length > MAX_LISTED_CONTACTS ? `${known.length} nodes` : known.join(', '),
+            getPeerKeys(state).join(', '),
+          ]
+        })}
+      />
+    </TableView>
+  )
+}

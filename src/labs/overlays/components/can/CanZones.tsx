@@ -1,0 +1,75 @@
+import { getCanNeighborIds } from '../../../../protocols/overlays/can/neighbors.ts'
+import type { CanState } from '../../../../protocols/overlays/can/state.ts'
+import type { CanZone } from '../../../../protocols/overlays/can/zones.ts'
+import { subtractZone } from '../../../../protocols/overlays/can/zones.ts'
+import type { OverlayMessage } from '../../../../protocols/overlays/messages.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import type { CanLayout, CanZoneTile } from '../../layout/canLayout.ts'
+import { getCanZones, isZoneInSlice } from '../../layout/canLayout.ts'
+import { svgBoxPath } from '../../layout/curves.ts'
+import { isPointInBox, OVERLAY_FONT_SIZE } from '../../layout/overlayLayout.ts'
+import { projectCanZone } from '../../layout/torus.ts'
+import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
+import styles from '../figure.module.css'
+import { OverlayLabel } from '../OverlayLabel.tsx'
+
+const outlines = (tiles: readonly Pick<CanZoneTile, 'box'>[]): string =>
+  tiles.map(({ box }) => svgBoxPath(box)).join('')
+
+/**
+ * Draws CAN's zones. Highlights the zones of the focused node and its neighbors, zones without a live owner, and zones
+ * that are changing owner.
+ */
+export function CanZones({
+  picture,
+  plan: { square, slice, tiles },
+  neighbours,
+}: {
+  picture: OverlayViewModel
+  plan: CanLayout
+  neighbours: boolean
+}) {
+  const { frame, focusedNode, before, after } = picture
+  const live = tiles.filter(({ isDead }) => !isDead)
+  const beside = neighbours ? getCanNeighborIds(frame.state(focusedNode) as CanState) : []
+  const drawn = (zones: readonly CanZone[]) =>
+    outlines(zones.filter((zone) => isZoneInSlice(zone, slice)).map((zone) => ({ box: projectCanZone(square, zone) })))
+  const zonesInFlight = (frame.messagesInFlight() as OverlayMessage[]).flatMap((item) =>
+    item.kind === 'zone' ? item.zone : [],
+  )
+  const given = drawn(zonesInFlight)
+  const gained = drawn(subtractZones(getCanZones(after), getCanZones(before)))
+  return (
+    <>
+      <rect className={styles.vacant} {...square} />
+      <path className={styles.deadZones} d={outlines(tiles.filter(({ isDead }) => isDead))} />
+      <path className={styles.zones} d={outlines(live)} />
+      <path className={styles.neighbours} d={outlines(live.filter(({ id }) => beside.includes(id)))} />
+      <rect className={styles.edge} {...square} />
+      {gained && <path className={styles.changed} d={gained} data-zone="gained" />}
+      {given && <path className={styles.given} d={given} data-zone="given" />}
+      <path className={styles.own} d={outlines(live.filter(({ id }) => id === focusedNode))} />
+    </>
+  )
+}
+
+const subtractZones = (zones: readonly CanZone[], others: readonly CanZone[]): readonly CanZone[] =>
+  others.reduce((left, other) => left.flatMap((zone) => subtractZone(zone, other)), zones)
+
+/** A node that owns several zones is drawn in only one of them. This component labels its other zones in a corner. */
+export function CanExtraZoneLabels({ plan: { tiles, marks } }: { plan: CanLayout }) {
+  return tiles.map(({ id, zone, box, isDead }) => {
+    const mark = marks.get(id)
+    if (
+      isDead ||
+      mark === undefined ||
+      isPointInBox(box, mark.at) ||
+      box.height < 56 ||
+      estimateTextWidth(`${id}’s`, OVERLAY_FONT_SIZE) + 8 > box.width
+    )
+      return null
+    return (
+      <OverlayLabel key={`${id} ${zone.code}`} x={box.x + 5} y={box.y + 11} tone="strong">{`${id}’s`}</OverlayLabel>
+    )
+  })
+}

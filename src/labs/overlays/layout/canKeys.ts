@@ -1,0 +1,63 @@
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
+import { CAN_SIDE_LENGTH, getCanPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
+import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import { getPeerKeys } from '../../../protocols/overlays/peer.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import type { OverlayCenteredBox } from './overlayLayout.ts'
+import { isPointInBox, OVERLAY_FONT_SIZE, OVERLAY_LINE_HEIGHT } from './overlayLayout.ts'
+import { projectCanPoint } from './torus.ts'
+
+export interface CanKeyPosition {
+  readonly key: DhtId
+  readonly at: Point
+}
+
+const MAX_LABELED_KEYS = 12
+
+/** Returns the positions of the request's target and then of the stored keys. Omits keys outside the drawn slice. */
+export function layOutCanKeys(
+  { frame, rules, request }: OverlayViewModel,
+  square: PixelRect,
+  tiles: readonly { id: DhtId; zone: CanZone; isDead: boolean }[],
+): CanKeyPosition[] {
+  const stored = tiles.flatMap(({ id, isDead }) => (isDead ? [] : getPeerKeys(frame.state(id) as OverlayPeer)))
+  return [...new Set(request ? [request.task.key, ...stored] : stored)].flatMap((key) => {
+    const point = getCanPoint(key, rules)
+    // In one dimension the nodes occupy the center line, so keys are drawn below it.
+    const [x = 0, y = CAN_SIDE_LENGTH / 10] = point
+    return rules.dimensions <= 2 || tiles.some(({ zone }) => zoneContains(zone, point))
+      ? { key, at: projectCanPoint(square, [x, y]) }
+      : []
+  })
+}
+
+/** Returns the positions of the key labels. A key gets no label if there is no free space in its zone. */
+export function layOutCanKeyLabels(
+  spots: readonly CanKeyPosition[],
+  zones: readonly PixelRect[],
+  covered: readonly OverlayCenteredBox[],
+): CanKeyPosition[] {
+  const taken = [...covered, ...spots.map(({ at }) => ({ at, width: 12, height: 12 }))]
+  return (spots.length > MAX_LABELED_KEYS ? [] : spots).flatMap(({ key, at: { x, y } }) => {
+    const width = estimateTextWidth(String(key), OVERLAY_FONT_SIZE)
+    const zone = zones.findLast((box) => isPointInBox(box, { x, y }))
+    if (zone === undefined) return []
+    const isFree = (one: Point) =>
+      [-width / 2 - 2, width / 2 + 2].every((side) => isPointInBox(zone, { x: one.x + side, y: one.y - 6 })) &&
+      taken.every(
+        (other) =>
+          Math.abs(other.at.x - one.x) > (other.width + width) / 2 ||
+          Math.abs(other.at.y - one.y) > other.height / 2 + 6,
+      )
+    const at = [
+      { x: x + width / 2 + 9, y },
+      { x, y: y - 16 },
+      { x: x - width / 2 - 9, y },
+    ].find(isFree)
+    if (at) taken.push({ at, width, height: OVERLAY_LINE_HEIGHT })
+    return at ? { key, at } : []
+  })
+}

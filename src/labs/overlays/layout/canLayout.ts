@@ -1,0 +1,209 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { CanState } from '../../../protocols/overlays/can/state.ts'
+import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
+import { anyZonesTouch, getCanPoint, zoneFromCode } from '../../../protocols/overlays/can/zones.ts'
+import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import { distance } from '../../../scene/graphics/geometry.ts'
+import type { TravelPath, WrappedCurve } from '../../../scene/graphics/travelPath.ts'
+import { pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
+import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import type { CanKeyPosition } from './canKeys.ts'
+import { layOutCanKeys } from './canKeys.ts'
+import { createBowedCurve, trimCurveEnds } from './curves.ts'
+import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
+import {
+  createOverlayNodeShape,
+  isPointInBox,
+  OVERLAY_LINE_HEIGHT,
+  OVERLAY_NARROW_WIDTH,
+  shrinkOverlappingNodes,
+} from './overlayLayout.ts'
+import { centerOfBox, projectCanZone, routeAroundTorus } from './torus.ts'
+
+export interface CanZoneTile {
+  readonly id: DhtId
+  readonly zone: CanZone
+  readonly box: PixelRect
+  readonly isDead: boolean
+}
+
+export interface CanLayout extends OverlayLayout {
+  readonly square: PixelRect
+  readonly spots: readonly CanKeyPosition[]
+  /** The third and fourth coordinates of the 2-D slice that is drawn. */
+  readonly slice: readonly number[]
+  /**
+   * The zones in the slice. Zones of crashed nodes come first, so that the zones of their new owners are drawn on top.
+   */
+  readonly tiles: readonly CanZoneTile[]
+  /**
+   * The position of the nodes that are drawn beside the square because they have no zone in it. Undefined if there are
+   * none.
+   */
+  readonly aside: Point | undefined
+}
+
+const CURVE_OFFSETS = [0, 36, -36, 50, -50] as const
+const STRIP_CURVE_OFFSETS = [26, 36, 46, -36] as const
+const SAMPLES = 24
+
+export const getCanZones = (state: OverlayPeer | undefined): readonly CanZone[] =>
+  (state as CanState | undefined)?.zones ?? []
+
+export const isZoneInSlice = ({ low, high }: CanZone, slice: readonly number[]): boolean =>
+  slice.every((at, i) => at >= (low[i + 2] as number) && at < (high[i + 2] as number))
+
+/** @param margin The area beside the square, for nodes that have no zone in it. */
+export function layOutCan(picture: OverlayViewModel, square: PixelRect, margin: PixelRect): CanLayout {
+  const { frame, ids, allIds, featured, request, rules } = picture
+  const slice = chooseSlice(picture)
+  const tiles = ids
+    .flatMap((id) =>
+      getCanZones(frame.state(id))
+        .filter((zone) => isZoneInSlice(zone, slice))
+        .map((zone) => ({ id, zone, box: projectCanZone(square, zone), isDead: frame.status(id) !== 'up' })),
+    )
+    .sort((a, b) => Number(b.isDead) - Number(a.isDead))
+  const height = allIds.length > 40 || square.width < 300 ? 22 : square.width < 400 ? 28 : 32
+  const important = new Set(request ? [...featured, request.origin] : featured)
+  const messageEndpoints = new Set(frame.inFlight.flatMap(({ from, to }) => [from, to] as DhtId[]))
+  const usedZones = new Set<string>()
+  const outside: DhtId[] = []
+  const marks = [...new Set([...important, ...ids])].flatMap((id) => {
+    const anchorZone = findAnchorZone(frame, id, slice)
+    if (anchorZone === undefined || usedZones.has(anchorZone.code)) {
+      if (important.has(id) || slice.length === 0) outside.push(id)
+      return []
+    }
+    usedZones.add(anchorZone.code)
+    const box = projectCanZone(square, anchorZone)
+    const mark = createOverlayNodeShape(id, centerOfBox(box), Math.max(22, Math.min(height, box.width - 4)))
+    // A label much larger than its zone would hide the lookup path.
+    const slack = important.has(id) ? 2 : 1
+    const isNamed = mark.width <= slack * box.width && mark.height <= slack * box.height
+    return isNamed || important.has(id) || messageEndpoints.has(id) ? { ...mark, isNamed } : []
+  })
+  const beside = layOutInMargin(outside, margin)
+  return {
+    square,
+    slice,
+    tiles,
+    spots: layOutCanKeys(picture, square, tiles),
+    aside: beside.length > 0 ? margin : undefined,
+    marks: shrinkOverlappingNodes([...beside, ...marks]),
+    // If the stage has space to the right of the square, a message that crosses the right edge may be placed on that
+    // edge.
+    area: { ...square, x: square.x - 4, width: square.width + (margin.x > square.x + square.width ? 48 : 8) },
+    pathBetween(from, to, variant) {
+      // A reply goes directly to the requester's network address, so it does not wrap around the coordinate space.
+      const abut =
+        anyZonesTouch(getCanZones(frame.state(from.id)), getCanZones(frame.state(to.id))) ||
+        request?.hops.some(({ id, forwarded }) => id === from.id && forwarded?.to === to.id)
+      const wraps = abut && isPointInBox(square, from.at) && isPointInBox(square, to.at)
+      const paths = (rules.dimensions === 1 ? STRIP_CURVE_OFFSETS : CURVE_OFFSETS).map((bow) => {
+        const curveTo = (end: Point) => trimCurveEnds(createBowedCurve(from.at, end, bow), from, to)
+        return wraps ? routeAroundTorus(square, from.at, to.at, curveTo) : curveTo(to.at)
+      })
+      const others = marks.filter(({ id, isNamed }) => isNamed && id !== from.id && id !== to.id)
+      const clear = paths.filter((path) => !crosses(path, others))
+      return [...clear, ...paths][variant] as BezierCurve | WrappedCurve
+    },
+    nodeAt: (point) => tiles.findLast(({ box }) => isPointInBox(box, point))?.id,
+  }
+}
+
+function crosses(path: TravelPath, marks: readonly OverlayNodeShape[]): boolean {
+  return Array.from({ length: SAMPLES }, (_, i) => pointOnTravelPath(path, i / SAMPLES)).some((point) =>
+    marks.some(({ at, height }) => distance(at, point) < height / 2 + 2),
+  )
+}
+
+/**
+ * Chooses the slice to draw. It passes through the focused node's zone, and through the target point on each axis where
+ * the zone includes that point.
+ */
+function chooseSlice({ after, focusedNode, request, rules }: OverlayViewModel): number[] {
+  const [zone = zoneFromCode('', rules.dimensions)] = getCanZones(after)
+  return getCanPoint(request?.task.key ?? focusedNode, rules)
+    .map((at, axis) => {
+      const [low, high] = [zone.low[axis] as number, zone.high[axis] as number]
+      return at >= low && at < high ? at : low + (3 / 8) * (high - low)
+    })
+    .slice(2)
+}
+
+/**
+ * Returns the part of a node's zone that the node owns throughout the run. The node is drawn there, so a split or a
+ * takeover does not move it.
+ */
+function findAnchorZone(frame: Frame<OverlayPeer>, id: DhtId, slice: readonly number[]): CanZone | undefined {
+  const at = (cursor: number) => getCanZones(frame.recording.stateAt(id, cursor))
+  const now = at(frame.cursor)
+  const ever = [...at(0), ...(frame.revealsFuture ? at(Number.POSITIVE_INFINITY) : []), ...now].filter(
+    (zone) => isZoneInSlice(zone, slice) && (now.length === 0 || now.some(({ code }) => zone.code.startsWith(code))),
+  )
+  return ever.reduce(
+    (anchorZone: CanZone | undefined, zone) => (zone.code.startsWith(anchorZone?.code ?? '') ? zone : anchorZone),
+    undefined,
+  )
+}
+
+/** Lines up as many nodes as fit below the margin's heading, along the margin's longer side. */
+function layOutInMargin(ids: readonly DhtId[], margin: PixelRect): OverlayNodeShape[] {
+  const { width } = createOverlayNodeShape(Math.max(0, ...ids), margin, 24)
+  const step = margin.height < 80 ? { x: width + 16, y: 0 } : { x: 0, y: 52 }
+  return ids
+    .map((id, i) =>
+      createOverlayNodeShape(
+        id,
+        { x: margin.x + width / 2 + i * step.x, y: margin.y + OVERLAY_LINE_HEIGHT + 16 + i * step.y },
+        24,
+      ),
+    )
+    .filter(({ at }) => isPointInBox(margin, { x: at.x + width / 2, y: at.y + 12 }))
+}
+
+/**
+ * The width of the border around the square. The border shows the zones at the opposite edge, because the space wraps
+ * around.
+ */
+export const CAN_BORDER_WIDTH = 21
+
+/** Divides the available space into the square, the distance panel and the margin. */
+export function getCanRegions(
+  bounds: PixelRect,
+  dimensions: number,
+): { square: PixelRect; panel: PixelRect | undefined; margin: PixelRect } {
+  const { x, y, width, height } = bounds
+  const around = CAN_BORDER_WIDTH + 22
+  const top = y + CAN_BORDER_WIDTH + (dimensions > 2 ? OVERLAY_LINE_HEIGHT + 4 : 2)
+  const bottom = y + height
+  if (dimensions === 1 || (width < OVERLAY_NARROW_WIDTH && height > width * 0.7)) {
+    const side = Math.max(60, Math.min(width - around - CAN_BORDER_WIDTH, bottom - top - around - 48))
+    const square =
+      dimensions === 1
+        ? { x: x + CAN_BORDER_WIDTH, y: top, width: width - 2 * CAN_BORDER_WIDTH, height: Math.min(130, side) }
+        : { x: x + (width - side + around - CAN_BORDER_WIDTH) / 2, y: top, width: side, height: side }
+    const under = top + square.height + around
+    const panel =
+      bottom - under > 130 ? { x, y: under, width: Math.min(260, width / 2), height: bottom - under } : undefined
+    const left = panel ? panel.width + 24 : 0
+    return { square, panel, margin: { x: x + left, y: under, width: width - left, height: 48 } }
+  }
+  const left = width < OVERLAY_NARROW_WIDTH ? 0 : Math.min(210, Math.max(150, width * 0.23))
+  const side = Math.max(60, Math.min(bottom - top - around, width - left - around - CAN_BORDER_WIDTH - 112))
+  const square = {
+    x: Math.max(x + left + around, x + (width - side) / 2 - (left ? 0 : 40)),
+    y: top,
+    width: side,
+    height: side,
+  }
+  const right = square.x + side + CAN_BORDER_WIDTH + (width > 800 ? 28 : 8)
+  return {
+    square,
+    panel: left > 0 ? { x, y: top, width: left - 12, height: bottom - top } : undefined,
+    margin: { x: right, y: top, width: x + width - right, height: bottom - top },
+  }
+}

@@ -1,0 +1,111 @@
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import { countIdsInRange, isInIdRange } from '../../../protocols/overlays/idRanges.ts'
+import type { KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
+import { getBucketRange } from '../../../protocols/overlays/kademlia/buckets.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import type { IdTreeLayout } from './idTree.ts'
+import { layOutIdTree } from './idTree.ts'
+import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
+import { createOverlayNodeShape, OVERLAY_NARROW_WIDTH } from './overlayLayout.ts'
+
+/** The part of the tree that one k-bucket of the focused node covers. */
+export interface KademliaBucketBand {
+  readonly bucket: number
+  readonly box: PixelRect
+  /** The number of live contacts in the bucket. `live` counts all live nodes in the bucket's range. */
+  readonly known: number
+  readonly live: number
+  readonly isChanged: boolean
+}
+
+export interface KademliaLayout extends OverlayLayout {
+  readonly tree: IdTreeLayout
+  readonly bands: readonly KademliaBucketBand[]
+}
+
+/**
+ * @param columns The x coordinates of the root, the leaves, and the right edge of the message area.
+ * @param pitch The minimum height of a row.
+ */
+export function layOutKademlia(
+  picture: OverlayViewModel,
+  bounds: PixelRect,
+  [root, leaf, end]: readonly [number, number, number],
+  pitch = 18,
+): KademliaLayout {
+  const { frame, rules, focusedNode, request, ids } = picture
+  const { buckets } = picture.after as KademliaState
+  const rows = chooseRows(picture, Math.max(2, Math.floor(bounds.height / pitch)))
+  const box = { x: root, y: bounds.y, width: leaf - root, height: Math.min(bounds.height, rows.length * 56) }
+  const tree = layOutIdTree(
+    rows,
+    rules.bits,
+    box,
+    request?.task.key,
+    Math.min(box.width / 2, createOverlayNodeShape(rows.at(-1) as DhtId, box, 22).width / 2 + 2),
+  )
+  const known = new Set([focusedNode, ...buckets.flat()])
+  const marks = new Map(
+    Array.from(tree.leaves, ([id, at]) => [
+      id,
+      { ...createOverlayNodeShape(id, at, Math.min(30, tree.pitch - 2)), isUnknown: !known.has(id) },
+    ]),
+  )
+  const isLive = (id: DhtId) => frame.status(id) === 'up'
+  const live = ids.filter(isLive)
+  const bands = buckets.flatMap((contacts, bucket) => {
+    const range = getBucketRange(focusedNode, bucket)
+    const first = rows.findIndex((id) => isInIdRange(id, range))
+    if (first < 0) return []
+    const old = (picture.before as KademliaState).buckets[bucket] ?? []
+    return {
+      bucket,
+      box: { ...bounds, y: bounds.y + first * tree.pitch + 1, height: countIdsInRange(rows, range) * tree.pitch - 2 },
+      known: contacts.filter(isLive).length,
+      live: countIdsInRange(live, range),
+      isChanged: sortIdsAscending(old).join() !== sortIdsAscending(contacts).join(),
+    }
+  })
+  return {
+    tree,
+    bands,
+    marks,
+    area: { ...bounds, x: leaf, width: end - leaf },
+    pathBetween(from, to, variant) {
+      const beside = ({ at, width }: OverlayNodeShape) => ({ x: at.x + width / 2 + 5, y: at.y })
+      const [a, b] = [beside(from), beside(to)]
+      const x = a.x + (end - a.x) * (0.5 + 0.16 * variant)
+      return { from: a, control: { x, y: a.y }, control2: { x, y: b.y }, to: b }
+    },
+    nodeAt: (point) =>
+      Math.abs(point.x - leaf) < 30 ? rows[Math.floor((point.y - bounds.y) / tree.pitch)] : undefined,
+  }
+}
+
+/**
+ * Chooses the nodes that get a row. If not all nodes fit, prefers the nodes involved in the event, then the closest
+ * candidates, then contacts from each bucket.
+ */
+function chooseRows({ allIds, featured, after, frame }: OverlayViewModel, maxRows: number): readonly DhtId[] {
+  if (allIds.length <= maxRows) return allIds
+  const buckets = (after as KademliaState).buckets.toReversed()
+  const wanted = new Set([
+    ...featured.slice(0, 3),
+    ...frame.inFlight.slice(0, maxRows >> 2).flatMap(({ from, to }) => [from, to] as DhtId[]),
+    ...featured.slice(0, Math.ceil(maxRows * 0.6)),
+    ...buckets.flatMap((bucket) => sortIdsAscending(bucket).slice(0, 1)),
+    ...featured,
+    ...buckets.flatMap(sortIdsAscending),
+  ])
+  return sortIdsAscending([...wanted].slice(0, maxRows))
+}
+
+/**
+ * Returns the boundaries between the columns. From left to right, these are bucket labels, tree, messages and ID bits.
+ */
+export function getKademliaColumns({ x, width }: PixelRect): readonly [root: number, leaf: number, end: number] {
+  if (width < OVERLAY_NARROW_WIDTH) return [x + 78, x + width * 0.46, x + width - 48]
+  return width < 780 ? [x + 84, x + width * 0.39, x + width * 0.66] : [x + 170, x + width * 0.43, x + width * 0.665]
+}

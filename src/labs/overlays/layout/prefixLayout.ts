@@ -1,0 +1,114 @@
+import { least } from 'd3-array'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { distance, lerp } from '../../../scene/graphics/geometry.ts'
+import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { ringAngleOf, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
+import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import { trimCurveEnds } from './curves.ts'
+import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
+import { createOverlayNodeShape, OVERLAY_NARROW_WIDTH, shrinkOverlappingNodes } from './overlayLayout.ts'
+import { centerOfBox } from './torus.ts'
+
+export interface PrefixRingLayout extends OverlayLayout {
+  readonly ring: RingLayout
+  /**
+   * Maps an ID to its drawn position on the ring. Nodes that would touch are moved apart, and the IDs between them
+   * shift accordingly.
+   */
+  readonly spread: (id: number) => number
+  /** The nodes that are drawn only as ticks, because there are too many to give each a shape. */
+  readonly crowd: readonly DhtId[]
+}
+
+/** @param inset The margin around the ring, in pixels. */
+export function layOutPrefixRing(
+  { allIds, ids, featured, rules, frame, focusedNode, request }: OverlayViewModel,
+  bounds: PixelRect,
+  inset = 36,
+): PrefixRingLayout {
+  const size = 2 ** rules.bits
+  const isLong = rules.bits > 16
+  const radius = Math.max(30, Math.min(bounds.width - (isLong ? 36 : 0), bounds.height) / 2 - inset)
+  const ring = { centre: centerOfBox(bounds), radius, size, zoom: 1 }
+  const height = radius >= 135 && allIds.length <= 20 && size <= 1024 ? 30 : 22
+  const gap =
+    ((createOverlayNodeShape(allIds.at(-1) as DhtId, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
+  const allNodesFit = gap * allIds.length <= size
+  const spread = allNodesFit ? createSpreadFunction(allIds, gap, size) : (id: number) => id
+  const spotOf = (id: DhtId) => ringPointAtAngle(ring, ringAngleOf(ring, spread(id)))
+  const messageEndpoints = frame.inFlight.flatMap(({ from, to }) => [from, to] as DhtId[])
+  // On a crowded ring, long labels would hide the short final hops. The table shows these IDs instead.
+  const named = new Set(allNodesFit ? allIds : isLong ? [request?.origin ?? focusedNode] : featured)
+  const marks = shrinkOverlappingNodes(
+    Array.from(new Set([...featured, ...(allNodesFit ? allIds : messageEndpoints)]), (id) => ({
+      ...createOverlayNodeShape(id, spotOf(id), height),
+      isNamed: named.has(id),
+    })),
+  )
+  return {
+    ring,
+    spread,
+    marks,
+    crowd: ids.filter((id) => !marks.has(id)),
+    area: { x: ring.centre.x - radius, y: ring.centre.y - radius, width: 2 * radius, height: 2 * radius },
+    pathBetween(from, to, variant) {
+      const inward = ({ at }: OverlayNodeShape) => lerp(at, ring.centre, 0.42 + 0.32 * variant)
+      // Between adjacent nodes the curve would be a narrow spike, so widen it into a loop.
+      const apart = Math.max(0, (40 / Math.max(1, distance(inward(from), inward(to))) - 1) / 2)
+      return trimCurveEnds(
+        {
+          from: from.at,
+          control: lerp(inward(from), inward(to), -apart),
+          control2: lerp(inward(to), inward(from), -apart),
+          to: to.at,
+        },
+        from,
+        to,
+      )
+    },
+    nodeAt(point) {
+      const nearest = least(ids, (id) => distance(spotOf(id), point))
+      return nearest !== undefined && distance(spotOf(nearest), point) <= 22 ? nearest : undefined
+    },
+  }
+}
+
+const ROUNDS = 120
+
+/** Pushes adjacent nodes on a circle apart until they are `gap` apart. Returns the mapping from ID to position. */
+function createSpreadFunction(sorted: readonly DhtId[], gap: number, size: number): (id: number) => number {
+  const { length } = sorted
+  const around = (list: readonly number[], i: number) => (list.at(i % length) as number) + Math.floor(i / length) * size
+  let positions = sorted
+  for (let turn = 0; turn < ROUNDS; turn++) {
+    const old = positions
+    const lack = (i: number) => Math.max(0, gap - (around(old, i + 1) - around(old, i)))
+    positions = old.map((position, i) => position + 0.45 * (lack(i - 1) - lack(i)))
+  }
+  return (id) => {
+    const i = sorted.findLastIndex((item) => item <= id)
+    const part = (id - around(sorted, i)) / (around(sorted, i + 1) - around(sorted, i))
+    return around(positions, i) + part * (around(positions, i + 1) - around(positions, i))
+  }
+}
+
+/**
+ * Divides the available space into the ring, the routing table and the query path. If space is short, the table and the
+ * path share one box.
+ */
+export function getPrefixFigureRegions(bounds: PixelRect): { ring: PixelRect; table: PixelRect; way: PixelRect } {
+  const { x, y, width, height } = bounds
+  if (width < OVERLAY_NARROW_WIDTH && height > width * 0.7) {
+    const under = { x, y: y + height - 136, width, height: 136 }
+    return { ring: { ...bounds, height: height - under.height }, table: under, way: under }
+  }
+  const left = { ...bounds, width: Math.min(440, width * 0.47) }
+  const ring = { ...bounds, x: x + left.width + 12, width: width - left.width - 12 }
+  if (height < 300) return { ring, table: left, way: left }
+  return {
+    ring,
+    table: { ...left, height: height / 2 - 8 },
+    way: { ...left, y: y + height / 2 + 6, height: height / 2 - 6 },
+  }
+}

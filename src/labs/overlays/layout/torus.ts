@@ -1,0 +1,57 @@
+import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
+import { CAN_SIDE_LENGTH } from '../../../protocols/overlays/can/zones.ts'
+import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import { pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import type { WrappedCurve } from '../../../scene/graphics/travelPath.ts'
+import { bisectUnitInterval, transformCurve } from './curves.ts'
+
+/**
+ * Maps a point in CAN's coordinate space into a box, with x to the right and y upward. A one-dimensional point lies on
+ * the center line.
+ */
+export function projectCanPoint(box: PixelRect, [x = 0, y = CAN_SIDE_LENGTH / 2]: readonly number[]): Point {
+  return { x: box.x + (x / CAN_SIDE_LENGTH) * box.width, y: box.y + (1 - y / CAN_SIDE_LENGTH) * box.height }
+}
+
+/** Maps the first two axes of a zone into a box. A one-dimensional zone takes the full height. */
+export function projectCanZone(
+  box: PixelRect,
+  { low: [left = 0, bottom = 0], high: [right = CAN_SIDE_LENGTH, top = CAN_SIDE_LENGTH] }: CanZone,
+): PixelRect {
+  return {
+    ...projectCanPoint(box, [left, top]),
+    width: ((right - left) / CAN_SIDE_LENGTH) * box.width,
+    height: ((top - bottom) / CAN_SIDE_LENGTH) * box.height,
+  }
+}
+
+export const centerOfBox = ({ x, y, width, height }: PixelRect): Point => ({ x: x + width / 2, y: y + height / 2 })
+
+/**
+ * Returns the shortest path between two points in a box whose opposite edges are joined.
+ *
+ * @param curveTo Returns the unwrapped curve to an end point, which may lie in a copy of the box beyond an edge.
+ */
+export function routeAroundTorus(
+  box: PixelRect,
+  from: Point,
+  to: Point,
+  curveTo: (end: Point) => BezierCurve,
+): WrappedCurve {
+  const turn = (gap: number, side: number) => (Math.abs(gap) > side / 2 + 0.01 ? -Math.sign(gap) * side : 0)
+  const shift = { x: turn(to.x - from.x, box.width), y: turn(to.y - from.y, box.height) }
+  let curve = curveTo({ x: to.x + shift.x, y: to.y + shift.y })
+  const crossings = (['x', 'y'] as const)
+    .filter((axis) => shift[axis] !== 0)
+    .map((axis) => {
+      const edge = box[axis] + Math.max(0, shift[axis])
+      return { axis, t: bisectUnitInterval((t) => (pointOnCurve(curve, t)[axis] - edge) * shift[axis] > 0) }
+    })
+    .sort((a, b) => a.t - b.t)
+  const pieces = [{ curve, start: 0, end: crossings[0]?.t ?? 1 }]
+  for (const [i, { axis, t }] of crossings.entries()) {
+    curve = transformCurve(curve, (point) => ({ ...point, [axis]: point[axis] - shift[axis] }))
+    pieces.push({ curve, start: t, end: crossings[i + 1]?.t ?? 1 })
+  }
+  return { pieces }
+}

@@ -1,0 +1,21 @@
+import type { OverlayName } from '../../../protocols/overlays/config.ts'
+import type { FigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+
+/** The visibility of each optional layer of the figure. `contacts` shows the nodes that the focused node knows. */
+export type OverlayLayers = Readonly<Record<'contacts' | 'keys' | 'route' | 'table', boolean>>
+
+type LayerSwitch = FigureLayer & { readonly name: keyof OverlayLayers }
+
+const createLayerSwitches = (route: string, contacts?: string): readonly LayerSwitch[] => [
+  ...(contacts === undefined ? [] : [{ name: 'contacts', label: contacts, on: true } as const]),
+  { name: 'keys', label: 'Keys', on: true },
+  { name: 'route', label: route, on: true },
+  { name: 'table', label: 'Table view', on: false },
+]
+
+export const OVERLAY_LAYERS: Readonly<Record<OverlayName, readonly LayerSwitch[]>> = {
+  can: createLayerSwitches('Route', 'Neighbors'),
+  pastry: createLayerSwitches('Route', 'Leaf set'),
+  tapestry: createLayerSwitches('Route'),
+  kademlia: createLayerSwitches('XOR distance', 'k-buckets'),
+}

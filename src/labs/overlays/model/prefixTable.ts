@@ -1,0 +1,103 @@
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { PastryState } from '../../../protocols/overlays/pastry/routing.ts'
+import { formatIdDigits, getDigitBase, getIdDigit, getIdDigitCount } from '../../../protocols/overlays/prefix/digits.ts'
+import type { PrefixRoutingPeer } from '../../../protocols/overlays/prefix/repair.ts'
+import { getPrefixEntry } from '../../../protocols/overlays/prefix/table.ts'
+import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
+import type { OverlayViewModel } from './overlayViewModel.ts'
+import { orderLeafSet } from './routingEntries.ts'
+import type { PrefixRoutingReason } from './routingReason.ts'
+import { getPrefixRoutingReason } from './routingReason.ts'
+
+export interface PrefixTableCell {
+  /** Alternative texts for the cell, from longest to shortest. */
+  readonly labels: readonly string[]
+  readonly look: 'plain' | 'itself' | 'used' | 'changed'
+  readonly isDead: boolean
+}
+
+export interface PrefixTableRow {
+  readonly id: string
+  readonly label: string
+  readonly cells: readonly PrefixTableCell[]
+  /** Whether the next hop was chosen from this row. */
+  readonly isUsed: boolean
+}
+
+/** Returns the focused node's routing table, plus one more row for its leaf set (Pastry) or its pointers (Tapestry). */
+export function buildPrefixTableModel({ frame, rules, focusedNode, before, after, request, focus }: OverlayViewModel): {
+  rows: PrefixTableRow[]
+  more: PrefixTableRow
+} {
+  const hop = request?.hops.findLast(({ id }) => id === focusedNode)
+  const isDeciding = hop === request?.hops.at(-1) || focus.lastStep?.node !== focusedNode
+  const source = request && hop && isDeciding ? getPrefixRoutingReason(hop, request.task).source : undefined
+  const next = hop?.forwarded?.to as DhtId
+  const cell = (
+    from: PrefixRoutingReason['source'],
+    now: readonly DhtId[],
+    old: readonly DhtId[],
+    labelsOf: (id: DhtId) => string[],
+  ): PrefixTableCell => {
+    const isUsed = from !== undefined && from === source && now.includes(next)
+    const id = isUsed ? next : now[0]
+    return {
+      labels: id === undefined ? [''] : [...labelsOf(id), '•'],
+      look: isUsed ? 'used' : now.join() === old.join() ? 'plain' : 'changed',
+      isDead: id !== undefined && frame.status(id) !== 'up',
+    }
+  }
+  const { table } = after as PrefixRoutingPeer
+  const rows = Array.from({ length: Math.max(table.length, Math.min(3, getIdDigitCount(rules))) }, (_, row) => ({
+    id: `${row}`,
+    label: `row ${row}`,
+    isUsed: row === source,
+    cells: Array.from({ length: getDigitBase(rules) }, (_, digit): PrefixTableCell => {
+      if (digit === getIdDigit(focusedNode, row, rules))
+        return { labels: ['itself', ''], look: 'itself', isDead: false }
+      const entry = getPrefixEntry(table, row, digit)
+      return cell(row, entry, getPrefixEntry((before as PrefixRoutingPeer).table, row, digit), (id) => {
+        const digits = formatIdDigits(id, rules)
+        if (rules.bits > 16) return [`${digits.slice(0, row + 3)}…`, `${digits.slice(0, row + 1)}…`]
+        const backups = entry.filter((other) => other !== id)
+        if (rules.overlay === 'pastry') return [`${id} = ${digits}`, `${id}`]
+        return backups.length > 0 ? [`${id} (${backups.join(', ')})`, `${id}`] : [`${id}`]
+      })
+    }),
+  }))
+  if (rules.overlay === 'pastry') {
+    const old = (before as PastryState).leaves
+    const cells = orderLeafSet((after as PastryState).leaves).map((id) =>
+      cell(
+        'leaves',
+        [id],
+        old.filter((item) => item === id),
+        () => [`${id}`],
+      ),
+    )
+    return { rows, more: { id: 'leaves', label: 'leaf set', cells, isUsed: source === 'leaves' } }
+  }
+  const { pointers } = after as TapestryState
+  const isSought = (key: DhtId) => key === request?.task.key
+  const cells = Object.keys(pointers)
+    .map(Number)
+    .sort((a, b) => Number(isSought(b)) - Number(isSought(a)))
+    .map((key) =>
+      cell(
+        isSought(key) ? 'pointers' : undefined,
+        pointers[key] ?? [],
+        (before as TapestryState).pointers[key] ?? [],
+        (id) => [`key ${key} → ${id}`, `${key} → ${id}`, `→ ${id}`],
+      ),
+    )
+  const rest: PrefixTableCell = { labels: [`${cells.length - 2} more`], look: 'itself', isDead: false }
+  return {
+    rows,
+    more: {
+      id: 'pointers',
+      label: 'pointers',
+      cells: cells.length > 3 ? [...cells.slice(0, 2), rest] : cells,
+      isUsed: source === 'pointers',
+    },
+  }
+}

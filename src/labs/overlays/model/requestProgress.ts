@@ -1,0 +1,146 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import { hasReceivedSequence } from '../../../protocols/dht/duplicateSuppression.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { KademliaCandidate, KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
+import type { OverlayCommand, OverlayMessage, OverlayMessageOf } from '../../../protocols/overlays/messages.ts'
+import type { OverlayPeer, OverlayQuery, OverlayTask } from '../../../protocols/overlays/peer.ts'
+import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
+
+/** A node that a query has visited. */
+export interface OverlayRequestHop {
+  readonly id: DhtId
+  /** The node's state when it made its routing decision. */
+  readonly state: OverlayPeer
+  /** The query as the node forwarded it, and its receiver. Undefined if the node did not forward the query. */
+  readonly forwarded?: { readonly query: OverlayQuery; readonly to: DhtId }
+}
+
+/** The request that a frame shows, and its progress up to that frame. */
+export interface OverlayRequestProgress {
+  readonly task: OverlayTask
+  readonly origin: DhtId
+  /** The nodes visited by a query that is forwarded from node to node. Empty for Kademlia. */
+  readonly hops: readonly OverlayRequestHop[]
+  /** The candidates of a Kademlia lookup, the closest first. */
+  readonly candidates: readonly KademliaCandidate[]
+}
+
+/** The effects of a request follow within this many steps. Searching further back would slow down every step. */
+const MAX_LOOK_BACK_STEPS = 64
+
+export function findOverlayRequest(
+  frame: Frame<OverlayPeer>,
+  { overlay }: OverlaySettings,
+): OverlayRequestProgress | undefined {
+  if (frame.last === undefined) return frame.next && getRequestStartedIn(frame.next)
+  if (overlay === 'kademlia') return findKademliaLookup(frame)
+  const inFlight = frame.inFlight.find(({ message }) => queryIn(message) !== undefined)
+  return (
+    traceRoutedQuery(frame, frame.last) ??
+    (inFlight && traceRoutedQuery(frame, frame.recording.step(inFlight.sentStep)))
+  )
+}
+
+function getRequestStartedIn({ kind, input, node }: Step<OverlayPeer>): OverlayRequestProgress | undefined {
+  const command = input as OverlayCommand
+  if (kind !== 'command' || command.do === 'repair') return undefined
+  const origin = node as DhtId
+  return {
+    task: { do: command.do, key: command.do === 'join' ? origin : command.key },
+    origin,
+    hops: [],
+    candidates: [],
+  }
+}
+
+const queryIn = (message: unknown): OverlayQuery | undefined =>
+  (message as Partial<OverlayMessageOf<'route'>> | null)?.query
+
+function findForwardedQuery(
+  { recording }: Frame<OverlayPeer>,
+  { sent }: Step<OverlayPeer>,
+  origin?: OverlayQuery,
+): OverlayRequestHop['forwarded'] {
+  for (const id of sent) {
+    const record = recording.message(id)
+    const query = queryIn(record?.message)
+    if (query && (origin === undefined || origin.request === query.request)) return { query, to: record?.to as DhtId }
+  }
+  return undefined
+}
+
+/** Yields a step, then the step that caused it, and so on. */
+function* causalChain(
+  { recording }: Frame<OverlayPeer>,
+  first: Step<OverlayPeer> | undefined,
+): Generator<Step<OverlayPeer>> {
+  for (let step = first; step !== undefined; ) {
+    yield step
+    const cause = step.messageId === null ? step.causedBy : recording.message(step.messageId)?.sentStep
+    step = cause == null || cause >= step.index ? undefined : recording.step(cause)
+  }
+}
+
+function discardsDuplicate({ kind, before, input, from }: Step<OverlayPeer>): boolean {
+  if (kind !== 'message' || before === undefined) return false
+  const { sequence } = input as OverlayMessage
+  return sequence !== undefined && hasReceivedSequence(before, from as DhtId, sequence)
+}
+
+function traceRoutedQuery(
+  frame: Frame<OverlayPeer>,
+  last: Step<OverlayPeer> | undefined,
+): OverlayRequestProgress | undefined {
+  const hops: OverlayRequestHop[] = []
+  let query: OverlayQuery | undefined
+  for (const step of causalChain(frame, last)) {
+    // A node that discards a duplicate forwards nothing, and would otherwise be drawn as the owner of the key.
+    if (discardsDuplicate(step)) continue
+    const id = step.node as DhtId
+    const passed = findForwardedQuery(frame, step, query)
+    query ??= passed?.query ?? (step.kind === 'message' ? queryIn(step.input) : undefined)
+    if (query === undefined) {
+      const started = getRequestStartedIn(step)
+      if (started && step.before?.isMember) return { ...started, hops: [{ id, state: step.before }] }
+      continue
+    }
+    const isNewcomer = query.errand.do === 'join' && id === query.origin
+    // After a timeout, a node chooses a next hop again. Only its latest choice is shown.
+    if (step.before?.isMember && !isNewcomer && hops[0]?.id !== id)
+      hops.unshift({ id, state: step.before, forwarded: passed })
+    if (id === query.origin && passed?.query.path.length === 1) break
+  }
+  return query && { task: query.errand, origin: query.origin, hops, candidates: [] }
+}
+
+function findKademliaLookup({ recording, cursor }: Frame<OverlayPeer>): OverlayRequestProgress | undefined {
+  const latest = (state: OverlayPeer | undefined) => (state as KademliaState | undefined)?.underWay?.at(-1)
+  for (let index = cursor; index > Math.max(0, cursor - MAX_LOOK_BACK_STEPS); index--) {
+    const step = recording.step(index) as Step<OverlayPeer>
+    const running = latest(step.after)
+    const search = running ?? latest(step.before)
+    if (search === undefined && step.kind === 'command') return getRequestStartedIn(step)
+    if (search === undefined) continue
+    // A finished lookup is removed from the node's state. Rebuild it from the previous state and the final reply or
+    // timeout.
+    const ended = step.before?.waiting?.find(
+      (item) => !step.after?.waiting?.some(({ request }) => request === item.request),
+    )
+    const candidates = search.candidates.map(
+      (candidate): KademliaCandidate =>
+        running || candidate.id !== ended?.to
+          ? candidate
+          : { ...candidate, status: step.kind === 'timer' ? 'silent' : 'answered' },
+    )
+    return { task: search.errand, origin: step.node as DhtId, hops: [], candidates }
+  }
+  return undefined
+}
+
+/** Returns whether the request's target is a key, as opposed to the ID of a join or a refresh. */
+export const isRequestForKey = ({ task }: OverlayRequestProgress): boolean =>
+  task.do !== 'join' && task.do !== 'refresh'
+
+export const formatRequestTarget = (request: OverlayRequestProgress): string =>
+  `${isRequestForKey(request) ? 'key ' : ''}${request.task.key}`

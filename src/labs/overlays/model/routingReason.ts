@@ -1,0 +1,41 @@
+import type { PastryState } from '../../../protocols/overlays/pastry/routing.ts'
+import { getPastryNextHop } from '../../../protocols/overlays/pastry/routing.ts'
+import type { OverlayTask } from '../../../protocols/overlays/peer.ts'
+import { getIdDigit } from '../../../protocols/overlays/prefix/digits.ts'
+import { getPrefixSlot } from '../../../protocols/overlays/prefix/table.ts'
+import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
+import type { OverlayRequestHop } from './requestProgress.ts'
+
+/** The reason why a Pastry or Tapestry node chose its next hop. */
+export interface PrefixRoutingReason {
+  readonly label: string
+  /** The origin of the next hop: a routing table row (by number), the leaf set, or the pointers. */
+  readonly source?: number | 'leaves' | 'pointers'
+}
+
+export function getPrefixRoutingReason(
+  { id, state, forwarded }: OverlayRequestHop,
+  errand: OverlayTask,
+): PrefixRoutingReason {
+  const { rules } = state
+  const isPastry = rules.overlay === 'pastry'
+  if (forwarded === undefined) {
+    if (isPastry) return { label: 'closest node' }
+    if (errand.do === 'get' && errand.key in state.keys) return { label: 'the server' }
+    return { label: errand.do === 'join' ? 'the surrogate' : 'the root' }
+  }
+  const { to, query } = forwarded
+  const { row, digit } = getPrefixSlot(id, to, rules)
+  if (isPastry) {
+    const { by } = getPastryNextHop(state as PastryState, id, errand.key, query.dead, query.path)
+    if (by === 'table') return { label: `row ${row}`, source: row }
+    if (by === 'leaves') return { label: 'leaf set', source: 'leaves' }
+    return { label: 'closer node', source: (state as PastryState).leaves.includes(to) ? 'leaves' : row }
+  }
+  if (errand.do === 'get' && (state as TapestryState).pointers[errand.key]?.includes(to))
+    return { label: 'pointer', source: 'pointers' }
+  return {
+    label: digit === getIdDigit(errand.key, row, rules) ? `row ${row}` : `row ${row}, next digit`,
+    source: row,
+  }
+}

@@ -1,0 +1,43 @@
+import { RandomStream } from '../../../engine/kernel/random.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { restoreScenarioNames, widenIdentifiers, withIdentifierBits } from '../../../protocols/dht/hashedNames.ts'
+import { hashMachineIdentifiers } from '../../../protocols/dht/nameHashing.ts'
+import type { OverlayConfig, OverlayName } from '../../../protocols/overlays/config.ts'
+import { getOverlayJoinOrder } from '../../../protocols/overlays/population.ts'
+
+export const usesPrefixRouting = (overlay: OverlayName): boolean => overlay === 'pastry' || overlay === 'tapestry'
+
+export const countOverlayNodes = ({ nodes }: OverlayConfig): number =>
+  Array.isArray(nodes) ? nodes.length : nodes.count
+
+/**
+ * Returns the scenario with the given config values. An ID must consist of whole digits, so `bits` is rounded up to a
+ * multiple of the digit size (or down, to stay within 32 bits).
+ */
+export function withOverlayConfig(scenario: Scenario, values: Partial<OverlayConfig>): Scenario {
+  const config = { ...(scenario.config as OverlayConfig), ...values }
+  const unit = usesPrefixRouting(config.overlay) ? config.digitBits : 1
+  const bits = unit * Math.min(Math.ceil(config.bits / unit), Math.floor(32 / unit))
+  return withIdentifierBits({ ...scenario, config: { ...config, bits: (scenario.config as OverlayConfig).bits } }, bits)
+}
+
+/**
+ * Returns the scenario with `count` nodes. Nodes that appear in its actions are kept. The most recently joined other
+ * nodes are removed, or nodes with hashed IDs are added. If the ID space would be more than half full, bits are
+ * appended to every ID, which keeps its relative position.
+ */
+export function withOverlayNodeCount(scenario: Scenario, count: number): Scenario {
+  const old = scenario.config as OverlayConfig
+  const { bits } = withOverlayConfig(scenario, {
+    bits: 2 * count > 2 ** old.bits ? Math.ceil(Math.log2(count)) + 3 : old.bits,
+  }).config as OverlayConfig
+  const listed = { ...old, nodes: getOverlayJoinOrder(old, new RandomStream(scenario.seed, 'workload')) }
+  const wide = widenIdentifiers({ ...scenario, config: listed }, bits)
+  const { tables: _tables, nodes: first, ...config } = wide.config as typeof listed
+  const named = new Set(wide.actions.flatMap(({ node, via, from, groups }) => [node, via, from, groups].flat(2)))
+  const nodes = new Set(first)
+  for (const id of first.toReversed()) if (nodes.size > count && !named.has(id)) nodes.delete(id)
+  for (const [, id] of hashMachineIdentifiers(Math.min(2 ** bits, count + named.size), 1, bits))
+    if (nodes.size < count && !named.has(id)) nodes.add(id)
+  return restoreScenarioNames({ ...wide, config: { ...config, nodes: [...nodes] } })
+}

@@ -1,0 +1,85 @@
+import { ArrowRight } from 'lucide-react'
+import { memo, useRef } from 'react'
+import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
+import { ValueDiff } from '../../../../ui/panes/ValueDiff.tsx'
+import styles from './DhtColumn.module.css'
+import { DhtDiagram } from './DhtDiagram.tsx'
+import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
+import type { DhtMeanMetrics } from './model/dhtNetworks.ts'
+import type { DhtLookupRun } from './model/lookupComparison.ts'
+import { getDhtLookupMetrics } from './model/lookupMetrics.ts'
+import { describeDhtLookupStep } from './model/narration.ts'
+
+/** The column of one DHT: its diagram, the remaining distance to the key, and the cost of the lookup. */
+export const DhtColumn = memo(function Column({
+  trip,
+  step,
+  fail,
+  means,
+}: {
+  trip: DhtLookupRun
+  step: number
+  fail: number
+  means: DhtMeanMetrics | undefined
+}) {
+  const frame = useRef<HTMLDivElement>(null)
+  const size = useElementSize(frame)
+  const title = comparedDhtTitle(trip.name)
+  const { keyText, introduction, lessonPath, measure, distance } = DHT_DESCRIPTIONS[trip.name]
+  const [before, after] = [distance(trip, Math.max(0, step - 1)), distance(trip, step)]
+  return (
+    <section className={styles.column} aria-label={title} data-overlay={trip.name} data-key-object>
+      <header>
+        <h2>
+          <a href={`#${lessonPath}`} title={`Open the lesson on routing in ${title}`}>
+            {title}
+            <ArrowRight size={16} aria-hidden="true" data-aside />
+          </a>
+        </h2>
+        <code>
+          <span className="visually-hidden">key </span>
+          {keyText(trip.key, trip.workload)}
+        </code>
+      </header>
+      <p className={styles.introduction} data-aside>
+        {introduction}
+      </p>
+      <div className={styles.picture} ref={frame}>
+        {size && (
+          <svg {...size} role="img" aria-label={`${title}: ${describeDhtLookupStep(trip, step)}`}>
+            <DhtDiagram trip={trip} step={step} size={size} />
+          </svg>
+        )}
+      </div>
+      <p className={styles.deed} data-aside={step < trip.end || undefined}>
+        {step >= trip.end && <InvariantStatusIcon state={trip.isCorrect ? 'holds' : 'violated'} />}
+        {describeDhtLookupStep(trip, step)}
+      </p>
+      <p className={styles.measure} data-aside={step >= trip.end || undefined}>
+        {measure} {before === after ? <b>{after}</b> : <ValueDiff before={before} after={after} />}
+      </p>
+      <table className={styles.counts}>
+        <thead>
+          <tr>
+            <td />
+            <th scope="col">this run</th>
+            <th scope="col">mean</th>
+          </tr>
+        </thead>
+        <tbody>
+          {getDhtLookupMetrics(trip, means).map(({ id, label, own, mean }) => (
+            <tr key={id} data-count={id} data-aside={(fail > 0 && ['messages', 'entries'].includes(id)) || undefined}>
+              <th scope="row">{label}</th>
+              <td>
+                <b>{own}</b>
+              </td>
+              <td>{mean}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  )
+})

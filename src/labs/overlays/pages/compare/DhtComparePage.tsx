@@ -1,0 +1,76 @@
+import { useMemo, useState } from 'react'
+import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
+import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import { DhtColumn } from './DhtColumn.tsx'
+import styles from './DhtComparePage.module.css'
+import { DhtCompareSettings } from './DhtCompareSettings.tsx'
+import { DhtCompareSuggestion } from './DhtCompareSuggestion.tsx'
+import { DhtCompareTables } from './DhtCompareTables.tsx'
+import { DhtCompareTimeline } from './DhtCompareTimeline.tsx'
+import { compareDhtLookups } from './model/lookupComparison.ts'
+import { narrateDhtComparison } from './model/narration.ts'
+import { type DhtCompareState, formatDhtCompareUrl, parseDhtCompareUrl } from './urlState.ts'
+import { useDhtNetworks } from './useDhtNetworks.ts'
+
+const parseState = (rest: string): DhtCompareState => parseDhtCompareUrl(rest).place
+
+/** Steps through the same lookup in Chord, CAN, Pastry, Tapestry and Kademlia side by side (CS162 slide 12). */
+export function DhtComparePage({ urlState, saveUrlState }: LabPageProps) {
+  const [state, setState] = useUrlState(urlState, saveUrlState, parseState, formatDhtCompareUrl)
+  useUrlErrorNotice(urlState, parseDhtCompareUrl)
+  const { nodes, fail, key, from } = state
+  const { field, means, share } = useDhtNetworks(nodes, fail)
+  const race = useMemo(() => field && compareDhtLookups(field, { key, from }), [field, key, from])
+  const [asTable, setAsTable] = useState(false)
+  // Messages are animated only when the user moves one step forward.
+  const [hasStepped, setStepped] = useState(false)
+  const step = Math.min(state.step, race?.end ?? 0)
+  const isBuilt = field?.workload.nodes === nodes && field.fail === fail
+  const go = (to: number) => {
+    setStepped(to === step + 1)
+    setState((old) => ({ ...old, step: to }))
+  }
+  return (
+    <div
+      className={styles.page}
+      data-projected
+      data-computed={(isBuilt && means !== undefined) || undefined}
+      data-stepped={hasStepped || undefined}
+    >
+      <h1 className={styles.topic}>
+        <b>Other DHTs</b> · Comparison with Chord · slide 12
+      </h1>
+      {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
+      <div className={styles.voice}>
+        <PageNarration
+          sentence={race ? narrateDhtComparison(race, step) : ['The routing tables are being computed.']}
+        />
+      </div>
+      {asTable && race ? (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+        <section className={styles.tables} aria-label="Table view of the lookups" tabIndex={0}>
+          <DhtCompareTables race={race} step={step} means={means} />
+        </section>
+      ) : (
+        <div className={styles.columns}>
+          {race?.runs.map((trip, i) => (
+            <DhtColumn key={trip.name} trip={trip} step={step} fail={race.networks.fail} means={means?.[i]} />
+          ))}
+        </div>
+      )}
+      <DhtCompareSettings place={state} race={race} onPlace={(next) => setState(() => next)}>
+        <label>
+          <input type="checkbox" checked={asTable} onChange={() => setAsTable(!asTable)} />
+          Table view
+        </label>
+      </DhtCompareSettings>
+      {race && (
+        <DhtCompareTimeline race={race} step={step} onGo={go}>
+          {step === race.end && <DhtCompareSuggestion place={state} onPlace={(next) => setState(() => next)} />}
+        </DhtCompareTimeline>
+      )}
+    </div>
+  )
+}

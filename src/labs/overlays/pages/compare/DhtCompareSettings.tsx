@@ -1,0 +1,147 @@
+import { type ReactNode, useId, useState } from 'react'
+import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { findIdentifierLookalike } from '../../../../protocols/dht/identifierLookalikes.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { isNumeral } from '../../../../protocols/dht/nameHashing.ts'
+import { linkToScenario } from '../../../../store/url/linkToScenario.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
+import { MoreActionsMenu } from '../../../../ui/menus/MoreActionsMenu.tsx'
+import styles from './DhtCompareSettings.module.css'
+import { DhtMetricDefinitions } from './DhtMetricDefinitions.tsx'
+import type { DhtLookupComparison } from './model/lookupComparison.ts'
+import { createLookupScenario } from './model/lookupScenario.ts'
+import { createDhtCompareWorkload, DHT_COMPARE_NODE_COUNTS, DHT_FAILURE_LABELS } from './model/networkSizes.ts'
+import { type DhtCompareState, MAX_ID_NAME_LENGTH, validateIdOrName, withDhtCompareNodeCount } from './urlState.ts'
+
+const SIZE_LABELS = Object.fromEntries(DHT_COMPARE_NODE_COUNTS.map((nodes) => [nodes, nodes.toLocaleString('en')]))
+
+/** The controls for the start node, the key, the network size and the percentage of crashed nodes. */
+export function DhtCompareSettings({
+  place,
+  race,
+  onPlace,
+  children,
+}: {
+  place: DhtCompareState
+  race: DhtLookupComparison | undefined
+  onPlace(place: DhtCompareState): void
+  children: ReactNode
+}) {
+  const { nodes } = place
+  const nextKey = `key ${Number(/^key (\d{1,9})$/.exec(place.key)?.[1] ?? 0) + 1}`
+  return (
+    <div className={styles.settings} data-aside>
+      <Button onClick={() => onPlace({ ...place, key: nextKey })}>Look up another key</Button>
+      <LabeledSelect
+        label="Nodes"
+        options={SIZE_LABELS}
+        value={String(nodes)}
+        onChange={(chosen) => onPlace(withDhtCompareNodeCount(place, Number(chosen)))}
+      />
+      <LabeledSelect
+        label="Crashed nodes"
+        options={DHT_FAILURE_LABELS as Record<string, string>}
+        value={String(place.fail)}
+        onChange={(percent) => onPlace({ ...place, fail: Number(percent) })}
+      />
+      <MoreActionsMenu>
+        <NameField
+          label="From"
+          text={place.from}
+          id={race?.from}
+          nodes={nodes}
+          onText={(from) => onPlace({ ...place, from })}
+        />
+        <NameField
+          label="Key"
+          text={place.key}
+          id={race?.key}
+          nodes={nodes}
+          onText={(key) => onPlace({ ...place, key })}
+        />
+        {race?.runs.map((trip) => (
+          <Button
+            key={trip.name}
+            data-open-run={trip.name}
+            onClick={() =>
+              location.assign(linkToScenario(createLookupScenario(trip, race.networks.fail)) ?? location.hash)
+            }
+          >
+            Step through this lookup in {comparedDhtTitle(trip.name)}
+          </Button>
+        ))}
+      </MoreActionsMenu>
+      <DhtMetricDefinitions trips={race?.runs ?? []} />
+      {children}
+    </div>
+  )
+}
+
+/**
+ * A text field for an ID or a name, followed by the resulting ID. Invalid text stays in the field and is not applied.
+ */
+function NameField({
+  label,
+  text,
+  id,
+  nodes,
+  onText,
+}: {
+  label: string
+  text: string
+  id: DhtId | undefined
+  nodes: number
+  onText(text: string): void
+}) {
+  const [draft, setDraft] = useState<string>()
+  const note = useId()
+  const expected = draft === undefined ? undefined : validateIdOrName(draft.trim(), nodes)
+  // The page itself suggests names such as "node 2" and "key 1", so they need no warning.
+  const isClear = isNumeral(text) || /^(?:node|key) \d+$/.test(text)
+  const lookalike = isClear ? undefined : findIdentifierLookalike(text, { bits: createDhtCompareWorkload(nodes).bits })
+  const intended = lookalike?.intended?.text
+  return (
+    <div className={styles.name}>
+      <label>
+        {label}
+        <input
+          type="text"
+          value={draft ?? text}
+          maxLength={MAX_ID_NAME_LENGTH}
+          autoCapitalize="off"
+          spellCheck={false}
+          aria-invalid={expected !== undefined}
+          aria-describedby={note}
+          onBlur={() => setDraft(undefined)}
+          onChange={({ target: { value } }) => {
+            setDraft(value)
+            if (validateIdOrName(value.trim(), nodes) === undefined) onText(value.trim())
+          }}
+        />
+      </label>
+      <span id={note}>
+        {expected === undefined ? (
+          id !== undefined && String(id) !== text && `→ ${id}`
+        ) : (
+          <span role="alert">Enter {expected}.</span>
+        )}
+      </span>
+      {expected === undefined && lookalike !== undefined && (
+        <div className={styles.question} role="status">
+          “{text}” is treated as a name and hashed to an ID.
+          {intended !== undefined && (
+            <Button
+              onClick={() => {
+                setDraft(undefined)
+                onText(intended)
+              }}
+            >
+              Use {intended}
+            </Button>
+          )}
+        </div>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,20 @@
+import type { ReactNode } from 'react'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { DhtDiagram } from './DhtDiagram.tsx'
+import type { DhtLookupComparison } from './model/lookupComparison.ts'
+
+const MARGIN = 12
+
+/** Draws only Chord's ring and CAN's square, because five diagrams would be too small to tell apart. */
+export function drawDhtCompareThumbnail(
+  { runs }: DhtLookupComparison,
+  step: number,
+  { width, height }: ElementSize,
+): ReactNode {
+  const size = { width: width / 2 - 2 * MARGIN, height: height - 2 * MARGIN }
+  return runs.slice(0, 2).map((trip, i) => (
+    <g key={trip.name} transform={`translate(${MARGIN + (i * width) / 2} ${MARGIN})`}>
+      <DhtDiagram trip={trip} step={step} size={size} isNamed={false} />
+    </g>
+  ))
+}

@@ -1,0 +1,100 @@
+import { createYieldControl } from '../../../../experiments/experiment.ts'
+import type { LabPageKeySteps } from '../../../lab.ts'
+import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
+import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeans } from './model/dhtNetworks.ts'
+import { compareDhtLookups, type DhtLookupComparison } from './model/lookupComparison.ts'
+import { getPercentCorrect } from './model/lookupMetrics.ts'
+import { DEFAULT_DHT_COMPARE_STATE, type DhtCompareState, formatDhtCompareUrl, parseDhtCompareUrl } from './urlState.ts'
+
+const urlFor = (place: Partial<DhtCompareState>): string =>
+  formatDhtCompareUrl({ ...DEFAULT_DHT_COMPARE_STATE, ...place })
+const expectFacts = (facts: Readonly<Record<string, number | string | boolean>>) =>
+  Object.entries(facts).map(([path, equals]) => ({ path, equals }))
+
+/** A step number beyond the end of any lookup. It is clamped to the last step. */
+const LAST_STEP = 9999
+/** Claims are checked on the main thread, so the computation must still yield to keep the page responsive. */
+const NO_PROGRESS_REPORTS = { progress: () => {}, cancelled: () => false }
+
+async function loadComparison(rest: string): Promise<{ race: DhtLookupComparison; step: number }> {
+  const { place } = parseDhtCompareUrl(rest)
+  const comparison = compareDhtLookups(
+    await buildDhtNetworks(place.nodes, place.fail, createYieldControl(NO_PROGRESS_REPORTS)),
+    place,
+  )
+  return { race: comparison, step: Math.min(place.step, comparison.end) }
+}
+
+/** The key steps first show the similarities of the five DHTs, and then the costs of each. */
+export const dhtCompareKeySteps: LabPageKeySteps = {
+  beats: [
+    {
+      rest: urlFor({}),
+      claim: 'Five DHTs have the same 16 nodes and look up key 40. Each DHT *arranges the IDs in its own way*.',
+      check: expectFacts({ 'chord.key': '40', 'pastry.key': '220', 'kademlia.key': '101000' }),
+      notes: 'Key 40 is the hash of “tulip”. In all five DHTs, a node knows only some of the other nodes.',
+    },
+    {
+      rest: urlFor({ step: 1 }),
+      claim: 'Each lookup moves to a node that is closer to the key, but *each DHT measures distance differently*.',
+      check: expectFacts({ 'chord.distance': 15, 'can.distance': 13, 'pastry.distance': 1, 'kademlia.distance': 6 }),
+      question: 'Will all five lookups end at the same node?',
+    },
+    {
+      rest: urlFor({ step: LAST_STEP }),
+      claim:
+        'Four lookups end at node 43, but *the CAN lookup ends at node 12*. All are correct: each DHT assigns keys by its own rule.',
+      check: expectFacts({
+        'chord.owner': 43,
+        'pastry.owner': 43,
+        'tapestry.owner': 43,
+        'kademlia.owner': 43,
+        'can.owner': 12,
+        'can.isRight': true,
+      }),
+      question: 'How many hops will a lookup take with 1,000 nodes?',
+    },
+    {
+      rest: urlFor({ nodes: 1000, key: 'rose', step: LAST_STEP }),
+      claim:
+        'With 1,000 nodes, a lookup takes about *13 hops* in CAN and *2 hops* in Kademlia, where each node knows many more nodes.',
+      check: expectFacts({
+        'can.mean.entries': 5,
+        'can.mean.hops': 13,
+        'kademlia.mean.entries': 63,
+        'kademlia.mean.hops': 2,
+      }),
+      notes:
+        'On average, a CAN node knows 5 nodes and a Kademlia node knows 63. Larger routing tables give shorter paths. However, Kademlia queries several nodes per hop, so compare the message counts too.',
+    },
+    {
+      rest: urlFor({ nodes: 1000, fail: 50, key: 'rose', step: LAST_STEP }),
+      claim:
+        'Half of the nodes crash. Before any repair, *98%* of the lookups are correct in Chord, but only *3%* in CAN.',
+      check: expectFacts({ 'chord.mean.right': 98, 'can.mean.right': 3 }),
+      notes:
+        'About half of CAN’s space now has no owner. Most lookups for keys in the other half also fail. A CAN node has few neighbors, so often no live neighbor is closer to the key. The CAN paper describes remedies, but these lookups do not use them.',
+    },
+  ],
+  async facts(rest) {
+    const { race, step } = await loadComparison(rest)
+    const means = await measureDhtMeans(race.networks, createYieldControl(NO_PROGRESS_REPORTS))
+    return Object.fromEntries(
+      race.runs.map((trip, i) => {
+        const { name, key, workload, owner, isCorrect } = trip
+        const { keyText, distance } = DHT_DESCRIPTIONS[name]
+        const many = means[i] as DhtMeanMetrics
+        const mean = {
+          hops: Math.round(many.hops),
+          entries: Math.round(many.entries),
+          right: getPercentCorrect(many),
+        }
+        return [name, { key: keyText(key, workload), distance: distance(trip, step), owner, isRight: isCorrect, mean }]
+      }),
+    )
+  },
+  async draw(rest, size) {
+    const { race, step } = await loadComparison(rest)
+    return (await import('./drawThumbnail.tsx')).drawDhtCompareThumbnail(race, step, size)
+  },
+}

@@ -1,0 +1,50 @@
+import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
+import type { CanState } from '../../../../../protocols/overlays/can/state.ts'
+import { type CanZone, getCanPoint } from '../../../../../protocols/overlays/can/zones.ts'
+import { curveSection } from '../../../../../scene/graphics/geometry.ts'
+import { createBowedCurve, svgBoxPath, svgDiamondPath, trimCurveEnds } from '../../../layout/curves.ts'
+import { centerOfBox, projectCanPoint, projectCanZone, routeAroundTorus } from '../../../layout/torus.ts'
+import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
+import { createDhtDiagramLabel, createDhtDiagramPill, getVisitedDhtNodes } from './nodeShapes.ts'
+
+/** With more zones than this, the borders are drawn thinner, so that they do not obscure the lookup path. */
+const MAX_OUTLINED_ZONES = 64
+
+/**
+ * Lays out CAN as a square of zones. In a large network a label would cover several hops, so the start zone is outlined
+ * instead.
+ */
+export const layOutCanDiagram: DhtDiagramLayoutFunction = (run, step, { width, height }, isNamed) => {
+  const { workload, testbed, responsible } = run
+  const side = Math.min(width, height) - 2
+  const square = { x: (width - side) / 2, y: (height - side) / 2, width: side, height: side }
+  // No takeover happens on this page, so each node has exactly one zone.
+  const boxOf = (id: DhtId) => projectCanZone(square, (testbed.tables.get(id) as CanState).zones[0] as CanZone)
+  const middle = (id: DhtId) => centerOfBox(boxOf(id))
+  const outline = (ids: Iterable<DhtId>) => Array.from(ids, (id) => svgBoxPath(boxOf(id))).join('')
+  const visited = getVisitedDhtNodes(run, step)
+  const named = isNamed ? [...testbed.tables.keys()] : []
+  const extent = (id: DhtId) => (visited.includes(id) ? { width: 20, height: 20 } : { width: 14, height: 12 })
+  return {
+    shapes: [
+      { kind: 'vacant', path: outline(testbed.failed) },
+      { kind: workload.nodes > MAX_OUTLINED_ZONES ? 'mesh' : 'line', path: outline(testbed.tables.keys()) },
+      { kind: 'chosen', path: isNamed ? '' : outline([run.from]) },
+      { kind: 'owned', path: outline(responsible === undefined ? [] : [responsible]) },
+      { kind: 'key', path: svgDiamondPath(projectCanPoint(square, getCanPoint(run.key, workload)), 6) },
+    ],
+    arrows: run.queries.map((leg) => {
+      const from = middle(leg.from)
+      const { pieces } = routeAroundTorus(square, from, middle(leg.to), (to) =>
+        isNamed
+          ? trimCurveEnds(createBowedCurve(from, to, 0), extent(leg.from), extent(leg.to))
+          : createBowedCurve(from, to, 0),
+      )
+      return { leg, curves: pieces.map(({ curve, start, end }) => curveSection(curve, start, end)) }
+    }),
+    words: named.filter((id) => !visited.includes(id)).map((id) => createDhtDiagramLabel(run, id, middle(id))),
+    pills: named
+      .filter((id) => visited.includes(id))
+      .map((id) => ({ ...createDhtDiagramPill(id, middle(id), 19), width: Math.min(24, boxOf(id).width) })),
+  }
+}

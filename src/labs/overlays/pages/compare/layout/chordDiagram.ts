@@ -1,0 +1,75 @@
+import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
+import { distance, formatSvgPoint, lerp, pointBeforeEnd } from '../../../../../scene/graphics/geometry.ts'
+import { type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
+import { svgDiamondPath, trimCurveEnds } from '../../../layout/curves.ts'
+import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
+import {
+  createDhtDiagramLabel,
+  createDhtDiagramPill,
+  getVisitedDhtNodes,
+  smallCrossPath,
+  svgCirclePath,
+  ZERO_SIZE,
+} from './nodeShapes.ts'
+
+/** More dots than this would merge into a second ring, so larger networks show only the nodes on the lookup path. */
+const MAX_NODE_DOTS = 64
+const LABEL_OFFSET = 20
+const LABEL_GAP = 23
+
+/**
+ * Lays out Chord. Hops are drawn inside the ring. Node labels are outside, where they do not hide the short final hops.
+ */
+export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width, height }, isNamed) => {
+  const { workload, testbed, queries } = run
+  const size = 2 ** workload.bits
+  const centre = { x: width / 2, y: height / 2 }
+  const margin = isNamed ? LABEL_OFFSET + 7 : 8
+  const ring: RingLayout = {
+    centre,
+    radius: Math.min(width / 2 - margin, height / 2 - margin - 4),
+    size,
+    zoom: 1,
+  }
+  const on = (id: DhtId) => ringPointOf(ring, id)
+  const named = isNamed ? sortIdsAscending(testbed.tables.keys()) : []
+  const positions = spread(named, (LABEL_GAP * size) / (2 * Math.PI * (ring.radius + LABEL_OFFSET)))
+  const beside = (id: DhtId) => ringPointOf(ring, positions[named.indexOf(id)] as number, LABEL_OFFSET)
+  const ids = workload.nodes <= MAX_NODE_DOTS ? [...testbed.tables.keys()] : [run.from, ...queries.map(({ to }) => to)]
+  const visited = getVisitedDhtNodes(run, step)
+  return {
+    shapes: [
+      { kind: 'band', path: svgCirclePath(centre, ring.radius) },
+      {
+        kind: 'line',
+        path: named
+          .map((id) => `M${formatSvgPoint(on(id))}L${formatSvgPoint(pointBeforeEnd(on(id), beside(id), 10))}`)
+          .join(''),
+      },
+      { kind: 'chosen', path: svgCirclePath(on(run.from), 6) },
+      { kind: 'dot', path: ids.map((id) => (testbed.failed.has(id) ? '' : svgCirclePath(on(id), 3))).join('') },
+      { kind: 'cross', path: ids.map((id) => (testbed.failed.has(id) ? smallCrossPath(on(id)) : '')).join('') },
+      { kind: 'key', path: svgDiamondPath(on(run.key), 6) },
+    ],
+    arrows: queries.map((leg) => {
+      const [from, to] = [on(leg.from), on(leg.to)]
+      const control = pointBeforeEnd(centre, lerp(from, to, 0.5), Math.min(44, 12 + distance(from, to)))
+      return { leg, curves: [trimCurveEnds({ from, control, to }, ZERO_SIZE, { width: 6, height: 6 })] }
+    }),
+    words: named.filter((id) => !visited.includes(id)).map((id) => createDhtDiagramLabel(run, id, beside(id))),
+    pills: named.filter((id) => visited.includes(id)).map((id) => createDhtDiagramPill(id, beside(id), 19)),
+  }
+}
+
+/** Pushes ascending positions apart until adjacent positions are about `gap` apart. */
+function spread(ids: readonly DhtId[], gap: number): number[] {
+  const positions = [...ids]
+  for (let round = 0; round < 2 * ids.length; round++) {
+    for (let i = 1; i < positions.length; i++) {
+      const [low, high] = [positions[i - 1] as number, positions[i] as number]
+      const push = Math.max(0, gap - (high - low)) / 2
+      positions.splice(i - 1, 2, low - push, high + push)
+    }
+  }
+  return positions
+}

@@ -1,0 +1,92 @@
+import { use } from 'react'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { formatErrorSentences } from '../../../engine/scenario/validationError.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
+import { validateQuorumRequest } from '../../../protocols/quorum/validation/validateRequest.ts'
+import { useNotices } from '../../../store/notices.ts'
+import { performAction } from '../../../store/session/performAction.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
+import { useExclusiveOpen } from '../../../ui/menus/useExclusiveOpen.ts'
+import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
+import { QUORUM_LAYERS } from '../layers.ts'
+import { displayedOperationsAt } from '../model/displayedOperations.ts'
+import { findWriterClients, initialDisplayedKey } from '../model/participants.ts'
+import { QuorumPartitionAction } from './PartitionAction.tsx'
+import { partitionSideFields } from './partitionSideField.ts'
+import styles from './QuorumActionBar.module.css'
+
+/** The actions that the user can perform at any step: write, read and partition. */
+export function QuorumActionBar() {
+  const opened = useSession((session) => session.opened)
+  const control = useExclusiveOpen()
+  if (opened === undefined) return null
+  const { frame, scenario } = opened
+  const config = scenario.config as QuorumConfig
+  const shown = displayedOperationsAt(frame)
+  const key = shown.key ?? initialDisplayedKey(config, scenario.actions) ?? 'K14'
+  const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !config.nodes.includes(name))
+  const writers = findWriterClients(frame, scenario.actions)
+  const writer = shown.put?.client ?? clients[0] ?? 'writer'
+  // If every client is a writer, default to a new reader, which gets its own box below the replicas.
+  const reader = shown.get?.client ?? clients.findLast((name) => !writers.has(name)) ?? 'reader'
+  const replicas = createReplicaPlacement(config)(key)
+  const sides = partitionSideFields(frame, config)
+  const submit = (action: ScenarioAction): boolean => {
+    const errors = validateQuorumRequest(action, config)
+    if (errors.length === 0) return performAction(action)
+    const title = `Cannot run ${action.do}()`
+    useNotices.getState().show({ kind: 'error', clearsOnStep: true, title, lines: formatErrorSentences(errors) })
+    return false
+  }
+  const puts = frame.operations.filter(({ description }) => (description as { do: string }).do === 'put').length
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={QUORUM_LAYERS} />
+  return (
+    <div className={styles.bar}>
+      <ActionForm
+        {...control('put')}
+        label="Write a value"
+        submitLabel={() => 'Write'}
+        fields={[
+          { name: 'client', label: 'Client', kind: 'text', initial: writer },
+          ...sides,
+          { name: 'key', label: 'Key', kind: 'text', initial: key },
+          { name: 'value', label: 'Value', kind: 'text', initial: `v${puts + 1}` },
+        ]}
+        onSubmit={(values) => submit({ do: 'put', ...trimValues(values) })}
+      />
+      <ActionForm
+        {...control('get')}
+        label="Read a key"
+        submitLabel={() => 'Read'}
+        fields={[
+          { name: 'client', label: 'Client', kind: 'text', initial: reader },
+          ...sides,
+          { name: 'key', label: 'Key', kind: 'text', initial: key },
+          {
+            name: 'from',
+            label: 'Replicas to ask first (default: all)',
+            kind: 'set',
+            // The user may enter a key that is stored on other nodes, so list all nodes, starting with the current
+            // key's replicas.
+            options: [...replicas, ...config.nodes.filter((name) => !replicas.includes(name))],
+            initial: '',
+          },
+        ]}
+        onSubmit={({ from, ...values }) => {
+          const first = from === undefined || from === '' ? {} : { from: from.split(',') }
+          return submit({ do: 'get', ...trimValues(values), ...first })
+        }}
+      />
+      <QuorumPartitionAction {...control('cut')} frame={frame} config={config} />
+      <PhoneViewMenu layers={QUORUM_LAYERS} />
+    </div>
+  )
+}
+
+function trimValues(values: Readonly<Record<string, string>>): Record<string, string> {
+  return Object.fromEntries(Object.entries(values).map(([name, text]) => [name, text.trim()]))
+}

@@ -1,0 +1,84 @@
+import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { withQuorumConfig, withReplicaCount } from './scenarioEdits.ts'
+
+/**
+ * Changes N reversibly. A smaller N removes replicas from gets and a larger N adds nodes, so applying each change to
+ * the previous result would lose information. Instead, each change starts from the scenario before the first change,
+ * unless the user has since edited the nodes, the placement or the actions.
+ *
+ * @returns A function that returns a scenario with a different N.
+ */
+export function createReplicaCountEditor(): (scenario: Scenario, n: number) => Scenario {
+  let base: Scenario | undefined
+  return (scenario, n) => {
+    base = (base && updateBase(base, scenario)) ?? scenario
+    return withReplicaCount(base, n)
+  }
+}
+
+/** Returns `base` with the user's later edits applied, or undefined if `scenario` was not derived from `base`. */
+function updateBase(base: Scenario, scenario: Scenario): Scenario | undefined {
+  const baseConfig = base.config as QuorumConfig
+  const currentConfig = scenario.config as QuorumConfig
+  const moved = withReplicaCount(base, currentConfig.n)
+  const expectedConfig = moved.config as QuorumConfig
+  const isDerivedFromBase =
+    sameData(currentConfig.nodes, expectedConfig.nodes) &&
+    sameData(currentConfig.placement, expectedConfig.placement) &&
+    matchesIgnoringMessageActions(scenario.actions, moved.actions)
+  if (!isDerivedFromBase) return undefined
+  // Restore W and R if a smaller N had lowered them, but keep values that the user chose.
+  const w = currentConfig.w === expectedConfig.w ? baseConfig.w : currentConfig.w
+  const r = currentConfig.r === expectedConfig.r ? baseConfig.r : currentConfig.r
+  const config: QuorumConfig = {
+    ...currentConfig,
+    n: baseConfig.n,
+    nodes: baseConfig.nodes,
+    placement: baseConfig.placement,
+    w,
+    r,
+  }
+  const before = { ...scenario, config: baseConfig, actions: base.actions }
+  return sameData(config, baseConfig) ? before : withQuorumConfig(before, config)
+}
+
+/**
+ * Whether `actions` equals `all`, except for missing user actions on messages. An edit removes such actions if their
+ * messages no longer exist (`edit` in store/session/userEdits.ts).
+ */
+function matchesIgnoringMessageActions(actions: readonly ScenarioAction[], all: readonly ScenarioAction[]): boolean {
+  let found = 0
+  for (const action of all) {
+    const next = actions[found]
+    if (next !== undefined && sameData(comparableAction(next), comparableAction(action))) found++
+    else if (action.message === undefined) return false
+  }
+  return found === actions.length
+}
+
+/**
+ * Returns an action without its milestone. For a user action, also removes the step and message numbers, which change
+ * between runs.
+ */
+function comparableAction({
+  mark: _mark,
+  mark_id: _markId,
+  at_event: _event,
+  message_name: _name,
+  ...action
+}: ScenarioAction): object {
+  if (action.at_step === undefined) return action
+  const { at_step: _step, message: _message, ...deed } = action
+  return deed
+}
+
+/** Whether two values are equal as JSON, ignoring the order of fields. */
+function sameData(a: unknown, b: unknown): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b
+  const [fields, others] = [Object.entries(a), Object.entries(b)]
+  return (
+    fields.length === others.length &&
+    fields.every(([name, value]) => Object.hasOwn(b, name) && sameData(value, b[name as keyof typeof b]))
+  )
+}

@@ -1,0 +1,105 @@
+import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
+
+/** The largest N that a slider offers, unless the scenario has more nodes. The W by R table is complete up to it. */
+export const MAX_SLIDER_N = 12
+
+/** Returns the sizes 1 to n, or only `maxCount` of them centered on the chosen size. */
+export function sizesAround(chosen: number, n: number, maxCount: number): number[] {
+  const count = Math.min(n, maxCount)
+  const first = Math.max(1, Math.min(chosen - Math.floor(maxCount / 2), n - count + 1))
+  return Array.from({ length: count }, (_, i) => first + i)
+}
+
+/** Names the sizes that an edit changes, such as "W and R", for the Undo label. */
+export const formatSizeNames = (change: object): string =>
+  Object.keys(change)
+    .map((name) => name.toUpperCase())
+    .join(' and ')
+
+/** Returns the scenario with different quorum sizes, or a different number of follower acks. */
+export function withQuorumSizes(
+  scenario: Scenario,
+  quorums: { readonly w?: number; readonly r?: number; readonly ackAfter?: number },
+): Scenario {
+  return withQuorumConfig(scenario, quorums)
+}
+
+/** Returns the scenario with a changed configuration. Removes action milestones whose labels may no longer be true. */
+export function withQuorumConfig(scenario: Scenario, change: Partial<QuorumConfig>): Scenario {
+  const old = scenario.config as QuorumConfig
+  const config: QuorumConfig = { ...old, ...change }
+  const isMarkValid = (action: ScenarioAction) => isMarkStillValid(action, config, config.scheme !== old.scheme)
+  return {
+    ...scenario,
+    config,
+    actions: scenario.actions.map((action) => (isMarkValid(action) ? action : withoutMark(action))),
+  }
+}
+
+/**
+ * Whether an action's milestone label is still true with different quorums or policies. The action itself is repeated,
+ * but a refused write may lead to a different write quorum, and a get may contact more replicas than it lists.
+ */
+function isMarkStillValid({ do: verb, from }: ScenarioAction, { r }: QuorumConfig, hasOtherScheme: boolean): boolean {
+  if (verb === 'put') return true
+  if (hasOtherScheme || verb === 'refuse') return false
+  return verb !== 'get' || from === undefined || (from as readonly string[]).length >= r
+}
+
+function withoutMark(marked: ScenarioAction): ScenarioAction {
+  const { mark: _mark, mark_id: _markId, ...action } = marked
+  return action as ScenarioAction
+}
+
+/**
+ * Returns the scenario with a different N. W and R are limited to N, and nodes are added if there are too few. Each
+ * explicit placement is truncated, or extended with the next nodes.
+ */
+export function withReplicaCount(scenario: Scenario, n: number): Scenario {
+  const old = scenario.config as QuorumConfig
+  const clients = new Set(scenario.actions.flatMap(({ client }) => (typeof client === 'string' ? [client] : [])))
+  const nodes = withMinimumNodeCount(old.nodes, n, clients)
+  const placement = Object.fromEntries(
+    Object.entries(old.placement).map(([key, replicas]) => {
+      const others = nodes.filter((name) => !replicas.includes(name))
+      return [key, [...replicas, ...others].slice(0, n)]
+    }),
+  )
+  const config: QuorumConfig = {
+    ...old,
+    nodes,
+    n,
+    w: Math.min(old.w, n),
+    r: Math.min(old.r, n),
+    placement,
+  }
+  const replicasOf = createReplicaPlacement(config)
+  const actions = scenario.actions.map((action) => withinPlacement(action, replicasOf))
+  return { ...scenario, config, actions }
+}
+
+/** Adds nodes with unused names (N1, N2 and so on) until there are at least `count`. */
+function withMinimumNodeCount(nodes: readonly string[], count: number, taken: ReadonlySet<string>): string[] {
+  const names = [...nodes]
+  for (let i = 1; names.length < count; i++) {
+    const name = `N${i}`
+    if (!names.includes(name) && !taken.has(name)) names.push(name)
+  }
+  return names
+}
+
+/**
+ * Restricts a get to the replicas that still store its key. Removes its milestone, whose label may name the removed
+ * replicas.
+ */
+function withinPlacement(action: ScenarioAction, replicasOf: (key: string) => readonly string[]): ScenarioAction {
+  if (action.do !== 'get' || action.from === undefined) return action
+  const from = action.from as readonly string[]
+  const replicas = replicasOf(action.key as string)
+  const kept = from.filter((name) => replicas.includes(name))
+  if (kept.length === from.length) return action
+  const { from: _from, mark: _mark, mark_id: _markId, ...rest } = action
+  return kept.length === 0 ? rest : { ...rest, from: kept }
+}

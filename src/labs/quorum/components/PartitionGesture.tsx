@@ -1,0 +1,56 @@
+import { type PointerEvent, useState } from 'react'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
+import { performAction } from '../../../store/session/performAction.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { usePartitionGesture } from '../actions/usePartitionGesture.ts'
+import { splitNodesByLine } from '../layout/splitByLine.ts'
+import type { QuorumStageLayout } from '../layout/stageLayout.ts'
+import styles from './PartitionGesture.module.css'
+
+/**
+ * An overlay on which the user draws a line to partition the network. It is active while the partition form is open.
+ */
+export function PartitionGestureOverlay({ layout }: { layout: QuorumStageLayout }) {
+  const armed = usePartitionGesture((gesture) => gesture.armed)
+  const arm = usePartitionGesture((gesture) => gesture.arm)
+  const [line, setLine] = useState<{ from: Point; to: Point }>()
+  if (!armed && line === undefined) return null
+  const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): Point => {
+    const { left, top } = currentTarget.getBoundingClientRect()
+    return { x: clientX - left, y: clientY - top }
+  }
+  const finish = (to: Point) => {
+    const { frame } = useSession.getState().opened ?? {}
+    setLine(undefined)
+    if (line === undefined || frame === undefined) return
+    const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !layout.positions.has(name))
+    const groups = splitNodesByLine(line.from, to, layout, clients)
+    if (groups !== undefined) performAction({ do: 'partition', groups })
+    arm(false)
+  }
+  return (
+    <div
+      className={styles.pad}
+      style={{ height: layout.height }}
+      data-cut-pad="true"
+      onPointerDown={(event) => {
+        event.currentTarget.setPointerCapture(event.pointerId)
+        const from = pointOf(event)
+        setLine({ from, to: from })
+      }}
+      onPointerMove={(event) => {
+        const to = pointOf(event)
+        setLine((old) => old && { ...old, to })
+      }}
+      onPointerUp={(event) => finish(pointOf(event))}
+      onPointerCancel={() => setLine(undefined)}
+    >
+      {line && (
+        <svg className={styles.line} aria-hidden="true">
+          <path d={`M${formatSvgPoint(line.from)}L${formatSvgPoint(line.to)}`} />
+        </svg>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,29 @@
+import type { PartitionLineShape } from '../layout/partitionLines.ts'
+import styles from './PartitionLine.module.css'
+
+/** Draws the zigzag line of a network partition, with the labels of the two sides. */
+export function QuorumPartitionLine({ cut, size, zoom }: { cut: PartitionLineShape; size: number; zoom: number }) {
+  const { x, y } = cut.labelAt
+  return (
+    <g data-cut={`${cut.left}, ${cut.right}`}>
+      <path className={styles.line} d={cut.path} strokeWidth={2 * zoom} />
+      {(
+        [
+          [cut.left, -1],
+          [cut.right, 1],
+        ] as const
+      ).map(([name, toward]) => (
+        <text
+          key={name}
+          className={`${styles.side} ${toward < 0 ? styles.before : ''}`}
+          x={x + toward * 14 * zoom}
+          y={y}
+          fontSize={size}
+          dy="0.34em"
+        >
+          {name}
+        </text>
+      ))}
+    </g>
+  )
+}

@@ -1,0 +1,207 @@
+import { memo } from 'react'
+import { curveToSvgPath, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import { useView } from '../../../store/view.ts'
+import type { QuorumClientShape } from '../layout/clientShapes.ts'
+import type { PastMessageShape } from '../layout/pastMessages.ts'
+import type { QuorumOverlapShape, QuorumSetShape } from '../layout/quorumSetShapes.ts'
+import type { QuorumShapes } from '../layout/quorumShapes.ts'
+import { OUTCOME_BADGE_SYMBOLS, OUTCOME_BADGE_TEXTS, type OutcomeBadgeKind } from '../model/outcomeBadge.ts'
+import { QuorumPartitionLine } from './PartitionLine.tsx'
+import styles from './QuorumFigure.module.css'
+import { QuorumReplica } from './QuorumReplica.tsx'
+import { ReadQuorumHandles } from './ReadQuorumHandles.tsx'
+
+/** Draws the static parts of the figure: clients, replicas, quorum outlines and past messages. */
+export const QuorumFigure = memo(function QuorumFigure({
+  marks,
+  zoom,
+  hasGrips = false,
+}: {
+  marks: QuorumShapes
+  zoom: number
+  /** Whether the read quorum can be dragged. */
+  hasGrips?: boolean
+}) {
+  const small = Math.max(13, 14.5 * zoom)
+  return (
+    <>
+      <g>
+        {marks.overlaps.map((overlap) => (
+          <Overlap key={overlap.left} overlap={overlap} zoom={zoom} />
+        ))}
+        {marks.sets.map((set) => (
+          <path key={set.kind} className={styles[set.kind]} d={set.path} strokeWidth={2.25 * zoom} />
+        ))}
+      </g>
+      <g>
+        {marks.partitionLines.map((line) => (
+          <QuorumPartitionLine key={line.labelAt.x} cut={line} size={small} zoom={zoom} />
+        ))}
+      </g>
+      <g>
+        {marks.pastMessages.map((arrow) => (
+          <PastMessageArrow key={arrow.name} way={arrow} zoom={zoom} />
+        ))}
+      </g>
+      {marks.sets.map((set) => (
+        <QuorumLabel key={set.kind} set={set} size={small} zoom={zoom} />
+      ))}
+      {hasGrips && <ReadQuorumHandles marks={marks} />}
+      <g>
+        {marks.replicas.map((replica) => (
+          <QuorumReplica key={replica.name} replica={replica} zoom={zoom} />
+        ))}
+      </g>
+      <g>
+        {marks.boxes.map((box) => (
+          <ClientBox key={box.name} box={box} zoom={zoom} />
+        ))}
+      </g>
+      <g>
+        {marks.pastMessages.map(
+          (arrow) =>
+            arrow.label !== '' && (
+              <text
+                key={arrow.name}
+                className={`${styles.wayLabel} ${styles[arrow.labelTone]} ${arrow.tone === 'lost' ? styles.afterCross : ''}`}
+                x={arrow.labelAt.x + (arrow.tone === 'lost' ? 13 * zoom : 0)}
+                y={arrow.labelAt.y}
+                fontSize={small}
+                dy="0.34em"
+              >
+                {arrow.label}
+              </text>
+            ),
+        )}
+      </g>
+    </>
+  )
+})
+
+function Overlap({ overlap, zoom }: { overlap: QuorumOverlapShape; zoom: number }) {
+  return (
+    <rect
+      className={styles.overlap}
+      x={overlap.left}
+      y={overlap.top}
+      width={overlap.right - overlap.left}
+      height={overlap.bottom - overlap.top}
+      rx={14 * zoom}
+    />
+  )
+}
+
+function QuorumLabel({ set, size, zoom }: { set: QuorumSetShape; size: number; zoom: number }) {
+  return (
+    <text
+      className={styles.setLabel}
+      x={set.labelAt.x}
+      y={set.labelAt.y}
+      fontSize={size}
+      strokeWidth={10 * zoom}
+      dy="0.34em"
+    >
+      {set.label}
+    </text>
+  )
+}
+
+function PastMessageArrow({ way, zoom }: { way: PastMessageShape; zoom: number }) {
+  const marked = useView((view) => view.markedMessages.has(way.message)) || undefined
+  if (way.tone === 'plain') {
+    return (
+      <path
+        className={styles.way}
+        d={curveToSvgPath(way.curve)}
+        strokeWidth={1.5 * zoom}
+        markerEnd="url(#head-route)"
+        data-way={way.name}
+        data-marked={marked}
+      />
+    )
+  }
+  const { labelAt, curve } = way
+  const arm = 5.5 * zoom
+  return (
+    <g className={styles.lostWay} strokeWidth={1.75 * zoom} data-way={way.name} data-lost="true" data-marked={marked}>
+      <path className={styles.lostLine} d={`M${formatSvgPoint(curve.from)}L${formatSvgPoint(labelAt)}`} />
+      <path
+        className={styles.lostCross}
+        strokeWidth={2.5 * zoom}
+        d={`M${labelAt.x - arm} ${labelAt.y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`}
+      />
+    </g>
+  )
+}
+
+function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
+  const { at, width, height, name, call, outcome, tone, changed, active, selected } = box
+  const size = Math.max(13, 15 * zoom)
+  const outcomeTone = `${changed ? styles.changed : ''} ${tone === 'failed' ? styles.failedText : ''}`
+  return (
+    <g
+      className={`${styles.box} ${styles[tone]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
+      transform={`translate(${at.x} ${at.y})`}
+      data-node={name}
+      data-outcome={outcome}
+      data-label={box.label}
+    >
+      <title>{box.title}</title>
+      {selected && (
+        <rect
+          className={styles.halo}
+          x={-width / 2 - 4.5 * zoom}
+          y={-height / 2 - 4.5 * zoom}
+          width={width + 9 * zoom}
+          height={height + 9 * zoom}
+          rx={11 * zoom}
+          strokeWidth={2.5 * zoom}
+        />
+      )}
+      <rect
+        className={styles.frame}
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={8 * zoom}
+        strokeWidth={(active || selected ? 2.25 : 1.75) * zoom}
+      />
+      <text className={styles.client} x={-width / 2 + box.inset} fontSize={size} dy="0.34em">
+        <tspan className={styles.bold}>{box.shortName}</tspan>
+        {call !== '' && (
+          <tspan className={styles.call} dx="0.5em">
+            {call}
+          </tspan>
+        )}
+        {outcome !== '' && (
+          <tspan className={`${styles.outcome} ${outcomeTone}`} dx="0.45em">
+            {/* A separate element keeps the arrow between the call and the outcome, whatever the outcome's writing direction. */}
+            <tspan>→</tspan> <tspan>{outcome}</tspan>
+          </tspan>
+        )}
+      </text>
+      {box.label && <OutcomeBadge label={box.label} box={box} zoom={zoom} />}
+    </g>
+  )
+}
+
+/** Draws the outcome of a client's request at the outer edge of its box. */
+function OutcomeBadge({ label, box, zoom }: { label: OutcomeBadgeKind; box: QuorumClientShape; zoom: number }) {
+  const size = Math.max(13, 13 * zoom)
+  const text = `${OUTCOME_BADGE_SYMBOLS[label]} ${OUTCOME_BADGE_TEXTS[label]}`
+  const width = text.length * size * 0.58 + 14 * zoom
+  const height = size * 1.5
+  const y = (box.outside === 'above' ? -1 : 1) * (box.height / 2 + 4 * zoom)
+  return (
+    <g
+      className={`${styles.label} ${styles[label]}`}
+      transform={`translate(${box.width / 2 - width / 2 - 10 * zoom} ${y})`}
+    >
+      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} strokeWidth={1.5 * zoom} />
+      <text fontSize={size} dy="0.35em">
+        {text}
+      </text>
+    </g>
+  )
+}

@@ -1,0 +1,183 @@
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import type { HandoffHintShape } from '../layout/hintShapes.ts'
+import { type QuorumReplicaShape, VALUE_WIDTH_PER_RADIUS } from '../layout/replicaShapes.ts'
+import styles from './QuorumFigure.module.css'
+
+/** Draws a replica: a circle with its value, its name and its status label. */
+export function QuorumReplica({ replica, zoom }: { replica: QuorumReplicaShape; zoom: number }) {
+  const { name, at, radius, look, word, active, selected, before, lines, hint } = replica
+  const isLarge = radius >= 26 * zoom
+  const minFontSize = Math.max(13, 13 * zoom)
+  // A long value uses a smaller font, so that it fits in the circle.
+  const size = Math.max(
+    minFontSize,
+    Math.min(22 * zoom, radius * 0.55, (VALUE_WIDTH_PER_RADIUS * radius) / estimateTextWidth(replica.value, 1)),
+  )
+  const labelSize = isLarge ? Math.max(14, 16 * zoom) : minFontSize
+  const isTiny = radius < 11
+  const { note } = replica
+  const wordTone = replica.missed || note?.differs ? styles.missed : undefined
+  const noteAt = radius + labelSize * 1.25 + (replica.words === 'under' && word !== '' ? 34 : 19) * zoom
+  return (
+    <g
+      className={`${styles.replica} ${styles[look]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
+      transform={`translate(${at.x} ${at.y})`}
+      data-node={name}
+      data-look={look}
+      data-value={lines.join(' | ')}
+      data-hint={hint?.text}
+      data-note={note?.text}
+    >
+      <title>{replica.title}</title>
+      <circle className={styles.target} r={Math.max(radius + 4, 13)} />
+      <circle className={styles.disc} r={radius} strokeWidth={(active || selected ? 2.5 : 1.75) * zoom} />
+      {selected && <circle className={styles.halo} r={radius + 4.5 * zoom} strokeWidth={2.5 * zoom} />}
+      {replica.rings.map((ring) => (
+        <circle key={ring} className={styles[ring]} r={radius + (ring === 'write' ? 3 : 6)} strokeWidth={2} />
+      ))}
+      {look === 'down' ? (
+        <DownSymbol radius={radius} zoom={zoom} />
+      ) : (
+        look !== 'other' &&
+        !isTiny && (
+          <>
+            {lines.length > 1 && <Siblings replica={replica} zoom={zoom} />}
+            {before !== undefined && (
+              <>
+                <Highlight text={replica.value} size={size} zoom={zoom} dy={isLarge ? 0.34 * size : 0} />
+                {isLarge && (
+                  <text
+                    className={styles.before}
+                    data-value-is="old"
+                    y={-radius * 0.36}
+                    fontSize={Math.max(minFontSize, size * 0.68)}
+                    dy="0.34em"
+                  >
+                    {before}
+                  </text>
+                )}
+              </>
+            )}
+            {lines.length === 1 && (
+              <text
+                className={styles.copy}
+                data-value-is={before === undefined ? undefined : 'new'}
+                y={before !== undefined && isLarge ? 0.34 * size : 0}
+                fontSize={size}
+                dy="0.35em"
+              >
+                {replica.value}
+              </text>
+            )}
+          </>
+        )
+      )}
+      <text className={styles.name} y={radius + labelSize * (isLarge ? 1.25 : 1.35)} fontSize={labelSize}>
+        <tspan className={styles.bold}>{replica.label}</tspan>
+        {replica.words === 'beside' && word !== '' && (
+          <tspan className={wordTone} dx="0.35em">
+            {word}
+          </tspan>
+        )}
+        {replica.words === 'under' && word !== '' && (
+          <tspan className={wordTone} x={0} dy="1.1em" fontSize={minFontSize}>
+            {word}
+          </tspan>
+        )}
+      </text>
+      {note && (
+        <text
+          className={`${styles.note} ${note.leads ? styles.leads : ''} ${note.differs ? styles.missed : ''}`}
+          y={noteAt}
+          fontSize={minFontSize}
+        >
+          {note.text}
+        </text>
+      )}
+      {hint && (
+        <HintTicket hint={hint} zoom={zoom} y={look === 'other' ? -radius - 24 * zoom : radius + labelSize * 2.75} />
+      )}
+      {replica.refuses && (
+        <text className={styles.refuses} y={-radius * 0.62} fontSize={minFontSize} dy="0.34em">
+          {isLarge ? 'refuses' : '!'}
+        </text>
+      )}
+    </g>
+  )
+}
+
+/** Draws concurrent versions one below the other, separated by a line. */
+function Siblings({ replica: { lines, radius, changed }, zoom }: { replica: QuorumReplicaShape; zoom: number }) {
+  const longest = Math.max(...lines.map((line) => line.length))
+  const size = Math.max(zoom > 1 ? 13 * zoom : 11, Math.min(17 * zoom, radius * 0.42, (2.5 * radius) / longest))
+  const width = longest * size * 0.62 + 10 * zoom
+  return (
+    <>
+      {changed && (
+        <g className={styles.highlight}>
+          <rect x={-width / 2} y={-1.25 * size} width={width} height={2.5 * size} rx={3 * zoom} />
+          <path d={`M${-width / 2} ${1.25 * size}h${width}`} strokeWidth={2 * zoom} />
+        </g>
+      )}
+      <path className={styles.between} d={`M${-radius * 0.5} 0h${radius}`} strokeWidth={1.25 * zoom} />
+      {lines.map((line, i) => (
+        <text key={line} className={styles.copy} y={(i - 0.5) * 1.2 * size} fontSize={size} dy="0.35em">
+          {line}
+        </text>
+      ))}
+    </>
+  )
+}
+
+/** Draws the writes that a fallback node stores for hinted handoff, in the shape of a ticket. */
+function HintTicket({ hint, zoom, y }: { hint: HandoffHintShape; zoom: number; y: number }) {
+  const [half, height, notch] = [hint.width / 2, 22 * zoom, 4 * zoom]
+  const side = height / 2 - notch
+  return (
+    <g transform={`translate(0 ${y})`} className={styles.ticket}>
+      <path
+        strokeWidth={1.5 * zoom}
+        d={`M${-half} ${-height / 2}H${half}v${side}a${notch} ${notch} 0 0 0 0 ${2 * notch}v${side}H${-half}v${-side}a${notch} ${notch} 0 0 0 0 ${-2 * notch}z`}
+      />
+      <text fontSize={Math.max(13, 13 * zoom)} dy="0.35em">
+        {hint.text}
+      </text>
+    </g>
+  )
+}
+
+/** Draws the highlight behind a value that has just changed. */
+function Highlight({ text, size, zoom, dy }: { text: string; size: number; zoom: number; dy: number }) {
+  const width = text.length * size * 0.62 + 12 * zoom
+  const height = size * 1.35
+  return (
+    <g className={styles.highlight}>
+      <rect x={-width / 2} y={dy - height / 2} width={width} height={height} rx={3 * zoom} />
+      <path d={`M${-width / 2} ${dy + height / 2}h${width}`} strokeWidth={2 * zoom} />
+    </g>
+  )
+}
+
+function DownSymbol({ radius, zoom }: { radius: number; zoom: number }) {
+  const half = Math.min(19 * zoom, radius * 0.55)
+  const arm = half * 0.36
+  return (
+    <>
+      {radius > 18 && (
+        <rect
+          className={styles.downBox}
+          x={-half}
+          y={-half * 0.75}
+          width={2 * half}
+          height={1.5 * half}
+          rx={3 * zoom}
+        />
+      )}
+      <path
+        className={styles.cross}
+        strokeWidth={2.25 * zoom}
+        d={`M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`}
+      />
+    </>
+  )
+}

@@ -1,0 +1,292 @@
+import { use, useMemo, useRef } from 'react'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { frameFocus } from '../../../scene/frameFocus.ts'
+import { findViolationRanges } from '../../../scene/timeline/violationRanges.ts'
+import { CompareSideContext } from '../../../store/compareSide.ts'
+import { isEmbedded } from '../../../store/embedded.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
+import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
+import { quorumNodeActions } from '../actions/nodeActions.ts'
+import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
+import { QUORUM_LAYERS } from '../layers.ts'
+import { layOutQuorumPresenter, presenterTreesSize } from '../layout/presenterLayout.ts'
+import { layOutQuorumShapes } from '../layout/quorumShapes.ts'
+import { layOutQuorumStage, type QuorumStageLayout, SHORT_SCREEN_QUERY } from '../layout/stageLayout.ts'
+import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
+import { createSharedKeyTest, merkleComparisonAt } from '../merkle/merkleComparison.ts'
+import { positionMerkleTrees } from '../merkle/treesPosition.ts'
+import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
+import { displayedOperationsAt } from '../model/displayedOperations.ts'
+import { initialDisplayedKey, quorumParticipantsOf } from '../model/participants.ts'
+import { QuorumCode } from '../panes/QuorumCode.tsx'
+import { truncateLabel } from '../text.ts'
+import { PartitionGestureOverlay } from './PartitionGesture.tsx'
+import { QuorumFigure } from './QuorumFigure.tsx'
+import styles from './QuorumStage.module.css'
+import { QuorumTable } from './QuorumTable.tsx'
+import { QuorumRepliesTable } from './RepliesTable.tsx'
+import { createReadQuorumDrag, MOVE_READ_QUORUM_ITEM } from './readQuorumDrag.tsx'
+
+/** Shows the replicas of a key with the clients above and below them, and the code and replies at the bottom. */
+export function QuorumStage() {
+  const opened = useSession((session) => session.opened)
+  const presenting = useView((view) => view.presenting)
+  const selected = useSelectedNode()
+  // Only a node that the user selected gets a double ring. The inspector also follows the current event.
+  const chosen = useView((view) => view.selected)
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const zoom = useFigureZoom()
+  const asTabs = useMediaQuery(TABBED_SIDEBAR_QUERY)
+  const isLow = useMediaQuery(SHORT_SCREEN_QUERY)
+  const frame = opened?.frame
+  const scenario = opened?.scenario
+  const layers = useLayerVisibility(QUORUM_LAYERS)
+  const focus = useMemo(() => frame && frameFocus(frame), [frame])
+  const shown = useMemo(() => {
+    if (frame === undefined || scenario === undefined) return undefined
+    const found = displayedOperationsAt(frame)
+    const key = found.key ?? initialDisplayedKey(scenario.config as QuorumConfig, scenario.actions)
+    return { ...found, key }
+  }, [frame, scenario])
+  const participants = useMemo(
+    () =>
+      frame && shown && scenario
+        ? quorumParticipantsOf(frame, scenario.config as QuorumConfig, scenario.actions, shown.key)
+        : undefined,
+    [frame, shown, scenario],
+  )
+  const config = scenario?.config as QuorumConfig
+  const recording = opened?.recording
+  const length = opened?.length ?? 0
+  // Recomputed when the recording grows, not at every step.
+  const hasViolation = useMemo(
+    () =>
+      recording !== undefined &&
+      findViolationRanges(recording, opened?.protocol.suite.properties ?? [], { first: 0, last: length }, config)
+        .length > 0,
+    [recording, length, opened?.protocol, config],
+  )
+  // The scenario of the current branch includes the user's actions.
+  const branch = opened?.tree.branch(opened.branch).scenario
+  const hasAction = (action: string) => branch?.actions.some((candidate) => candidate.do === action) ?? false
+  const hasPartition = hasAction('partition')
+  const hasAntiEntropy = hasAction('antiEntropy') || config?.antiEntropy_s !== undefined
+  const presenterLayout = useMemo(
+    () =>
+      presenting && participants && size ? layOutQuorumPresenter(participants, size, zoom, hasAntiEntropy) : undefined,
+    [presenting, participants, size, zoom, hasAntiEntropy],
+  )
+  // In a side-by-side comparison, the figure also uses the space of the replies table.
+  const fills = use(CompareSideContext) !== undefined && !hasAntiEntropy
+  const drawnHeight = size ? (fills ? size.height - 8 : figureHeight(size, zoom, presenting, asTabs)) : 0
+  // If the run has a violation, reserve the space for its explanation from the first step.
+  const strip = hasViolation && size && !isLow && !presenterLayout ? stripHeight(size) : 0
+  const comparison = useMemo(
+    () => frame && merkleComparisonAt(frame, selected as QuorumNodeName | undefined, createSharedKeyTest(config)),
+    [frame, config, selected],
+  )
+  const trees = useMemo(
+    () =>
+      comparison && size && !presenterLayout
+        ? positionMerkleTrees(comparison, size, size.height - figureHeight(size, zoom, presenting, asTabs), {
+            zoom,
+            presenting,
+            asTabs,
+          })
+        : undefined,
+    [comparison, size, zoom, presenting, asTabs, presenterLayout],
+  )
+  const hasTrees = trees !== undefined || (presenterLayout?.trees === true && comparison !== undefined)
+  const shapes = useMemo(() => {
+    if (!frame || !focus || !shown || !participants || !size) return undefined
+    const { width, height } = presenterLayout?.figure ?? {
+      width: size.width,
+      height: drawnHeight - (trees ? trees.over : strip),
+    }
+    const layout = layOutQuorumStage(participants, width, height, zoom, presenting)
+    const { read, scheme } = config
+    const scene = {
+      frame,
+      focus,
+      shown,
+      cast: participants,
+      layout,
+      selected: chosen,
+      read,
+      scheme,
+      labelled: hasPartition,
+    }
+    return layOutQuorumShapes(scene, hasTrees ? { ...layers, sets: false, ways: false } : layers)
+  }, [
+    frame,
+    focus,
+    shown,
+    participants,
+    size,
+    zoom,
+    presenting,
+    drawnHeight,
+    chosen,
+    layers,
+    trees,
+    hasTrees,
+    presenterLayout,
+    strip,
+    config,
+    hasPartition,
+  ])
+  if (opened === undefined || frame === undefined || shown === undefined || scenario === undefined) return null
+
+  const ids = frame.addresses
+  const hasCorner =
+    participants !== undefined && !participants.isPartitioned && shapes !== undefined && size !== undefined
+      ? isCornerFree(shapes.layout, size, shown.key)
+      : false
+  const hasFreeCorners =
+    participants !== undefined && participants.top.length <= 1 && participants.sides.length === 0 && trees === undefined
+  const hasStrip = strip > 0 && trees === undefined
+  const hasReason = presenterLayout
+    ? !hasTrees
+    : (hasFreeCorners && !isLow && size && size.width >= MIN_SIDE_EXPLANATION_WIDTH) || hasStrip
+  const anomaly = hasReason ? consistencyAnomalyAt(opened, shown) : undefined
+  const placed = shown.key === undefined ? undefined : participants?.replicas
+  const subject = shown.key !== undefined && (hasCorner || presenterLayout) && !layers.table && (
+    <p className={styles.subject}>
+      Replicas of <b title={shown.key}>{truncateLabel(shown.key, MAX_KEY_LENGTH)}</b>
+    </p>
+  )
+  const reason = anomaly && !layers.table && (
+    <p
+      className={hasStrip ? styles.strip : styles.trouble}
+      style={hasStrip && size ? { top: drawnHeight - strip } : undefined}
+      data-trouble={anomaly.kind}
+    >
+      <b>{anomaly.label}:</b> {anomaly.why}
+    </p>
+  )
+  const drag =
+    shapes && placed && config.scheme !== 'leader' && !layers.table && !use(StackLayerContext)
+      ? createReadQuorumDrag(shown, placed, shapes.layout)
+      : undefined
+  const answers = (
+    <div className={styles.answers}>
+      <QuorumRepliesTable frame={frame} shown={shown} replicas={presenterLayout && participants?.replicas} />
+    </div>
+  )
+  return (
+    <StageFigure
+      box={box}
+      size={size}
+      label={`Quorum system. Storage nodes: ${config.nodes.length}. Clients: ${ids.length - config.nodes.length}.`}
+      ids={ids}
+      selected={selected}
+      menuTitle={(id) => String(id)}
+      menuOf={(id) => [
+        ...quorumNodeActions(id as QuorumNodeName, frame, config),
+        ...(drag && id === shown.get?.client ? [MOVE_READ_QUORUM_ITEM] : []),
+      ]}
+      getDragBehavior={(thing) => ('grip' in thing ? drag : undefined)}
+      staticLayer={shapes && <QuorumFigure marks={shapes} zoom={zoom} hasGrips={drag !== undefined && !isEmbedded} />}
+      messages={shapes?.messages ?? []}
+      zoom={zoom}
+      tableView={
+        layers.table && (
+          <QuorumTable
+            frame={frame}
+            shown={shown}
+            replicas={config.nodes}
+            placed={placed}
+            scheme={config.scheme}
+            comparison={comparison}
+          />
+        )
+      }
+      layers={QUORUM_LAYERS}
+      actions={<QuorumActionBar />}
+    >
+      {presenterLayout && size ? (
+        <div
+          className={styles.notes}
+          data-notes={presenterLayout.notes}
+          style={
+            presenterLayout.notes === 'beside'
+              ? { left: presenterLayout.figure.width }
+              : { top: presenterLayout.figure.height }
+          }
+        >
+          {subject}
+          {hasTrees && comparison ? (
+            <MerkleTrees shown={comparison} zoom={zoom} {...presenterTreesSize(presenterLayout, size, zoom)} />
+          ) : (
+            answers
+          )}
+          {reason}
+        </div>
+      ) : (
+        <>
+          {subject}
+          {reason}
+        </>
+      )}
+      {!presenting && (
+        <div className={styles.code}>
+          <QuorumCode />
+        </div>
+      )}
+      {!presenterLayout && !fills && trees === undefined && answers}
+      {trees !== undefined && !layers.table && (
+        <div className={styles.comparison} style={{ left: trees.left, bottom: trees.bottom }}>
+          <MerkleTrees shown={trees.shown} zoom={zoom} width={trees.width} height={trees.height} />
+        </div>
+      )}
+      {shapes && !layers.table && <PartitionGestureOverlay layout={shapes.layout} />}
+    </StageFigure>
+  )
+}
+
+/** The maximum number of characters of the key in the stage's caption. */
+const MAX_KEY_LENGTH = 10
+/** Matches screens on which the sidebar becomes tabs below the stage. The code is then one of the tabs. */
+const TABBED_SIDEBAR_QUERY = 'screen and (max-width: 899px) and (min-height: 600px)'
+/** From this stage size, the code and the replies fit below the figure. */
+const MIN_FOOTER_WIDTH = 560
+const MIN_FULL_FOOTER_HEIGHT = 480
+
+/** From this width, the explanation of a wrong result fits beside the writer's box. */
+const MIN_SIDE_EXPLANATION_WIDTH = 860
+
+/** The caption in the corner: its margin, the width of one character, and its length without the key. */
+const CORNER = { margin: 36, letter: 7.4, letters: 14 } as const
+
+/** Whether the upper right corner, which shows the key, is free of client boxes. */
+function isCornerFree({ boxes, height }: QuorumStageLayout, { width }: ElementSize, key = ''): boolean {
+  const labelWidth = (CORNER.letters + truncateLabel(key, MAX_KEY_LENGTH).length) * CORNER.letter
+  return [...boxes.values()].every(
+    ({ at, width: wide }) => at.y > height / 2 || at.x + wide / 2 < width - CORNER.margin - labelWidth,
+  )
+}
+
+/** Returns the height reserved below the figure for the explanation of a wrong result. */
+function stripHeight({ width }: ElementSize): number {
+  if (width >= MIN_SIDE_EXPLANATION_WIDTH) return 0
+  return width < MIN_FOOTER_WIDTH ? 70 : 44
+}
+
+/** Returns the height of the figure: the space above the code, or above the replies in presenter mode. */
+function figureHeight({ width, height }: ElementSize, zoom: number, presenting: boolean, asTabs: boolean): number {
+  if (width < MIN_FOOTER_WIDTH) return height
+  if (presenting) return height - 110 * zoom
+  if (asTabs) return height - 70
+  if (height >= MIN_FULL_FOOTER_HEIGHT) return height - 178
+  // The footer is shorter without the replies table.
+  return height - (width < MIN_SIDE_EXPLANATION_WIDTH ? 98 : 120)
+}

@@ -1,0 +1,157 @@
+import type { CSSProperties, ReactNode } from 'react'
+import { findOperationById } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { formatReplyProgress } from '../../../protocols/quorum/narrationText.ts'
+import { mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
+import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import type { DisplayedGet, DisplayedOperations, DisplayedPut } from '../model/displayedOperations.ts'
+import { findMissedPut } from '../model/missedPut.ts'
+import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
+import { formatPutStatus, truncateLabel } from '../text.ts'
+import styles from './RepliesTable.module.css'
+
+/** More replies than this do not fit in one row. */
+const MAX_COLUMNS = 6
+
+/** Shows the replicas' replies to the current operation, and the operation's result. */
+export function QuorumRepliesTable({
+  frame,
+  shown,
+  replicas = [],
+}: {
+  frame: Frame<unknown>
+  shown: DisplayedOperations
+  /** The replicas that get a column even before they reply. */
+  replicas?: readonly QuorumNodeName[] | undefined
+}) {
+  const { put, get, current } = shown
+  if (current === 'get' && get !== undefined) return <GetReplies frame={frame} get={get} replicas={replicas} />
+  return put === undefined ? null : <PutReplies frame={frame} put={put} replicas={replicas} />
+}
+
+function GetReplies({
+  frame,
+  get,
+  replicas,
+}: {
+  frame: Frame<unknown>
+  get: DisplayedGet
+  replicas: readonly QuorumNodeName[]
+}) {
+  const copies = get.answers.map(({ copy }) => copy)
+  const best = formatReplicaValue(mergeNewestVersions(copies))
+  const before = formatReplicaValue(mergeNewestVersions(copies.slice(0, -1)))
+  const hasJustChanged = arrivedNow(frame, get.id) && copies.length > 1 && best !== before
+  const missed = findMissedPut(frame, get)
+  // The get is writing the newest value to outdated replicas before it returns.
+  const isRepairing = get.status === 'pending' && (get.repair?.need ?? 0) > 0
+  const outcome = get.status === 'unavailable' ? 'unavailable' : copies.length === 0 ? 'waiting' : best
+  return (
+    <Replies
+      title="Response from"
+      row="Value"
+      replicas={replicas}
+      replies={get.answers.map(({ from, copy }) => ({ from, text: formatReplicaValue(copy) }))}
+      result={isRepairing ? 'Newest value on' : get.status === 'pending' ? 'Newest so far' : 'Read returns'}
+      outcome={
+        isRepairing ? (
+          <b>{formatReplyProgress(get.repair?.acks.length ?? 0, get.repair?.need ?? 0, 'replica')}</b>
+        ) : missed ? (
+          <b className={styles.stale}>{truncateLabel(best, 12)}, stale</b>
+        ) : hasJustChanged ? (
+          <ValueDiff before={truncateLabel(before, 12)} after={truncateLabel(best, 12)} />
+        ) : (
+          <b>{truncateLabel(outcome, 16)}</b>
+        )
+      }
+    />
+  )
+}
+
+function PutReplies({
+  frame,
+  put,
+  replicas,
+}: {
+  frame: Frame<unknown>
+  put: DisplayedPut
+  replicas: readonly QuorumNodeName[]
+}) {
+  const replies = [
+    ...put.acks.map((from) => ({ from, text: '✓' })),
+    ...put.refused.map((from) => ({ from, text: 'refused' })),
+  ]
+  const hasJustChanged =
+    put.status !== 'pending' && arrivedNow(frame, put.id) && put.acks.length + put.refused.length > 0
+  const text =
+    put.status === 'pending' ? formatReplyProgress(put.acks.length, put.need, 'ack') : formatPutStatus(put.status)
+  return (
+    <Replies
+      title="Reply from"
+      row="Ack"
+      replicas={replicas}
+      replies={replies}
+      result={put.status === 'pending' ? 'Received' : 'Write returns'}
+      outcome={hasJustChanged ? <mark>{text}</mark> : <b>{text}</b>}
+    />
+  )
+}
+
+/** Whether the last step delivered one of an operation's messages to its client. */
+function arrivedNow(frame: Frame<unknown>, id: number): boolean {
+  const operation = findOperationById(frame.operations, id)
+  return messagesOfQuorumOperation(frame, id).some(
+    ({ endStep, to, lost }) => endStep === frame.cursor && to === operation?.node && lost === undefined,
+  )
+}
+
+function Replies({
+  title,
+  row,
+  replicas,
+  replies,
+  result,
+  outcome,
+}: {
+  title: string
+  row: string
+  replicas: readonly QuorumNodeName[]
+  replies: readonly { readonly from: QuorumNodeName; readonly text: string }[]
+  result: string
+  outcome: ReactNode
+}) {
+  const others = replies.filter(({ from }) => !replicas.includes(from))
+  const all = [...replicas.map((from) => replies.find((reply) => reply.from === from) ?? { from, text: '' }), ...others]
+  const listed = all.slice(0, MAX_COLUMNS)
+  return (
+    <table
+      className={styles.table}
+      aria-label="Replies"
+      style={{ '--replies': Math.min(all.length, MAX_COLUMNS + 1) } as CSSProperties}
+    >
+      <thead>
+        <tr>
+          <th scope="row">{title}</th>
+          {listed.map(({ from }) => (
+            <th key={from} scope="col">
+              {truncateLabel(from, 10)}
+            </th>
+          ))}
+          {all.length > MAX_COLUMNS && <th scope="col">+{all.length - MAX_COLUMNS}</th>}
+          <th scope="col">{result}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr>
+          <th scope="row">{row}</th>
+          {listed.map(({ from, text }) => (
+            <td key={from}>{truncateLabel(text, 10)}</td>
+          ))}
+          {all.length > MAX_COLUMNS && <td>…</td>}
+          <td className={styles.outcome}>{outcome}</td>
+        </tr>
+      </tbody>
+    </table>
+  )
+}

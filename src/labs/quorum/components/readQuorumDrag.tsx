@@ -1,0 +1,85 @@
+import {
+  changeSegment,
+  errorSegment,
+  keySegment,
+  nodeSegment,
+  type Sentence,
+  say,
+} from '../../../engine/kernel/role.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import { startDrag } from '../../../store/dragStore.ts'
+import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
+import { DragGhostLine, DragGhostRing } from '../../../ui/stage/drag/DragGhost.tsx'
+import type { DragBehavior } from '../../../ui/stage/drag/dragBehavior.ts'
+import { layOutQuorumOutline } from '../layout/quorumOutline.ts'
+import type { QuorumStageLayout } from '../layout/stageLayout.ts'
+import { type DisplayedOperations, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
+import { adjacentReadQuorum, draggedReadQuorum } from './moveReadQuorum.ts'
+
+/** More replicas than this are shown as a count instead of by name. */
+const MAX_LISTED_NAMES = 5
+const LIST = new Intl.ListFormat('en-GB')
+const formatNames = (names: readonly QuorumNodeName[]) =>
+  names.length > MAX_LISTED_NAMES ? `${names.length} replicas` : LIST.format(names)
+
+/** The item in the reader's menu that starts moving the read quorum. */
+export const MOVE_READ_QUORUM_ITEM: MenuItem = {
+  label: 'Move the read quorum',
+  hint: 'Repeat the read on other replicas. You can also drag the dashed outline',
+  run: () => startDrag({ grip: 'read' }),
+}
+
+/**
+ * Returns the drag behavior of a complete read quorum, or undefined if no other quorum of that size exists. Dropping
+ * repeats the read on the new quorum.
+ */
+export function createReadQuorumDrag(
+  { get, put }: DisplayedOperations,
+  replicas: readonly QuorumNodeName[],
+  layout: QuorumStageLayout,
+): DragBehavior<readonly QuorumNodeName[]> | undefined {
+  const row = layout.row.filter((name) => replicas.includes(name))
+  const start = row.filter((name) => readQuorumOf(get).includes(name))
+  if (get === undefined || start.length < get.need || start.length === row.length) return undefined
+  const { zoom, radius } = layout
+  const at = (name: QuorumNodeName) => layout.positions.get(name) as Point
+  return {
+    title: MOVE_READ_QUORUM_ITEM.label,
+    start,
+    targetAt: ({ from, to }) =>
+      draggedReadQuorum(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
+    adjacentTarget: (set, side) => adjacentReadQuorum(row, set, side),
+    preview(set) {
+      const isMember = (i: number) => set.includes(layout.row[i] as QuorumNodeName)
+      const outline = layout.dense ? undefined : layOutQuorumOutline('read', layout.row.map(at), isMember, layout)
+      const ghost = (
+        <>
+          {outline && <DragGhostLine path={outline.path} zoom={zoom} />}
+          {set.map((name) => (
+            <DragGhostRing key={name} at={at(name)} width={2 * radius + 8 * zoom} zoom={zoom} />
+          ))}
+        </>
+      )
+      if (set.every((name) => start.includes(name)))
+        return {
+          description: say`The read quorum is ${formatNames(set)}. Move it to other replicas; its size stays the same.`,
+          actions: [],
+          ghost,
+        }
+      return {
+        description: say`Release to make ${nodeSegment(get.client)} repeat the read of ${keySegment(get.key)} ${changeSegment(`from ${formatNames(set)}`)}.${describeOverlap(set, writeQuorumOf(put))}`,
+        actions: [{ do: 'get', client: get.client, key: get.key, from: set }],
+        ghost,
+      }
+    },
+  }
+}
+
+function describeOverlap(read: readonly QuorumNodeName[], write: readonly QuorumNodeName[]): Sentence {
+  if (write.length === 0) return []
+  const both = read.filter((name) => write.includes(name))
+  return both.length === 0
+    ? say` This quorum ${errorSegment('does not overlap the write quorum')}.`
+    : say` This quorum overlaps the write quorum in ${formatNames(both)}.`
+}

@@ -1,0 +1,187 @@
+import { useEffect, useMemo, useRef, useState } from 'react'
+import type { OperationId } from '../../../engine/kernel/role.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { measureTextWidth } from '../../../ui/dom/measureText.ts'
+import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { useFontsLoaded } from '../../../ui/hooks/useFontsLoaded.ts'
+import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
+import { displayedOperationsAt } from '../model/displayedOperations.ts'
+import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
+import { truncateLabel } from '../text.ts'
+import { CLIENT_COLUMN_WIDTH, OperationHistoryFigure } from './HistoryFigure.tsx'
+import {
+  historyOperationsOfKey,
+  type KeyHistoryOperation,
+  keysOfRecording,
+  operationStatusAt,
+} from './historyOperations.ts'
+import { keyHistoryShapes, layOutKeyHistory, selectVisibleOperations } from './historyShapes.ts'
+import { describeHistoryInterval, explainHistoryViolation } from './historyText.ts'
+import { maxIntervalsInWidth } from './intervalLayout.ts'
+import { type KeyLinearizabilityVerdict, keyVerdictAt } from './keyVerdict.ts'
+import { OperationMessagesTable, SeekStepButton } from './OperationMessages.tsx'
+import styles from './QuorumHistoryPane.module.css'
+
+/** Shows the run's operations for each key, and whether they are linearizable. */
+export function QuorumHistoryPane() {
+  const opened = useSession((session) => session.opened)
+  if (opened === undefined) return null
+  return <Histories opened={opened} />
+}
+
+function Histories({ opened }: { opened: OpenRun }) {
+  const { recording, length, frame, cursor } = opened
+  const [chosen, setChosen] = useState<string>()
+  // Recomputed when the recording grows, not at every step.
+  const keys = useMemo(() => (length < 0 ? [] : keysOfRecording(recording)), [recording, length])
+  if (keys.length === 0) {
+    return (
+      <section className={styles.pane} aria-label="History">
+        <p className={styles.none}>This run has no reads or writes.</p>
+      </section>
+    )
+  }
+  const key = keys.find((key) => key === chosen) ?? displayedOperationsAt(frame).key ?? (keys[0] as string)
+  const isViolated = (one: string) => keyVerdictAt(recording, one, cursor).linearizable === false
+  return (
+    <section className={styles.pane} aria-label="History">
+      {keys.length > 1 && (
+        <div className={styles.keys} role="group" aria-label="Keys">
+          {listedKeys(keys, key, isViolated).map((item) => (
+            <button
+              key={item}
+              type="button"
+              aria-pressed={item === key}
+              onClick={() => setChosen(item === chosen ? undefined : item)}
+            >
+              <InvariantStatusIcon state={invariantStatusOf(keyVerdictAt(recording, item, cursor))} />
+              {truncateLabel(item, 12)}
+            </button>
+          ))}
+        </div>
+      )}
+      <KeyHistoryView key={key} opened={opened} historyKey={key} />
+    </section>
+  )
+}
+
+/** Further keys are listed only if they are selected or have a violation. */
+const MAX_LISTED_KEYS = 16
+
+function listedKeys(keys: readonly string[], shown: string, isViolated: (key: string) => boolean): string[] {
+  return keys.filter((one, i) => i < MAX_LISTED_KEYS || one === shown || isViolated(one))
+}
+
+/** The font of the label above an interval, and the label's horizontal padding. */
+const FONT = '600 13px "JetBrains Mono"'
+const LABEL_PADDING = 10
+
+function KeyHistoryView({ opened, historyKey: key }: { opened: OpenRun; historyKey: string }) {
+  const { recording, length, cursor, scenario } = opened
+  const [selection, select] = useState<{ of: Scenario; id: OperationId }>()
+  // An operation id stays valid across branches, but not across scenarios.
+  const selected = selection?.of === scenario ? selection.id : undefined
+  const point = useMessageHighlight(opened)
+  const box = useRef<HTMLDivElement>(null)
+  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - CLIENT_COLUMN_WIDTH)
+  const fontsReady = useFontsLoaded()
+  const all = useMemo(() => (length < 0 ? [] : historyOperationsOfKey(recording, key)), [recording, length, key])
+  const verdict = keyVerdictAt(recording, key, cursor)
+  const fit = maxIntervalsInWidth(available)
+  const drawn = useMemo(() => selectVisibleOperations(all, verdict, cursor, fit), [all, verdict, cursor, fit])
+  const layout = useMemo(
+    () => layOutKeyHistory(drawn, available, (text) => measureTextWidth(text, FONT, fontsReady) + LABEL_PADDING),
+    [drawn, available, fontsReady],
+  )
+  const shapes = keyHistoryShapes(drawn, layout, verdict, cursor, (one, status) =>
+    describeHistoryInterval(one, status, recording),
+  )
+  const one = all.find(({ id }) => id === selected)
+  return (
+    <>
+      <VerdictSummary verdict={verdict} operations={all} />
+      <div ref={box}>
+        <OperationHistoryFigure
+          marks={shapes}
+          available={available}
+          label={`History of key ${key}`}
+          selected={selected}
+          onSelect={(id) => select(id === selected ? undefined : { of: scenario, id })}
+          onPoint={point}
+        />
+      </div>
+      {drawn.length < all.length && (
+        <p className={styles.none}>
+          Showing {drawn.length} of {all.length} operations.
+        </p>
+      )}
+      {one && (
+        <OperationMessagesTable
+          title={describeHistoryInterval(one, operationStatusAt(one, cursor), recording)}
+          messages={messagesOfQuorumOperation(recording.frame(recording.length), one.id)}
+          cursor={cursor}
+        />
+      )}
+    </>
+  )
+}
+
+/** Highlights the messages of the hovered operation on the stage and the timeline. */
+function useMessageHighlight({ recording }: OpenRun): (id: OperationId | undefined) => void {
+  const mark = useView((view) => view.markMessages)
+  // Clear the highlight when the operations are no longer shown.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: with the recording its operations go
+  useEffect(() => () => mark([]), [mark, recording])
+  return (id) => {
+    const end = recording.frame(recording.length)
+    mark(id === undefined ? [] : messagesOfQuorumOperation(end, id).map((record) => record.id))
+  }
+}
+
+function invariantStatusOf({ linearizable }: KeyLinearizabilityVerdict): InvariantStatus {
+  return linearizable === null ? 'pending' : linearizable ? 'holds' : 'violated'
+}
+
+function VerdictSummary({
+  verdict,
+  operations,
+}: {
+  verdict: KeyLinearizabilityVerdict
+  operations: readonly KeyHistoryOperation[]
+}) {
+  return (
+    <div className={styles.verdict} data-linearizable={String(verdict.linearizable)}>
+      <h2>
+        <InvariantStatusIcon state={invariantStatusOf(verdict)} />
+        {verdict.linearizable === null ? 'Undecided' : verdict.linearizable ? 'Linearizable' : 'Not linearizable'}{' '}
+        {verdict.linearizable === false && (
+          <span>
+            since step <SeekStepButton step={verdict.since} what="where linearizability is first violated" />
+          </span>
+        )}
+      </h2>
+      <p>{verdictText(verdict, operations)}</p>
+    </div>
+  )
+}
+
+function verdictText(verdict: KeyLinearizabilityVerdict, operations: readonly KeyHistoryOperation[]): string {
+  switch (verdict.linearizable) {
+    case true:
+      return orderText(verdict.order.length)
+    case false:
+      return explainHistoryViolation(verdict.violation, operations)
+    case null:
+      return `The linearizability check stopped without a result after ${verdict.bound.toLocaleString('en')} search states.`
+  }
+}
+
+function orderText(count: number): string {
+  if (count === 0) return 'No operation has completed yet.'
+  if (count === 1) return 'A history with only one operation has no ordering conflict.'
+  return `If the operations take effect in the numbered order (1 to ${count}), every read returns the latest write.`
+}

@@ -1,0 +1,151 @@
+import type { OperationId } from '../../../engine/kernel/role.ts'
+import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { type HistoryOperationStatus, type KeyHistoryOperation, operationStatusAt } from './historyOperations.ts'
+import { type IntervalLayout, layOutIntervals } from './intervalLayout.ts'
+import type { KeyLinearizabilityVerdict } from './keyVerdict.ts'
+
+/** An operation in the history figure. */
+export interface HistoryOperationShape {
+  readonly id: OperationId
+  readonly client: QuorumNodeName
+  readonly label: string
+  /** The description for screen readers, including the step numbers. */
+  readonly title: string
+  readonly status: HistoryOperationStatus
+  readonly x1: number
+  readonly x2: number
+  /** The x coordinate at which the label starts. */
+  readonly labelX: number
+  readonly y: number
+  /**
+   * For a put with an unknown outcome: the x coordinate of the end of the line that shows when it may still take
+   * effect.
+   */
+  readonly tailTo: number | undefined
+  /** The linearization point, and the operation's position in the linearization. */
+  readonly point: { readonly x: number; readonly number: number } | undefined
+  /** Whether the operation is part of a linearizability violation. */
+  readonly violates: boolean
+  /** Whether the operation was called or returned in the last step. */
+  readonly isNow: boolean
+}
+
+/** The shapes for the history of one key. */
+export interface KeyHistoryShapes extends Pick<IntervalLayout, 'width' | 'height' | 'lanes'> {
+  readonly operations: readonly HistoryOperationShape[]
+  /** The x coordinate of the cursor. */
+  readonly now: number
+}
+
+/** The height of a row, and the vertical offsets of its label and its bar. */
+export const HISTORY_ROW = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
+
+/** The maximum number of operations that are drawn, and how many of them may be in the future. */
+const MAX_OPERATIONS = { drawn: 60, ahead: 12 } as const
+/** The minimum width of a pending operation, in pixels. */
+const MIN_PENDING_WIDTH = 12
+
+/** At least this many other operations are drawn, to give a violation some context. */
+const MIN_CONTEXT_OPERATIONS = 8
+
+/**
+ * Selects the operations to draw: all of them, or those nearest to the cursor and those in a violation. If there is a
+ * violation, the total is limited to about `fit` operations, so that the violation stays in view. `operations` must be
+ * sorted by call time.
+ */
+export function selectVisibleOperations(
+  operations: readonly KeyHistoryOperation[],
+  verdict: KeyLinearizabilityVerdict,
+  cursor: number,
+  fit: number = MAX_OPERATIONS.drawn,
+): readonly KeyHistoryOperation[] {
+  const kept = new Set(verdict.linearizable === false ? verdict.violation : [])
+  const near =
+    kept.size > 0 && fit < operations.length ? Math.max(MIN_CONTEXT_OPERATIONS, fit - kept.size) : MAX_OPERATIONS.drawn
+  const maxCount = Math.min(MAX_OPERATIONS.drawn, near)
+  if (operations.length <= maxCount) return operations
+  const called = operations.filter(({ call }) => call <= cursor).length
+  const ahead = Math.min(MAX_OPERATIONS.ahead, Math.floor(maxCount / 5))
+  const end = Math.min(operations.length, Math.max(maxCount, called + ahead))
+  return operations.filter(({ id }, i) => kept.has(id) || (i >= end - maxCount && i < end))
+}
+
+/**
+ * Lays out the operations of a key. The layout is the same at every step.
+ *
+ * @param widthOf Returns the width of a label, in pixels.
+ */
+export function layOutKeyHistory(
+  operations: readonly KeyHistoryOperation[],
+  available: number,
+  widthOf: (text: string) => number,
+): IntervalLayout {
+  const intervals = operations.map(({ id, client, call, end, label }) => ({
+    id,
+    lane: client,
+    from: call,
+    to: end,
+    labelWidth: widthOf(label),
+  }))
+  const clients = [...new Set(operations.map(({ client }) => client))]
+  return layOutIntervals(intervals, clients, { available, rowHeight: HISTORY_ROW.height })
+}
+
+/** Returns the shapes of a history after `cursor` steps. */
+export function keyHistoryShapes(
+  operations: readonly KeyHistoryOperation[],
+  layout: IntervalLayout,
+  verdict: KeyLinearizabilityVerdict,
+  cursor: number,
+  describe: (operation: KeyHistoryOperation, status: HistoryOperationStatus) => string,
+): KeyHistoryShapes {
+  const now = layout.x(cursor)
+  const points = layOutLinearizationPoints(operations, layout, verdict)
+  const violation = new Set(verdict.linearizable === false ? verdict.violation : [])
+  const marks = operations.flatMap((operation): HistoryOperationShape[] => {
+    const mark = layout.marks.get(operation.id)
+    if (mark === undefined) return []
+    const status = operationStatusAt(operation, cursor)
+    return [
+      {
+        id: operation.id,
+        client: operation.client,
+        label: status === 'future' || status === 'pending' ? operation.asked : operation.label,
+        title: describe(operation, status),
+        status,
+        x1: mark.x1,
+        x2: status === 'pending' ? Math.max(mark.x1 + MIN_PENDING_WIDTH, Math.min(now, mark.x2)) : mark.x2,
+        labelX: mark.labelX,
+        y: mark.y,
+        tailTo: status === 'unknown' && operation.verb === 'put' ? now : undefined,
+        point: points.get(operation.id),
+        violates: violation.has(operation.id),
+        isNow: cursor > 0 && (operation.call === cursor || operation.end === cursor),
+      },
+    ]
+  })
+  const { width, height, lanes } = layout
+  return { width, height, lanes, operations: marks, now }
+}
+
+/** Returns the linearization point of each operation, numbered in linearization order. */
+function layOutLinearizationPoints(
+  operations: readonly KeyHistoryOperation[],
+  layout: IntervalLayout,
+  verdict: KeyLinearizabilityVerdict,
+): Map<OperationId, { x: number; number: number }> {
+  if (verdict.linearizable !== true) return new Map()
+  const byId = new Map(operations.map((operation) => [operation.id, operation]))
+  const order = verdict.order.flatMap((id, i) => {
+    const operation = byId.get(id)
+    return operation === undefined ? [] : [{ one: operation, number: i + 1 }]
+  })
+  const positions = linearizationPoints(
+    order.map(({ one }) => ({
+      call: layout.rankOf(one.call),
+      return: one.ok ? layout.rankOf(one.end) : null,
+    })),
+  )
+  return new Map(order.map(({ one, number }, i) => [one.id, { x: layout.xOfRank(positions[i] as number), number }]))
+}

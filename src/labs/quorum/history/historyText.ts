@@ -1,0 +1,105 @@
+import type { OperationId } from '../../../engine/kernel/role.ts'
+import { sentenceToText } from '../../../engine/kernel/role.ts'
+import { mentionClient } from '../../../protocols/quorum/narrationText.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
+import type { StepPositions } from '../../../scene/timeline/stepAxis.ts'
+import { truncateLabel } from '../text.ts'
+import { type ConflictOperation, findLinearizabilityConflict, type RealTimePrecedence } from './conflict.ts'
+import type { HistoryOperationStatus, KeyHistoryOperation } from './historyOperations.ts'
+
+/** Longer names and values are truncated in a sentence. */
+const MAX_NAME_LENGTH = 14
+
+const textOf = ({ value, valueText }: DescribedOperation) => truncateLabel(valueText ?? value ?? 'NIL', MAX_NAME_LENGTH)
+
+const clientText = ({ client }: DescribedOperation) =>
+  sentenceToText(mentionClient(truncateLabel(client, MAX_NAME_LENGTH)))
+
+type DescribedOperation = Pick<ConflictOperation, 'client' | 'verb' | 'place' | 'value' | 'valueText'>
+
+/**
+ * An operation in a sentence: "the write of 1 by client alice", "the 2nd read by client bob". If the reads are not numbered and the
+ * sentence mentions earlier reads of the same client: "the later read by client bob", "the last read by client bob".
+ */
+function describeOperation(one: DescribedOperation, ...earlier: readonly DescribedOperation[]): string {
+  const client = clientText(one)
+  if (one.verb === 'put') return `the write of ${textOf(one)} by ${client}`
+  if (one.place !== undefined) return `the ${one.place} read by ${client}`
+  const gets = earlier.filter((other) => other.verb === 'get' && other.client === one.client).length
+  return `the ${gets === 0 ? '' : gets === 1 ? 'later ' : 'last '}read by ${client}`
+}
+
+/** "the write of 1 by client alice completed", "the read by client bob returned 1". */
+const describeCompletion = (one: DescribedOperation) =>
+  one.verb === 'put' ? `${describeOperation(one)} completed` : `${describeOperation(one)} returned ${textOf(one)}`
+
+const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
+
+/** Explains why the operations with the ids in `violation` are not linearizable. */
+export function explainHistoryViolation(
+  violation: readonly OperationId[],
+  operations: readonly KeyHistoryOperation[],
+): string {
+  const set = new Set(violation)
+  return explainConflictingOperations(
+    // An operation that did not return ok may take effect at any later time.
+    operations
+      .filter(({ id }) => set.has(id))
+      .map((operation) => (operation.ok ? operation : { ...operation, end: Infinity })),
+  )
+}
+
+/** Explains in a few sentences why some operations on one key are not linearizable. */
+export function explainConflictingOperations(operations: readonly ConflictOperation[]): string {
+  const conflict = findLinearizabilityConflict(operations)
+  switch (conflict?.kind) {
+    case 'invented':
+      return `${capitalize(describeCompletion(conflict.get))}, but no client wrote that value.`
+    case 'early':
+      return `${capitalize(describeCompletion(conflict.get))} before ${describeOperation(conflict.put)} had even begun.`
+    case 'nil': {
+      const get = describeOperation(conflict.get, conflict.done)
+      return `${capitalize(describeCompletion(conflict.done))} before ${get} began. Yet the later read returned the older value ${textOf(conflict.get)}.`
+    }
+    case 'crossed':
+      return explainContradiction(conflict.one, conflict.other)
+    case undefined:
+      return `The marked operations are not linearizable. In every order that fits their start and end times, at least one operation returns a wrong result.`
+  }
+}
+
+function explainContradiction(one: RealTimePrecedence, other: RealTimePrecedence): string {
+  if (one.next === other.done) return explainOverwrittenValue(one, other)
+  if (other.next === one.done) return explainOverwrittenValue(other, one)
+  return `${explainValueOrder(one)} ${explainValueOrder(other)} These two orders contradict each other.`
+}
+
+/**
+ * Explains the case in which an operation lies between two operations on another value, the second of which is a get.
+ */
+function explainOverwrittenValue(
+  { done: before, next: middle }: RealTimePrecedence,
+  { next: last }: RealTimePrecedence,
+): string {
+  const get = describeOperation(last, before, middle)
+  return `Value ${textOf(middle)} replaced ${textOf(last)}, because ${describeCompletion(before)} before ${describeOperation(middle, before)} began. Yet ${get} began after both operations and returned ${textOf(last)}.`
+}
+
+/** Explains which of two values must be older, and why. */
+function explainValueOrder({ done: before, next }: RealTimePrecedence): string {
+  const later = next.verb === 'put' ? describeOperation(next) : `a read of ${textOf(next)} by ${clientText(next)}`
+  return `The value ${textOf(before)} must be older than ${textOf(next)}, because ${describeCompletion(before)} before ${later} began.`
+}
+
+/** Describes an operation for screen readers: "bob: get → NIL, called at step 10, returned at step 16". */
+export function describeHistoryInterval(
+  one: KeyHistoryOperation,
+  status: HistoryOperationStatus,
+  places: StepPositions,
+): string {
+  const call = formatStepNumber(places, one.call)
+  const asked = `${one.client}: ${status === 'ok' || status === 'unknown' ? one.label : one.asked}`
+  if (status === 'future') return `${asked}, will be called at step ${call}`
+  if (status === 'pending') return `${asked}, called at step ${call}, still pending`
+  return `${asked}, called at step ${call}, returned at step ${formatStepNumber(places, one.end)}`
+}

@@ -1,0 +1,138 @@
+import { assignBarRows } from '../../../scene/timeline/gantt.ts'
+
+/** An operation that lasts from one step to another, drawn on the lane of the client that waits for it. */
+export interface HistoryInterval {
+  readonly id: number
+  readonly lane: string
+  readonly from: number
+  /** Infinity if the operation has not finished. */
+  readonly to: number
+  /** The width of the label above the interval, in pixels. */
+  readonly labelWidth: number
+}
+
+/** The position of an interval in the diagram. */
+export interface IntervalShape {
+  readonly id: number
+  readonly x1: number
+  readonly x2: number
+  /** The left edge of the label: the start of the interval, or further left if the label would overflow the diagram. */
+  readonly labelX: number
+  /** The top of the interval's row, measured from the top of the diagram. */
+  readonly y: number
+}
+
+/** A lane, with enough rows that its intervals and their labels do not overlap. */
+export interface IntervalLane {
+  readonly name: string
+  readonly y: number
+  readonly rows: number
+}
+
+/** The layout of a history diagram, with one lane of intervals per client. */
+export interface IntervalLayout {
+  readonly width: number
+  readonly height: number
+  readonly lanes: readonly IntervalLane[]
+  readonly marks: ReadonlyMap<number, IntervalShape>
+  /** Returns the x coordinate of a step. */
+  x(step: number): number
+  /**
+   * Returns the rank of a step among all interval endpoints, counted from 0. Steps between endpoints get fractional
+   * ranks.
+   */
+  rankOf(step: number): number
+  /** Returns the x coordinate of a rank. */
+  xOfRank(rank: number): number
+}
+
+/** The minimum distance between two endpoints, in pixels, so that their order is visible. */
+const GAP = 14
+/** The space before the first endpoint and after the last, in pixels. */
+const MARGIN = 10
+
+/** Returns how many intervals fit side by side into a width, ignoring their labels. */
+export const maxIntervalsInWidth = (available: number) => Math.floor(((available - 2 * MARGIN) / GAP + 1) / 2)
+
+/**
+ * Lays out intervals on an axis of steps. Only the order of the endpoints matters, so the axis is stretched to fit the
+ * labels and to fill the `available` width. If the labels need more width than that, they are stacked in extra rows
+ * instead. Lanes are in the order of `names`.
+ */
+export function layOutIntervals(
+  intervals: readonly HistoryInterval[],
+  names: readonly string[],
+  { available, rowHeight }: { readonly available: number; readonly rowHeight: number },
+): IntervalLayout {
+  const ends = [...new Set(intervals.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
+  const ranks = new Map(ends.map((step, rank) => [step, rank]))
+  const rankAt = (step: number) => ranks.get(step) as number
+  const beside = positionEndpoints(intervals, ends, rankAt, available)
+  const fits = (beside.at(-1) ?? 0) + MARGIN <= available
+  const narrow = intervals.map((interval) => ({ ...interval, labelWidth: 0 }))
+  const xs = fits ? beside : positionEndpoints(narrow, ends, rankAt, available)
+  const widest = Math.max(0, ...intervals.map(({ labelWidth }) => labelWidth))
+  const width = Math.max(available, (xs.at(-1) ?? 0) + MARGIN, widest + 2 * MARGIN)
+  const marks = new Map<number, IntervalShape>()
+  const lanes: IntervalLane[] = []
+  let y = 0
+  for (const name of names) {
+    const own = intervals
+      .filter(({ lane }) => lane === name)
+      .map(({ id, from, to, labelWidth }) => {
+        const [x1, x2] = [xs[rankAt(from)] as number, xs[rankAt(to)] as number]
+        const labelX = Math.min(x1, width - labelWidth)
+        return { id, x1, x2, labelX, end: Math.max(x2, labelX + labelWidth) }
+      })
+    const rows = assignBarRows(own.map(({ labelX, end }) => ({ from: labelX, to: end })))
+    own.forEach(({ end: _end, ...mark }, i) => {
+      marks.set(mark.id, { ...mark, y: y + (rows[i]?.row ?? 0) * rowHeight })
+    })
+    const count = Math.max(1, ...rows.map(({ row }) => row + 1))
+    lanes.push({ name, y, rows: count })
+    y += count * rowHeight
+  }
+  const placeOf = (step: number) => rankAmong(ends, step)
+  const xOfPlace = (rank: number) => interpolate([0, ...xs, width], rank + 1)
+  return { width, height: y, lanes, marks, rankOf: placeOf, xOfRank: xOfPlace, x: (step) => xOfPlace(placeOf(step)) }
+}
+
+/** Returns the x coordinate of each endpoint, from left to right. */
+function positionEndpoints(
+  intervals: readonly HistoryInterval[],
+  ends: readonly number[],
+  rankAt: (step: number) => number,
+  available: number,
+): number[] {
+  const ending = new Map<number, HistoryInterval[]>()
+  for (const interval of intervals) {
+    const others = ending.get(interval.to)
+    if (others === undefined) ending.set(interval.to, [interval])
+    else others.push(interval)
+  }
+  const xs: number[] = []
+  for (const step of ends) {
+    const least = (ending.get(step) ?? []).map(({ from, labelWidth }) => (xs[rankAt(from)] ?? 0) + labelWidth)
+    xs.push(Math.max(xs.length === 0 ? MARGIN : (xs.at(-1) as number) + GAP, ...least))
+  }
+  const needed = (xs.at(-1) ?? 0) - MARGIN
+  const usableWidth = available - 2 * MARGIN
+  return needed <= 0 || needed >= usableWidth ? xs : xs.map((x) => MARGIN + ((x - MARGIN) * usableWidth) / needed)
+}
+
+/** Returns the fractional rank of a step among `ends`: from -1 (step 0) to `ends.length` (after the last endpoint). */
+function rankAmong(ends: readonly number[], step: number): number {
+  const after = ends.findIndex((end) => end > step)
+  if (after < 0) return ends.at(-1) === step ? ends.length - 1 : ends.length
+  const [low, high] = [after === 0 ? 0 : (ends[after - 1] as number), ends[after] as number]
+  const share = Number.isFinite(high) ? (step - low) / (high - low || 1) : step === low ? 0 : 0.5
+  return after - 1 + share
+}
+
+/** Interpolates linearly between the values of a list at a fractional index. */
+function interpolate(values: readonly number[], rank: number): number {
+  const low = Math.max(0, Math.min(values.length - 1, Math.floor(rank)))
+  const high = Math.min(values.length - 1, low + 1)
+  const [from, to] = [values[low] as number, values[high] as number]
+  return from + (to - from) * (rank - low)
+}

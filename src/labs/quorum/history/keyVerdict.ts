@@ -1,0 +1,90 @@
+import type { OperationId } from '../../../engine/kernel/role.ts'
+import type { Recording } from '../../../engine/record/recording.ts'
+import { checkQuorumHistory, MAX_LIVE_SEARCH_STATES } from '../../../protocols/quorum/invariants/linearizability.ts'
+import type { QuorumRequest } from '../../../protocols/quorum/messages.ts'
+import { operationRecordsOfKey } from './historyOperations.ts'
+
+/** The result of checking the history of one key. */
+export type KeyLinearizabilityVerdict =
+  /** `order` is a valid linearization. It is empty until an operation has returned. */
+  | { readonly linearizable: true; readonly order: readonly OperationId[] }
+  /**
+   * `violation` is a minimal set of operations that cannot be linearized. `since` is the step whose response caused it.
+   */
+  | { readonly linearizable: false; readonly violation: readonly OperationId[]; readonly since: number }
+  /** The search stopped after `bound` search states. */
+  | { readonly linearizable: null; readonly bound: number }
+
+type Violated = Extract<KeyLinearizabilityVerdict, { linearizable: false }>
+
+/** The verdicts computed for a recording. They stay valid as the recording grows. */
+interface VerdictCache {
+  /** Keyed by step and key. */
+  readonly verdicts: Map<string, KeyLinearizabilityVerdict>
+  /** The first violation of each key, once it is known. */
+  readonly broken: Map<string, Violated>
+}
+
+const verdictCaches = new WeakMap<Recording<unknown>, VerdictCache>()
+
+function verdictCacheOf(recording: Recording<unknown>): VerdictCache {
+  const known = verdictCaches.get(recording) ?? { verdicts: new Map(), broken: new Map() }
+  verdictCaches.set(recording, known)
+  return known
+}
+
+const EMPTY_HISTORY_VERDICT: KeyLinearizabilityVerdict = { linearizable: true, order: [] }
+
+/**
+ * Returns the verdict on the operations of a key after `cursor` steps. Only returns can change the verdict, because a
+ * new put cannot explain an earlier response. After a violation, the verdict always reports that first violation.
+ */
+export function keyVerdictAt(recording: Recording<unknown>, key: string, cursor: number): KeyLinearizabilityVerdict {
+  const known = verdictCacheOf(recording).broken.get(key)
+  if (known !== undefined && known.since <= cursor) return known
+  const returns = operationRecordsOfKey(recording, key)
+    .filter(({ returnedStep }) => returnedStep <= cursor)
+    .map(({ returnedStep }) => returnedStep)
+    .sort((a, b) => a - b)
+  const last = returns.at(-1)
+  if (last === undefined) return EMPTY_HISTORY_VERDICT
+  const now = cachedVerdictAt(recording, key, last)
+  if (now.linearizable === true) return now
+  const first = firstWhere(returns, (step) => cachedVerdictAt(recording, key, step).linearizable !== true)
+  const violation = cachedVerdictAt(recording, key, first)
+  if (violation.linearizable !== false) return now
+  verdictCacheOf(recording).broken.set(key, violation)
+  return violation
+}
+
+function cachedVerdictAt(recording: Recording<unknown>, key: string, step: number): KeyLinearizabilityVerdict {
+  const { verdicts } = verdictCacheOf(recording)
+  const cacheKey = `${step} ${key}`
+  const found = verdicts.get(cacheKey) ?? checkKey(recording, key, step)
+  verdicts.set(cacheKey, found)
+  return found
+}
+
+function checkKey(recording: Recording<unknown>, key: string, step: number): KeyLinearizabilityVerdict {
+  const operations = recording
+    .operationsAt(step)
+    .filter(({ description }) => (description as QuorumRequest).key === key)
+  const { verdict, witness } = checkQuorumHistory(operations, MAX_LIVE_SEARCH_STATES)
+  const ids = witness.map(({ operation }) => operation.id)
+  if (verdict === null) return { linearizable: null, bound: MAX_LIVE_SEARCH_STATES }
+  return verdict ? { linearizable: true, order: ids } : { linearizable: false, violation: ids, since: step }
+}
+
+/**
+ * Finds the first step that satisfies `isTrue` by binary search. The last step must satisfy it, as must every step
+ * after the first match.
+ */
+function firstWhere(steps: readonly number[], isTrue: (step: number) => boolean): number {
+  let [low, high] = [0, steps.length - 1]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (isTrue(steps[middle] as number)) high = middle
+    else low = middle + 1
+  }
+  return steps[low] as number
+}

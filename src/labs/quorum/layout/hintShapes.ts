@@ -1,0 +1,37 @@
+import type { HandoffHint } from '../../../protocols/quorum/messages.ts'
+import { formatReplicaValue } from '../../../protocols/quorum/messages.ts'
+import { truncateLabel } from '../text.ts'
+import type { QuorumStageLayout } from './stageLayout.ts'
+
+/** The writes that a fallback node stores for hinted handoff, drawn as a ticket with a dashed outline. */
+export interface HandoffHintShape {
+  readonly text: string
+  /** The full text of all hints. */
+  readonly title: string
+  readonly width: number
+}
+
+/** The width of one character in a ticket and the ticket's padding, before zoom. */
+const CHAR_WIDTH = 8
+const PADDING = 22
+/** If replicas are closer together than this, the ticket shows only a symbol. */
+const MIN_TICKET_SPACING = 60
+
+/** Returns the ticket for a node's hints, or undefined if it has none. */
+export function layOutHandoffHint(
+  hints: readonly HandoffHint[],
+  { spacing, dense, zoom }: QuorumStageLayout,
+): HandoffHintShape | undefined {
+  const [first] = hints
+  if (first === undefined) return undefined
+  const all = hints.map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)
+  const more = hints.length > 1 ? ` +${hints.length - 1}` : ''
+  const maxChars = Math.floor((spacing / zoom - PADDING) / CHAR_WIDTH) - more.length
+  const isSmall = dense || spacing < MIN_TICKET_SPACING * zoom
+  const text = isSmall ? '◇' : `${truncateLabel(all[0] as string, Math.max(4, maxChars))}${more}`
+  return {
+    text,
+    title: `stores hints: ${all.join(', ')}`,
+    width: (isSmall ? 18 : text.length * CHAR_WIDTH + PADDING) * zoom,
+  }
+}

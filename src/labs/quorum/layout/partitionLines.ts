@@ -1,0 +1,45 @@
+import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
+import type { LetteredPartitionSide } from '../model/partitionSides.ts'
+import type { QuorumStageLayout } from './stageLayout.ts'
+
+/** The line that marks a network partition on the stage. */
+export interface PartitionLineShape {
+  readonly path: string
+  /** The label of the side to the left of the line. `right` is the label of the other side. */
+  readonly left: string
+  readonly right: string
+  /** The point between the two labels. */
+  readonly labelAt: Point
+}
+
+/** The size of one tooth of the zigzag line, before zoom. */
+const TOOTH = { height: 11, width: 4 } as const
+/** The gap between the labels and the client boxes below them. */
+const LABEL_GAP = 16
+
+/** Returns one line between each pair of neighboring sides of the partition. */
+export function layOutPartitionLines(
+  sides: readonly LetteredPartitionSide[],
+  { partitionXs, height, boxes, row, positions, zoom }: QuorumStageLayout,
+): PartitionLineShape[] {
+  const middle = positions.get(row[0] ?? '')?.y ?? height / 2
+  const tops = [...boxes.values()].flatMap(({ at, height: box }) => (at.y > middle ? [at.y - box / 2] : []))
+  const y = Math.min(height - 2 * zoom, ...tops) - LABEL_GAP * zoom
+  return partitionXs.map((x, i) => ({
+    path: zigzagPath(x, height, zoom),
+    left: nameOf(sides[i]),
+    right: nameOf(sides[i + 1]),
+    labelAt: { x, y },
+  }))
+}
+
+const nameOf = (side: LetteredPartitionSide | undefined): string => (side === undefined ? '' : `Side ${side.letter}`)
+
+function zigzagPath(x: number, height: number, zoom: number): string {
+  const teeth = Math.max(2, Math.round(height / (TOOTH.height * zoom)))
+  const points = Array.from({ length: teeth + 1 }, (_, i) => ({
+    x: x + (i % 2 === 0 ? -1 : 1) * TOOTH.width * zoom,
+    y: (i / teeth) * height,
+  }))
+  return `M${points.map(formatSvgPoint).join('L')}`
+}

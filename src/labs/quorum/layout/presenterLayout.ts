@@ -1,0 +1,52 @@
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { QuorumParticipants } from './replicaRow.ts'
+
+/** The division of a wide, short stage in presenter mode. It is the same at every step of a run. */
+export interface QuorumPresenterLayout {
+  /** The size of the area for clients and replicas, which starts in the upper left corner. */
+  readonly figure: ElementSize
+  /**
+   * The position of the replies and the explanation of a wrong result. They go below the figure if no client is there.
+   */
+  readonly notes: 'beside' | 'under'
+  /** Whether half of the stage is reserved for two Merkle trees. */
+  readonly trees: boolean
+}
+
+/** This layout applies to stages at least `MIN_WIDTH` wide and shorter than `MAX_HEIGHT`, in pixels before zoom. */
+const MIN_WIDTH = 800
+const MAX_HEIGHT = 480
+/** The width of the notes beside the figure, and their height below it. */
+const NOTES_WIDTH = 222
+const NOTES_HEIGHT = 66
+/** The fraction of the width that the replicas get beside the trees, and the number of nodes that fit there. */
+const FIGURE_FRACTION_WITH_TREES = 0.5
+const MAX_NODES_WITH_TREES = 4
+
+/** @param isCompared Whether replicas compare Merkle trees at any time in the run. */
+export function layOutQuorumPresenter(
+  { replicas, others, bottom }: Pick<QuorumParticipants, 'replicas' | 'others' | 'bottom'>,
+  { width, height }: ElementSize,
+  zoom: number,
+  isCompared: boolean,
+): QuorumPresenterLayout | undefined {
+  if (width < MIN_WIDTH * zoom || height >= MAX_HEIGHT * zoom) return undefined
+  if (isCompared && replicas.length + others.length <= MAX_NODES_WITH_TREES)
+    return { figure: { width: width * FIGURE_FRACTION_WITH_TREES, height }, notes: 'beside', trees: true }
+  return bottom.length > 0
+    ? { figure: { width: width - NOTES_WIDTH * zoom, height }, notes: 'beside', trees: false }
+    : { figure: { width, height: height - NOTES_HEIGHT * zoom }, notes: 'under', trees: false }
+}
+
+/** The height of the header above the trees and the margin around the notes, before zoom. */
+const TREES_HEADER_HEIGHT = 66
+const NOTES_MARGIN = 32
+
+/** Returns the size of the two Merkle trees beside the figure. */
+export function presenterTreesSize(
+  { figure }: QuorumPresenterLayout,
+  { width }: ElementSize,
+  zoom: number,
+): ElementSize {
+  return { width: width - figure.width - NOTES_MARGIN * zoom, height: figure.height - TREES_HEADER_HEIGHT * zoom }
+}

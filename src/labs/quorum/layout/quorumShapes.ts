@@ -1,0 +1,77 @@
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
+import { findMissedPut } from '../model/missedPut.ts'
+import { replicationSchemeNotes } from '../model/schemeNotes.ts'
+import { layOutQuorumClient, type QuorumClientShape } from './clientShapes.ts'
+import { layOutQuorumMessages, messageBounds } from './messageCapsules.ts'
+import { layOutPartitionLines, type PartitionLineShape } from './partitionLines.ts'
+import { layOutPastMessages, type PastMessageShape } from './pastMessages.ts'
+import {
+  layOutQuorumOverlaps,
+  layOutQuorumSets,
+  type QuorumOverlapShape,
+  type QuorumSetShape,
+} from './quorumSetShapes.ts'
+import { layOutQuorumReplica, type QuorumReplicaShape, type QuorumScene } from './replicaShapes.ts'
+import type { QuorumStageLayout } from './stageLayout.ts'
+
+export interface QuorumShapes {
+  readonly replicas: readonly QuorumReplicaShape[]
+  readonly boxes: readonly QuorumClientShape[]
+  readonly sets: readonly QuorumSetShape[]
+  readonly overlaps: readonly QuorumOverlapShape[]
+  readonly pastMessages: readonly PastMessageShape[]
+  readonly messages: readonly DrawnMessage[]
+  readonly partitionLines: readonly PartitionLineShape[]
+  readonly layout: QuorumStageLayout
+}
+
+export interface QuorumFigureLayers {
+  readonly sets: boolean
+  readonly ways: boolean
+}
+
+/** Messages may overlap the border of a client's box by this amount. */
+const BORDER = 4
+
+/** Returns all shapes on the stage for one frame. */
+export function layOutQuorumShapes(scene: QuorumScene, layers: QuorumFigureLayers): QuorumShapes {
+  const { frame, shown, cast, layout, read = 'none', scheme = 'quorum' } = scene
+  const inWrite = new Set(writeQuorumOf(shown.put))
+  const inRead = new Set(readQuorumOf(shown.get))
+  const sets = layers.sets && !layout.dense ? layOutQuorumSets(shown, inWrite, inRead, layout) : []
+  // Messages and their labels must avoid the quorum labels and the client boxes.
+  const taken = [
+    ...sets.map(({ labelAt }) => labelAt),
+    ...[...layout.boxes.values()].map(({ at, width, height }) => ({ ...at, width, height: height - BORDER })),
+  ]
+  const messages = layOutQuorumMessages(frame, layout, taken, read)
+  const latest = latestVersionsOfKey(frame, shown.key)
+  const missed = findMissedPut(frame, shown.get)
+  const notes = replicationSchemeNotes(frame, scheme, cast.replicas, shown.key)
+  const ringsOf = (name: QuorumNodeName): QuorumReplicaShape['rings'] => {
+    if (!layers.sets || !layout.dense) return []
+    return [...(inWrite.has(name) ? (['write'] as const) : []), ...(inRead.has(name) ? (['read'] as const) : [])]
+  }
+  const replicas = [...cast.replicas, ...cast.others].map((name) => ({
+    ...layOutQuorumReplica(name, scene, latest, missed, notes.get(name)),
+    rings: ringsOf(name),
+  }))
+  // A replica that responded before it stored the put is in both quorums, but the get did not see the put there.
+  const effectiveReadQuorum = new Set(
+    replicas.flatMap(({ name, readStatus }) => (inRead.has(name) && readStatus !== 'updatedSince' ? [name] : [])),
+  )
+  return {
+    replicas,
+    boxes: [...layout.boxes].map(([name, place]) => layOutQuorumClient(name, place, scene)),
+    sets,
+    overlaps: layOutQuorumOverlaps(sets, inWrite, effectiveReadQuorum, layout),
+    pastMessages: layers.ways
+      ? layOutPastMessages(frame, shown, layout, read, [...taken, ...messageBounds(messages, layout.zoom)])
+      : [],
+    messages,
+    partitionLines: layOutPartitionLines(cast.sides, layout),
+    layout,
+  }
+}

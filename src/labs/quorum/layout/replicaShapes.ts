@@ -1,0 +1,150 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import { listVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { fitText } from '../../../scene/graphics/fitText.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import {
+  type DisplayedOperations,
+  formatReplicaFreshness,
+  type ReplicaFreshness,
+  replicaFreshnessOf,
+} from '../model/displayedOperations.ts'
+import type { MissedPut } from '../model/missedPut.ts'
+import { REPLICA_READ_STATUS_LABELS, type ReplicaReadStatus, replicaReadStatusOf } from '../model/replicaReadStatus.ts'
+import type { ReplicationSchemeNote } from '../model/schemeNotes.ts'
+import { type ReadPolicy, truncateLabel } from '../text.ts'
+import { type HandoffHintShape, layOutHandoffHint } from './hintShapes.ts'
+import type { QuorumParticipants } from './replicaRow.ts'
+import type { QuorumStageLayout } from './stageLayout.ts'
+
+export interface QuorumReplicaShape {
+  readonly name: QuorumNodeName
+  /** The name, truncated to fit. */
+  readonly label: string
+  readonly title: string
+  readonly at: Point
+  readonly radius: number
+  readonly value: string
+  /** The text in the circle: the value, or one line per sibling. */
+  readonly lines: readonly string[]
+  /** The replica's role and the updates that it has applied. Used only in the leader and unordered schemes. */
+  readonly note: ReplicationSchemeNote | undefined
+  /** The writes that the node stores for hinted handoff. */
+  readonly hint: HandoffHintShape | undefined
+  /** The value before the last step, if that step changed it. */
+  readonly before: string | undefined
+  /** Whether the last step changed the replica's data. */
+  readonly changed: boolean
+  readonly look: 'value' | 'nil' | 'down' | 'other'
+  /** The status label, such as whether the replica has the newest value. */
+  readonly word: string
+  readonly age: ReplicaFreshness['kind'] | undefined
+  /** Why the displayed get did not return this replica's value. */
+  readonly readStatus: ReplicaReadStatus['kind'] | undefined
+  /** Whether the replica had the value that the get should have returned, but no response from it arrived in time. */
+  readonly missed: boolean
+  readonly words: QuorumStageLayout['statusPosition']
+  readonly refuses: boolean
+  readonly active: boolean
+  readonly selected: boolean
+  /** The quorum rings around the replica, which replace the outlines in a dense layout. */
+  readonly rings: readonly ('write' | 'read')[]
+}
+
+/** The smallest font size of a value, and the value's maximum width as a multiple of the circle's radius. */
+const MIN_FONT_SIZE = 13
+export const VALUE_WIDTH_PER_RADIUS = 1.8
+/** The maximum width of a name, as a fraction of the spacing between replicas. */
+const NAME_WIDTH = 0.86
+const NOTE_CHAR_WIDTH = 7.2
+
+/** A frame with the derived data that all shapes need. */
+export interface QuorumScene {
+  readonly frame: Frame<unknown>
+  readonly focus: FrameFocus
+  readonly shown: DisplayedOperations
+  readonly cast: QuorumParticipants
+  readonly layout: QuorumStageLayout
+  readonly selected: Address | undefined
+  /** The read repair policy, which determines the labels of repair messages. */
+  readonly read?: ReadPolicy
+  /** The replication scheme. */
+  readonly scheme?: QuorumConfig['scheme']
+  /** Whether outcomes get a badge such as fresh, stale, NIL or refused. True if the run has a network partition. */
+  readonly labelled?: boolean
+}
+
+export function layOutQuorumReplica(
+  name: QuorumNodeName,
+  { frame, focus, shown, cast, layout, selected, scheme }: QuorumScene,
+  latest: readonly WriteVersion[],
+  missed: MissedPut | undefined,
+  note: ReplicationSchemeNote | undefined,
+): Omit<QuorumReplicaShape, 'rings'> {
+  const { key } = shown
+  const state = frame.state(name) as QuorumReplicaState | undefined
+  const isOther = !cast.replicas.includes(name)
+  const isDown = frame.status(name) === 'crashed'
+  const copy = key === undefined ? undefined : state?.copies[key]
+  const readStatus = isDown || isOther ? undefined : replicaReadStatusOf(frame, shown.get, missed, name, copy)
+  const age = replicaFreshnessOf(copy, latest)
+  const isMissed = readStatus?.isMissed ?? false
+  const change = isOther ? undefined : findFocusedChange(focus, name, 'copies')
+  const old = key === undefined ? undefined : (change?.before as Record<string, ReplicaValue> | undefined)?.[key]
+  const hint = layOutHandoffHint(state?.hints ?? [], layout)
+  const fitted = (value: string) =>
+    fitText(value, VALUE_WIDTH_PER_RADIUS * layout.radius, MIN_FONT_SIZE * Math.max(1, layout.zoom))
+  const maxNoteChars = Math.max(6, Math.floor(layout.spacing / (NOTE_CHAR_WIDTH * layout.zoom)))
+  return {
+    name,
+    label: fitText(name, NAME_WIDTH * layout.spacing, 16 * Math.max(1, layout.zoom)),
+    title: [
+      `${name}: ${isDown ? 'down, ' : ''}${isOther ? 'not in the replica set of this key' : formatReplicaValue(copy)}`,
+      ...(isMissed ? ['not in the read quorum'] : []),
+      ...(note && note.text !== '' ? [note.text] : []),
+      ...(hint ? [hint.title] : []),
+    ].join(', '),
+    at: layout.positions.get(name) as Point,
+    radius: isOther ? layout.radius * 0.62 : layout.radius,
+    value: fitted(formatReplicaValue(copy)),
+    lines: linesOf(copy, fitted),
+    hint,
+    note: note && !layout.dense && !isDown ? { ...note, text: truncateLabel(note.text, maxNoteChars) } : undefined,
+    before: change && listVersions(copy).length < 2 ? fitted(formatReplicaValue(old)) : undefined,
+    changed: change !== undefined,
+    look: isDown ? 'down' : isOther ? 'other' : copy === undefined ? 'nil' : 'value',
+    word: isDown
+      ? 'down'
+      : isOther
+        ? hint
+          ? 'fallback'
+          : 'other keys'
+        : readStatus
+          ? REPLICA_READ_STATUS_LABELS[readStatus.kind]
+          : note?.differs
+            ? 'differs'
+            : scheme === 'everyone'
+              ? ''
+              : formatReplicaFreshness(age),
+    age: age?.kind,
+    readStatus: readStatus?.kind,
+    missed: isMissed,
+    words: layout.statusPosition,
+    refuses: !isDown && (state?.refusing ?? 0) > 0,
+    active: focus.nodes.includes(name),
+    selected: name === selected,
+  }
+}
+
+/** More siblings than this do not fit in a circle. */
+const MAX_LINES = 2
+
+/** Returns one line for each sibling. If there are too many, the last line is a count such as "+2". */
+function linesOf(copy: ReplicaValue | undefined, fitted: (value: string) => string): string[] {
+  const values = listVersions(copy).map(({ value }) => fitted(value))
+  if (values.length === 0) return ['NIL']
+  return values.length <= MAX_LINES ? values : [...values.slice(0, MAX_LINES - 1), `+${values.length - MAX_LINES + 1}`]
+}

@@ -1,0 +1,33 @@
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { distance, type Point } from '../../../scene/graphics/geometry.ts'
+import type { QuorumStageLayout } from './stageLayout.ts'
+
+/** A shorter line is treated as accidental. */
+const MIN_LINE_LENGTH = 40
+
+/**
+ * Splits the nodes into the two groups on either side of a line, which is extended infinitely. Returns undefined if the
+ * line is too short or one side has no replica.
+ *
+ * @param clients The clients. Those that currently have no box join the first group.
+ */
+export function splitNodesByLine(
+  from: Point,
+  to: Point,
+  { positions, boxes }: Pick<QuorumStageLayout, 'positions' | 'boxes'>,
+  clients: readonly QuorumNodeName[],
+): [QuorumNodeName[], QuorumNodeName[]] | undefined {
+  if (distance(from, to) < MIN_LINE_LENGTH) return undefined
+  // Orient the line downward, so that the first group is on the left.
+  const [top, end] = from.y <= to.y ? [from, to] : [to, from]
+  const isLeft = ({ x, y }: Point) => (end.x - top.x) * (y - top.y) - (end.y - top.y) * (x - top.x) >= 0
+  const nodes: [QuorumNodeName, Point][] = [
+    ...positions,
+    ...[...boxes].map(([name, { at }]): [QuorumNodeName, Point] => [name, at]),
+  ]
+  const hidden = clients.filter((name) => !boxes.has(name))
+  const left = nodes.flatMap(([name, at]) => (isLeft(at) ? [name] : []))
+  const right = nodes.flatMap(([name, at]) => (isLeft(at) ? [] : [name]))
+  const hasReplica = (names: readonly QuorumNodeName[]) => names.some((name) => positions.has(name))
+  return hasReplica(left) && hasReplica(right) ? [[...left, ...hidden], right] : undefined
+}

@@ -1,0 +1,220 @@
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import { maxOutlinePadding } from './outlinePadding.ts'
+import {
+  type ClientZone,
+  layOutClientZones,
+  layOutReplicaRow,
+  type QuorumParticipants,
+  replicaRowPositions,
+  replicaSlotX,
+} from './replicaRow.ts'
+
+/** Matches screens so short that the explanation of a wrong result moves from the stage to the sidebar. */
+export const SHORT_SCREEN_QUERY = 'screen and (max-height: 599px)'
+
+/** The center and size of a client's box. */
+export interface ClientBoxBounds {
+  readonly at: Point
+  readonly width: number
+  readonly height: number
+}
+
+/** The positions of everything on the stage, in pixels. */
+export interface QuorumStageLayout {
+  readonly zoom: number
+  readonly radius: number
+  /** The distance between neighboring replicas in a row. */
+  readonly spacing: number
+  /** Whether the replicas are drawn small and in several rows. Quorums are then shown as rings instead of outlines. */
+  readonly dense: boolean
+  /** The position of a replica's status label relative to its name. */
+  readonly statusPosition: 'beside' | 'under' | 'none'
+  /** The distance from the upper client boxes to the replica circles. */
+  readonly clientGap: number
+  /** The height of a replica's name and status label below its circle. */
+  readonly below: number
+  readonly height: number
+  /** Whether there is little vertical space between the replicas and the client boxes. */
+  readonly low: boolean
+  /** All storage nodes, from left to right. */
+  readonly row: readonly QuorumNodeName[]
+  /** The x coordinates of the lines between the sides of the current partition, from left to right. */
+  readonly partitionXs: readonly number[]
+  readonly positions: ReadonlyMap<QuorumNodeName, Point>
+  readonly boxes: ReadonlyMap<QuorumNodeName, ClientBoxBounds>
+}
+
+/** If the replicas would be closer together than this, they are split into several rows. */
+const MIN_SPACING = 48
+const MAX_SPACING = 166
+const MAX_RADIUS = 43
+const MIN_SPACING_FOR_INLINE_STATUS = 104
+/** The width of one character of a name, and the width of the status label beside it. */
+const CHAR_WIDTH = 9
+const STATUS_WIDTH = 66
+const LABEL = { one: 29, two: 44, note: 18, small: 21 } as const
+/** The empty space below the text of a name. */
+const SLACK = 5
+/** The largest and smallest radius in a dense layout. At the largest radius, the name still uses the small font. */
+const DENSE_RADIUS = { most: 24, least: 5 } as const
+/** The distance that the quorum rings extend beyond a circle in a dense layout. */
+const RINGS = 7
+/** The distance that a selected client's halo extends beyond its box. */
+const HALO = 7
+const MIN_RADIUS = 9
+const READABLE_RADIUS = 22
+const BOX = { height: 42, lowest: 34, width: 268, gap: 24 } as const
+/** With less height than this between the client rows, the quorum outlines are drawn closer to their replicas. */
+const COMPACT_HEIGHT = 250
+/** Below this height, no space is reserved for an empty row of readers. */
+const MIN_HEIGHT_FOR_EMPTY_ROW = 310
+
+/**
+ * Lays out the replicas of a key with the clients above and below them. `height` excludes the stage's footer.
+ * @param isPresenting Keeps each name centered below its circle by moving the status label to its own line.
+ */
+export function layOutQuorumStage(
+  participants: QuorumParticipants,
+  width: number,
+  height: number,
+  zoom: number,
+  isPresenting = false,
+): QuorumStageLayout {
+  const margin = (width < 560 ? 10 : 28) * zoom
+  const usable = width - 2 * margin
+  const row = layOutReplicaRow(participants)
+  const names = row.names
+  const { slots } = row
+  const boxHeight = Math.max(BOX.lowest * zoom, Math.min(BOX.height * zoom, height * 0.13))
+  const edge = 8 * zoom
+  const below = participants.bottom.length === 0 && height < MIN_HEIGHT_FOR_EMPTY_ROW * zoom ? 0 : boxHeight
+  const availableHeight = height - 2 * edge - boxHeight - below
+  const oneRow = Math.min(MAX_SPACING * zoom, usable / Math.max(slots, 1))
+  const dense = oneRow < MIN_SPACING * zoom
+  const low = !dense && availableHeight < COMPACT_HEIGHT * zoom
+  const label = LABEL.small * zoom
+  const grid = dense
+    ? gridOf(names.length, usable, availableHeight - 2 * HALO * zoom, MIN_SPACING * zoom)
+    : { columns: names.length, rows: 1, spacing: oneRow, pitch: availableHeight }
+  const radius = dense
+    ? Math.max(
+        DENSE_RADIUS.least,
+        Math.min(DENSE_RADIUS.most * zoom, grid.spacing * 0.36, (grid.pitch - label - RINGS) / 2),
+      )
+    : Math.max(
+        MIN_RADIUS,
+        Math.min(
+          MAX_RADIUS * zoom,
+          grid.spacing * 0.36,
+          low ? lowRadius(availableHeight, zoom) : availableHeight * 0.16,
+        ),
+      )
+  const statusPosition = dense
+    ? 'none'
+    : !isPresenting && oneRow >= minSpacingForInlineStatus(names) * zoom
+      ? 'beside'
+      : 'under'
+  const name = ((statusPosition === 'under' ? LABEL.two : LABEL.one) + (participants.hasNotes ? LABEL.note : 0)) * zoom
+  // Shift the circles up, because the names below them need more height than the rings above them.
+  const { above, below: under } = maxOutlinePadding(low)
+  const lift = dense ? (label - RINGS) / 2 : low ? (name + (under - above - SLACK) * zoom) / 2 : 8 * zoom
+  const middle = { x: width / 2, y: edge + boxHeight + availableHeight / 2 - lift }
+  return {
+    zoom,
+    radius,
+    spacing: grid.spacing,
+    dense,
+    statusPosition,
+    clientGap: availableHeight / 2 - radius - (dense ? 0 : lift),
+    below: dense ? label : name,
+    height,
+    low,
+    row: names,
+    partitionXs:
+      dense || !participants.isPartitioned
+        ? []
+        : row.partitionSlots.map((slot) => replicaSlotX(slot, row, oneRow, middle)),
+    positions: dense ? gridPositions(names, grid, middle) : replicaRowPositions(row, oneRow, middle),
+    boxes: new Map(
+      (
+        [
+          ['top', edge + boxHeight / 2],
+          ['bottom', height - edge - boxHeight / 2],
+        ] as const
+      ).flatMap(([which, y]) =>
+        layOutClientZones(participants, row, dense ? undefined : { spacing: oneRow, middle }, width).flatMap((zone) =>
+          boxRow(
+            participants[which].filter((name) => zone.holds(name)),
+            zone,
+            y,
+            boxHeight,
+            zoom,
+          ),
+        ),
+      ),
+    ),
+  }
+}
+
+/** Returns the spacing at which a status label fits beside the longest name. */
+function minSpacingForInlineStatus(names: readonly QuorumNodeName[]): number {
+  const longest = Math.max(0, ...names.map((name) => name.length))
+  return Math.max(MIN_SPACING_FOR_INLINE_STATUS, longest * CHAR_WIDTH + STATUS_WIDTH)
+}
+
+/** On a short stage, shrinks the circles to leave space for messages, as long as their values stay readable. */
+function lowRadius(availableHeight: number, zoom: number): number {
+  return Math.min(availableHeight * 0.16, Math.max(READABLE_RADIUS * zoom, availableHeight * 0.13))
+}
+
+interface Grid {
+  readonly columns: number
+  readonly rows: number
+  readonly spacing: number
+  /** The distance between rows. */
+  readonly pitch: number
+}
+
+function gridOf(count: number, usable: number, availableHeight: number, closest: number): Grid {
+  const maxColumns = Math.max(1, Math.floor(usable / closest))
+  const rows = Math.ceil(count / maxColumns)
+  const columns = Math.ceil(count / rows)
+  const spacing = Math.min(usable / columns, (availableHeight / rows) * 1.6)
+  return { columns, rows, spacing, pitch: Math.min(availableHeight / rows, spacing * 1.25) }
+}
+
+function gridPositions(
+  names: readonly QuorumNodeName[],
+  { columns, rows, spacing, pitch }: Grid,
+  middle: Point,
+): Map<QuorumNodeName, Point> {
+  return new Map(
+    names.map((name, i) => {
+      const row = Math.floor(i / columns)
+      return [
+        name,
+        {
+          x: middle.x + ((i % columns) - (columns - 1) / 2) * spacing,
+          y: middle.y + (row - (rows - 1) / 2) * pitch,
+        },
+      ]
+    }),
+  )
+}
+
+function boxRow(
+  names: readonly QuorumNodeName[],
+  { left, right }: Pick<ClientZone, 'left' | 'right'>,
+  y: number,
+  height: number,
+  zoom: number,
+): [QuorumNodeName, ClientBoxBounds][] {
+  const gap = BOX.gap * zoom
+  const each = Math.min(BOX.width * zoom, (right - left - 16) / names.length - gap)
+  const totalWidth = names.length * each + (names.length - 1) * gap
+  return names.map((name, i) => [
+    name,
+    { at: { x: (left + right - totalWidth) / 2 + each / 2 + i * (each + gap), y }, width: each, height },
+  ])
+}

@@ -1,0 +1,106 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import { getMerkleLeaf } from '../../../protocols/quorum/anti-entropy/merkle.ts'
+import type { MerkleComparison } from '../../../protocols/quorum/anti-entropy/messages.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumNodeName, QuorumReplicaState, QuorumState } from '../../../protocols/quorum/messages.ts'
+import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
+
+/** The result of comparing one tree node. `asked`: its hash is in flight. `unseen`: it has not been compared. */
+export type MerkleNodeOutcome = 'same' | 'different' | 'asked' | 'unseen'
+
+/** A key in a leaf, and whether the two replicas had different values for it. */
+export interface MerkleLeafKey {
+  readonly key: string
+  readonly differs: boolean
+}
+
+/** The view model of a Merkle tree comparison, combined from the states of both replicas. */
+export interface MerkleComparisonView {
+  /** The replica that started the comparison. */
+  readonly by: QuorumNodeName
+  readonly other: QuorumNodeName
+  readonly depth: number
+  readonly done: boolean
+  readonly hashes: number
+  readonly copies: number
+  readonly messages: number
+  /** The number of values that a full exchange would send. */
+  readonly keys: number
+  outcome(path: string): MerkleNodeOutcome
+  /** Returns a replica's hash for a tree node, or undefined if the replica has not joined the comparison yet. */
+  hash(path: string, of: QuorumNodeName): string | undefined
+  keysOf(leaf: string): readonly MerkleLeafKey[]
+}
+
+type StoredByBoth = (key: string, a: QuorumNodeName, b: QuorumNodeName) => boolean
+
+/** Returns a function that tests whether two replicas both store a key. Only such keys are compared. */
+export function createSharedKeyTest(config: QuorumConfig): StoredByBoth {
+  const replicasOf = createReplicaPlacement(config)
+  return (key, a, b) => [a, b].every((name) => replicasOf(key).includes(name))
+}
+
+/** Returns the comparison that the last step belongs to, or else the selected replica's latest comparison. */
+export function merkleComparisonAt(
+  frame: Frame<unknown>,
+  selected: QuorumNodeName | undefined,
+  storeBoth: StoredByBoth,
+): MerkleComparisonView | undefined {
+  const { last } = frame
+  const [before, after] = [comparisonsOf(last?.before), comparisonsOf(last?.after)]
+  // Several comparisons can be active at once. A step belongs to the comparison that it changed.
+  const changed = after.findLast((item) => !before.includes(item))
+  const name = changed === undefined ? selected : (last?.node as QuorumNodeName)
+  const mine = changed ?? comparisonsOf(name && frame.state(name)).at(-1)
+  return name === undefined || mine === undefined ? undefined : buildComparisonView(frame, name, mine, storeBoth)
+}
+
+function comparisonsOf(state: unknown): readonly MerkleComparison[] {
+  return (state as Partial<QuorumReplicaState> | undefined)?.comparisons ?? []
+}
+
+function buildComparisonView(
+  frame: Frame<unknown>,
+  name: QuorumNodeName,
+  mine: MerkleComparison,
+  storeBoth: StoredByBoth,
+): MerkleComparisonView {
+  const theirs = comparisonsOf(frame.state(mine.with)).find(
+    (item) => item.by === mine.by && item.round === mine.round && item.with === name,
+  )
+  const sides = theirs === undefined ? [mine] : [mine, theirs]
+  const latest = sides.reduce((a, b) => (b.spent.messages > a.spent.messages ? b : a))
+  const by = mine.by
+  const other = mine.by === name ? mine.with : name
+  const copies = (of: QuorumNodeName) => (frame.state(of) as QuorumState as QuorumReplicaState).copies
+  const [left, right] = [copies(by), copies(other)]
+  const keys = [...new Set([...Object.keys(left), ...Object.keys(right)])].filter((key) => storeBoth(key, by, other))
+  const done = sides.every((side) => side.done)
+  const leaves = new Map<string, string[]>()
+  for (const key of keys.sort()) {
+    const leaf = getMerkleLeaf(key, mine.depth)
+    leaves.set(leaf, [...(leaves.get(leaf) ?? []), key])
+  }
+  return {
+    by,
+    other,
+    depth: mine.depth,
+    done,
+    hashes: latest.spent.hashes,
+    copies: latest.spent.copies,
+    messages: latest.spent.messages,
+    // A replica knows the number of keys only when the comparison is done. Until then, count the keys in the frame.
+    keys: Math.max(...sides.map(({ keys }) => keys), done ? 0 : keys.length),
+    outcome(path) {
+      const found = sides.map(({ compared }) => compared[path]).find((item) => item !== undefined)
+      if (found !== undefined) return found
+      return sides.some(({ asked }) => asked.includes(path)) ? 'asked' : 'unseen'
+    },
+    hash: (path, of) => (of === name ? mine : theirs)?.tree[path],
+    keysOf: (leaf) =>
+      (leaves.get(leaf) ?? []).map((key) => ({
+        key,
+        differs: sides.some(({ repaired }) => repaired.includes(key)),
+      })),
+  }
+}

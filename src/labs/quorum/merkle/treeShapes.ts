@@ -1,0 +1,124 @@
+import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/anti-entropy/merkle.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import { truncateLabel } from '../text.ts'
+import type { MerkleComparisonView, MerkleNodeOutcome } from './merkleComparison.ts'
+
+/** A node of one of the two trees. */
+export interface MerkleNodeShape {
+  readonly path: string
+  readonly at: Point
+  readonly outcome: MerkleNodeOutcome
+  readonly hash: string | undefined
+}
+
+export interface MerkleEdgeShape {
+  readonly from: Point
+  readonly to: Point
+  /** Whether the edge leads to a node that was compared. */
+  readonly seen: boolean
+}
+
+/** The label that lists a leaf's keys, drawn between the two trees. */
+export interface MerkleLeafLabel {
+  readonly path: string
+  readonly at: Point
+  readonly text: string
+  readonly differs: boolean
+}
+
+/** Two mirrored trees, with the roots on the outside, the leaves on the inside and the keys in the middle. */
+export interface MerkleTreeShapes {
+  readonly trees: readonly { readonly nodes: readonly MerkleNodeShape[]; readonly edges: readonly MerkleEdgeShape[] }[]
+  readonly keys: readonly MerkleLeafLabel[]
+  readonly radius: number
+}
+
+/** For deeper trees, only the compared parts are drawn. */
+const MAX_FULLY_DRAWN_DEPTH = 3
+const MAX_ROWS = 16
+/** The width of one character of a key, the width reserved for the keys, and the margin beside each root. */
+const CHAR_WIDTH = 7.6
+const MIDDLE = { part: 0.36, least: 90 } as const
+const EDGE = 14
+/** If the rows are closer together than this, the keys are not shown. */
+const MIN_PITCH_FOR_LABELS = 12
+
+/** Lays out both trees in a box of the given size. */
+export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, height: number): MerkleTreeShapes {
+  const rows = rowsOf(shown)
+  const pitch = height / Math.max(1, rows.length)
+  const radius = Math.max(3, Math.min(8, pitch * 0.38))
+  const middle = Math.max(MIDDLE.least, width * MIDDLE.part)
+  const deepest = Math.max(1, ...rows.map(getMerkleLevel))
+  const step = ((width - middle) / 2 - EDGE - radius) / deepest
+  const yOf = new Map(rows.map((path, i) => [path, (i + 0.5) * pitch]))
+  const ys = nodeYPositions(yOf)
+  const placed = [...ys.keys()]
+  const xOf = (path: string) => EDGE + getMerkleLevel(path) * step
+  const maxChars = Math.floor((middle - 2 * radius - 12) / CHAR_WIDTH)
+  return {
+    radius,
+    trees: [shown.by, shown.other].map((name, side) => {
+      const at = (path: string): Point => ({
+        x: side === 0 ? xOf(path) : width - xOf(path),
+        y: ys.get(path) as number,
+      })
+      return {
+        nodes: placed.map((path) => ({
+          path,
+          at: at(path),
+          outcome: shown.outcome(path),
+          hash: shown.hash(path, name),
+        })),
+        edges: placed
+          .filter((path) => path !== MERKLE_ROOT_PATH)
+          .map((path) => ({
+            from: at(path.slice(0, -1)),
+            to: at(path),
+            seen: shown.outcome(path) !== 'unseen',
+          })),
+      }
+    }),
+    keys: rows.flatMap((path) => {
+      const keys = pitch < MIN_PITCH_FOR_LABELS ? [] : shown.keysOf(path)
+      if (keys.length === 0 || getMerkleLevel(path) < shown.depth) return []
+      const text = truncateLabel(keys.map(({ key }) => key).join(', '), maxChars)
+      return [
+        {
+          path,
+          text,
+          at: { x: width / 2, y: yOf.get(path) as number },
+          differs: keys.some((key) => key.differs),
+        },
+      ]
+    }),
+  }
+}
+
+/** Returns the deepest drawn nodes from top to bottom: the leaves, and the nodes whose children were not compared. */
+function rowsOf(shown: MerkleComparisonView): string[] {
+  const isWhole = shown.depth <= MAX_FULLY_DRAWN_DEPTH
+  const rowsUnder = (path: string): string[] => {
+    const isEnd = getMerkleLevel(path) === shown.depth || !(isWhole || shown.outcome(path) === 'different')
+    return isEnd ? [path] : getMerkleChildren(path).flatMap(rowsUnder)
+  }
+  const rows = rowsUnder(MERKLE_ROOT_PATH)
+  if (rows.length <= MAX_ROWS) return rows
+  // If there are too many rows, prefer those that differ.
+  const different = rows.filter((path) => shown.outcome(path) === 'different')
+  return (different.length > 0 ? different : rows).slice(0, MAX_ROWS)
+}
+
+/** Returns the y coordinate of each node, centered on its children. */
+function nodeYPositions(rows: ReadonlyMap<string, number>): Map<string, number> {
+  const ys = new Map(rows)
+  const levels = Math.max(...[...rows.keys()].map(getMerkleLevel))
+  for (let level = levels; level > 0; level--) {
+    const here = [...ys.keys()].filter((path) => getMerkleLevel(path) === level)
+    for (const parent of new Set(here.map((path) => path.slice(0, -1)))) {
+      const children = here.filter((path) => path.startsWith(parent))
+      ys.set(parent, children.reduce((sum, path) => sum + (ys.get(path) as number), 0) / children.length)
+    }
+  }
+  return ys
+}

@@ -1,0 +1,62 @@
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { MerkleComparisonView } from './merkleComparison.ts'
+
+/** The position of the two Merkle trees on the stage, in pixels. */
+export interface MerkleTreesPosition {
+  readonly shown: MerkleComparisonView
+  readonly left: number
+  /** The distance from the bottom of the stage. */
+  readonly bottom: number
+  /** The size of the trees, excluding their caption. */
+  readonly width: number
+  readonly height: number
+  /** The height that the trees take away from the main figure. */
+  readonly over: number
+}
+
+/** How the page shows the stage: in presenter mode, or with the sidebar as tabs below it. */
+interface DisplayMode {
+  readonly zoom: number
+  readonly presenting: boolean
+  readonly asTabs: boolean
+}
+
+/**
+ * From the width `BESIDE.from`, the trees go beside the code. From the smaller width `ABOVE.from`, they go above it.
+ */
+const BESIDE = { from: 860, left: 488, right: 28, bottom: 108 } as const
+const ABOVE = { from: 560, margin: 40 } as const
+/**
+ * The height of the trees beside the code, beside the code on a short stage, and above the code. `head` is the height
+ * of their caption.
+ */
+const HEIGHT = { beside: 176, low: 116, lowBelow: 480, above: 114, head: 30 } as const
+
+/**
+ * Positions the trees below the figure.
+ *
+ * @param footerHeight The height of the content below the figure, without the trees.
+ * @returns Undefined if the trees do not fit. The state inspector then shows them.
+ */
+export function positionMerkleTrees(
+  shown: MerkleComparisonView,
+  { width, height }: ElementSize,
+  footerHeight: number,
+  { zoom, presenting, asTabs }: DisplayMode,
+): MerkleTreesPosition | undefined {
+  if (presenting) {
+    const treeHeight = HEIGHT.beside * zoom
+    const over = Math.max(0, treeHeight + (HEIGHT.head + 12) * zoom - footerHeight)
+    return { shown, left: 48, bottom: 12, width: Math.min(width - 96, 760 * zoom), height: treeHeight, over }
+  }
+  if (width < ABOVE.from) return undefined
+  if (width < BESIDE.from || asTabs) {
+    const treeWidth = width - 2 * ABOVE.margin
+    const over = HEIGHT.above + HEIGHT.head
+    return { shown, left: ABOVE.margin, bottom: footerHeight + 4, width: treeWidth, height: HEIGHT.above, over }
+  }
+  const treeHeight = height < HEIGHT.lowBelow ? HEIGHT.low : HEIGHT.beside
+  const over = Math.max(0, treeHeight + HEIGHT.head + BESIDE.bottom - footerHeight)
+  const { left, right, bottom } = BESIDE
+  return { shown, left, bottom, width: width - left - right, height: treeHeight, over }
+}

@@ -1,0 +1,87 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumNodeName, QuorumReplicaState, QuorumRequest } from '../../../protocols/quorum/messages.ts'
+import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
+import { getPlannedQuorumClients } from '../../../protocols/quorum/population.ts'
+import type { QuorumParticipants } from '../layout/replicaRow.ts'
+import { letteredPartitionSides } from './partitionSides.ts'
+
+const MAX_CLIENTS_PER_ROW = 4
+
+/**
+ * Returns the nodes to show for a key, and their order. The result is the same at every step, unless the user
+ * partitions the network.
+ */
+export function quorumParticipantsOf(
+  frame: Frame<unknown>,
+  config: QuorumConfig,
+  actions: readonly ScenarioAction[],
+  key: string | undefined,
+): QuorumParticipants {
+  const replicas = key === undefined ? config.nodes : replicasAt(frame, config, key)
+  const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !config.nodes.includes(name))
+  const writers = findWriterClients(frame, actions)
+  const others = config.nodes.filter((name) => !replicas.includes(name))
+  const isNamed = key !== undefined && config.placement[key] !== undefined
+  return {
+    replicas,
+    others,
+    order: isNamed ? [...replicas, ...others] : config.nodes,
+    top: mostRecent(
+      frame,
+      clients.filter((name) => writers.has(name)),
+    ),
+    bottom: mostRecent(
+      frame,
+      clients.filter((name) => !writers.has(name)),
+    ),
+    hasNotes: config.scheme !== 'quorum',
+    sides: letteredPartitionSides({
+      networkPartition: frame.networkPartition ?? plannedPartition(actions),
+      addresses: frame.addresses,
+    }),
+    isPartitioned: frame.networkPartition !== undefined,
+  }
+}
+
+/**
+ * Returns the replicas of the key's latest operation, and any other node that stores the key. If a ring places the
+ * keys, the scenario alone does not determine the replicas.
+ */
+function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): readonly QuorumNodeName[] {
+  const last = frame.operations.findLast(({ description }) => (description as QuorumRequest).key === key)
+  if (last === undefined) return createReplicaPlacement(config)(key)
+  const holders = config.nodes.filter((name) => Object.hasOwn((frame.state(name) as QuorumReplicaState).copies, key))
+  return [...new Set([...(last.description as QuorumRequest).replicas, ...holders])]
+}
+
+const plannedPartition = (actions: readonly ScenarioAction[]) =>
+  actions.find((action) => action.do === 'partition')?.groups as QuorumNodeName[][] | undefined
+
+/** Returns the clients that write, either in the scenario or in user actions so far. */
+export function findWriterClients(
+  frame: Frame<unknown>,
+  actions: readonly ScenarioAction[],
+): ReadonlySet<QuorumNodeName> {
+  const actualWriters = frame.operations.flatMap(({ node, description }) =>
+    isPut(description) ? [node as QuorumNodeName] : [],
+  )
+  return new Set([...getPlannedQuorumClients(actions).writers, ...actualWriters])
+}
+
+const isPut = (description: unknown) => (description as { do: string }).do === 'put'
+
+/** Returns the most recently active clients that fit in a row, in their original order. */
+function mostRecent(frame: Frame<unknown>, clients: readonly QuorumNodeName[]): QuorumNodeName[] {
+  if (clients.length <= MAX_CLIENTS_PER_ROW) return [...clients]
+  const last = (name: QuorumNodeName) => frame.operations.findLastIndex(({ node }) => node === name)
+  const chosen = new Set([...clients].sort((a, b) => last(b) - last(a)).slice(0, MAX_CLIENTS_PER_ROW))
+  return clients.filter((name) => chosen.has(name))
+}
+
+/** Returns the key that the figure shows before the first operation. */
+export function initialDisplayedKey(config: QuorumConfig, actions: readonly ScenarioAction[]): string | undefined {
+  const usedKey = actions.find(({ key }) => typeof key === 'string')?.key as string | undefined
+  return usedKey ?? Object.keys(config.placement)[0]
+}

@@ -1,0 +1,42 @@
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { countQuorumPairs, quorumMissProbability } from '../../../protocols/quorum/combinatorics.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { formatQuorumCount } from '../../../protocols/quorum/narrationText.ts'
+
+/** Up to this N, all quorum pairs are enumerated. For larger N, the formula gives the same result. */
+const MAX_ENUMERATED_N = 7
+
+const LIST = new Intl.ListFormat('en-GB')
+
+/** Returns the additional conditions that the W + R > N guarantee needs in this scenario. */
+export function overlapGuaranteeConditions({ config, actions }: Pick<Scenario, 'config' | 'actions'>): string[] {
+  const { sloppy, unreachable } = config as QuorumConfig
+  return [
+    ...(sloppy ? ['no fallback node is used'] : []),
+    ...(unreachable === 'answerLocal' ? ['every operation reaches its quorum'] : []),
+    ...(actions.some(({ do: verb }) => verb === 'wipe') ? ['no replica loses its disk'] : []),
+  ]
+}
+
+/** Describes the guarantee that the sizes give, provided that the `conditions` hold. */
+export function describeQuorumGuarantee(n: number, w: number, r: number, conditions: readonly string[] = []): string {
+  const shared = w + r - n
+  if (shared > 0 && conditions.length > 0) return `W + R > N: reads see the latest write if ${LIST.format(conditions)}.`
+  if (shared > 0) return `W + R > N: the quorums overlap in at least ${formatQuorumCount(shared, 'replica')}.`
+  return 'W + R ≤ N: overlap is not guaranteed, so a read can be stale.'
+}
+
+/** Explains the chance of a stale read with the count of non-overlapping quorum pairs and the formula. */
+export function explainStaleReadChance(n: number, w: number, r: number): string {
+  const chance = formatWholePercent(quorumMissProbability(n, w, r))
+  if (n > MAX_ENUMERATED_N) return `C(N − W, R) / C(N, R) = C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
+  const { pairs, apart } = countQuorumPairs(n, w, r)
+  return `No overlap in ${apart.toLocaleString('en')} of ${pairs.toLocaleString('en')} quorum pairs: C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
+}
+
+/** Formats a probability as a whole percentage. A small nonzero value becomes "<1%". */
+export function formatWholePercent(probability: number): string {
+  if (probability === 0) return '0%'
+  const percent = 100 * probability
+  return percent < 0.5 ? '<1%' : `${Math.round(percent)}%`
+}

@@ -1,0 +1,102 @@
+import { useId } from 'react'
+import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
+import box from '../../panes/Verdict.module.css'
+import styles from './ExploreControls.module.css'
+import { EXPLORE_N_LIMITS, type QuorumExploreSettings, withExploreSizes } from './exploreSettings.ts'
+import { QUORUM_METRICS, type QuorumMetric, type QuorumMetricId, type QuorumSystemParameters } from './metrics.ts'
+
+/** The slider's values for N: every small N, and then a selection up to the maximum. */
+const N_VALUES = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 20, 25, 30, 40, 50, 60, 80, EXPLORE_N_LIMITS.most] as const
+const FAILURE_PROBABILITIES = [0, 0.0001, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5] as const
+
+/** The sliders and the resulting value of each metric. The selected metric is shown in the table. */
+export function QuorumExploreControls({
+  choice,
+  onChange,
+}: {
+  choice: QuorumExploreSettings
+  onChange(choice: QuorumExploreSettings): void
+}) {
+  const { n, w, r, lost, p } = choice
+  const set = (sizes: Partial<QuorumSystemParameters>) => onChange(withExploreSizes(choice, sizes))
+  return (
+    <div className={styles.settings}>
+      <section aria-label="Quorum sizes">
+        <ParameterSlider
+          letter="N"
+          description="replicas"
+          min={0}
+          max={N_VALUES.length - 1}
+          value={indexOfNearest(N_VALUES, n)}
+          text={String(n)}
+          onChange={(at) => set({ n: N_VALUES[at] ?? n })}
+        />
+        <ParameterSlider letter="W" description="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
+        <ParameterSlider letter="R" description="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
+        <ParameterSlider
+          letter="k"
+          description="lost disks"
+          min={0}
+          max={w}
+          value={lost}
+          onChange={(to) => set({ lost: to })}
+        />
+        <ParameterSlider
+          letter="p"
+          description="failure chance"
+          min={0}
+          max={FAILURE_PROBABILITIES.length - 1}
+          value={indexOfNearest(FAILURE_PROBABILITIES, p)}
+          text={String(p)}
+          onChange={(at) => set({ p: FAILURE_PROBABILITIES[at] ?? p })}
+        />
+        <p className={`${box.verdict} ${w + r > n ? '' : box.apart}`} data-overlaps={w + r > n}>
+          <b>
+            {w} + {r} {w + r > n ? '>' : '≤'} {n}
+          </b>
+          <span>{w + r > n ? 'W + R > N: the quorums always overlap.' : 'W + R ≤ N: overlap is not guaranteed.'}</span>
+        </p>
+      </section>
+      <fieldset className={styles.figures}>
+        <legend>Metric to show in the table</legend>
+        {QUORUM_METRICS.map((figure) => (
+          <MetricOption
+            key={figure.id}
+            figure={figure}
+            system={choice}
+            chosen={choice.figure === figure.id}
+            onChoose={() => onChange({ ...choice, figure: figure.id satisfies QuorumMetricId })}
+          />
+        ))}
+      </fieldset>
+    </div>
+  )
+}
+
+function MetricOption({
+  figure,
+  system,
+  chosen,
+  onChoose,
+}: {
+  figure: QuorumMetric
+  system: QuorumSystemParameters
+  chosen: boolean
+  onChoose(): void
+}) {
+  const id = useId()
+  return (
+    <label title={figure.meaning} data-figure={figure.id}>
+      <input type="radio" name="figure" checked={chosen} onChange={onChoose} aria-describedby={id} />
+      <span>{figure.name}</span>
+      <output id={id}>{figure.text(figure.of(system))}</output>
+    </label>
+  )
+}
+
+function indexOfNearest(values: readonly number[], wanted: number): number {
+  return values.reduce(
+    (best, value, i) => (Math.abs(value - wanted) < Math.abs((values[best] ?? 0) - wanted) ? i : best),
+    0,
+  )
+}

@@ -1,0 +1,35 @@
+import { MAX_WIDE_COLUMNS, type QuorumSizesCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
+import type { QuorumExploreSettings } from './exploreSettings.ts'
+import styles from './MetricTable.module.css'
+import { quorumMetricById } from './metrics.ts'
+
+/** Shows the selected metric for each W and R. */
+export function QuorumMetricTable({
+  choice,
+  onChoose,
+}: {
+  choice: QuorumExploreSettings
+  onChoose(sizes: { readonly w: number; readonly r: number }): void
+}) {
+  const metric = quorumMetricById(choice.figure)
+  const cellOf = (w: number, r: number): QuorumSizesCell => {
+    // A write quorum cannot lose more replicas than it has.
+    const value = metric.of({ ...choice, w, r, lost: Math.min(choice.lost, w) })
+    return {
+      text: (metric.short ?? metric.text)(value),
+      label: `${metric.name} ${metric.text(value)}`,
+      risk: metric.id === 'stale' ? value : 0,
+    }
+  }
+  return (
+    <div className={styles.table}>
+      <QuorumSizesGrid
+        name={metric.name}
+        sizes={choice}
+        maxSize={MAX_WIDE_COLUMNS}
+        cellOf={cellOf}
+        onChoose={onChoose}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,153 @@
+import { meanTimeOfKthReply } from '../../../../experiments/quorum/orderStatistics.ts'
+import { binomialAtLeast } from '../../../../experiments/quorum/probability.ts'
+import { toleratedFailures, worstMissProbability } from '../../../../protocols/quorum/combinatorics.ts'
+import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
+
+/** The parameters of the quorum system on the Explore page. */
+export interface QuorumSystemParameters {
+  readonly n: number
+  readonly w: number
+  readonly r: number
+  /** The number of replicas that have lost the last write. At most W. */
+  readonly lost: number
+  /** The probability that a replica is down. */
+  readonly p: number
+}
+
+/** A property of a quorum system that is computed exactly from a formula. */
+export interface QuorumMetric {
+  /** The metric's name in the URL. */
+  readonly id: string
+  readonly name: string
+  /** A one-sentence definition, with the formula and unit. */
+  readonly meaning: string
+  of(system: QuorumSystemParameters): number
+  text(value: number): string
+  /** A shorter format for table cells. */
+  readonly short?: (value: number) => string
+}
+
+/** The metrics in display order. */
+export const QUORUM_METRICS = [
+  {
+    id: 'stale',
+    name: 'Chance of a stale read',
+    meaning:
+      'The chance that a random read quorum has no replica with the latest write, assuming that the write reached exactly W replicas.',
+    of: ({ n, w, r, lost }) => worstMissProbability(n, w, r, Math.min(lost, w)),
+    text: formatPreciseChance,
+    short: (value) => (value === 0 ? '✓' : formatPreciseChance(Number(value.toPrecision(2)))),
+  },
+  {
+    id: 'putTolerates',
+    name: 'Failures that writes tolerate',
+    meaning: 'Writes still succeed with N − W replicas down.',
+    of: ({ n, w }) => toleratedFailures(n, w),
+    text: String,
+  },
+  {
+    id: 'getTolerates',
+    name: 'Failures that reads tolerate',
+    meaning: 'Reads still succeed with N − R replicas down.',
+    of: ({ n, r }) => toleratedFailures(n, r),
+    text: String,
+  },
+  {
+    id: 'putAvailable',
+    name: 'Write availability',
+    meaning: 'The probability that at least W of N replicas are up, when each is down with probability p.',
+    of: ({ n, w, p }) => probabilityUnavailable(n, w, p),
+    text: formatAvailability,
+    short: formatShortAvailability,
+  },
+  {
+    id: 'getAvailable',
+    name: 'Read availability',
+    meaning: 'The probability that at least R of N replicas are up, when each is down with probability p.',
+    of: ({ n, r, p }) => probabilityUnavailable(n, r, p),
+    text: formatAvailability,
+    short: formatShortAvailability,
+  },
+  {
+    id: 'bothAvailable',
+    name: 'Read and write availability',
+    meaning:
+      'The probability that enough replicas are up for both reads and writes. The number of replicas needed is the larger of W and R.',
+    of: ({ n, w, r, p }) => probabilityUnavailable(n, Math.max(w, r), p),
+    text: formatAvailability,
+    short: formatShortAvailability,
+  },
+  {
+    id: 'load',
+    name: 'Load per replica',
+    meaning:
+      'The fraction of all operations that one replica serves: (W + R) / 2N. This assumes random quorums and equally many reads and writes.',
+    of: ({ n, w, r }) => (w + r) / (2 * n),
+    text: (value) => formatChartNumber(Number(value.toPrecision(3))),
+  },
+  {
+    id: 'putWaits',
+    name: 'Mean write latency',
+    meaning:
+      'The mean time until W acknowledgments have arrived. The unit is the mean delay of one message; delays are exponentially distributed.',
+    of: ({ n, w }) => meanWait(w, n),
+    text: formatWait,
+  },
+  {
+    id: 'getWaits',
+    name: 'Mean read latency',
+    meaning:
+      'The mean time until R responses have arrived. The unit is the mean delay of one message; delays are exponentially distributed.',
+    of: ({ n, r }) => meanWait(r, n),
+    text: formatWait,
+  },
+] as const satisfies readonly QuorumMetric[]
+
+export type QuorumMetricId = (typeof QUORUM_METRICS)[number]['id']
+
+export function quorumMetricById(id: QuorumMetricId): QuorumMetric {
+  return QUORUM_METRICS.find((metric) => metric.id === id) ?? QUORUM_METRICS[0]
+}
+
+/**
+ * Returns the probability that fewer than `need` of n replicas are up. Unlike 1 minus the availability, it stays
+ * precise when it is small.
+ */
+function probabilityUnavailable(n: number, need: number, p: number): number {
+  return binomialAtLeast(n - need + 1, n, p)
+}
+
+const meanWaitCache = new Map<string, number>()
+
+/** The result is cached, because the integral is slow for 100 replicas and a table shows each value several times. */
+function meanWait(k: number, n: number): number {
+  const name = `${k} of ${n}`
+  const known = meanWaitCache.get(name) ?? meanTimeOfKthReply(k, n, 2)
+  meanWaitCache.set(name, known)
+  return known
+}
+
+function formatWait(value: number): string {
+  return value.toFixed(value < 10 ? 3 : 2)
+}
+
+/** Formats a probability compactly: `33.3%`, `1.88e-6`, `0%`. */
+export function formatPreciseChance(probability: number): string {
+  if (probability === 0 || probability === 1) return `${100 * probability}%`
+  if (probability < 0.001) return formatChartNumber(Number(probability.toPrecision(3)))
+  return `${Number((100 * probability).toPrecision(3))}%`
+}
+
+/** Formats the availability with three digits after the leading nines: `99.9702%`. */
+function formatAvailability(unavailability: number): string {
+  if (unavailability === 0) return '100%'
+  if (unavailability < 1e-9) return `1 − ${formatChartNumber(Number(unavailability.toPrecision(3)))}`
+  return `${(100 * (1 - unavailability)).toFixed(Math.max(1, Math.ceil(-Math.log10(unavailability))))}%`
+}
+
+/** Formats the availability with one digit after the leading nines: `99.97%`, `1−1e-5`. */
+function formatShortAvailability(unavailability: number): string {
+  if (unavailability < 1e-9) return unavailability === 0 ? '100%' : '≈100%'
+  if (unavailability < 1e-4) return `1−${Number(unavailability.toPrecision(1)).toExponential()}`
+  return `${(100 * (1 - unavailability)).toFixed(Math.max(0, Math.ceil(-Math.log10(unavailability)) - 2))}%`
+}

@@ -1,0 +1,59 @@
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../../engine/scenario/scenario.ts'
+import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
+import { formatLink } from '../../../../store/url/link.ts'
+import { formatReplicaIndices, type QuorumPair, replicaNameAt, sharedReplicas } from './quorumPair.ts'
+
+const KEY = 'x'
+
+/**
+ * Builds a scenario for one quorum pair. Every replica starts with v1. A put of v2 reaches exactly the write quorum,
+ * because the other replicas refuse it. Then the `lost` members lose their disks, and a get reads from the read quorum.
+ */
+export function quorumPairScenario(n: number, pair: QuorumPair): Scenario {
+  const { write, read, lost } = pair
+  const nodes = Array.from({ length: n }, (_, i) => replicaNameAt(i))
+  const [w, r] = [write.length, read.length]
+  const both = sharedReplicas(pair)
+  const overlap =
+    both.length === 0 ? 'The quorums do not overlap.' : `The quorums overlap in ${formatReplicaIndices(both)}.`
+  const loss =
+    lost.length === 0
+      ? ''
+      : ` ${formatReplicaIndices(lost)} ${lost.length === 1 ? 'loses its disk' : 'lose their disks'} before the read.`
+  return {
+    schema: SCENARIO_SCHEMA_VERSION,
+    lab: 'quorum',
+    title: `N = ${n}, W = ${w}, R = ${r}`,
+    summary: `The write of v2 reaches ${formatReplicaIndices(write)}, and the read asks ${formatReplicaIndices(read)}.${loss} ${overlap}`,
+    seed: 1,
+    network: { latency_ms: 10, loss: 0, duplication: 0 },
+    config: { nodes, n, w, r, placement: { [KEY]: nodes } },
+    actions: [
+      { do: 'put', client: 'writer', key: KEY, value: 'v1', mark: 'Write v1 to all' },
+      ...nodes.filter((_, i) => !write.includes(i)).map((node) => ({ do: 'refuse', node, count: 1 })),
+      { do: 'put', client: 'writer', key: KEY, value: 'v2', mark: `Write v2 to ${formatReplicaIndices(write)}` },
+      ...lost.map((i) => ({ do: 'wipe', node: replicaNameAt(i) })),
+      {
+        do: 'get',
+        client: 'reader',
+        key: KEY,
+        from: read.map(replicaNameAt),
+        mark: `Read from ${formatReplicaIndices(read)}`,
+      },
+    ],
+    expect: [],
+  }
+}
+
+/** Returns the URL of the pair's scenario, or undefined if the lab cannot run that many replicas. */
+export function quorumPairScenarioLink(n: number, pair: QuorumPair): string | undefined {
+  if (n > QUORUM_LIMITS.replicas) return undefined
+  const path = formatLink({
+    source: { builtIn: undefined },
+    scenario: quorumPairScenario(n, pair),
+    tree: { branches: [{ origin: undefined }] },
+    branch: 0,
+    cursor: 0,
+  })
+  return path && `#${path}`
+}

@@ -1,0 +1,75 @@
+import { clearHighestBits, maskToIndices } from '../../../../protocols/quorum/combinatorics.ts'
+import { formatQuorumCount } from '../../../../protocols/quorum/narrationText.ts'
+import type { QuorumSystemParameters } from './metrics.ts'
+
+/** One write quorum and one read quorum. Replicas are zero-based indices. */
+export interface QuorumPair {
+  readonly write: readonly number[]
+  /** The members of the write quorum that have lost their data. */
+  readonly lost: readonly number[]
+  readonly read: readonly number[]
+}
+
+/** Returns the pair with the smallest overlap: the first W replicas and the last R replicas. */
+export function smallestOverlapPair({ n, w, r, lost }: Omit<QuorumSystemParameters, 'p'>): QuorumPair {
+  const from = (first: number, count: number) => Array.from({ length: count }, (_, i) => first + i)
+  return { write: from(0, w), lost: from(w - lost, lost), read: from(n - r, r) }
+}
+
+/** Converts two bitmasks to a pair. The last `lost` members of the write quorum have lost their data. */
+export function quorumPairFromBitmasks(write: number, read: number, lost: number): QuorumPair {
+  const held = clearHighestBits(write, lost)
+  return { write: maskToIndices(write), lost: maskToIndices(write ^ held), read: maskToIndices(read) }
+}
+
+/** Returns the replicas that are in both quorums. */
+export const sharedReplicas = ({ write, read }: QuorumPair): number[] => write.filter((i) => read.includes(i))
+
+/** Returns the replicas that are in both quorums and still have the value. */
+export const sharedReplicasWithValue = (pair: QuorumPair): number[] =>
+  sharedReplicas(pair).filter((i) => !pair.lost.includes(i))
+
+export const replicaNameAt = (index: number): string => `N${index + 1}`
+
+/** Further names are shown only as a count. */
+const MAX_LISTED_NAMES = 4
+
+/** `N1`, `N1 and N3`, `N1, N2, N3 and 9 more`. */
+export function formatReplicaIndices(indices: readonly number[]): string {
+  const names = indices.map(replicaNameAt)
+  const shown =
+    names.length > MAX_LISTED_NAMES
+      ? [...names.slice(0, MAX_LISTED_NAMES - 1), `${names.length - MAX_LISTED_NAMES + 1} more`]
+      : names
+  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
+}
+
+/** Explains whether a read with this pair of quorums sees the write, and why. */
+export function describeQuorumPair(pair: QuorumPair): string {
+  const both = sharedReplicas(pair)
+  const surviving = sharedReplicasWithValue(pair)
+
+  if (both.length === 0) return 'The quorums do not overlap, so the read is stale.'
+  if (surviving.length === 0) {
+    const holds = both.length === 1 ? 'that replica has lost its disk' : 'those replicas have lost their disks'
+    return `The quorums overlap in ${formatReplicaIndices(both)}, but ${holds}, so the read is stale.`
+  }
+  if (surviving.length === both.length)
+    return `The quorums overlap in ${formatReplicaIndices(both)}, so the read sees the write.`
+  return `The quorums overlap in ${formatReplicaIndices(both)}. The value survives on ${formatReplicaIndices(surviving)}, so the read sees the write.`
+}
+
+/** Describes the guarantee that holds for all quorum pairs of a system. */
+export function describeOverlapGuarantee({ n, w, r, lost }: QuorumSystemParameters, staleChance: string): string {
+  const minOverlap = w + r - n
+  const lostDisks = lost === 1 ? '1 lost disk' : `${lost} lost disks`
+  if (minOverlap <= 0) {
+    const after = lost === 0 ? '' : ` with ${lostDisks}`
+    return `W + R ≤ N, so the quorums are not guaranteed to overlap. The chance of a stale read${after} is ${staleChance}.`
+  }
+  const all = `W + R > N, so every read quorum overlaps every write quorum in at least ${formatQuorumCount(minOverlap, 'replica')}`
+  if (lost === 0) return `${all}. A read sees every completed write, unless a replica loses its data.`
+  if (lost < minOverlap)
+    return `${all}. With ${lostDisks}, the value survives on at least ${minOverlap - lost} of the shared replicas, so no read is stale.`
+  return `${all}. With ${lostDisks}, this overlap is too small: the chance of a stale read is ${staleChance}.`
+}

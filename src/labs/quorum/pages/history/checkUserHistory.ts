@@ -1,0 +1,44 @@
+import { parseHistoryScalar } from '../../../../engine/linearizability/historyOperation.ts'
+import { readHistory } from '../../../../engine/linearizability/readHistory.ts'
+import { formatErrorLines } from '../../../../engine/scenario/validationError.ts'
+import { type CheckedKeyHistory, checkHistoriesByKey } from './userOperations.ts'
+
+/** The text of a history and the initial value of each key, as the user typed them. */
+export interface HistoryCheckRequest {
+  readonly text: string
+  readonly initial: string
+}
+
+/** The result of checking a user's history. */
+export type HistoryTextResult =
+  | { readonly kind: 'judged'; readonly count: number; readonly histories: readonly CheckedKeyHistory[] }
+  /** The history is invalid. `lines` holds the first validation errors, and `more` counts the others. */
+  | { readonly kind: 'refused'; readonly lines: readonly string[]; readonly more: number }
+
+/** A message from the worker that checks a history. */
+export type HistoryWorkerMessage = HistoryTextResult | { readonly kind: 'progress'; readonly share: number }
+
+/** Further validation errors are shown only as a count. */
+const MAX_ERRORS = 12
+
+/** Parses a history and checks it for linearizability. */
+export function checkUserHistory(
+  { text, initial }: HistoryCheckRequest,
+  onProgress: (share: number) => void,
+): HistoryTextResult {
+  const read = readHistory(text)
+  if (!read.ok) {
+    const lines = formatErrorLines(read.faults)
+    return {
+      kind: 'refused',
+      lines: lines.slice(0, MAX_ERRORS),
+      more: Math.max(0, lines.length - MAX_ERRORS),
+    }
+  }
+  const histories = checkHistoriesByKey(
+    read.operations,
+    initial === '' ? null : parseHistoryScalar(initial),
+    onProgress,
+  )
+  return { kind: 'judged', count: read.operations.length, histories }
+}

@@ -1,0 +1,54 @@
+import { looksLikeHistory } from '../../../../engine/linearizability/readHistory.ts'
+import { useNotices } from '../../../../store/notices.ts'
+import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlCompression.ts'
+
+/** A history that the user pasted or opened from a file. */
+export interface UserHistory {
+  readonly name: string
+  readonly text: string
+  /** The initial value of each key, as the user typed it. Empty means NIL. */
+  readonly initial: string
+}
+
+/** The maximum length of a text to compress, and of the resulting URL state. Few programs accept longer URLs. */
+const MAX_LENGTH = { characters: 1_000_000, address: 30_000 } as const
+
+/** Histories that are too large for the URL, by the id that the URL contains instead. */
+const inMemoryHistories = new Map<string, UserHistory>()
+
+/** Returns the URL state for a text, or undefined if the text does not look like a history. */
+export async function historyUrlStateForText(name: string, text: string): Promise<string | undefined> {
+  return looksLikeHistory(text) ? encodeHistoryUrlState({ name, text, initial: '' }) : undefined
+}
+
+/** Returns the URL state for a history: the compressed history, or the id of an in-memory entry if it is too large. */
+export function encodeHistoryUrlState(history: UserHistory): string {
+  const { name, text, initial } = history
+  const packed = text.length > MAX_LENGTH.characters ? undefined : `~${compressForUrl({ v: 1, name, text, initial })}`
+  if (packed !== undefined && packed.length <= MAX_LENGTH.address) return packed
+  const id = `kept-${inMemoryHistories.size + 1}`
+  inMemoryHistories.set(id, history)
+  useNotices.getState().show({
+    kind: 'info',
+    title: 'This history is too large for a link',
+    lines: ['Keep the original file, because reloading the page will discard the history.'],
+  })
+  return id
+}
+
+/**
+ * Decodes a history from untrusted URL state. Returns undefined if there is none, or an error message if it cannot be
+ * loaded.
+ */
+export function decodeHistoryUrlState(rest: string): UserHistory | string | undefined {
+  if (rest === '') return undefined
+  if (!/^(?:~|%7E)/i.test(rest)) {
+    return inMemoryHistories.get(rest) ?? 'The history was too large to store in the link. Open its file again.'
+  }
+  const unpacked = decompressFromUrl(rest.replace(/^(?:~|%7E)/i, ''), 4 * MAX_LENGTH.characters)
+  const { v, name, text, initial } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
+  const isValid = v === 1 && [name, text, initial].every((item) => typeof item === 'string')
+  return isValid
+    ? ({ name, text, initial } as UserHistory)
+    : 'The link is incomplete or damaged. Copy it again, or ask for the original file.'
+}

@@ -1,0 +1,174 @@
+import { checkRegisterHistory, serializeHistoryScalar } from '../../../../engine/linearizability/checkHistory.ts'
+import {
+  type HistoryScalar,
+  type ParsedHistoryOperation,
+  parseHistoryScalar,
+} from '../../../../engine/linearizability/historyOperation.ts'
+import type { LongNumber } from '../../../../engine/text/longNumber.ts'
+import type { KeyHistoryOperation } from '../../history/historyOperations.ts'
+import { type KeyHistoryShapes, keyHistoryShapes } from '../../history/historyShapes.ts'
+import { explainHistoryViolation } from '../../history/historyText.ts'
+import type { IntervalLayout } from '../../history/intervalLayout.ts'
+import type { KeyLinearizabilityVerdict } from '../../history/keyVerdict.ts'
+import { truncateLabel } from '../../text.ts'
+
+/** An operation of a user's history, in the form that the figure draws. */
+export interface UserHistoryOperation extends KeyHistoryOperation {
+  readonly source: ParsedHistoryOperation
+}
+
+/** The operations on one key, with their verdict. */
+export interface CheckedKeyHistory {
+  readonly key: string
+  readonly operations: readonly UserHistoryOperation[]
+  readonly verdict: KeyLinearizabilityVerdict
+}
+
+/** The search limit for each key, which takes about a second. */
+const MAX_SEARCH_STATES = 50_000
+
+/** A cursor after all operations. */
+const END = Number.MAX_SAFE_INTEGER
+
+/**
+ * Checks the history of each key. Keys that are not linearizable come first in the result.
+ *
+ * @param progress Called for each key with the fraction of operations checked so far, from 0 to 1.
+ */
+export function checkHistoriesByKey(
+  operations: readonly ParsedHistoryOperation[],
+  initial: HistoryScalar | null,
+  progress: (share: number) => void = () => {},
+): CheckedKeyHistory[] {
+  const byKey = new Map<string, UserHistoryOperation[]>()
+  operations.forEach((source, i) => {
+    const key = serializeHistoryScalar(source.given.key)
+    const keyOperations = byKey.get(key)
+    const one = toUserOperation(source, i + 1, initial)
+    if (keyOperations === undefined) byKey.set(key, [one])
+    else keyOperations.push(one)
+  })
+  let checkedCount = 0
+  const histories = [...byKey.values()].map((keyOperations): CheckedKeyHistory => {
+    const sorted = keyOperations.sort((a, b) => a.call - b.call)
+    progress(checkedCount / operations.length)
+    checkedCount += keyOperations.length
+    return {
+      key: (keyOperations[0] as UserHistoryOperation).key,
+      operations: sorted,
+      verdict: checkKey(sorted, initial),
+    }
+  })
+  const rank = ({ verdict }: CheckedKeyHistory) => [false, null, true].indexOf(verdict.linearizable)
+  return histories.sort((a, b) => rank(a) - rank(b))
+}
+
+function checkKey(
+  operations: readonly UserHistoryOperation[],
+  initial: HistoryScalar | null,
+): KeyLinearizabilityVerdict {
+  const ids = new Map(operations.map(({ source, id }) => [source, id]))
+  const { verdict, witness } = checkRegisterHistory([...ids.keys()], initial, MAX_SEARCH_STATES)
+  const found = witness.map((item) => ids.get(item) as number)
+  if (verdict === false) {
+    // The violation occurs at the last response. Puts are ignored, because they may return later.
+    const answers = witness.filter(({ given }) => given.do !== 'put')
+    const since = Math.max(...answers.map((answer) => answer.return ?? answer.call))
+    return { linearizable: false, violation: found, since }
+  }
+  // A history in which no operation had an effect is trivially linearizable.
+  const isEmpty = operations.every(({ source }) => source.isVoid)
+  return verdict || isEmpty ? { linearizable: true, order: found } : { linearizable: null, bound: MAX_SEARCH_STATES }
+}
+
+function toUserOperation(
+  source: ParsedHistoryOperation,
+  id: number,
+  initial: HistoryScalar | null,
+): UserHistoryOperation {
+  const { given, call, return: end, isVoid } = source
+  const value = formatValue(given.value)
+  const asked =
+    given.do === 'get'
+      ? 'get'
+      : given.do === 'put'
+        ? `put ${value}`
+        : `cas ${formatValue(given.expect ?? null)}→${value}`
+  const failed = given.ok === false && end !== null ? `${asked} failed` : asked
+  return {
+    source,
+    id,
+    client: clientName(given.client),
+    key: given.key === '' ? 'the register' : formatValue(given.key),
+    verb: given.do,
+    value:
+      serializeHistoryScalar(given.value) === serializeHistoryScalar(initial)
+        ? null
+        : serializeHistoryScalar(given.value),
+    valueText: value,
+    call,
+    end: end ?? Number.POSITIVE_INFINITY,
+    ok: end !== null && !isVoid,
+    asked: truncateLabel(asked, 24),
+    label: truncateLabel(given.do === 'get' && !isVoid ? `get → ${value}` : failed, 24),
+  }
+}
+
+/** Jepsen identifies its processes by number. */
+function clientName(client: HistoryScalar | undefined): string {
+  if (client === undefined) return 'client'
+  return typeof client === 'number' ? `p${client}` : formatValue(client)
+}
+
+/** Formats a value for display. A string is quoted only if it could be mistaken for another type. */
+function formatValue(value: HistoryScalar | null): string {
+  if (value === null) return 'NIL'
+  return typeof value === 'string' && parseHistoryScalar(value) === value ? value : serializeHistoryScalar(value)
+}
+
+/** Explains why the history of a key is not linearizable. */
+export function explainKeyViolation({ operations, verdict }: CheckedKeyHistory): string {
+  if (verdict.linearizable !== false) return ''
+  const reason = explainHistoryViolation(verdict.violation, operations)
+  const ids = new Set(verdict.violation)
+  const seen = new Set(
+    operations.flatMap((operation) => (ids.has(operation.id) && operation.verb === 'get' ? [operation.value] : [])),
+  )
+  const failed = operations.find(
+    (operation) => operation.source.isVoid && operation.verb === 'put' && seen.has(operation.value),
+  )
+  return failed === undefined
+    ? reason
+    : `${reason} The operation “${failed.asked}” on line ${failed.source.line} does not count, because it failed.`
+}
+
+/** Describes an operation in one sentence, with its line number and original times. */
+export function describeUserOperation({ client, label, source }: UserHistoryOperation): string {
+  const { line, given } = source
+  const end = given.return === null ? 'outcome unknown' : `returned at ${formatHistoryTime(given.return)}`
+  return `Line ${line}, ${client}: ${label}, called at ${formatHistoryTime(given.call)}, ${end}`
+}
+
+/** Formats a time as it was written. A `LongNumber` posted from a worker loses its class but keeps its text. */
+export const formatHistoryTime = (time: number | Pick<LongNumber, 'text'>) =>
+  typeof time === 'number' ? String(time) : time.text
+
+/** Returns the shapes of a key's history. The cursor marks the time at which linearizability was violated. */
+export function userHistoryShapes(
+  drawn: readonly UserHistoryOperation[],
+  layout: IntervalLayout,
+  verdict: KeyLinearizabilityVerdict,
+): KeyHistoryShapes {
+  const byId = new Map(drawn.map((item) => [item.id, item]))
+  const shapes = keyHistoryShapes(drawn, layout, verdict, END, (one) =>
+    describeUserOperation(one as UserHistoryOperation),
+  )
+  return {
+    ...shapes,
+    now: verdict.linearizable === false ? layout.x(verdict.since) : 0,
+    // An operation that is known to have failed cannot take effect later, so it has no tail.
+    operations: shapes.operations.map((shape) =>
+      byId.get(shape.id)?.source.isVoid ? { ...shape, tailTo: undefined } : shape,
+    ),
+  }
+}

@@ -1,0 +1,101 @@
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
+import { withQuorumConfig } from '../actions/scenarioEdits.ts'
+
+const READS = {
+  none: 'Off',
+  asyncRepair: 'After the read returns',
+  blockingRepair: 'Before the read returns',
+  writeBack: 'Always write back',
+} as const
+const VERSIONS = { timestamp: 'Timestamps', vectorClock: 'Vector clocks' } as const
+const QUORUMS = {
+  strict: 'Strict quorum',
+  hints: 'Strict + hinted handoff',
+  sloppy: 'Sloppy quorum',
+  handoff: 'Sloppy + hinted handoff',
+} as const
+const UNREACHABLE = { refuse: 'Fail (consistent)', answerLocal: 'Respond (available)' } as const
+const SCHEMES = { quorum: 'Quorum consensus', leader: 'Single leader', everyone: 'Unordered writes' } as const
+
+const edit = (description: string, change: Partial<QuorumConfig>) =>
+  editScenario(description, (old) => withQuorumConfig(old, change))
+
+/** Only the quorum scheme supports these policies. The other schemes require the values given here. */
+const NON_QUORUM_POLICIES = {
+  read: 'none',
+  versions: 'timestamp',
+  sloppy: false,
+  hintedHandoff: false,
+  unreachable: 'refuse',
+} as const satisfies Partial<QuorumConfig>
+
+/** Form fields for the policies of a quorum scenario. A change reruns the scenario immediately. */
+export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
+  const { scheme, read, versions, sloppy, hintedHandoff, unreachable } = config
+  return (
+    <>
+      <LabeledSelect
+        label="Replication"
+        options={SCHEMES}
+        value={scheme}
+        onChange={(chosen) =>
+          edit('the replication scheme', {
+            scheme: chosen,
+            ...(chosen === 'quorum' ? {} : NON_QUORUM_POLICIES),
+            ...(chosen === 'leader' ? {} : { ackAfter: 0 }),
+          })
+        }
+      />
+      {scheme === 'quorum' && (
+        <>
+          <LabeledSelect
+            label="Versions"
+            options={VERSIONS}
+            value={versions}
+            onChange={(chosen) => edit('the kind of versions', { versions: chosen })}
+          />
+          <LabeledSelect
+            label="Read repair"
+            options={READS}
+            value={read}
+            onChange={(chosen) => edit('the read repair policy', { read: chosen })}
+          />
+          <LabeledSelect
+            label="Quorum type"
+            options={QUORUMS}
+            value={sloppy ? (hintedHandoff ? 'handoff' : 'sloppy') : hintedHandoff ? 'hints' : 'strict'}
+            onChange={(chosen) =>
+              edit('the quorum type', {
+                sloppy: chosen === 'sloppy' || chosen === 'handoff',
+                hintedHandoff: chosen === 'hints' || chosen === 'handoff',
+              })
+            }
+          />
+          <LabeledSelect
+            label="Without a quorum"
+            options={UNREACHABLE}
+            value={unreachable}
+            onChange={(chosen) => edit('the behavior without a quorum', { unreachable: chosen })}
+          />
+        </>
+      )}
+      {scheme === 'leader' && (
+        <LabeledSelect
+          label="Leader replies"
+          options={{ 0: 'Immediately', ...afterFollowers(config.n) }}
+          value={String(config.ackAfter)}
+          onChange={(chosen) => edit('the number of follower acks', { ackAfter: Number(chosen) })}
+        />
+      )}
+    </>
+  )
+}
+
+/** Returns an option such as "After 1 follower ack" for each possible number of followers. */
+function afterFollowers(n: number): Record<string, string> {
+  return Object.fromEntries(
+    Array.from({ length: n - 1 }, (_, i) => [`${i + 1}`, `After ${i + 1} follower ack${i === 0 ? '' : 's'}`]),
+  )
+}

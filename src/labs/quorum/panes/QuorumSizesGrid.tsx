@@ -1,0 +1,99 @@
+import { type CSSProperties, type KeyboardEvent, useId } from 'react'
+import { sizesAround } from '../actions/scenarioEdits.ts'
+import { gridCellAfterKey } from '../pages/explore/gridNavigation.ts'
+import type { QuorumSizes } from '../sliders/worstCase.ts'
+import styles from './QuorumSizesGrid.module.css'
+
+export interface QuorumSizesCell {
+  readonly text: string
+  /** The value in full, for screen readers. */
+  readonly label: string
+  /** From 0 to 1. A cell with a higher risk is redder. */
+  readonly risk: number
+}
+
+/** More columns than this leave no space for "R = " in every heading, or for a unit in every cell. */
+export const MAX_WIDE_COLUMNS = 7
+
+/**
+ * Shows one value for each W (rows) and R (columns). The whole table is one control: a click or an arrow key sets both
+ * sizes.
+ *
+ * @param maxSize A larger table shows only this many rows and columns around the chosen cell.
+ */
+export function QuorumSizesGrid({
+  name,
+  sizes: { n, w, r },
+  maxSize,
+  cellOf,
+  onChoose,
+}: {
+  name: string
+  sizes: QuorumSizes
+  maxSize: number
+  cellOf(w: number, r: number): QuorumSizesCell
+  onChoose(sizes: Pick<QuorumSizes, 'w' | 'r'>): void
+}) {
+  const id = useId()
+  const rows = sizesAround(w, n, maxSize)
+  const columns = sizesAround(r, n, maxSize)
+  const isDense = columns.length > MAX_WIDE_COLUMNS
+  const move = (event: KeyboardEvent) => {
+    const to = event.altKey || event.metaKey ? undefined : gridCellAfterKey(event, { row: w - 1, column: r - 1 }, n, n)
+    if (to === undefined) return
+    event.preventDefault()
+    event.stopPropagation()
+    onChoose({ w: to.row + 1, r: to.column + 1 })
+  }
+  return (
+    <table
+      // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table of selectable cells is an ARIA grid
+      role="grid"
+      tabIndex={0}
+      className={`${styles.grid} ${isDense ? styles.dense : ''}`}
+      style={{ '--rows': rows.length + 1 } as CSSProperties}
+      aria-label={`${name} for each W and R, with N = ${n}`}
+      aria-activedescendant={`${id}-${w}-${r}`}
+      onKeyDown={move}
+    >
+      <thead>
+        <tr>
+          <td>{isDense && 'R ='}</td>
+          {columns.map((column) => (
+            <th key={column} scope="col" data-chosen={column === r || undefined}>
+              {isDense ? column : `R = ${column}`}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr key={row}>
+            <th scope="row" data-chosen={row === w || undefined}>
+              W = {row}
+            </th>
+            {columns.map((column) => {
+              const { text, label, risk } = cellOf(row, column)
+              return (
+                // biome-ignore lint/a11y/useAriaPropsSupportedByRole: a td in a grid has the role gridcell
+                // biome-ignore lint/a11y/useKeyWithClickEvents: the grid handles the keys
+                <td
+                  key={column}
+                  id={`${id}-${row}-${column}`}
+                  aria-selected={row === w && column === r}
+                  aria-label={`W = ${row}, R = ${column}: ${label}`}
+                  className={risk > 0 ? styles.risky : undefined}
+                  style={{ '--risk': risk } as CSSProperties}
+                  data-sizes={`${row} ${column}`}
+                  onClick={() => onChoose({ w: row, r: column })}
+                >
+                  {text}
+                </td>
+              )
+            })}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}

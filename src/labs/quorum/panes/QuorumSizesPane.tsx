@@ -1,0 +1,116 @@
+import { ArrowLeft } from 'lucide-react'
+import { use } from 'react'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { CompareSideContext } from '../../../store/compareSide.ts'
+import { usePlayer } from '../../../store/player/player.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
+import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { editQuorumSizes } from '../actions/editSizes.ts'
+import { MAX_SLIDER_N, withQuorumSizes } from '../actions/scenarioEdits.ts'
+import { SHORT_SCREEN_QUERY } from '../layout/stageLayout.ts'
+import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
+import { displayedOperationsAt } from '../model/displayedOperations.ts'
+import {
+  formatOverlapOutcome,
+  quorumOverlapOutcome,
+  replicationGuaranteeOf,
+  requiredFollowerAcks,
+} from '../model/guarantee.ts'
+import { overlapGuaranteeConditions } from '../model/stalenessText.ts'
+import { isQuorumSliderRun } from '../sliders/sliderRun.ts'
+import styles from './QuorumSizesPane.module.css'
+import box from './Verdict.module.css'
+
+/**
+ * Sliders for N and either W and R or the number of follower acks, with the guarantee that they give. A change reruns
+ * the scenario.
+ */
+export function QuorumSizesPane() {
+  const opened = useSession((session) => session.opened)
+  const isLow = useMediaQuery(SHORT_SCREEN_QUERY)
+  const isCompared = use(CompareSideContext) !== undefined
+  if (opened === undefined) return null
+  const { scenario, frame } = opened
+  const anomaly = isLow ? consistencyAnomalyAt(opened, displayedOperationsAt(frame)) : undefined
+  const config = scenario.config as QuorumConfig
+  const { n, scheme } = config
+  const maxN = Math.max(MAX_SLIDER_N, config.nodes.length)
+  const { on, text, kept } = replicationGuaranteeOf(config, overlapGuaranteeConditions(scenario))
+  const overlap = scheme === 'quorum' ? quorumOverlapOutcome(frame, displayedOperationsAt(frame), kept) : undefined
+  return (
+    <section
+      className={styles.pane}
+      aria-label="Quorum sizes"
+      data-key-object={scenario.goal === undefined || undefined}
+    >
+      {!isCompared && opened.cursor > 0 && isQuorumSliderRun(opened) && (
+        <Button weight="quiet" className={styles.back} onClick={() => usePlayer.getState().seek(0)}>
+          <ArrowLeft size={15} aria-hidden="true" />
+          Back to the overview
+        </Button>
+      )}
+      <ParameterSlider
+        letter="N"
+        description="replicas"
+        value={n}
+        max={maxN}
+        onChange={(to) => editQuorumSizes({ n: to })}
+      />
+      {scheme === 'leader' ? <FollowerAcksSlider config={config} /> : <QuorumSliders config={config} />}
+      {anomaly ? (
+        <p className={`${box.verdict} ${box.apart} ${styles.reason}`} data-trouble={anomaly.kind}>
+          <span>
+            <b>{anomaly.label}:</b> {anomaly.why}
+          </span>
+        </p>
+      ) : (
+        <p
+          className={`${box.verdict} ${kept ? '' : box.apart}`}
+          data-scheme={scheme}
+          data-overlaps={scheme === 'quorum' ? kept : undefined}
+        >
+          <b>{on}</b>
+          <span>{overlap ? formatOverlapOutcome(overlap) : text}</span>
+        </p>
+      )}
+    </section>
+  )
+}
+
+function QuorumSliders({ config: { n, w, r } }: { config: QuorumConfig }) {
+  return (
+    <>
+      <ParameterSlider
+        letter="W"
+        description="write quorum"
+        value={w}
+        max={n}
+        onChange={(to) => editQuorumSizes({ w: to })}
+      />
+      <ParameterSlider
+        letter="R"
+        description="read quorum"
+        value={r}
+        max={n}
+        onChange={(to) => editQuorumSizes({ r: to })}
+      />
+    </>
+  )
+}
+
+/** A leader waits for follower acks instead of quorums. */
+function FollowerAcksSlider({ config }: { config: QuorumConfig }) {
+  return (
+    <ParameterSlider
+      letter="F"
+      description="follower acks"
+      min={0}
+      value={requiredFollowerAcks(config)}
+      max={config.n - 1}
+      onChange={(to) => editScenario('the number of follower acks', (old) => withQuorumSizes(old, { ackAfter: to }))}
+    />
+  )
+}

@@ -1,0 +1,43 @@
+import { toleratedFailures } from '../../../protocols/quorum/combinatorics.ts'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { formatQuorumCount } from '../../../protocols/quorum/narrationText.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { editQuorumSizes } from '../actions/editSizes.ts'
+import { explainNoStalenessTable } from '../model/guarantee.ts'
+import { explainStaleReadChance } from '../model/stalenessText.ts'
+import { WarsPlots } from './plots/WarsPlots.tsx'
+import { StalenessGrid } from './StalenessGrid.tsx'
+import styles from './StalenessPane.module.css'
+
+/** Shows the chance of a stale read for every W and R. */
+export function StalenessPane() {
+  const scenario = useSession((session) => session.opened?.scenario)
+  if (scenario === undefined) return null
+  const config = scenario.config as QuorumConfig
+  const { n, w, r, scheme } = config
+  const why = explainNoStalenessTable(scheme)
+  return (
+    <section className={styles.pane} aria-label="Chance of a stale read">
+      <header className={styles.head}>
+        <h2>Chance of a stale read</h2>
+        <span>{why === undefined ? 'if writes reach only W replicas' : 'not applicable'}</span>
+      </header>
+      {why === undefined ? (
+        <>
+          <div className={styles.table}>
+            <StalenessGrid sizes={config} onChoose={editQuorumSizes} />
+            <p className={styles.caption}>{explainStaleReadChance(n, w, r)}</p>
+            <p className={styles.caption}>
+              Writes tolerate {formatQuorumCount(toleratedFailures(n, w), 'failure')}, and reads tolerate{' '}
+              {toleratedFailures(n, r)}.
+            </p>
+            <p className={`${styles.caption} ${styles.more}`}>Scroll down for latency and freshness charts</p>
+          </div>
+          <WarsPlots config={config} network={scenario.network} />
+        </>
+      ) : (
+        <p className={styles.caption}>{why}</p>
+      )}
+    </section>
+  )
+}

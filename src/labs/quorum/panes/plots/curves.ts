@@ -1,0 +1,101 @@
+import type { EmpiricalDistribution } from '../../../../experiments/EmpiricalDistribution.ts'
+import type { WarsLegLatencies } from '../../../../experiments/quorum/latencyFits.ts'
+import { type QuorumSystemSizes, simulateWars } from '../../../../experiments/quorum/wars.ts'
+import type { ChartPoint } from '../../../../ui/chart/chartModel.ts'
+
+/** The quorum sizes and delays to simulate. */
+export interface WarsPlotRequest extends QuorumSystemSizes {
+  readonly legs: WarsLegLatencies
+}
+
+/** The fraction of gets as a function of time in milliseconds, up to the end of the axis. */
+export type CdfPoints = readonly ChartPoint[]
+
+/** The simulated curves for read latency (`answered`) and freshness (`fresh`). */
+export interface WarsPlotCurves {
+  readonly answered: {
+    readonly end_ms: number
+    /** The curves for R = 1, the chosen R, and R = N. */
+    readonly byR: readonly { readonly r: number; readonly points: CdfPoints }[]
+  }
+  readonly fresh: {
+    readonly end_ms: number
+    readonly chosen: CdfPoints
+    /** The curve for W = R = 1. */
+    readonly least: CdfPoints
+  }
+}
+
+/**
+ * The number of put and get pairs simulated for each curve. It is lower than in an experiment, but enough for a small
+ * chart.
+ */
+export const WARS_PLOT_TRIALS = 20_000
+/** All curves use the same seed, so they differ only because of their quorum sizes. */
+const SEED = 1
+const POINTS_PER_CURVE = 100
+/** The axes end near these percentiles, because the tail of a slow curve would compress all other curves. */
+const VISIBLE_PERCENTILES = { answered: 0.97, fresh: 0.98 } as const
+
+/** Simulates puts and gets with a scenario's delays, using the WARS model (Bailis et al. 2012, section 4). */
+export async function simulateWarsCurves({ n, w, r, legs }: WarsPlotRequest, trials: number): Promise<WarsPlotCurves> {
+  const sampled = (sizes: QuorumSystemSizes) =>
+    simulateWars({ ...sizes, legs, remote_ms: 0 }, trials, SEED, async () => {})
+  const chosen = await sampled({ n, w, r })
+  const least = await sampled({ n, w: 1, r: 1 })
+  const all = await sampled({ n, w, r: n })
+  const reads = new Map<number, EmpiricalDistribution>([
+    [1, least.read_ms],
+    [n, all.read_ms],
+    [r, chosen.read_ms],
+  ])
+  const answeredEnd_ms = axisEnd([...reads.values()], VISIBLE_PERCENTILES.answered)
+  const freshEnd_ms = axisEnd([least.freshAfter_ms, chosen.freshAfter_ms], VISIBLE_PERCENTILES.fresh) || answeredEnd_ms
+  return {
+    answered: {
+      end_ms: answeredEnd_ms,
+      byR: [...reads]
+        .sort(([a], [b]) => a - b)
+        .map(([count, sample]) => ({ r: count, points: cdfPoints(sample, answeredEnd_ms) })),
+    },
+    fresh: {
+      end_ms: freshEnd_ms,
+      chosen: cdfPoints(chosen.freshAfter_ms, freshEnd_ms),
+      least: cdfPoints(least.freshAfter_ms, freshEnd_ms),
+    },
+  }
+}
+
+/** An axis ends at one of these numbers times a power of ten, so that it is easy to read. */
+const ROUND_MANTISSAS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10] as const
+
+/**
+ * Returns a round number at least 10% above the given percentile of every sample. The margin keeps the step of a
+ * constant delay visible.
+ */
+function axisEnd(samples: readonly EmpiricalDistribution[], fraction: number): number {
+  const least = 1.1 * Math.max(...samples.map((sample) => sample.percentile(fraction)))
+  if (!(least > 0)) return 0
+  const power = 10 ** Math.floor(Math.log10(least))
+  return (ROUND_MANTISSAS.find((mantissa) => mantissa * power >= least) ?? 10) * power
+}
+
+/**
+ * Returns the cumulative distribution from 0 to `end_ms`. The points are percentiles, so many equal values give a
+ * vertical step.
+ */
+function cdfPoints(sample: EmpiricalDistribution, end_ms: number): CdfPoints {
+  const points: ChartPoint[] = [[0, sample.fractionAtMost(0)]]
+  for (let i = 1; i <= POINTS_PER_CURVE; i++) {
+    const x = sample.percentile(i / POINTS_PER_CURVE)
+    if (x > 0 && x <= end_ms) points.push([x, i / POINTS_PER_CURVE])
+  }
+  // Add a point so that each step starts at the curve's previous height.
+  const upright = points.flatMap((point, i): ChartPoint[] => {
+    const before = points[i - 1]
+    const next = points[i + 1]
+    const begins = before !== undefined && next !== undefined && next[0] === point[0] && before[0] !== point[0]
+    return begins ? [[point[0], before[1]], point] : [point]
+  })
+  return [...upright, [end_ms, sample.fractionAtMost(end_ms)]]
+}

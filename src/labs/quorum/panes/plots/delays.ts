@@ -1,0 +1,92 @@
+import type { LatencyDistribution } from '../../../../engine/network/latency.ts'
+import type { NetworkConfig } from '../../../../engine/network/network.ts'
+import type { WarsLegLatencies } from '../../../../experiments/quorum/latencyFits.ts'
+import { LATENCY_FITS, warsDelaysForFit } from '../../../../experiments/quorum/latencyFits.ts'
+import type { QuorumConfig } from '../../../../protocols/quorum/config.ts'
+
+/**
+ * Returns the delays of the four WARS legs. A leg without its own delay uses the network's delay. Message loss is
+ * ignored.
+ */
+export function warsDelaysOf({ legs }: Pick<QuorumConfig, 'legs'>, { latency_ms }: NetworkConfig): WarsLegLatencies {
+  return {
+    W: legs.W ?? latency_ms,
+    A: legs.A ?? latency_ms,
+    R: legs.R ?? latency_ms,
+    S: legs.S ?? latency_ms,
+  }
+}
+
+/** Returns the mean of a delay in milliseconds. It is infinite for a Pareto distribution with alpha ≤ 1. */
+export function meanOfLatency(latency: LatencyDistribution): number {
+  if (typeof latency === 'number') return latency
+  switch (latency.kind) {
+    case 'uniform':
+      return (latency.min + latency.max) / 2
+    case 'exponential':
+      return latency.mean
+    case 'pareto':
+      return latency.alpha > 1 ? (latency.xm * latency.alpha) / (latency.alpha - 1) : Number.POSITIVE_INFINITY
+    case 'mixture': {
+      const total = latency.parts.reduce((sum, { weight }) => sum + weight, 0)
+      return latency.parts.reduce((sum, part) => sum + (part.weight / total) * meanOfLatency(part), 0)
+    }
+  }
+}
+
+/** The range of rates that the experiment accepts, in 1/ms. */
+const RATES = { least: 0.001, most: 1000 } as const
+
+/** A link to the experiment that measures the same curves with more trials. */
+export interface StalenessExperimentLink {
+  /** The URL of the experiment, including its parameters. */
+  readonly href: string
+  /**
+   * Whether the experiment uses the scenario's exact delays. Otherwise it uses exponential delays with the closest
+   * allowed means.
+   */
+  readonly exact: boolean
+}
+
+/** Returns a link to the staleness experiment with a scenario's sizes and delays. */
+export function stalenessExperimentLink(
+  { n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r'>,
+  legs: WarsLegLatencies,
+): StalenessExperimentLink {
+  const names = ['W', 'A', 'R', 'S'] as const
+  const fit = LATENCY_FITS.find((name) => name !== 'exponential' && name !== 'WAN' && matchesPublishedFit(name, legs))
+  const rates = names.map((leg) => {
+    const rate = 1 / meanOfLatency(legs[leg])
+    return [`rate${leg}`, Math.max(RATES.least, Math.min(RATES.most, Number(rate.toPrecision(6))))] as const
+  })
+  const exact =
+    fit !== undefined ||
+    names.every((leg, i) => {
+      const latency = legs[leg]
+      if (typeof latency === 'number' || latency.kind !== 'exponential') return false
+      return Math.abs((rates[i]?.[1] ?? 0) * latency.mean - 1) < 1e-4
+    })
+  const values = [['n', n], ['w', w], ['r', r], ['fit', fit ?? 'exponential'], ...(fit === undefined ? rates : [])].map(
+    ([name, value]) => [String(name), String(value)],
+  )
+  return { href: `#/quorum/experiments/pbs/${new URLSearchParams(values)}`, exact }
+}
+
+/** Whether the delays have the same parameters as one of the published distributions. */
+function matchesPublishedFit(fit: (typeof LATENCY_FITS)[number], legs: WarsLegLatencies): boolean {
+  const fitted = warsDelaysForFit(fit, { W: 1, A: 1, R: 1, S: 1 }).legs
+  return JSON.stringify(numbersOf(fitted)) === JSON.stringify(numbersOf(legs))
+}
+
+const numbersOf = ({ W, A, R, S }: WarsLegLatencies) =>
+  [W, A, R, S].map((latency) =>
+    typeof latency === 'number' || latency.kind !== 'mixture' ? sortedFields(latency) : latency.parts.map(sortedFields),
+  )
+
+/** Sorts the fields by name and rounds numbers to four digits, so that equivalent notations compare as equal. */
+function sortedFields(latency: object | number): unknown {
+  if (typeof latency === 'number') return latency
+  return Object.entries(latency)
+    .map(([name, value]) => [name, typeof value === 'number' ? value.toPrecision(4) : value])
+    .sort(([a], [b]) => (String(a) < String(b) ? -1 : 1))
+}

@@ -1,0 +1,77 @@
+import { Play } from 'lucide-react'
+import type { MouseEvent, ReactNode } from 'react'
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { Narration } from '../../../ui/narration/Narration.tsx'
+import { MAX_SLIDER_N } from '../actions/scenarioEdits.ts'
+import { LargeQuorumSlider } from './LargeSlider.tsx'
+import { QuorumOverlapRule } from './OverlapRule.tsx'
+import { QuorumSizeResults } from './QuorumSizeResults.tsx'
+import styles from './QuorumSliderScreen.module.css'
+import { setSliderSizes, watchSliderRun } from './sliderRun.ts'
+import { formatWorstCaseHeadline } from './sliderText.ts'
+import { WorstCaseFigure } from './WorstCaseFigure.tsx'
+import type { QuorumSizes } from './worstCase.ts'
+
+const choose = (change: Partial<QuorumSizes>) => setSliderSizes(change, 0)
+
+function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
+  // The button is about to be unmounted.
+  currentTarget.closest('main')?.focus({ preventScroll: true })
+  watchSliderRun()
+}
+
+/** The first screen of the lab: N, W and R on sliders, their worst case, and a button that plays it. */
+export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
+  const sizes = useSession((session) => session.opened?.scenario.config as QuorumConfig | undefined)
+  if (sizes === undefined) return null
+  const { n, w, r } = sizes
+  return (
+    <div className={styles.screen}>
+      <div className={styles.columns}>
+        <section className={styles.stage} aria-label="Figure" data-stage>
+          {topicLine}
+          <div className={styles.headline}>
+            <Narration sentence={formatWorstCaseHeadline(sizes)} />
+          </div>
+          <WorstCaseFigure sizes={sizes} />
+          <div className={styles.controls}>
+            <div className={styles.sliders} role="group" aria-label="Quorum sizes" data-key-object data-control>
+              <LargeQuorumSlider
+                letter="N"
+                meaning="replicas of each key"
+                value={n}
+                max={MAX_SLIDER_N}
+                onChange={(to) => choose({ n: to })}
+              />
+              <LargeQuorumSlider
+                letter="W"
+                meaning="replicas that must confirm a write"
+                value={w}
+                max={n}
+                onChange={(to) => choose({ w: to })}
+              />
+              <LargeQuorumSlider
+                letter="R"
+                meaning="replicas that must answer a read"
+                value={r}
+                max={n}
+                onChange={(to) => choose({ r: to })}
+              />
+            </div>
+            <QuorumOverlapRule sizes={sizes} />
+            <div className={styles.watch} data-control>
+              <Button weight="solid" onClick={watch}>
+                <Play size={16} fill="currentColor" aria-hidden="true" />
+                Watch it happen
+              </Button>
+              <span>Plays this write and this read, one message at a time.</span>
+            </div>
+          </div>
+        </section>
+        <QuorumSizeResults sizes={sizes} onChoose={choose} />
+      </div>
+    </div>
+  )
+}

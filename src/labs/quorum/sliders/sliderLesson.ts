@@ -1,0 +1,26 @@
+import type { Lesson } from '../../lesson.ts'
+import { setSliderSizes, watchSliderRun } from './sliderRun.ts'
+import { formatSizeChange } from './sliderText.ts'
+import { type QuorumSizes, sizesWithOppositeOutcome, WORST_CASE_NEW_VALUE, worstCaseQuorums } from './worstCase.ts'
+
+/** Returns the lesson for a slider run. It suggests the nearest sizes with the opposite outcome. */
+export function quorumSliderLesson(sizes: QuorumSizes): Lesson {
+  const { isStale } = worstCaseQuorums(sizes)
+  const change = formatSizeChange(sizes, sizesWithOppositeOutcome(sizes))
+  return {
+    subject: 'Choosing N, W and R',
+    source: 'slide 3',
+    summary: isStale
+      ? 'If W + R ≤ N, every replica in a read quorum may have missed the latest write. The read is then stale.'
+      : 'If W + R > N, every read quorum overlaps every write quorum, so every read finds the latest value.',
+    suggestion: {
+      question: `Does the read ${isStale ? '' : 'still '}return ${WORST_CASE_NEW_VALUE} with ${change}?`,
+      label: `Set ${change}`,
+      run: () => {
+        setSliderSizes(sizesWithOppositeOutcome(sizes))
+        watchSliderRun()
+      },
+    },
+    next: { title: 'All quorum pairs', path: '/quorum/quorum-overlap' },
+  }
+}

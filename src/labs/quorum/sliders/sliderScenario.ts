@@ -1,0 +1,119 @@
+import { validateScenario } from '../../../engine/scenario/parse.ts'
+import {
+  SCENARIO_SCHEMA_VERSION,
+  type Scenario,
+  type ScenarioAction,
+  type ScenarioKeyStep,
+} from '../../../engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { quorumFormat } from '../../../protocols/quorum/format.ts'
+import { formatQuorumCount } from '../../../protocols/quorum/narrationText.ts'
+import { formatReplicaIndices, replicaNameAt } from '../pages/explore/quorumPair.ts'
+import {
+  type QuorumSizes,
+  WORST_CASE_KEY,
+  WORST_CASE_NEW_VALUE,
+  WORST_CASE_OLD_VALUE,
+  worstCaseQuorums,
+} from './worstCase.ts'
+
+/**
+ * The built-in scenario that opens on the sliders. Its file equals `buildSliderScenario` for N = 3, W = 2 and R = 2.
+ */
+export const QUORUM_SLIDER_SCENARIO = 'quorum-sliders'
+
+/** The step after which every replica stores the old value: one call, N writes and N acknowledgments. */
+export const sliderSetupEndStep = (n: number): number => 2 * n + 1
+
+/**
+ * Builds the worst case: every replica has the old value, the new value reaches only the write quorum, and the read
+ * quorum overlaps the write quorum as little as possible.
+ */
+export function buildSliderScenario(sizes: QuorumSizes): Scenario {
+  const { n, w, r } = sizes
+  const nodes = Array.from({ length: n }, (_, i) => replicaNameAt(i))
+  const document = {
+    schema: SCENARIO_SCHEMA_VERSION,
+    lab: 'quorum',
+    title: 'Quorum overlap',
+    summary: 'Choose N, W and R with the sliders, and see whether a read can miss the latest write.',
+    network: { latency_ms: 10 },
+    config: { nodes, n, w, r, placement: { [WORST_CASE_KEY]: nodes } },
+    actions: actionsFor(sizes),
+    beats: keyStepsFor(sizes),
+  }
+  const checked = validateScenario(document, { quorum: quorumFormat })
+  if (!checked.ok) throw new RangeError(formatErrorLines(checked.faults).join('\n'))
+  return checked.scenario
+}
+
+function actionsFor(sizes: QuorumSizes): ScenarioAction[] {
+  const { n, w } = sizes
+  const writeStep = sliderSetupEndStep(n) + 1
+  // The first put uses the ids up to 2N + 1: N writes, one timer and N acknowledgments.
+  const firstWriteId = 2 * n + 2
+  return [
+    { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_OLD_VALUE },
+    { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_NEW_VALUE },
+    ...Array.from({ length: n - w }, (_, i) => ({
+      do: 'drop',
+      message: firstWriteId + w + i,
+      at_step: writeStep,
+    })),
+    { do: 'get', client: 'reader', key: WORST_CASE_KEY, from: worstCaseQuorums(sizes).read.map(replicaNameAt) },
+  ]
+}
+
+function keyStepsFor(sizes: QuorumSizes): ScenarioKeyStep[] {
+  const { n, w, r } = sizes
+  const { write, read, overlap, isStale, result } = worstCaseQuorums(sizes)
+  const stores = (index: number, equals: string) => ({
+    path: `replicas.${WORST_CASE_KEY}.${replicaNameAt(index)}.value`,
+    equals,
+  })
+  return [
+    {
+      at: 'start',
+      label: 'Sliders',
+      claim: `Key ${WORST_CASE_KEY} has N = ${formatQuorumCount(n, 'replica')}. A write needs a *quorum* of W = ${w}, and a read needs a quorum of R = ${r}.`,
+      check: [{ path: 'operations.length', equals: 0 }],
+      question: 'For which values of W and R can a read miss the latest write?',
+    },
+    {
+      at: `ack ${replicaNameAt(n - 1)}>writer`,
+      label: 'Old value',
+      claim: `Before the next write, every replica stores the *old value ${WORST_CASE_OLD_VALUE}*.`,
+      check: [stores(0, WORST_CASE_OLD_VALUE), stores(n - 1, WORST_CASE_OLD_VALUE)],
+    },
+    {
+      at: `putSent(${WORST_CASE_NEW_VALUE})`,
+      label: 'Write begins',
+      claim: `The writer sends the *new value ${WORST_CASE_NEW_VALUE}* to every replica. It will wait for W = ${formatQuorumCount(w, 'acknowledgment')}.`,
+      check: [{ path: 'operations.1.status', equals: 'pending' }],
+    },
+    {
+      at: `putOk(${WORST_CASE_NEW_VALUE}, ${w})`,
+      label: 'Write succeeds',
+      claim: `The write succeeds, because the *write quorum* (${formatReplicaIndices(write)}) has stored ${WORST_CASE_NEW_VALUE}.`,
+      check: [{ path: 'operations.1.acks', equals: write.map(replicaNameAt) }],
+      notes: 'The writer cannot tell whether the replicas outside the write quorum have the new value.',
+    },
+    {
+      at: 'get @reader',
+      label: 'Read begins',
+      claim: `The reader asks the *read quorum* (${formatReplicaIndices(read)}). This is the worst case: no choice has fewer replicas with ${WORST_CASE_NEW_VALUE}.`,
+      check: [{ path: 'operations.2.status', equals: 'pending' }],
+      question: 'Which value will the read return?',
+    },
+    {
+      at: 'end',
+      label: isStale ? 'Stale read' : 'Fresh read',
+      claim: isStale
+        ? `A *stale read*: the quorums do not overlap, so the read returns ${result} although the write of ${WORST_CASE_NEW_VALUE} has completed.`
+        : `The read returns the new value ${result}, because the *quorums overlap* in ${formatReplicaIndices(overlap)}.`,
+      check: [{ path: 'operations.2.value', equals: result }],
+      question: `Which is the smallest R that guarantees an overlap with W = ${w}?`,
+      notes: `The smallest value is R = N − W + 1 = ${n - w + 1}.`,
+    },
+  ]
+}

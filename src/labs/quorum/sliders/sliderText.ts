@@ -1,0 +1,58 @@
+import { changeSegment, errorSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
+import { formatQuorumCount } from '../../../protocols/quorum/narrationText.ts'
+import { formatReplicaIndices } from '../pages/explore/quorumPair.ts'
+import { type QuorumSizes, sizesWithOppositeOutcome, worstCaseQuorums } from './worstCase.ts'
+
+export function formatWorstCaseHeadline(sizes: QuorumSizes): Sentence {
+  const { n, w, r } = sizes
+  const { isStale, overlap } = worstCaseQuorums(sizes)
+  if (isStale) {
+    const others = n - w
+    const asked = r < others ? `${r} of the other ${others}` : `the other ${others === 1 ? 'one' : others}`
+    return say`${errorSegment('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
+  }
+  const asked =
+    overlap.length === 1 ? `${formatReplicaIndices(overlap)}, which has` : `${overlap.length} replicas that have`
+  return say`${changeSegment('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
+}
+
+/** Formats the sizes that differ, such as "W = 2 and R = 1". */
+export const formatSizeChange = (from: QuorumSizes, to: QuorumSizes): string =>
+  (['n', 'w', 'r'] as const)
+    .filter((name) => to[name] !== from[name])
+    .map((name) => `${name.toUpperCase()} = ${to[name]}`)
+    .join(' and ')
+
+/** Describes the effect of a small change to the sizes. */
+export function describeOppositeSizes(sizes: QuorumSizes): string {
+  const opposite = sizesWithOppositeOutcome(sizes)
+  const changes = formatSizeChange(sizes, opposite)
+  const { isStale, overlap } = worstCaseQuorums(opposite)
+  return isStale
+    ? `With ${changes}, the read could miss the write. Try it on the sliders.`
+    : `With ${changes}, the quorums would overlap at replica ${formatReplicaIndices(overlap)}.`
+}
+
+/** Describes the count behind the chance of a stale read: C(N − W, R) of the C(N, R) read quorums. */
+export function formatStaleQuorumCount({ n, w, r }: QuorumSizes): string {
+  const [misses, all] = [binomialCoefficient(n - w, r), binomialCoefficient(n, r)]
+  if (all === 1) return 'The read asks every replica, so it cannot miss the write.'
+  if (misses === 0) return `Each of the ${all} possible read quorums includes a replica with the new value.`
+  return `If replicas are picked at random, ${misses} of the ${all} possible read quorums ${misses === 1 ? 'misses' : 'miss'} the write.`
+}
+
+/** Whether any two write quorums overlap. */
+export const isWriteQuorumMajority = ({ n, w }: QuorumSizes): boolean => w > n / 2
+
+export const describeMajorityRule = (sizes: QuorumSizes): string =>
+  isWriteQuorumMajority(sizes)
+    ? 'Any two write quorums overlap, so only one side of a network partition can accept writes.'
+    : 'Two write quorums need not overlap, so both sides of a network partition may accept writes.'
+
+/** Describes the figure for screen readers. */
+export function describeWorstCaseFigure(sizes: QuorumSizes): string {
+  const { write, read, overlap, isStale, result } = worstCaseQuorums(sizes)
+  const outcome = isStale ? 'They do not overlap' : `They overlap in ${formatReplicaIndices(overlap)}`
+  return `${formatQuorumCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaIndices(write)}. The worst-case read quorum is ${formatReplicaIndices(read)}. ${outcome}, so the read returns ${result}.`
+}

@@ -1,0 +1,88 @@
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { QuorumSizes } from './worstCase.ts'
+
+export interface WorstCaseRect {
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
+}
+
+/** Positions in the worst-case figure, in pixels. */
+export interface WorstCaseLayout {
+  readonly writer: WorstCaseRect
+  readonly reader: WorstCaseRect
+  /** Whether a client's name and its call each need their own line. */
+  readonly hasTwoLines: boolean
+  readonly writeQuorum: WorstCaseRect
+  readonly readQuorum: WorstCaseRect
+  /** The x coordinate of each replica's center. */
+  readonly centers: readonly number[]
+  readonly centerY: number
+  readonly radius: number
+  /** The distance between neighboring replicas. */
+  readonly pitch: number
+}
+
+const MAX_PITCH = 230
+const MAX_RADIUS = 40
+const CLIENT_WIDTH = 300
+const CLIENT_GAP = 12
+/** Overlapping outlines are shifted against each other, so that both outlines and both labels stay readable. */
+const READ_SHIFT = { top: 8, bottom: 24 } as const
+/** Inside an outline: the space above a replica, and below it for its name. */
+const PADDING = { top: 20, bottom: 48 } as const
+/** Space for the arrows, and for the half of a label that lies below its outline. */
+const ARROWS = { min: 30, max: 72 } as const
+const LABEL_OVERHANG = 12
+
+const clamp = (value: number, min: number, max: number) => Math.max(min, Math.min(max, value))
+
+export const rectCenterX = ({ x, width }: WorstCaseRect): number => x + width / 2
+
+export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: ElementSize): WorstCaseLayout {
+  const pitch = Math.min(MAX_PITCH, (width - 4) / n)
+  const left = (width - n * pitch) / 2
+  const hasTwoLines = width < 2 * CLIENT_WIDTH + CLIENT_GAP
+  const clientHeight = hasTwoLines ? 48 : 42
+  const fixed = clientHeight + PADDING.top + PADDING.bottom + READ_SHIFT.bottom + LABEL_OVERHANG
+  const radius = Math.max(11, Math.min(MAX_RADIUS, pitch * 0.36, (height - fixed - ARROWS.min) / 2))
+  const arrows = clamp(height - fixed - 2 * radius, ARROWS.min, ARROWS.max)
+  const top = Math.max(1, (height - fixed - 2 * radius - arrows) / 2)
+  const inset = Math.min(8, pitch * 0.05)
+  const outline = (first: number, count: number): WorstCaseRect => ({
+    x: left + first * pitch + inset,
+    y: top + clientHeight + arrows,
+    width: count * pitch - 2 * inset,
+    height: PADDING.top + 2 * radius + PADDING.bottom,
+  })
+  const writeQuorum = outline(0, w)
+  const read = outline(n - r, r)
+  const readQuorum =
+    w + r <= n
+      ? read
+      : {
+          x: read.x + inset,
+          y: read.y + READ_SHIFT.top,
+          width: read.width,
+          height: read.height - READ_SHIFT.top + READ_SHIFT.bottom,
+        }
+  const clientWidth = Math.min(CLIENT_WIDTH, (width - CLIENT_GAP) / 2 - 1)
+  const client = (quorum: WorstCaseRect, min: number, max: number): WorstCaseRect => ({
+    x: clamp(rectCenterX(quorum) - clientWidth / 2, min, max),
+    y: top,
+    width: clientWidth,
+    height: clientHeight,
+  })
+  return {
+    writer: client(writeQuorum, 1, (width - CLIENT_GAP) / 2 - clientWidth),
+    reader: client(readQuorum, (width + CLIENT_GAP) / 2, width - clientWidth - 1),
+    hasTwoLines,
+    writeQuorum,
+    readQuorum,
+    centers: Array.from({ length: n }, (_, i) => left + (i + 0.5) * pitch),
+    centerY: writeQuorum.y + PADDING.top + radius,
+    radius,
+    pitch,
+  }
+}

@@ -1,0 +1,152 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { getVisibleLogIndices, type RaftLayout } from '../layout/raftLayout.ts'
+import type { RaftServerView, RaftViewModel } from '../model/raftViewModel.ts'
+import { describeRaftMajority, formatRaftServerStatus, formatRaftStateMachine } from '../model/text.ts'
+import styles from './figure.module.css'
+import { RaftLogEntryCell } from './RaftLogEntryCell.tsx'
+
+interface RowProps {
+  readonly server: RaftServerView
+  readonly plan: RaftLayout
+  readonly indices: readonly number[]
+}
+
+/**
+ * Draws the logs in rows, aligned by index. If they are too long, the end of the log of `focusedServer` stays visible.
+ */
+export function RaftLogs({
+  picture,
+  plan,
+  focusedServer,
+}: {
+  picture: RaftViewModel
+  plan: RaftLayout
+  focusedServer?: Address | undefined
+}) {
+  const { servers } = picture
+  const { x, cell, top, rowHeight } = plan
+  const indices = getVisibleLogIndices(
+    plan,
+    servers.find(({ name }) => name === focusedServer)?.log.length ?? Math.max(...servers.map(({ log }) => log.length)),
+  )
+  const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
+  return (
+    <>
+      {indices.map(
+        (index, i) =>
+          i % every === 0 && (
+            <text key={index} x={x.logs + (i + 0.5) * cell.width - 1} y={top - 7} textAnchor="middle">
+              {i === 0 && cell.width > 60 ? `index ${index}` : index}
+            </text>
+          ),
+      )}
+      {servers.map((server, row) => {
+        const counted = x.counts === undefined ? undefined : describeRaftMajority(server, picture)
+        return (
+          <g key={server.name} transform={`translate(0 ${top + (row + 0.5) * rowHeight})`} data-log={server.name}>
+            <RowHeader server={server} plan={plan} />
+            <Entries server={server} plan={plan} indices={indices} />
+            {counted && (
+              <g transform={`translate(${x.counts} 0)`} data-count>
+                <text className={styles.strong} y={-2} fontSize={server.configuration.old || rowHeight < 40 ? 13 : 22}>
+                  {counted.count}
+                </text>
+                <text y={15}>{counted.of}</text>
+              </g>
+            )}
+          </g>
+        )
+      })}
+    </>
+  )
+}
+
+function RowHeader({ server, plan: { x, rowHeight, isNarrow } }: Omit<RowProps, 'indices'>) {
+  const headerWidth = x.logs - x.heads - 2
+  const term = `${isNarrow && server.s.currentTerm > 9 ? 't' : 'term '}${server.s.currentTerm}`
+  const hasRole = rowHeight >= 30
+  return (
+    <g transform={`translate(${x.heads} 0)`}>
+      <text y={hasRole ? -3 : 4.5}>
+        <tspan className={styles.strong}>{fitText(server.name, headerWidth - estimateTextWidth(term, 13), 13)}</tspan>{' '}
+        {term}
+      </text>
+      {hasRole && (
+        <text
+          y={12}
+          className={server.isUp ? (server.s.role === 'follower' ? styles.quiet : styles.strong) : styles.failed}
+        >
+          {fitText(formatRaftServerStatus(server), headerWidth, 13)}
+        </text>
+      )}
+    </g>
+  )
+}
+
+function Entries({
+  server: { s, log, unchangedCount, deleted, committedBefore },
+  plan: { x, cell },
+  indices,
+}: RowProps) {
+  const hidden = (indices[0] as number) - 1
+  const endOf = (index: number) => x.logs + Math.max(0, Math.min(indices.length, index - hidden)) * cell.width
+  const gap = cell.width < 24 ? 2 : 4
+  const y = -cell.height / 2 - 1
+  const saved = s.snapshot.lastIncludedIndex
+  const savedWidth = endOf(saved) - x.logs - gap
+  const bar = (after: number, className: string | undefined) =>
+    endOf(s.commitIndex) > endOf(after) && (
+      <path className={className} d={`M${endOf(after)} ${cell.height * 0.58}H${endOf(s.commitIndex) - gap}`} />
+    )
+  return (
+    <>
+      {savedWidth > 0 && (
+        <g data-snapshot={saved}>
+          <rect className={styles.snapshot} x={x.logs} y={y} width={savedWidth} height={cell.height} rx={5} />
+          <text className={styles.asked} x={x.logs + savedWidth / 2} y={3.5} textAnchor="middle">
+            {[`snapshot: ${formatRaftStateMachine({ ...s, machine: s.snapshot.machine })}`, 'snapshot', 'S'].find(
+              (text) => estimateTextWidth(text, 13) < savedWidth - 4,
+            )}
+          </text>
+        </g>
+      )}
+      {indices
+        .filter((index) => index > saved)
+        .map((index) => {
+          const [entry, deletedEntry] = [log[index - 1], deleted[index - 1 - unchangedCount]]
+          // A new entry shares its cell with the entry that it has just replaced.
+          const box = {
+            x: endOf(index - 1),
+            y,
+            width: cell.width - gap,
+            height: entry && deletedEntry ? Math.max(14, cell.height / 2) : cell.height,
+          }
+          return (
+            <g key={index}>
+              {!entry && !deletedEntry && <rect className={styles.place} {...box} rx={gap} />}
+              {deletedEntry && (
+                <RaftLogEntryCell {...box} y={entry ? -1 - box.height : y} entry={deletedEntry} is="deleted" />
+              )}
+              {entry && (
+                <RaftLogEntryCell
+                  {...box}
+                  y={deletedEntry ? -1 : y}
+                  entry={entry}
+                  is={index <= s.commitIndex ? 'committed' : 'open'}
+                  isNew={index > unchangedCount}
+                />
+              )}
+            </g>
+          )
+        })}
+      {bar(0, styles.committed)}
+      {bar(committedBefore, styles.justCommitted)}
+      {log.length > hidden + indices.length && (
+        <text x={endOf(log.length)} y={3.5}>
+          ›
+        </text>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,120 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import { configurationVoters } from '../../../protocols/raft/log.ts'
+import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import type { RaftLayout, RaftNodeBox } from '../layout/raftLayout.ts'
+import { getRaftDisplayedRole, type RaftServerView, type RaftViewModel } from '../model/raftViewModel.ts'
+import { isCampaigning, listRaftClientRequests } from '../model/text.ts'
+import styles from './figure.module.css'
+
+/** Draws the servers with their election timers, and the clients with their latest request. */
+export function RaftNodes({
+  picture: { servers, config, frame },
+  plan,
+  chosen,
+}: {
+  picture: RaftViewModel
+  plan: RaftLayout
+  chosen?: Address | undefined
+}) {
+  const requests = listRaftClientRequests(frame)
+  return (
+    <>
+      {servers.map((server) => (
+        <ServerShape
+          key={server.name}
+          server={server}
+          box={plan.nodes.get(server.name) as RaftNodeBox}
+          isChosen={server.name === chosen}
+        />
+      ))}
+      {config.clients.map((name) => {
+        const { x, y, width, radius } = plan.nodes.get(name) as RaftNodeBox
+        const last = requests.findLast(({ client }) => client === name)
+        const isUp = frame.status(name) === 'up'
+        const availableWidth = width - 18 - estimateTextWidth(name, 13)
+        const alternatives = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['client']) : ['crashed']
+        return (
+          <g
+            key={name}
+            className={styles.node}
+            transform={`translate(${x - width / 2} ${y})`}
+            data-node={name}
+            data-role={isUp ? 'client' : 'crashed'}
+          >
+            {name === chosen && (
+              <rect className={styles.halo} x={-3} y={-radius - 3} width={width + 6} height={2 * radius + 6} rx={10} />
+            )}
+            <rect className={styles.body} y={-radius} width={width} height={2 * radius} rx={7} />
+            <text className={styles.strong} x={8} y={4.5}>
+              {name}
+            </text>
+            <text className={last && styles.asked} x={width - 8} y={4.5} textAnchor="end">
+              {alternatives.find((text) => estimateTextWidth(text, 13) <= availableWidth) ??
+                fitText(alternatives.at(-1) as string, availableWidth, 13)}
+            </text>
+          </g>
+        )
+      })}
+    </>
+  )
+}
+
+export function ElectionTimerArc({ radius, part }: { radius: number; part: number }) {
+  return (
+    <g fill="none" strokeWidth={radius > 22 ? 4.5 : 3}>
+      <circle className={styles.track} r={radius} />
+      <circle
+        className={styles.timer}
+        r={radius}
+        pathLength={1}
+        strokeDasharray={`${part.toFixed(3)} 1`}
+        transform="rotate(-90)"
+      />
+    </g>
+  )
+}
+
+function ServerShape({ server, box, isChosen }: { server: RaftServerView; box: RaftNodeBox; isChosen: boolean }) {
+  const { name, s, isUp, timeLeft } = server
+  const { radius } = box
+  const role = getRaftDisplayedRole(server)
+  // The name stays at the same height whether or not there is a second line below it.
+  const hasTwoLines = radius >= 28
+  const below = hasTwoLines && (role === 'leader' ? 'leads' : timeLeft && `${timeLeft.ms} ms`)
+  const size = radius > 20 && name.length < 4 ? 17 : 13
+  const corner = radius * 0.74
+  return (
+    <g
+      className={styles.node}
+      transform={`translate(${formatSvgPoint(box)})`}
+      textAnchor="middle"
+      data-node={name}
+      data-role={role}
+    >
+      {isChosen && <circle className={styles.halo} r={radius + 7} />}
+      {timeLeft && <ElectionTimerArc radius={radius + 2} part={timeLeft.part} />}
+      <circle className={styles.body} r={radius - 2} />
+      <text className={styles.strong} fontSize={size} y={hasTwoLines ? -3 : size * 0.35}>
+        {fitText(name, 2 * radius, size)}
+      </text>
+      {below && <text y={13}>{below}</text>}
+      {!isUp && (
+        <path
+          className={styles.cross}
+          d={`M${corner} ${-corner}${s.isPaused ? 'm0 -8v11m6 0v-11' : 'm-3 -7l10 10m0 -10l-10 10'}`}
+        />
+      )}
+      {isCampaigning(server) &&
+        configurationVoters(server.configuration).map((voter, i, { length }) => (
+          <circle
+            key={voter}
+            className={s.votes.includes(voter) ? styles.vote : styles.noVote}
+            cx={10 * i - Math.min(5 * (length - 1), box.x)}
+            cy={radius + 12}
+            r={3.5}
+          />
+        ))}
+    </g>
+  )
+}

@@ -1,0 +1,73 @@
+import { currentBranchScenario } from '../../../features/model-check/codeMutations.ts'
+import { MAX_RAFT_SERVERS, type RaftConfig } from '../../../protocols/raft/config.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
+import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
+import { getMinRaftServerCount, withRaftServerCount } from '../model/scenarioEdits.ts'
+
+const NUMERIC_PARAMETERS = [
+  ['timeout_ms', 'Minimum election timeout', [12, 25, 50, 100, 150, 300, 800], (ms: number) => `${ms} ms`],
+  ['spread_ms', 'Random extra timeout', [0, 1, 5, 25, 50, 150, 300], (ms: number) => `${ms} ms`],
+  [
+    'snapshotEvery',
+    'Take a snapshot',
+    [0, 2, 3, 5, 10],
+    (count: number) => (count > 0 ? `Every ${count} entries` : 'Never'),
+  ],
+  ['batch', 'Entries per message', [1, 2, 4, 16], String],
+] as const
+
+const SWITCHES = [
+  ['preVote', 'Pre-vote'],
+  ['readIndex', 'Read index'],
+  ['noop', 'No-op after election'],
+] as const
+
+const editConfig = (label: string, values: Partial<RaftConfig>) =>
+  editScenario(label, (old) => ({ ...old, config: { ...(old.config as RaftConfig), ...values } }))
+
+/** The controls for Raft's parameters. Each change reruns the scenario immediately. */
+export function RaftParameters() {
+  const scenario = useSession(({ opened }) => opened && currentBranchScenario(opened))
+  if (scenario?.lab !== 'raft') return null
+  const config = scenario.config as RaftConfig
+  return (
+    <>
+      <NumberStepper
+        label="Servers"
+        title="The number of servers at the start of the run. You cannot remove a server that appears in the scenario’s actions. To change the voting members during the run, use “Change the members”."
+        value={config.servers.length}
+        min={getMinRaftServerCount(scenario)}
+        max={MAX_RAFT_SERVERS}
+        onChange={(count) => editScenario('servers', (old) => withRaftServerCount(old, count))}
+      />
+      {NUMERIC_PARAMETERS.map(([field, label, presets, format]) => (
+        <LabeledSelect
+          key={field}
+          label={label}
+          options={Object.fromEntries([...presets, config[field]].map((value) => [value, format(value)]))}
+          value={String(config[field])}
+          onChange={(value) => editConfig(`“${label}”`, { [field]: Number(value) })}
+        />
+      ))}
+      {SWITCHES.map(([field, label]) => (
+        <LabeledSelect
+          key={field}
+          label={label}
+          options={{ off: 'Off', on: 'On' }}
+          value={config[field] ? 'on' : 'off'}
+          onChange={(value) => editConfig(`“${label}”`, { [field]: value === 'on' })}
+        />
+      ))}
+      <LabeledSelect
+        label="Membership changes"
+        options={{ joint: 'Joint consensus', single: 'One server at a time', direct: 'Direct (unsafe)' }}
+        value={config.membership}
+        onChange={(membership) => editConfig('membership', { membership })}
+      />
+      <SeedStepper />
+    </>
+  )
+}

@@ -1,0 +1,49 @@
+import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
+import { PlainDataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import type { RaftServerView, RaftViewModel } from '../model/raftViewModel.ts'
+import { formatRaftMembers, formatRaftRole, formatRaftStateMachine, listRaftClientRequests } from '../model/text.ts'
+
+/** The table view of the figure. */
+export function RaftTables({ picture: { servers, frame } }: { picture: RaftViewModel }) {
+  const length = Math.max(...servers.map(({ log }) => log.length))
+  return (
+    <TableView>
+      <PlainDataTable
+        caption="Servers"
+        titles={['Server', 'Role', 'Term', 'Voted for', 'Times out in', 'Members', 'State machine']}
+        rows={servers.map((server) => [
+          server.name,
+          formatRaftRole(server),
+          server.s.currentTerm,
+          server.s.votedFor ?? '–',
+          server.timeLeft ? `${server.timeLeft.ms} ms` : server.s.isHeld ? 'timer frozen' : '–',
+          formatRaftMembers(server.configuration),
+          formatRaftStateMachine(server.s),
+        ])}
+      />
+      <PlainDataTable
+        caption="Logs"
+        titles={['Index', ...servers.map(({ name }) => name)]}
+        rows={Array.from({ length }, (_, i) => [i + 1, ...servers.map((server) => describeEntry(server, i))])}
+      />
+      <PlainDataTable
+        caption="Requests"
+        titles={['Client', 'Request', 'Result', 'Time']}
+        rows={listRaftClientRequests(frame).map(({ client, asked, answer, time }) => [client, asked, answer, time])}
+      />
+      <PlainDataTable
+        caption="Network partition"
+        titles={['Group', 'Nodes']}
+        rows={(frame.networkPartition ?? []).map((side, i) => [i + 1, side.join(', ')])}
+      />
+    </TableView>
+  )
+}
+
+function describeEntry({ s, log }: RaftServerView, i: number): string {
+  const entry = log[i]
+  if (i < s.snapshot.lastIncludedIndex) return 'in the snapshot'
+  return entry
+    ? `term ${entry.term}: ${formatRaftCommand(entry.command)}${i < s.commitIndex ? ', committed' : ''}`
+    : '–'
+}

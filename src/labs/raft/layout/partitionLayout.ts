@@ -1,0 +1,38 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import {
+  groupsByNode,
+  hasOverlappingGroups,
+  type NetworkPartition,
+  partitionSeparates,
+} from '../../../engine/network/partition.ts'
+import type { RaftLayout, RaftNodeBox } from './raftLayout.ts'
+
+/**
+ * Returns the y coordinates of the partition lines between rows. If the lines alone would be misleading, also returns
+ * each node's group number.
+ */
+export function layOutRaftPartition(
+  partition: NetworkPartition | undefined,
+  { nodes: seats, top, rowHeight }: RaftLayout,
+): { lines: number[]; sides: (RaftNodeBox & { side: string })[] } {
+  const nodes = [...seats].sort(([, a], [, b]) => a.row - b.row)
+  if (partition !== undefined && hasOverlappingGroups(partition)) {
+    // No line can show overlapping groups, so each node shows the numbers of its groups.
+    const numbersOf = (name: Address) =>
+      groupsByNode(partition)
+        .get(name)
+        ?.map((group) => group + 1)
+        .join(',') ?? '✕'
+    return { lines: [], sides: nodes.map(([name, box]) => ({ ...box, side: numbersOf(name) })) }
+  }
+  const firsts = nodes.map(([name]) => nodes.findIndex(([other]) => !partitionSeparates(partition, name, other)))
+  const groups = [...new Set(firsts)]
+  const sides = nodes.map(([, box], i) => ({
+    ...box,
+    side: String(groups.indexOf(firsts[i] as number) + 1),
+  }))
+  const turns = sides.filter(({ side }, i) => i > 0 && side !== sides[i - 1]?.side)
+  const between = turns.filter((turn) => sides.find(({ row }) => row === turn.row) === turn)
+  const isPlain = turns.length === groups.length - 1 && between.length === turns.length
+  return { lines: between.map(({ row }) => top + row * rowHeight), sides: isPlain ? [] : sides }
+}

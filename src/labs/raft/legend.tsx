@@ -1,0 +1,54 @@
+import type { LegendEntry } from '../lab.ts'
+import styles from './components/figure.module.css'
+import { RaftLogEntryCell } from './components/RaftLogEntryCell.tsx'
+import { ElectionTimerArc } from './components/RaftNodes.tsx'
+
+const drawCell = (is: 'committed' | 'open' | 'deleted') => (
+  <RaftLogEntryCell entry={{ term: 2, command: { do: 'noop' } }} is={is} x={16} y={2} width={32} height={23} />
+)
+
+export const raftLegend: readonly LegendEntry[] = [
+  {
+    drawing: (
+      <g transform="translate(32 16)">
+        <ElectionTimerArc radius={13} part={0.6} />
+      </g>
+    ),
+    name: 'Election timeout',
+    meaning:
+      'The arc shows the time left until the timeout. The leader has no election timeout, so it has a bold ring instead.',
+  },
+  {
+    drawing: [12, 22, 32, 42, 52].map((x) => (
+      <circle key={x} className={x < 30 ? styles.vote : styles.noVote} cx={x} cy={16} r={3.5} />
+    )),
+    name: 'Votes',
+    meaning: 'Each dot is one cluster member. A filled dot means that the member voted for this candidate.',
+  },
+  {
+    drawing: drawCell('open'),
+    name: 'Log entry',
+    meaning: 'The number is the entry’s term. The border is dashed until the server knows that the entry is committed.',
+  },
+  {
+    drawing: (
+      <>
+        {drawCell('committed')}
+        <path className={styles.committed} d="M16 29h32" />
+      </>
+    ),
+    name: 'Committed entries',
+    meaning: 'The bar marks the entries that the server knows are committed (up to its commitIndex).',
+  },
+  {
+    drawing: drawCell('deleted'),
+    name: 'Deleted entry',
+    meaning: 'The server deleted this entry in this step, because it conflicts with the leader’s log.',
+  },
+  {
+    drawing: <path className={styles.cut} d="M4 16h56" />,
+    name: 'Network partition',
+    meaning:
+      'Messages cannot cross this line. Nodes with the same red number are in one group and can still communicate.',
+  },
+]

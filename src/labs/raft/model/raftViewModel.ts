@@ -1,0 +1,73 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import { raftServersOf } from '../../../protocols/raft/cluster.ts'
+import type { RaftConfig } from '../../../protocols/raft/config.ts'
+import { isSameLogEntry } from '../../../protocols/raft/historyVariables.ts'
+import { configurationVoters, latestConfiguration, logIncludingSnapshot } from '../../../protocols/raft/log.ts'
+import type {
+  RaftConfiguration,
+  RaftLogEntry,
+  RaftServerState,
+  RaftState,
+  RaftTimer,
+} from '../../../protocols/raft/state.ts'
+
+/** The data needed to draw one server. */
+export interface RaftServerView {
+  readonly name: string
+  readonly s: RaftServerState
+  readonly isUp: boolean
+  /** The whole log, including the entries that the snapshot has replaced. */
+  readonly log: readonly RaftLogEntry[]
+  /** The number of leading entries that the last step did not change. The entries in `deleted` used to follow them. */
+  readonly unchangedCount: number
+  readonly deleted: readonly RaftLogEntry[]
+  readonly committedBefore: number
+  readonly configuration: RaftConfiguration
+  readonly isMember: boolean
+  /**
+   * The time until the election timeout, or undefined if no election timer is running. `part` is a fraction of the
+   * longest possible timeout, so the server with the shortest arc times out first.
+   */
+  readonly timeLeft: { readonly ms: number; readonly part: number } | undefined
+}
+
+/** A server's role, or the reason why it does not participate. */
+export type RaftDisplayedRole = RaftServerState['role'] | 'nonmember' | 'stopped' | 'crashed'
+
+export function getRaftDisplayedRole({ s, isUp, isMember }: RaftServerView): RaftDisplayedRole {
+  if (!isUp) return s.isPaused ? 'stopped' : 'crashed'
+  return s.role === 'follower' && !isMember ? 'nonmember' : s.role
+}
+
+export interface RaftViewModel {
+  readonly frame: Frame<RaftState>
+  readonly config: RaftConfig
+  readonly servers: readonly RaftServerView[]
+}
+
+export function buildRaftViewModel(frame: Frame<RaftState>, config: RaftConfig): RaftViewModel {
+  const { last, timers, now_us } = frame
+  const servers = raftServersOf(frame).map(([name, s]): RaftServerView => {
+    const before = last?.node === name ? ((last.before as RaftServerState | undefined) ?? s) : s
+    const [log, old] = [logIncludingSnapshot(s), logIncludingSnapshot(before)]
+    const differs = old.findIndex((entry, i) => !isSameLogEntry(entry, log[i]))
+    const unchangedCount = differs < 0 ? old.length : differs
+    const configuration = latestConfiguration(s, config.servers)
+    const isUp = frame.status(name) === 'up'
+    const due = timers.findLast(({ node, timer }) => isUp && node === name && (timer as RaftTimer).kind === 'election')
+    const ms = ((due?.dueAt_us ?? 0) - now_us) / 1000
+    return {
+      name,
+      s,
+      isUp,
+      log,
+      unchangedCount,
+      deleted: old.slice(unchangedCount),
+      committedBefore: before.commitIndex,
+      configuration,
+      isMember: configurationVoters(configuration).includes(name),
+      timeLeft: due && { ms: Math.ceil(ms), part: ms / (config.timeout_ms + config.spread_ms) },
+    }
+  })
+  return { frame, config, servers }
+}

@@ -1,0 +1,89 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import { isSameLogEntry } from '../../../protocols/raft/historyVariables.ts'
+import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
+import { formatMajorityTally } from '../../../protocols/raft/log.ts'
+import type {
+  RaftClientRequest,
+  RaftConfiguration,
+  RaftRequestOutcome,
+  RaftServerState,
+  RaftState,
+} from '../../../protocols/raft/state.ts'
+import {
+  getRaftDisplayedRole,
+  type RaftDisplayedRole,
+  type RaftServerView,
+  type RaftViewModel,
+} from './raftViewModel.ts'
+
+const ROLE_LABELS: Readonly<Record<RaftDisplayedRole, string>> = {
+  follower: 'follower',
+  precandidate: 'pre-vote',
+  candidate: 'candidate',
+  leader: 'leader',
+  nonmember: 'non-member',
+  stopped: 'paused',
+  crashed: 'crashed',
+}
+
+export const formatRaftRole = (server: RaftServerView): string => ROLE_LABELS[getRaftDisplayedRole(server)]
+
+export const isCampaigning = ({ s, isUp }: RaftServerView): boolean =>
+  isUp && (s.role === 'candidate' || s.role === 'precandidate')
+
+/** Returns a server's role. For a follower that has voted and does not know the leader yet, returns its vote. */
+export function formatRaftServerStatus(server: RaftServerView): string {
+  const { role, leaderId, votedFor } = server.s
+  return server.isUp && role === 'follower' && leaderId === null && votedFor !== null
+    ? `vote: ${votedFor}`
+    : formatRaftRole(server)
+}
+
+export const formatRaftMembers = ({ members, old }: RaftConfiguration): string =>
+  `${old ? `${old.join(' ')} and ` : ''}${members.join(' ')}`
+
+export const formatRaftStateMachine = ({ machine }: RaftServerState): string =>
+  machine.values.map((value) => value.join('=')).join(', ') || 'empty'
+
+/**
+ * Describes a server's progress toward a majority: the votes for a candidate, or the replicas of a leader's last entry.
+ */
+export function describeRaftMajority(
+  server: RaftServerView,
+  { servers }: RaftViewModel,
+): { count: string; of: string } | undefined {
+  const { s, log, configuration, isUp } = server
+  if (isCampaigning(server))
+    return {
+      count: formatMajorityTally(configuration, (name) => s.votes.includes(name), ', '),
+      of: s.role === 'candidate' ? 'votes' : 'pre-votes',
+    }
+  const last = log.at(-1)
+  if (!isUp || s.role !== 'leader' || last === undefined) return undefined
+  const holds = (name: string) =>
+    servers.some((server) => server.name === name && isSameLogEntry(last, server.log[log.length - 1]))
+  return { count: formatMajorityTally(configuration, holds, ', '), of: `have entry ${log.length}` }
+}
+
+/** Returns the clients' requests and their replies, in the order in which the requests were sent. */
+export function listRaftClientRequests({ operations }: Frame<RaftState>) {
+  return operations.map((operation) => {
+    const { node, description, result, invoked_us, returned_us } = operation
+    return {
+      operation,
+      client: String(node),
+      asked: formatRaftCommand(description as RaftClientRequest),
+      answer: formatReply(description as RaftClientRequest, result as RaftRequestOutcome | undefined),
+      time:
+        returned_us === undefined
+          ? `since ${Math.round(invoked_us / 1000)} ms`
+          : `${Math.round(invoked_us / 1000)} to ${Math.round(returned_us / 1000)} ms`,
+    }
+  })
+}
+
+function formatReply(asked: RaftClientRequest, outcome: RaftRequestOutcome | undefined): string {
+  if (outcome === undefined) return 'pending'
+  if (outcome.status === 'unknown') return 'gave up'
+  return asked.do === 'get' ? `got ${outcome.value ?? 'NIL'}` : 'ok'
+}

@@ -1,0 +1,68 @@
+import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
+import styles from './Figure8Outcomes.module.css'
+import { buildFigure8Panel } from './panelModel.ts'
+import { FIGURE8_ENDINGS, type Figure8RunsByRule } from './runs.ts'
+import {
+  describeFigure8Consequence,
+  describeFigure8EntryStatus,
+  FIGURE8_ENTRY_LABEL,
+  formatFigure8ReplicaCount,
+} from './text.ts'
+import type { Figure8State } from './urlState.ts'
+
+/**
+ * The table of outcomes. The timing of a crash, not the current-term rule, decides between (d) and (e), so there are
+ * four outcomes.
+ */
+export function Figure8Outcomes({ stories, place }: { stories: Figure8RunsByRule; place: Figure8State }) {
+  const c = buildFigure8Panel(stories.in, 'c')
+  return (
+    <div className={styles.outcomes}>
+      <h2 data-aside>
+        In panel (c), {FIGURE8_ENTRY_LABEL} is on {formatFigure8ReplicaCount(c)} servers. Is it committed?
+      </h2>
+      <table aria-label="The four outcomes">
+        <thead>
+          <tr>
+            <td />
+            <th scope="col">
+              <b>d</b> {c.leader} crashes first
+            </th>
+            <th scope="col">
+              <b>e</b> {c.leader} replicates first
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {(['in', 'out'] as const).map((line) => (
+            <tr key={line}>
+              <th scope="row">
+                <b>{line === 'in' ? 'With' : 'Without'} the rule</b>{' '}
+                <span data-aside>
+                  {buildFigure8Panel(stories[line], 'c').wasCommitted ? 'committed in (c)' : 'not committed in (c)'}
+                </span>
+              </th>
+              {FIGURE8_ENDINGS.map((ending) => {
+                const panel = buildFigure8Panel(stories[line], ending)
+                return (
+                  <td key={ending}>
+                    <a
+                      href={stories[line][ending].link}
+                      data-lost={panel.isLost}
+                      aria-current={line === place.line && ending === place.part}
+                    >
+                      <InvariantStatusIcon state={panel.isLost ? 'violated' : 'holds'} />
+                      <b>{describeFigure8EntryStatus(panel)}</b>{' '}
+                      <span>{describeFigure8Consequence(stories[line], ending)}</span>
+                    </a>
+                  </td>
+                )
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p data-aside>Select an outcome to step through it, starting from panel (c).</p>
+    </div>
+  )
+}

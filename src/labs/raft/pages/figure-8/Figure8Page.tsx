@@ -1,0 +1,105 @@
+import { useEffect, useState } from 'react'
+import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.ts'
+import { useNotices } from '../../../../store/notices.ts'
+import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
+import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
+import { useStepKeys } from '../../../../ui/page/useStepKeys.ts'
+import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
+import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import styles from './Figure8.module.css'
+import { Figure8Outcomes } from './Figure8Outcomes.tsx'
+import { Figure8Panel, Figure8Table } from './Figure8Panel.tsx'
+import { Figure8Sidebar } from './Figure8Sidebar.tsx'
+import { buildFigure8Panel } from './panelModel.ts'
+import { FIGURE8_SCENARIOS, type Figure8RunsByRule, recordFigure8Runs } from './runs.ts'
+import { narrateFigure8Panel } from './text.ts'
+import {
+  FIGURE8_PARTS,
+  FIGURE8_RULE_LABELS,
+  type Figure8Part,
+  formatFigure8Url,
+  parseFigure8Url,
+  readFigure8State,
+} from './urlState.ts'
+
+/** Figure 8 of the Raft paper, built from four runs: two endings, each with and without the current-term rule. */
+export function Figure8Page({ urlState, saveUrlState }: LabPageProps) {
+  const [state, change] = useUrlState(urlState, saveUrlState, readFigure8State, formatFigure8Url)
+  useUrlErrorNotice(urlState, parseFigure8Url)
+  const goTo = (part: Figure8Part) => () => change((old) => ({ ...old, part }))
+  const [back, forward] = [-1, 1]
+    .map((by) => FIGURE8_PARTS[FIGURE8_PARTS.indexOf(state.part) + by])
+    .map((part) => part && goTo(part))
+  useStepKeys({ back, forward, toStart: goTo('a'), toEnd: goTo('e') })
+  const stories = useFigure8Runs()
+  if (stories === undefined) return null
+  const story = stories[state.line]
+  const panels = FIGURE8_PARTS.map((part) => buildFigure8Panel(story, part))
+  const chosen = buildFigure8Panel(story, state.part)
+  const outcomes = <Figure8Outcomes stories={stories} place={state} />
+  return (
+    <CalculatorPage
+      title="Figure 8 of the Raft paper"
+      sentence={narrateFigure8Panel(story, chosen)}
+      nodes={chosen.rows.map(({ name }) => name)}
+      figure={() => (
+        <div className={styles.room} data-flows>
+          <div className={styles.figure}>
+            {panels.map((panel) => (
+              <Figure8Panel
+                key={panel.part}
+                panel={panel}
+                isChosen={panel.part === state.part}
+                onChoose={goTo(panel.part)}
+              />
+            ))}
+            {outcomes}
+          </div>
+          <p className={styles.legend}>
+            Each box is a log entry and shows its term. A solid border means that the server considers the entry
+            committed.
+          </p>
+        </div>
+      )}
+      table={
+        <>
+          <Figure8Table panels={panels} />
+          {outcomes}
+        </>
+      }
+      tools={
+        <div className={styles.switch}>
+          Commit only current-term entries
+          <SegmentedControl
+            label="Current-term rule"
+            options={FIGURE8_RULE_LABELS}
+            value={state.line}
+            onChange={(line) => change((old) => ({ ...old, line }))}
+          />
+        </div>
+      }
+      sidebar={<Figure8Sidebar story={story} part={state.part} />}
+    />
+  )
+}
+
+function useFigure8Runs(): Figure8RunsByRule | undefined {
+  const [stories, setStories] = useState<Figure8RunsByRule>()
+  useEffect(() => {
+    let isShown = true
+    void Promise.all(FIGURE8_SCENARIOS.map(loadBuiltInScenario)).then((files) => {
+      if (!isShown) return
+      const failed = files.find((file) => !file.ok)
+      if (failed)
+        useNotices
+          .getState()
+          .show({ kind: 'error', clearsOnNavigation: true, title: 'Figure 8 could not be loaded', lines: failed.lines })
+      else setStories(recordFigure8Runs(files.flatMap((file) => (file.ok ? [file.scenario] : []))))
+    })
+    return () => {
+      isShown = false
+    }
+  }, [])
+  return stories
+}

@@ -1,0 +1,114 @@
+import { raftProtocol } from '../../../../protocols/raft/protocol.ts'
+import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
+import { CalculatorSection, StatList } from '../../../../ui/page/CalculatorPage.tsx'
+import styles from './Figure8Sidebar.module.css'
+import { findLastElection, getCommitCheckNotes } from './panelModel.ts'
+import {
+  CURRENT_TERM_RULE_LINE,
+  FIGURE8_ENDINGS,
+  type Figure8Run,
+  type Figure8RunsByEnding,
+  getFigure8Frame,
+} from './runs.ts'
+import { FIGURE8_VOTE_LABELS } from './text.ts'
+import type { Figure8Part } from './urlState.ts'
+
+const COMMIT_RULE_LINES = ['commit.majority', CURRENT_TERM_RULE_LINE, 'commit.apply']
+
+export function Figure8Sidebar({ story, part }: { story: Figure8RunsByEnding; part: Figure8Part }) {
+  const { verdicts } = getFigure8Frame(story, part)
+  return (
+    <>
+      <CommitCheck run={story.e} part="c" />
+      <CommitCheck run={story.e} part="e" />
+      <Votes story={story} />
+      <CalculatorSection title={`Invariants in panel (${part})`}>
+        <StatList
+          rows={raftProtocol.suite.properties.flatMap(({ label, kind }, i) =>
+            kind === 'always' ? [[label, verdicts[i]?.holds ? 'holds' : 'violated', !verdicts[i]?.holds] as const] : [],
+          )}
+        />
+      </CalculatorSection>
+    </>
+  )
+}
+
+/** Shows the pseudocode of the commit rule, with the result of each line. */
+function CommitCheck({ run, part }: { run: Figure8Run; part: Figure8Part }) {
+  const notes = getCommitCheckNotes(run, part)
+  const lines = raftProtocol
+    .listing(run.scenario)
+    .flatMap((item) => item.lines)
+    .filter(({ id }) => COMMIT_RULE_LINES.includes(id))
+  return (
+    <CalculatorSection title={`The leader’s commit check in panel (${part})`}>
+      {lines.map(({ id, text, indent }) => {
+        const note = notes.find(({ line }) => line === id)
+        const isDisabled = run.scenario.without?.includes(id)
+        const found = note?.value ? `${note.value}? ${note.outcome ? 'yes' : 'no'}` : note ? 'runs' : 'skipped'
+        return (
+          <div key={id} className={styles.line} data-out={isDisabled} data-own={id === CURRENT_TERM_RULE_LINE}>
+            <code>
+              {' '.repeat(indent - (lines[0]?.indent ?? 0))}
+              {text}
+            </code>{' '}
+            {isDisabled ? 'disabled' : found}
+          </div>
+        )
+      })}
+    </CalculatorSection>
+  )
+}
+
+function Votes({ story }: { story: Figure8RunsByEnding }) {
+  const { candidate, term, voters: all } = findLastElection(story.d)
+  return (
+    <CalculatorSection title={`Which servers vote for ${candidate} in term ${term}?`}>
+      <p>
+        A server refuses its vote if its last log entry has a higher term than the last log entry of candidate{' '}
+        {candidate}.
+      </p>
+      <table className={styles.votes}>
+        <thead>
+          <tr>
+            {['Last term', ...all.map(({ name }) => name), 'Votes'].map((title) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {FIGURE8_ENDINGS.map((ending) => {
+            const { wins, voters } = findLastElection(story[ending])
+            return (
+              <tr key={ending}>
+                <th scope="row">
+                  <b>{ending}</b> {wins ? 'wins' : 'loses'}
+                </th>
+                {voters.map(({ name, lastTerm, says }) => (
+                  <td key={name}>
+                    {says === 'down' ? (
+                      FIGURE8_VOTE_LABELS.down
+                    ) : (
+                      <>
+                        {lastTerm}
+                        <InvariantStatusIcon state={says === 'yes' ? 'holds' : 'violated'} />
+                        <span className="visually-hidden">, {FIGURE8_VOTE_LABELS[says]}</span>
+                      </>
+                    )}
+                  </td>
+                ))}
+                <td>
+                  <b>
+                    {voters.filter(({ says }) => says === 'yes').length} of {voters.length}
+                  </b>
+                </td>
+              </tr>
+            )
+          })}
+        </tbody>
+      </table>
+    </CalculatorSection>
+  )
+}

@@ -1,0 +1,102 @@
+import type { StepNote } from '../../../../engine/kernel/role.ts'
+import { findRaftLeader, type NamedRaftServer, raftServersOf } from '../../../../protocols/raft/cluster.ts'
+import { lastLogTerm, logTermAt } from '../../../../protocols/raft/log.ts'
+import type { RaftMessage, RaftServerState } from '../../../../protocols/raft/state.ts'
+import { type Figure8Run, type Figure8RunsByEnding, findCommitCheckStep, getFigure8Frame } from './runs.ts'
+import type { Figure8Part } from './urlState.ts'
+
+/** The log entry that Figure 8 follows, which is either overwritten or committed in the end. */
+export const FIGURE8_ENTRY = { index: 2, term: 2 } as const
+
+const PREVIOUS_PART = { a: 'a', b: 'a', c: 'b', d: 'c', e: 'c' } as const
+
+export interface Figure8ServerRow {
+  readonly name: string
+  readonly role: 'leads' | 'down' | 'follows'
+  readonly log: RaftServerState['log']
+  /** The terms of the entries that the server has deleted since the previous panel. */
+  readonly deleted: readonly number[]
+  readonly commitIndex: number
+}
+
+export interface Figure8PanelModel {
+  readonly part: Figure8Part
+  readonly rows: readonly Figure8ServerRow[]
+  readonly leader: string
+  readonly term: number
+  /**
+   * The servers that store `FIGURE8_ENTRY`. `wasCommitted` is true if any server has ever treated that entry as
+   * committed.
+   */
+  readonly holders: readonly string[]
+  readonly wasCommitted: boolean
+  readonly isLost: boolean
+  /** Whether the client that wrote the entry has received a reply. */
+  readonly isAnswered: boolean
+}
+
+export const getLogTerms = ({ log }: Pick<RaftServerState, 'log'>): number[] => log.map(({ term }) => term)
+
+export function buildFigure8Panel(story: Figure8RunsByEnding, part: Figure8Part): Figure8PanelModel {
+  const [frame, before] = [getFigure8Frame(story, part), getFigure8Frame(story, PREVIOUS_PART[part])]
+  const servers = raftServersOf(frame)
+  const [leader, { currentTerm }] = findRaftLeader(frame) as NamedRaftServer
+  const holders = servers
+    .filter(([, s]) => logTermAt(s, FIGURE8_ENTRY.index) === FIGURE8_ENTRY.term)
+    .map(([name]) => name)
+  const wasCommitted = servers.some(
+    ([, s]) => s.past.applied[FIGURE8_ENTRY.index - 1]?.entry.term === FIGURE8_ENTRY.term,
+  )
+  return {
+    part,
+    rows: servers.map(([name, s]) => ({
+      name,
+      role: name === leader ? 'leads' : frame.status(name) === 'up' ? 'follows' : 'down',
+      log: s.log,
+      deleted: getLogTerms(before.state(name) as RaftServerState).filter((term, i) => term !== logTermAt(s, i + 1)),
+      commitIndex: s.commitIndex,
+    })),
+    leader,
+    term: currentTerm,
+    holders,
+    wasCommitted,
+    isLost: wasCommitted && holders.length === 0,
+    isAnswered: frame.operations[0]?.result !== undefined,
+  }
+}
+
+export interface Figure8Election {
+  readonly candidate: string
+  readonly term: number
+  readonly wins: boolean
+  readonly voters: readonly {
+    readonly name: string
+    readonly lastTerm: number
+    readonly says: 'yes' | 'no' | 'down'
+  }[]
+}
+
+export function findLastElection({ recording }: Figure8Run): Figure8Election {
+  const voteRequest = recording.messages.findLast(({ message }) => (message as RaftMessage).kind === 'requestVote')
+  if (voteRequest === undefined) throw new Error('The run has no election')
+  const frame = recording.frame(voteRequest.sentStep)
+  const { role, currentTerm } = recording.stateAt(voteRequest.from, recording.length) as RaftServerState
+  const supporters = recording.messages.flatMap(({ message, from, sentStep }) => {
+    const answer = message as RaftMessage
+    return sentStep > voteRequest.sentStep && answer.kind === 'vote' && answer.voteGranted ? from : []
+  })
+  return {
+    candidate: voteRequest.from as string,
+    term: currentTerm,
+    wins: role === 'leader',
+    voters: raftServersOf(frame).map(([name, s]) => ({
+      name,
+      lastTerm: lastLogTerm(s),
+      says: frame.status(name) !== 'up' ? 'down' : [voteRequest.from, ...supporters].includes(name) ? 'yes' : 'no',
+    })),
+  }
+}
+
+/** Returns the pseudocode notes from the leader's last replica count, up to the end of the given part. */
+export const getCommitCheckNotes = ({ recording }: Figure8Run, part: Figure8Part): readonly StepNote[] =>
+  findCommitCheckStep(recording, part)?.notes ?? []

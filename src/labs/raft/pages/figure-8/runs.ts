@@ -1,0 +1,82 @@
+import type { Frame } from '../../../../engine/record/frame.ts'
+import { Recorder } from '../../../../engine/record/recorder.ts'
+import type { Recording } from '../../../../engine/record/recording.ts'
+import type { Step } from '../../../../engine/record/step.ts'
+import type { Scenario } from '../../../../engine/scenario/scenario.ts'
+import { raftProtocol } from '../../../../protocols/raft/protocol.ts'
+import type { RaftState } from '../../../../protocols/raft/state.ts'
+import { formatLink } from '../../../../store/url/link.ts'
+import { FIGURE8_PARTS, type Figure8Part, type Figure8RuleSetting } from './urlState.ts'
+
+export const CURRENT_TERM_RULE_LINE = 'commit.ownTerm'
+export const FIGURE8_ENDINGS = ['d', 'e'] as const
+export type Figure8Ending = (typeof FIGURE8_ENDINGS)[number]
+
+export const FIGURE8_SCENARIOS = ['raft-figure-8', 'raft-figure-8-lost', 'raft-figure-8-kept'] as const
+
+export interface Figure8Run {
+  readonly scenario: Scenario
+  readonly recording: Recording<RaftState>
+  /**
+   * A link that opens the run at the step where the leader of panel (c) counts a majority and decides whether to
+   * commit.
+   */
+  readonly link: string
+}
+
+/** The runs for the two endings of the figure. They are identical up to panel (c). */
+export type Figure8RunsByEnding = Readonly<Record<Figure8Ending, Figure8Run>>
+export type Figure8RunsByRule = Readonly<Record<Figure8RuleSetting, Figure8RunsByEnding>>
+
+/** @param scenarios The scenarios named in `FIGURE8_SCENARIOS`, in that order. */
+export function recordFigure8Runs(scenarios: readonly Scenario[]): Figure8RunsByRule {
+  const [d, lost, e] = scenarios.map((scenario, i) => recordRun(scenario, FIGURE8_SCENARIOS[i])) as [
+    Figure8Run,
+    Figure8Run,
+    Figure8Run,
+  ]
+  return {
+    in: { d, e },
+    out: { d: lost, e: recordRun({ ...e.scenario, basedOn: FIGURE8_SCENARIOS[2], without: [CURRENT_TERM_RULE_LINE] }) },
+  }
+}
+
+function recordRun(scenario: Scenario, builtIn?: string): Figure8Run {
+  const recorder = new Recorder(raftProtocol, scenario)
+  recorder.advance(Number.POSITIVE_INFINITY)
+  const { recording } = recorder
+  const tree = { branches: [{ origin: undefined }] }
+  const path = formatLink({
+    source: { builtIn },
+    scenario,
+    tree,
+    branch: 0,
+    cursor: findCommitCheckStep(recording, 'c')?.index ?? 0,
+    recording,
+  })
+  return { scenario, recording, link: `#${path}` }
+}
+
+/**
+ * Returns the cursor at which a part ends. The paper shows each part just before the next part begins or its leader
+ * crashes.
+ */
+export function findFigure8PartEnd({ steps }: Recording<RaftState>, part: Figure8Part): number {
+  const first = steps.findIndex(({ milestone }) => milestone?.id === `(${part})`)
+  const next = steps.findIndex(
+    ({ milestone, kind }, i) =>
+      i > first && (kind === 'crash' || FIGURE8_PARTS.some((part) => milestone?.id === `(${part})`)),
+  )
+  return next < 0 ? steps.length : next
+}
+
+export function getFigure8Frame(story: Figure8RunsByEnding, part: Figure8Part): Frame<RaftState> {
+  const { recording } = story[part === 'e' ? 'e' : 'd']
+  return recording.frame(findFigure8PartEnd(recording, part))
+}
+
+/** Returns the last step in which the leader counted replicas, up to the end of the given part. */
+export const findCommitCheckStep = (recording: Recording<RaftState>, part: Figure8Part): Step<RaftState> | undefined =>
+  recording.steps
+    .slice(0, findFigure8PartEnd(recording, part))
+    .findLast(({ notes }) => notes.some(({ line }) => line === 'commit.majority'))

@@ -1,0 +1,55 @@
+import { currentBranchScenario, getLineVariant, setLineVariant } from '../../../features/model-check/codeMutations.ts'
+import { useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import styles from './panes.module.css'
+
+const RULES = [
+  { line: 'vote.once', words: 'Vote at most once per term', guards: 'ElectionSafety' },
+  { line: 'vote.complete', words: 'Vote only for up-to-date candidates', guards: 'LeaderCompleteness' },
+  { line: 'commit.ownTerm', words: 'Commit only current-term entries', guards: 'LeaderCompleteness' },
+] as const
+
+/**
+ * Lists the pseudocode lines that safety depends on, so that the user can disable them whichever procedure the listing
+ * shows.
+ */
+export function RaftSafetyRulesPane() {
+  const opened = useSession((session) => session.opened)
+  if (opened === undefined) return null
+  const lines = opened.listing.flatMap((procedure) => procedure.lines)
+  const rules = RULES.map((rule) => ({
+    ...rule,
+    text: lines.find(({ id }) => id === rule.line)?.text ?? rule.words,
+    holds: getLineVariant(currentBranchScenario(opened), rule.line) === 'own',
+  }))
+  const checkWithout = (disabledLine: string, property: string) => {
+    const { startCheck, close } = useModelCheckStore.getState()
+    close()
+    // Re-enable the other rules. Otherwise the counterexample might be caused by one of them.
+    for (const { line, text, holds } of rules)
+      if (holds === (line === disabledLine)) setLineVariant(line, text, holds ? 'out' : 'own')
+    startCheck(property)
+  }
+  return (
+    <section className={styles.pane} aria-label="Safety rules">
+      <h2>Safety rules</h2>
+      <p>Disable a rule, or let the model checker search for a violation without that rule.</p>
+      {rules.map(({ line, words, guards, text, holds }) => (
+        <div key={line} className={styles.rule}>
+          <label title={text}>
+            <input type="checkbox" checked={holds} onChange={() => setLineVariant(line, text, holds ? 'out' : 'own')} />
+            <span>{words}</span>
+          </label>
+          <Button
+            aria-label={`Can this break? Check without the rule “${words}”`}
+            title="Disable only this rule and search for the shortest counterexample"
+            onClick={() => checkWithout(line, guards)}
+          >
+            Can this break?
+          </Button>
+        </div>
+      ))}
+    </section>
+  )
+}

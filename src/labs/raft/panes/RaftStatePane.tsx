@@ -1,0 +1,91 @@
+import { latestConfiguration } from '../../../protocols/raft/log.ts'
+import type { RaftClientState, RaftServerState } from '../../../protocols/raft/state.ts'
+import { frameFocus } from '../../../scene/frameFocus.ts'
+import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
+import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
+import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { getRaftNodeActions } from '../components/menuItems.ts'
+import { RaftActions } from '../components/RaftActions.tsx'
+import { formatRaftMembers, formatRaftRole, formatRaftStateMachine, isCampaigning } from '../model/text.ts'
+import { useRaftViewModel } from '../model/useRaftViewModel.ts'
+import styles from './panes.module.css'
+
+/** Shows the selected node's state, using the variable names from Figure 2 of the Raft paper. */
+export function RaftStatePane() {
+  const picture = useRaftViewModel()
+  const selected = useSelectedNode()
+  const toneOf = useNodeChipStyle()
+  if (picture === undefined) return null
+  const { frame, servers, config } = picture
+  const name = selected ?? (config.servers[0] as string)
+  const server = servers.find((server) => server.name === name)
+  const focus = frameFocus(frame)
+  const step = focus.lastStep
+  const now = frame.state(name)
+  const [before, after] = (step?.node === name ? [step.before ?? now, step.after ?? now] : [now, now]) as [
+    RaftServerState,
+    RaftServerState,
+  ]
+  const shown = (read: (s: RaftServerState) => string | number | undefined) => {
+    const [old, next] = [read(before), read(after)]
+    return old === next || old === undefined ? next : <ValueDiff before={old} after={next ?? '–'} />
+  }
+  const field = (title: string, key: string, read: (s: RaftServerState) => string | number) => (
+    <InspectorField title={title} name={key} wraps>
+      {shown(read)}
+    </InspectorField>
+  )
+  const members = (s: RaftServerState) => formatRaftMembers(latestConfiguration(s, config.servers))
+  // The "members" row is omitted as long as every server has always been a member.
+  const hasOtherMembers = config.members !== undefined || server?.log.some(({ command }) => command.do === 'configure')
+  const followers = Object.keys(server?.s.nextIndex ?? {}).filter((item) => item !== name)
+  return (
+    <div className={styles.state}>
+      <NodeInspector
+        address={name}
+        tone={toneOf(name)}
+        title={server ? `${formatRaftRole(server)}, term ${server.s.currentTerm}` : 'client'}
+        actions={getRaftNodeActions(name, picture).slice(0, 2)}
+        smallScreenActions={<RaftActions picture={picture} />}
+      >
+        {server === undefined ? (
+          <>
+            <InspectorField title="sends to" name="server">
+              {(now as RaftClientState).server}
+            </InspectorField>
+            <InspectorField title="sequence no." name="seq">
+              {(now as RaftClientState).seq}
+            </InspectorField>
+          </>
+        ) : (
+          <>
+            {followers.length > 0 ? (
+              (['nextIndex', 'matchIndex'] as const).map((key) => (
+                <InspectorField key={key} title={key} name={key} wraps>
+                  {followers.map((follower) => (
+                    <span key={follower} className={styles.follower}>
+                      <small>{follower}</small> {shown((s) => s[key][follower])}
+                    </span>
+                  ))}
+                </InspectorField>
+              ))
+            ) : (
+              <>
+                {isCampaigning(server)
+                  ? field('votes', 'votes', (s) => s.votes.join(' ') || 'none')
+                  : field('votedFor', 'votedFor', (s) => s.votedFor ?? 'none')}
+                {hasOtherMembers && field('members', 'log', members)}
+              </>
+            )}
+            <InspectorField title="commitIndex" name="commitIndex" wraps>
+              <span className={styles.follower}>{shown((s) => s.commitIndex)}</span>
+              <small className={styles.aside}>state machine</small>
+              {shown(formatRaftStateMachine)}
+            </InspectorField>
+          </>
+        )}
+      </NodeInspector>
+    </div>
+  )
+}

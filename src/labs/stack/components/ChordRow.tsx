@@ -1,0 +1,62 @@
+import { stackRingId } from '../../../protocols/stack/parts.ts'
+import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
+import { type StackLayout, type StackRect, stackCellRect, stackRectCenterX } from '../layout/stackLayout.ts'
+import type { StackViewModel } from '../model/stackViewModel.ts'
+import styles from './figure.module.css'
+import type { StackCellProps } from './LayerCells.tsx'
+
+/** A node sits at the bottom of its cell, so that other nodes' pointers can pass above it. */
+function ellipseIn(cell: StackRect) {
+  const ry = Math.max(8, Math.min(18, cell.height / 2 - 5, cell.width / 2 - 5))
+  return { cx: stackRectCenterX(cell), cy: cell.y + cell.height - ry, rx: Math.max(14, ry), ry }
+}
+
+export function StackChordCell({ cell, machine: { name, isUp, ring, before }, picture: { request } }: StackCellProps) {
+  const ellipse = ellipseIn(cell)
+  const isChanged = ring.predecessor !== before.ring.predecessor || ring.successor !== before.ring.successor
+  return (
+    <g
+      className={styles.tile}
+      data-is={!isUp ? 'lost' : isChanged ? 'new' : request?.replicas[0] === name ? 'held' : 'node'}
+    >
+      <ellipse {...ellipse} />
+      <text x={ellipse.cx} y={ellipse.cy + 4.7}>
+        {stackRingId(name)}
+      </text>
+    </g>
+  )
+}
+
+/** Draws each live node's successor pointer. The last pointer passes above all other nodes to close the ring. */
+export function StackSuccessorArrows({ picture: { machines }, plan }: { picture: StackViewModel; plan: StackLayout }) {
+  const top = plan.rows.chord.y
+  return machines.map(({ name, isUp, ring, before }, i) => {
+    const k = machines.findIndex((machine) => stackRingId(machine.name) === ring.successor)
+    const next = machines[k]
+    if (!isUp || next === undefined) return null
+    const [a, b] = [ellipseIn(stackCellRect(plan, 'chord', name)), ellipseIn(stackCellRect(plan, 'chord', next.name))]
+    const [start, end] = [a.cx + a.rx, b.cx - b.rx - 1]
+    const out = Math.max(2, Math.min(26, stackCellRect(plan, 'chord', name).width / 2 - a.rx))
+    const over = k > i ? a.cy - a.ry - 4 : top
+    const detour =
+      k === i + 1
+        ? []
+        : [
+            { x: start + out, y: a.cy },
+            { x: start + out, y: over },
+            { x: end - out, y: over },
+            { x: end - out, y: b.cy },
+          ]
+    const is = !next.isUp ? 'wrong' : ring.successor === before.ring.successor ? 'route' : 'new'
+    return (
+      <path
+        key={name}
+        className={styles.pointer}
+        data-is={is}
+        data-pointer={`successor ${stackRingId(name)} ${ring.successor}`}
+        markerEnd={`url(#head-${is})`}
+        d={travelPathToSvg({ corners: [{ x: start, y: a.cy }, ...detour, { x: end, y: b.cy }] })}
+      />
+    )
+  })
+}

@@ -1,0 +1,166 @@
+import { HADOOP_FRAMEWORK } from '../../../protocols/stack/addresses.ts'
+import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { type StackRect, stackRectCenterX } from '../layout/stackLayout.ts'
+import { layOutCellTiles, type StackCellCapacity } from '../layout/tiles.ts'
+import { taskOfAttemptId } from '../model/machineContents.ts'
+import type { StackMachineView, StackViewModel } from '../model/stackViewModel.ts'
+import { roundedSumBy } from '../model/statusText.ts'
+import styles from './figure.module.css'
+import { StackTile, type StackTileTone } from './StackTile.tsx'
+
+export interface StackCellProps {
+  readonly picture: StackViewModel
+  readonly machine: StackMachineView
+  readonly cell: StackRect
+  readonly extent: StackCellCapacity
+}
+
+export const taskTileRects = ({ cell, extent, machine }: StackCellProps): StackRect[] =>
+  layOutCellTiles(cell, Math.max(extent.tasks, machine.tasks.length), 1.7)
+export const blockTileRects = ({ cell, extent, machine }: StackCellProps): StackRect[] =>
+  layOutCellTiles(cell, Math.max(extent.blocks, machine.blocks.length + machine.incomingBlocks.length), 1)
+
+const isCurrentTask = ({ picture: { currentTask }, machine }: StackCellProps, task: string) =>
+  currentTask?.machine === machine.name && currentTask.task === task
+
+export function StackTasksCell(props: StackCellProps) {
+  const rects = taskTileRects(props)
+  return props.machine.tasks.map(({ id, task, is }, i) => (
+    <StackTile
+      key={id}
+      box={rects[i] as StackRect}
+      round={12}
+      tone={isCurrentTask(props, task) && (is === 'running' || is === 'done') ? 'new' : is}
+      wordings={[task + { done: ' ✓', again: ' rerun', running: '', lost: '' }[is], task]}
+    />
+  ))
+}
+
+const BARS = [
+  ['cpus', 'CPU'],
+  ['mem_gb', 'GB'],
+] as const
+
+/** Draws a machine's CPU and memory as bars that fill from the bottom. A narrow cell shows only the CPU. */
+export function StackResourcesCell(props: StackCellProps) {
+  const {
+    cell,
+    machine: { isUp, mesosTasks, offered },
+    picture: { config },
+  } = props
+  const bars = BARS.slice(0, cell.width < 66 ? 1 : 2)
+  const width = (cell.width + 10) / bars.length - 10
+  const height = cell.height - (cell.height > 52 ? 16 : 0)
+  return bars.map(([kind, unit], i) => {
+    const bar = { ...cell, x: cell.x + i * (width + 10), width, height }
+    const all = config.machines[kind]
+    const part = (below: number, amount: number) => ({
+      ...bar,
+      y: bar.y + height * (1 - (below + amount) / all),
+      height: (height * amount) / all,
+    })
+    const used = (count: number) => roundedSumBy(mesosTasks.slice(0, count), (one) => one[kind])
+    const onOffer = Math.min(offered[kind], all - used(mesosTasks.length))
+    return (
+      <g key={kind}>
+        <rect className={isUp ? styles.bar : styles.lostBar} {...bar} rx={3} />
+        {isUp &&
+          mesosTasks.map(({ framework, task, [kind]: amount }, k) => (
+            <StackTile
+              key={`${framework} ${task}`}
+              box={part(used(k), amount)}
+              round={3}
+              tone={
+                framework !== HADOOP_FRAMEWORK
+                  ? 'other'
+                  : isCurrentTask(props, taskOfAttemptId(task))
+                    ? 'lit'
+                    : 'running'
+              }
+              wordings={[framework === HADOOP_FRAMEWORK ? taskOfAttemptId(task) : fitText(framework, width - 2, 13)]}
+            />
+          ))}
+        {isUp && onOffer > 0 && (
+          <StackTile
+            box={part(used(mesosTasks.length), onOffer)}
+            round={3}
+            tone="offered"
+            wordings={[String(offered[kind])]}
+          />
+        )}
+        {(height < cell.height || (isUp && mesosTasks.length === 0 && onOffer === 0 && height > 18)) && (
+          <text x={stackRectCenterX(bar)} y={cell.y + cell.height - (height < cell.height ? 2 : 5)} textAnchor="middle">
+            {unit}
+          </text>
+        )}
+      </g>
+    )
+  })
+}
+
+export function StackBlocksCell(props: StackCellProps) {
+  const {
+    machine: { name, isUp, blocks, incomingBlocks, before, inherited },
+    picture: { currentTask },
+  } = props
+  const rects = blockTileRects(props)
+  const toneOf = (id: string): StackTileTone => {
+    if (!isUp) return 'lost'
+    if (incomingBlocks.includes(id)) return 'due'
+    if (!before.blocks.includes(id)) return 'new'
+    if (id === currentTask?.block) return name === currentTask.machine ? 'read' : 'held'
+    return inherited.blocks.includes(id) ? 'again' : 'plain'
+  }
+  return [...blocks, ...incomingBlocks].map((id, i) => (
+    <StackTile key={id} box={rects[i] as StackRect} tone={toneOf(id)} wordings={[id.replace('blk_', '')]} />
+  ))
+}
+
+/** Draws the word that the store is currently reading or writing, and lists the machine's other words above it. */
+export function StackWordCountsCell({
+  cell,
+  machine: { name, isUp, words, before, inherited },
+  picture: { request },
+}: StackCellProps) {
+  const word = [...words.keys()].find((item) => !before.words.has(item)) ?? request?.word
+  if (word === undefined) return null
+  const count = words.get(word)
+  const height = Math.min(cell.height, cell.height > 50 ? 30 : 20)
+  const box = { ...cell, y: cell.y + cell.height - height, height }
+  const toneOf = (): StackTileTone => {
+    if (!isUp) return 'lost'
+    if (count === undefined) return 'due'
+    if (!before.words.has(word)) return 'new'
+    if (request?.responders.includes(name)) return 'read'
+    return inherited.words.includes(word) ? 'again' : 'held'
+  }
+  const others = [...words.keys()].filter((item) => item !== word)
+  const lists = [3, 2, 1, 0].map((maxCount) =>
+    maxCount === 0 ? '…' : others.slice(0, maxCount).join(', ') + (others.length > maxCount ? ' …' : ''),
+  )
+  return (
+    <>
+      {(count !== undefined || request?.replicas.includes(name)) && (
+        <StackTile
+          box={box}
+          round={5}
+          tone={toneOf()}
+          wordings={
+            count === undefined
+              ? [fitText(word, cell.width - 2, 13)]
+              : [
+                  `${word} ${count}`,
+                  `${fitText(word, cell.width - estimateTextWidth(` ${count} `, 13), 13)} ${count}`,
+                  count,
+                ]
+          }
+        />
+      )}
+      {cell.height >= 33 && (
+        <text x={stackRectCenterX(cell)} y={box.y - (cell.height > 50 ? 9 : 4)} textAnchor="middle">
+          {lists.find((list) => estimateTextWidth(list, 13) <= cell.width)}
+        </text>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,121 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { type StackLayout, type StackRect, stackCellRect, stackRectCenterX } from '../layout/stackLayout.ts'
+import type { StackCellCapacity } from '../layout/tiles.ts'
+import { stackNodeOnMachine } from '../model/layerNodes.ts'
+import type { StackViewModel } from '../model/stackViewModel.ts'
+import { ActiveLayerBand } from './ActiveLayerBand.tsx'
+import { StackChordCell, StackSuccessorArrows } from './ChordRow.tsx'
+import styles from './figure.module.css'
+import {
+  blockTileRects,
+  StackBlocksCell,
+  StackResourcesCell,
+  StackTasksCell,
+  StackWordCountsCell,
+  taskTileRects,
+} from './LayerCells.tsx'
+
+const CELLS = {
+  mapreduce: StackTasksCell,
+  mesos: StackResourcesCell,
+  hdfs: StackBlocksCell,
+  chord: StackChordCell,
+  quorum: StackWordCountsCell,
+} as const
+
+interface Props {
+  readonly picture: StackViewModel
+  readonly plan: StackLayout
+  readonly extent: StackCellCapacity
+  readonly chosen?: Address | undefined
+}
+
+/** Draws each machine as a column, with one cell for each layer. */
+export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
+  const { machines, active } = picture
+  return (
+    <>
+      {machines.map(({ name, isUp }) => {
+        const box = plan.columns.get(name) as StackRect
+        return (
+          <g
+            key={name}
+            className={styles.machine}
+            data-node={stackNodeOnMachine('mapreduce', name)}
+            data-machine={name}
+            data-is={!isUp ? 'dead' : name === active.machine ? 'active' : 'up'}
+          >
+            <rect {...box} rx={9} />
+            <text x={stackRectCenterX(box)} y={plan.rows.mapreduce.head / 2 + 5}>
+              {name}
+            </text>
+          </g>
+        )
+      })}
+      {plan.masterPlacement === 'above' &&
+        STACK_LAYERS.map((layer) => (
+          <rect
+            key={layer}
+            className={styles.strip}
+            x={-2}
+            y={plan.rows[layer].head}
+            width={plan.width + 4}
+            height={22}
+          />
+        ))}
+      {active.layer && <ActiveLayerBand layer={active.layer} plan={plan} />}
+      <BlockReadArrow picture={picture} plan={plan} extent={extent} />
+      {machines.flatMap((machine) =>
+        STACK_LAYERS.map((layer) => {
+          const [Cell, cell, node] = [
+            CELLS[layer],
+            stackCellRect(plan, layer, machine.name),
+            stackNodeOnMachine(layer, machine.name),
+          ]
+          return (
+            <g
+              key={`${layer} ${machine.name}`}
+              className={styles.cell}
+              data-node={node}
+              data-cell={`${layer} ${machine.name}`}
+            >
+              <rect
+                className={node === chosen ? styles.halo : undefined}
+                fill="transparent"
+                x={cell.x - 3}
+                y={cell.y - 3}
+                width={cell.width + 6}
+                height={cell.height + 6}
+                rx={6}
+              />
+              <Cell picture={picture} machine={machine} cell={cell} extent={extent} />
+            </g>
+          )
+        }),
+      )}
+      <StackSuccessorArrows picture={picture} plan={plan} />
+    </>
+  )
+}
+
+/** Draws an arrow from a block, through the machine's Mesos resources, to the map task that reads the block. */
+function BlockReadArrow({ picture, plan, extent }: Props) {
+  const { currentTask, machines } = picture
+  const machine = machines.find(({ name }) => name === currentTask?.machine)
+  if (!machine?.isUp || currentTask?.block === undefined || plan.masterPlacement !== 'beside') return null
+  const inRow = (layer: StackLayer) => ({ picture, machine, extent, cell: stackCellRect(plan, layer, machine.name) })
+  const block = blockTileRects(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]
+  const task = taskTileRects(inRow('mapreduce'))[machine.tasks.findLastIndex((task) => task.task === currentTask.task)]
+  if (block === undefined || task === undefined) return null
+  const { cell } = inRow('mesos')
+  const [from, through, to] = [block, cell, task].map(stackRectCenterX)
+  const [low, high] = [plan.rows.mesos.street, plan.rows.mapreduce.street + 4]
+  return (
+    <path
+      className={styles.reading}
+      data-reading={currentTask.block}
+      d={`M${from} ${block.y}V${plan.rows.hdfs.y}C${from} ${low} ${through} ${low} ${through} ${cell.y + cell.height}V${cell.y}C${through} ${high} ${to} ${high + 4} ${to} ${high - 8}V${task.y + task.height + 3}m-5 6l5 -6l5 6`}
+    />
+  )
+}

@@ -1,0 +1,55 @@
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { type StackRect, stackRectCenterX } from '../layout/stackLayout.ts'
+import styles from './figure.module.css'
+
+export type StackTileTone =
+  | 'plain'
+  | 'running'
+  | 'done'
+  | 'again'
+  | 'lost'
+  | 'new'
+  | 'lit'
+  | 'other'
+  | 'offered'
+  | 'held'
+  | 'read'
+  | 'due'
+
+/**
+ * Draws one item in a cell, labeled with the first of its `wordings` that fits. Without `round`, it has the clipped
+ * corner of an HDFS block.
+ */
+export function StackTile({
+  box,
+  tone,
+  round,
+  wordings,
+}: {
+  box: StackRect
+  tone: StackTileTone
+  round?: number
+  wordings: readonly string[]
+}) {
+  const { x, y, width, height } = box
+  const label =
+    height < 12
+      ? undefined
+      : wordings.find((wording) => estimateTextWidth(wording, 13) <= width - (wording === wordings.at(-1) ? 0 : 4))
+  const size = label && height > 26 && estimateTextWidth(label, 15) < width - 6 ? 15 : 13
+  const cornerSize = Math.min(width, height) / 3.5
+  return (
+    <g className={styles.tile} data-is={tone}>
+      {round === undefined ? (
+        <path d={`M${x} ${y}h${width - cornerSize}l${cornerSize} ${cornerSize}V${y + height}H${x}z`} />
+      ) : (
+        <rect {...box} rx={Math.min(round, height / 3, width / 3)} />
+      )}
+      {label && (
+        <text x={stackRectCenterX(box)} y={y + height / 2 + size * 0.36} fontSize={size}>
+          {label}
+        </text>
+      )}
+    </g>
+  )
+}

@@ -1,0 +1,141 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { StackConfig } from '../../../protocols/stack/config.ts'
+import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { stackMachineNames } from '../../../protocols/stack/parts.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { clientsOfStackLayer, STACK_LAYER_MASTERS } from '../model/layerNodes.ts'
+
+export interface StackRect {
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
+}
+
+export interface StackNodeBox extends StackRect {
+  readonly node: Address
+}
+
+export interface StackLayerRow {
+  readonly layer: StackLayer
+  /** The y coordinate of the top of the row's title. */
+  readonly head: number
+  /** The y coordinate of the row's cells. */
+  readonly y: number
+  readonly height: number
+  /** The y coordinate below the cells along which messages travel. */
+  readonly street: number
+  readonly nodeBoxes: readonly StackNodeBox[]
+}
+
+export interface StackLayout {
+  /**
+   * The position of the masters and clients: to the left and right of their row, in a line above it, or hidden if
+   * neither fits.
+   */
+  readonly masterPlacement: 'beside' | 'above' | 'none'
+  readonly width: number
+  /** The left edge of the first column. `right` is the right edge of the last column. */
+  readonly left: number
+  readonly right: number
+  readonly columns: ReadonlyMap<string, StackRect>
+  readonly rows: Readonly<Record<StackLayer, StackLayerRow>>
+}
+
+const NODE_BOX_HEIGHT = 22
+/** The gap between the columns and the master or client boxes. Messages between layers travel through it. */
+export const COLUMN_GUTTER = 18
+
+const SPACES = {
+  beside: { left: 132, right: 106, above: 0, street: 27 },
+  above: { left: 0, right: 0, above: 25, street: 6 },
+  none: { left: 100, right: 0, above: 0, street: 4 },
+} as const
+
+/**
+ * Lays out the machines as columns and the layers as rows. The layout does not depend on the step, so nothing moves.
+ */
+export function layOutStack(config: StackConfig, width: number, availableHeight: number): StackLayout {
+  const height = Math.min(availableHeight, 580)
+  const names = stackMachineNames(config)
+  const masterPlacement = height < 272 ? 'none' : width < 238 + 50 * names.length ? 'above' : 'beside'
+  const { left, above, street } = SPACES[masterPlacement]
+  const right = width - SPACES[masterPlacement].right
+  const top = height > 420 ? 32 : 22
+  const gap = (right - left) / names.length > 80 ? 8 : 3
+  const pitch = (right - left + gap) / names.length
+  const defaultHeight = (height - top) / STACK_LAYERS.length - above - street
+  // Move some height from the Chord row to the Mesos row, whose bars need it more.
+  const spare = Math.max(0, Math.min(14, defaultHeight - 44))
+  let next = top
+  const rows = STACK_LAYERS.map((layer): [StackLayer, StackLayerRow] => {
+    const head = next
+    const rowHeight = defaultHeight + (layer === 'mesos' ? spare : layer === 'chord' ? -spare : 0)
+    next += above + rowHeight + street
+    const row = { layer, head, y: head + above, height: rowHeight, street: next - street / 2 }
+    return [
+      layer,
+      {
+        ...row,
+        nodeBoxes:
+          masterPlacement === 'none'
+            ? []
+            : (masterPlacement === 'above' ? nodeBoxesAbove : nodeBoxesBeside)(
+                row,
+                clientsOfStackLayer(layer, config),
+                width,
+              ),
+      },
+    ]
+  })
+  return {
+    masterPlacement,
+    width,
+    left,
+    right,
+    columns: new Map(names.map((name, i) => [name, { x: left + i * pitch, y: 0, width: pitch - gap, height }])),
+    rows: Object.fromEntries(rows) as Record<StackLayer, StackLayerRow>,
+  }
+}
+
+const nodeBoxWidth = (node: Address) =>
+  Math.min(SPACES.beside.right - COLUMN_GUTTER, estimateTextWidth(String(node), 13) + 14)
+
+function nodeBoxesBeside(
+  { layer, head, street, height }: Omit<StackLayerRow, 'nodeBoxes'>,
+  clients: readonly string[],
+  width: number,
+): StackNodeBox[] {
+  const master = STACK_LAYER_MASTERS[layer]
+  const wide = SPACES.beside.right - COLUMN_GUTTER
+  const first = { y: street - NODE_BOX_HEIGHT / 2, width: wide, height: NODE_BOX_HEIGHT }
+  return [
+    ...(master ? [{ ...first, node: master, x: 0, y: Math.min(first.y, head + 48) }] : []),
+    ...clients
+      .slice(0, 1 + Math.floor(height / (NODE_BOX_HEIGHT + 2)))
+      .map((node, i) => ({ ...first, node, x: width - wide, y: first.y - i * (NODE_BOX_HEIGHT + 3) })),
+  ]
+}
+
+function nodeBoxesAbove(
+  { layer, head }: Omit<StackLayerRow, 'nodeBoxes'>,
+  clients: readonly string[],
+  width: number,
+): StackNodeBox[] {
+  let x = width + 4
+  return [STACK_LAYER_MASTERS[layer] ?? [], clients]
+    .flat()
+    .map((node) => {
+      x -= nodeBoxWidth(node) + 4
+      return { node, x, y: head + 1, width: nodeBoxWidth(node), height: NODE_BOX_HEIGHT - 2 }
+    })
+    .filter((box) => box.x > SPACES.none.left + 16)
+}
+
+export function stackCellRect({ columns, rows }: StackLayout, layer: StackLayer, machine: string): StackRect {
+  const { x, width } = columns.get(machine) as StackRect
+  const inset = width > 90 ? 7 : width > 54 ? 3 : 1
+  return { x: x + inset, y: rows[layer].y, width: width - 2 * inset, height: rows[layer].height }
+}
+
+export const stackRectCenterX = ({ x, width }: StackRect): number => x + width / 2

@@ -1,0 +1,41 @@
+import type { Step } from '../../../engine/record/step.ts'
+import type { MapReduceWorkerState } from '../../../protocols/mapreduce/state.ts'
+import type { StackRect } from './stackLayout.ts'
+
+/**
+ * The largest number of tasks and blocks on any one machine during the run. Cells reserve space for them from the
+ * start, so that nothing moves.
+ */
+export interface StackCellCapacity {
+  readonly tasks: number
+  readonly blocks: number
+}
+
+export function stackCellCapacityOf(steps: readonly Step<unknown>[]): StackCellCapacity {
+  const workers = steps.flatMap(({ after }) => (Object(after).role === 'worker' ? (after as MapReduceWorkerState) : []))
+  const maxCount = (held: (w: MapReduceWorkerState) => object) =>
+    workers.reduce((count, w) => Math.max(count, Object.keys(held(w)).length), 2)
+  return { tasks: maxCount((w) => ({ ...w.maps, ...w.reduces })), blocks: maxCount((w) => w.blocks) }
+}
+
+const GAP = 2
+
+/**
+ * Lays out `count` tiles in a cell, from the bottom up. It chooses the grid that best fits labels with the given aspect
+ * ratio.
+ */
+export function layOutCellTiles(cell: StackRect, count: number, aspect: number): StackRect[] {
+  const grids = Array.from({ length: count }, (_, i) => ({
+    across: i + 1,
+    width: (cell.width + GAP) / (i + 1) - GAP,
+    height: Math.min(36, (cell.height + GAP) / Math.ceil(count / (i + 1)) - GAP),
+  }))
+  const sizeOf = ({ width, height }: (typeof grids)[number]) => Math.min(width / aspect, height)
+  const { across, width, height } = grids.reduce((best, one) => (sizeOf(one) >= sizeOf(best) ? one : best))
+  return grids.map((_, i) => ({
+    x: cell.x + (i % across) * (width + GAP),
+    y: cell.y + cell.height - height - Math.floor(i / across) * (height + GAP),
+    width: Math.max(1, width),
+    height: Math.max(1, height),
+  }))
+}

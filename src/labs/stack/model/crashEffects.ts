@@ -1,0 +1,148 @@
+import { Frame } from '../../../engine/record/frame.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
+import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import {
+  layerConsidersAlive,
+  mapReduceClusterIn,
+  STACK_LAYERS,
+  type StackLayer,
+} from '../../../protocols/stack/layers.ts'
+import { stackRingId } from '../../../protocols/stack/parts.ts'
+import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
+import { stepIfReached } from './outages.ts'
+import { buildStackViewModel, type StackViewModel } from './stackViewModel.ts'
+import { formatStackCount, roundedSumBy } from './statusText.ts'
+
+type Failure = NonNullable<StackViewModel['failure']>
+
+/** The effect of a crash on one layer up to the current step. It reveals nothing about later steps. */
+export interface LayerCrashEffect {
+  readonly layer: StackLayer
+  readonly detectionStep: Step<unknown> | undefined
+  /** The time for which the layer has considered the crashed machine alive, in seconds. */
+  readonly undetected_s: number
+  readonly isUndetected: boolean
+  readonly when: string
+  readonly why: string
+  readonly lost: string | undefined
+  readonly repair: string | undefined
+  /** The time until the layer's property held again, if the layer lost something. */
+  readonly recoveryTime: string | undefined
+}
+
+const secondsBetween = (died: Step<unknown>, time_us: number) => (time_us - died.time_us) / 1e6
+export const formatSecondsSince = (died: Step<unknown>, time_us: number): string =>
+  `${secondsBetween(died, time_us).toFixed(1)} s`
+
+export function layerCrashEffects(model: StackViewModel): LayerCrashEffect[] {
+  const { frame, failure } = model
+  if (failure === undefined) return []
+  const { crashStep, machine } = failure
+  const back = stepIfReached(failure.recoveryStep, frame.cursor)
+  const [why, lost, repair] = [detectionReasons(model, failure), losses(model, failure), repairs(model, failure)]
+  return STACK_LAYERS.map((layer) => {
+    const step = stepIfReached(failure.detectionSteps.get(layer), frame.cursor)
+    const noticed = step === crashStep ? undefined : step
+    const end = step ?? back
+    const recoveryStep = lost[layer] ? findRecoveryStep(frame, layer, crashStep.index + 1) : undefined
+    const undetectedReason = step
+      ? `Was not using ${machine}`
+      : `${machine} recovered ${layer === 'mapreduce' && repair[layer] ? 'quickly, but lost its tasks' : 'before the crash was detected'}`
+    return {
+      layer,
+      detectionStep: noticed,
+      undetected_s: secondsBetween(crashStep, end?.time_us ?? frame.now_us),
+      isUndetected: end === undefined,
+      when: noticed ? formatSecondsSince(crashStep, noticed.time_us) : end ? 'never' : 'not yet',
+      why: end && !noticed ? undetectedReason : why[layer],
+      lost: lost[layer] || undefined,
+      repair:
+        repair[layer] ||
+        (back && recoveryStep && layerConsidersAlive(frame, layer, machine) ? 'machine recovered' : undefined),
+      recoveryTime: recoveryStep && formatSecondsSince(crashStep, recoveryStep.time_us),
+    }
+  })
+}
+
+/** Returns the first step from `start` at which the layer's property becomes true again. */
+function findRecoveryStep(
+  { recording, cursor }: Frame<unknown>,
+  layer: StackLayer,
+  start: number,
+): Step<unknown> | undefined {
+  const propertyIndex = stackProperties.properties.findIndex(({ name }) => name === LAYER_HEALTH_PROPERTIES[layer])
+  const holds = (index: number) => recording.step(index)?.verdicts[propertyIndex]?.holds
+  for (let index = start; index <= cursor; index++) if (holds(index) && !holds(index - 1)) return recording.step(index)
+  return undefined
+}
+
+function detectionReasons(
+  { frame, config: { parts } }: StackViewModel,
+  { detectionSteps }: Failure,
+): Record<StackLayer, string> {
+  const step = stepIfReached(detectionSteps.get('mapreduce'), frame.cursor)
+  const pings = `${parts.mapreduce.timeout_s} s`
+  const waiting = isJobRunning(mapReduceClusterIn(frame))
+    ? `Needs a Mesos report or ${pings} timeout`
+    : 'Pings workers only during a job'
+  return {
+    mapreduce:
+      step === undefined
+        ? waiting
+        : Object(step.input).kind === 'lost'
+          ? 'Mesos reported a lost task'
+          : `Pings timed out after ${pings}`,
+    mesos: `Waits for 5 missed reports, ${parts.mesos.report_interval_s} s apart`,
+    hdfs: `Waits ${parts.mapreduce.datanode_timeout_s} s, since copying is costly`,
+    chord: `Probes neighbors every ${parts.chord.stabilize_s} s`,
+    quorum: 'Learns of crashes from Chord',
+  }
+}
+
+function losses(
+  { config: { machines } }: StackViewModel,
+  { lost, world }: Failure,
+): Record<StackLayer, string | false> {
+  const job = mapReduceClusterIn(world)
+  const copies = roundedSumBy(
+    job.workers.filter(({ name, isUp }) => isUp || name === lost.name),
+    ({ state }) => Object.keys(state.blocks).length,
+  )
+  return {
+    mapreduce:
+      isJobRunning(job) && formatShortList(lost.tasks.filter(({ is }) => is === 'lost').map(({ task }) => task)),
+    mesos: `${machines.cpus} of ${machines.count * machines.cpus} CPUs`,
+    hdfs: lost.blocks.length > 0 && `${lost.blocks.length} of ${copies} replicas`,
+    chord: `node ${stackRingId(lost.name)}`,
+    quorum: lost.words.size > 0 && `a replica of ${formatStackCount(lost.words.size, 'key')}`,
+  }
+}
+
+function repairs({ frame, config }: StackViewModel, failure: Failure): Record<StackLayer, string | false> {
+  const { machine, crashStep, detectionSteps, recoveryStep, world } = failure
+  const tasksAt = (at: Frame<unknown>) => {
+    const { job } = mapReduceClusterIn(at).master
+    return [...(job?.maps ?? []), ...(job?.reduces ?? [])]
+  }
+  const then = tasksAt(world)
+  const restarted = tasksAt(frame).filter(({ attempts }, i) =>
+    attempts.slice((then[i]?.attempts.length || 1) - 1, -1).some(({ worker }) => worker === machine),
+  )
+  const hasRemovedMachine = (layer: StackLayer) =>
+    !stepIfReached(recoveryStep, frame.cursor) && stepIfReached(detectionSteps.get(layer), frame.cursor) !== undefined
+  const copied = (layer: StackLayer, kind: 'blocks' | 'words') => {
+    // Replicas that are copied after the layer has recovered belong to a different crash.
+    const end = findRecoveryStep(frame, layer, crashStep.index + 1)
+    const { machines } = buildStackViewModel(end ? new Frame(frame.recording, end.index) : frame, config, failure)
+    const count = roundedSumBy(machines, ({ inherited }) => inherited[kind].length)
+    return count > 0 && `${count} re-replicated`
+  }
+  return {
+    mapreduce: restarted.length > 0 && `restarted ${formatShortList(restarted.map(({ id }) => id))}`,
+    mesos: hasRemovedMachine('mesos') && 'agent removed',
+    hdfs: copied('hdfs', 'blocks'),
+    chord: hasRemovedMachine('chord') && 'ring repaired',
+    quorum: copied('quorum', 'words'),
+  }
+}

@@ -1,0 +1,100 @@
+import { findOperationById } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { MapReduceWorkerState } from '../../../protocols/mapreduce/state.ts'
+import {
+  formatReplicaValue,
+  type QuorumGetResult,
+  type QuorumPutResult,
+  type QuorumRequest,
+} from '../../../protocols/quorum/messages.ts'
+import { HADOOP_FRAMEWORK, STORE_CLIENT } from '../../../protocols/stack/addresses.ts'
+import type { StackConfig } from '../../../protocols/stack/config.ts'
+import {
+  liveMachinesInRingOrder,
+  mapReduceClusterIn,
+  replicaMachinesOf,
+  storeClientIn,
+} from '../../../protocols/stack/layers.ts'
+import { stackMachineOfNode } from './layerNodes.ts'
+import { taskOfAttemptId } from './machineContents.ts'
+
+/** The task that a step concerns, with the machine and the block that it uses in the lower layers. */
+export interface StackTaskPlacement {
+  readonly task: string
+  readonly machine: string
+  /** The input block of a map task. */
+  readonly block: string | undefined
+}
+
+export function currentStackTask(frame: Frame<unknown>, config: StackConfig): StackTaskPlacement | undefined {
+  const { last } = frame
+  const {
+    slot,
+    machine = stackMachineOfNode(last?.node, config),
+    launch,
+  }: { slot?: string; machine?: string; launch?: { framework: string; task: string } } = Object(
+    Object(last?.input).body,
+  )
+  const attemptsIn = (state: unknown) => {
+    const { maps, reduces }: Partial<MapReduceWorkerState> = Object(state)
+    return { ...maps, ...reduces }
+  }
+  const [old, now] = [attemptsIn(last?.before), attemptsIn(last?.after)]
+  const id =
+    launch?.framework === HADOOP_FRAMEWORK
+      ? launch.task
+      : (slot ?? Object.keys(now).find((item) => now[item] !== old[item]))
+  if (id === undefined || machine === undefined || Object(last?.input).kind === 'lost' || last?.kind === 'lost')
+    return undefined
+  const { master, namenode } = mapReduceClusterIn(frame)
+  const task = taskOfAttemptId(id)
+  const split = master.job?.maps.find((map) => map.id === task)?.split
+  return {
+    task,
+    machine,
+    block: split && namenode.files[split.file]?.[Math.floor(split.offset / config.parts.mapreduce.block_bytes)]?.id,
+  }
+}
+
+/** The put or get that a step concerns. If there is none, the request in progress or the latest request. */
+export interface StackStoreRequest {
+  readonly verb: 'put' | 'get'
+  readonly word: string
+  /** The machines that should currently store the word, starting with its owner. */
+  readonly replicas: readonly string[]
+  /** The replicas that acknowledged or responded in time. `need` is the quorum size. */
+  readonly responders: readonly string[]
+  readonly need: number
+  readonly answer: string | undefined
+}
+
+export function currentStoreRequest(
+  frame: Frame<unknown>,
+  { parts: { quorum } }: StackConfig,
+): StackStoreRequest | undefined {
+  const {
+    errands: [errand],
+    lookupTimer,
+    operations,
+  } = storeClientIn(frame)
+  const describeRequest = (verb: StackStoreRequest['verb'], word: string) => ({
+    verb,
+    word,
+    replicas: replicaMachinesOf(liveMachinesInRingOrder(frame), word, quorum.n),
+    need: verb === 'put' ? quorum.w : quorum.r,
+  })
+  const { part, body } = Object(frame.last?.input)
+  const touched = part === 'quorum' ? findOperationById(frame.operations, body.operation ?? 0) : undefined
+  if (touched === undefined && errand !== undefined && lookupTimer !== null)
+    return { ...describeRequest(errand.value === null ? 'get' : 'put', errand.word), responders: [], answer: undefined }
+  const operation = touched ?? frame.operations.findLast(({ node }) => node === STORE_CLIENT)
+  if (operation === undefined) return undefined
+  const description = operation.description as QuorumRequest
+  const result = operation.result as QuorumPutResult | QuorumGetResult | undefined
+  const soFar = result ?? operations.find(({ id }) => id === operation.id) ?? { acks: [] }
+  return {
+    ...describeRequest(description.do, description.key),
+    responders: 'acks' in soFar ? soFar.acks : soFar.answers.map(({ from }) => from),
+    answer: result?.status === 'ok' && 'copy' in result ? formatReplicaValue(result.copy) : result?.status,
+  }
+}

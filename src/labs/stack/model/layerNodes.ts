@@ -1,0 +1,78 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { HdfsMessage, HdfsTimer } from '../../../protocols/hdfs/messages.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import {
+  HADOOP_FRAMEWORK,
+  MAPREDUCE_PART,
+  MESOS_PART,
+  QUORUM_PART,
+  STORE_CLIENT,
+} from '../../../protocols/stack/addresses.ts'
+import type { StackConfig } from '../../../protocols/stack/config.ts'
+import type { StackLayer } from '../../../protocols/stack/layers.ts'
+import { nodesOnMachine, stackMachineNames, stackRingId } from '../../../protocols/stack/parts.ts'
+
+export const STACK_LAYER_TITLES: Readonly<Record<StackLayer, string>> = {
+  mapreduce: 'MapReduce',
+  mesos: 'Mesos',
+  hdfs: 'HDFS',
+  chord: 'Chord',
+  quorum: 'Quorum',
+}
+
+export const STACK_LAYER_MASTERS: Readonly<Partial<Record<StackLayer, Address>>> = {
+  mapreduce: MAPREDUCE_PART.toGlobal(MAPREDUCE_MASTER),
+  mesos: MESOS_PART.toGlobal(MAPREDUCE_MASTER),
+  hdfs: NAMENODE,
+}
+
+export function clientsOfStackLayer(layer: StackLayer, { parts }: StackConfig): string[] {
+  const frameworks = [HADOOP_FRAMEWORK, ...parts.mesos.frameworks.map(({ name }) => name)]
+  return {
+    mapreduce: [MAPREDUCE_CLIENT],
+    mesos: frameworks,
+    hdfs: [MAPREDUCE_CLIENT],
+    chord: [],
+    quorum: [STORE_CLIENT],
+  }[layer]
+}
+
+export const stackMachineOfNode = (node: Address | null | undefined, config: StackConfig): string | undefined =>
+  stackMachineNames(config).find((name) => nodesOnMachine(name).some((item) => item === node))
+
+export const stackNodeOnMachine = (layer: StackLayer, machine: string): Address =>
+  layer === 'chord'
+    ? stackRingId(machine)
+    : { mapreduce: MAPREDUCE_PART, mesos: MESOS_PART, hdfs: MAPREDUCE_PART, quorum: QUORUM_PART }[layer].toGlobal(
+        machine,
+      )
+
+const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
+  'allocate',
+  'allocated',
+  'write',
+  'stored',
+  'complete',
+  'completed',
+  'locate',
+  'located',
+  'read',
+  'data',
+  'heartbeat',
+  'copy',
+  'replica',
+  'received',
+  'discard',
+  'noWrite',
+  'noRead',
+  'noRelay',
+  'beat',
+])
+
+/** Workers and the client belong to both MapReduce and HDFS, so the message or timer determines the layer. */
+export function stackLayerOfNode(node: Address, input?: unknown): StackLayer {
+  if (typeof node === 'number') return 'chord'
+  if (QUORUM_PART.toLocal(node) !== undefined) return 'quorum'
+  if (MAPREDUCE_PART.toLocal(node) === undefined) return 'mesos'
+  return node === NAMENODE || HDFS_EVENT_KINDS.has(Object(input).kind) ? 'hdfs' : 'mapreduce'
+}

@@ -1,0 +1,64 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
+import { MAPREDUCE_MASTER, type MapReduceWorkerState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import type { Resources } from '../../../protocols/mesos/resources.ts'
+import type { AgentState, AgentTask, MesosMasterState } from '../../../protocols/mesos/state.ts'
+import { MAPREDUCE_PART, MESOS_PART } from '../../../protocols/stack/addresses.ts'
+import { isStackMachineUp, storeReplicaOn } from '../../../protocols/stack/layers.ts'
+import { stackRingId } from '../../../protocols/stack/parts.ts'
+
+export interface StackTaskAttempt {
+  /** The attempt's id. For example, `m0.1` is an attempt at the task `m0`. */
+  readonly id: string
+  readonly task: string
+  readonly is: 'running' | 'again' | 'done' | 'lost'
+}
+
+/** The data that all layers have on a machine. For a crashed machine, the data that they had. */
+export interface StackMachineContents {
+  readonly name: string
+  readonly isUp: boolean
+  readonly tasks: readonly StackTaskAttempt[]
+  readonly mesosTasks: readonly AgentTask[]
+  readonly offered: Resources
+  readonly blocks: readonly string[]
+  /** The blocks that the namenode has scheduled to be copied to this machine. */
+  readonly incomingBlocks: readonly string[]
+  readonly ring: ChordState
+  readonly words: ReadonlyMap<string, string>
+}
+
+/** Returns the task that an attempt or a Mesos task belongs to. */
+export const taskOfAttemptId = (id: string): string => id.replace(/\.\d+$/, '')
+
+export function stackMachineContentsOf(world: World<unknown>, name: string): StackMachineContents {
+  const { maps, reduces, blocks } = world.state(MAPREDUCE_PART.toGlobal(name)) as MapReduceWorkerState
+  const { lacking = [] } = world.state(NAMENODE) as NamenodeState
+  const isAlive = isStackMachineUp(world, name)
+  return {
+    name,
+    isUp: isAlive,
+    tasks: Object.values({ ...maps, ...reduces }).map(({ id, attempt, phase }) => {
+      // A map task's output is only on its own machine, but a reducer's output is in HDFS.
+      const isDone = phase === 'done' && (isAlive || id in reduces)
+      const isLost = !isAlive || phase === 'failed' || phase === 'killed'
+      return {
+        id,
+        task: taskOfAttemptId(id),
+        is: isDone ? 'done' : isLost ? 'lost' : attempt > 0 ? 'again' : 'running',
+      }
+    }),
+    mesosTasks: (world.state(MESOS_PART.toGlobal(name)) as AgentState).tasks,
+    offered: (world.state(MESOS_PART.toGlobal(MAPREDUCE_MASTER)) as MesosMasterState).agents[name]?.offered ?? {
+      cpus: 0,
+      mem_gb: 0,
+    },
+    blocks: Object.keys(blocks),
+    incomingBlocks: lacking
+      .filter(({ block, copy }) => copy?.to === name && !(block in blocks))
+      .map(({ block }) => block),
+    ring: world.state(stackRingId(name)) as ChordState,
+    words: new Map(Object.entries(storeReplicaOn(world, name).copies).map(([word, { value }]) => [word, value])),
+  }
+}

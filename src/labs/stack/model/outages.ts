@@ -1,0 +1,62 @@
+import type { Recording } from '../../../engine/record/recording.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import { isStackMachineName, MAPREDUCE_PART } from '../../../protocols/stack/addresses.ts'
+import { layerConsidersAlive, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { STACK_LAYER_MASTERS, stackLayerOfNode } from './layerNodes.ts'
+
+/** A period during which a machine is down. */
+export interface MachineOutage {
+  readonly machine: string
+  readonly crashStep: Step<unknown>
+  recoveryStep: Step<unknown> | undefined
+  /**
+   * For each layer, the step at which it stopped using the machine. The latest such step counts, because a Chord node
+   * may re-add a dead node based on another node's outdated state.
+   */
+  readonly detectionSteps: Map<StackLayer, Step<unknown>>
+}
+
+const known = new WeakMap<Recording<unknown>, { read: number; readonly outages: MachineOutage[] }>()
+
+/** Returns the outages of a recording, in order. Each step is scanned only once, even as the recording grows. */
+export function machineOutagesOf(recording: Recording<unknown>): readonly MachineOutage[] {
+  const found = known.get(recording) ?? { read: 0, outages: [] }
+  known.set(recording, found)
+  while (found.read < recording.length) {
+    const step = recording.step(++found.read) as Step<unknown>
+    const machine = String(MAPREDUCE_PART.toLocal(step.node ?? ''))
+    if (step.kind === 'crash' && isStackMachineName(machine))
+      found.outages.push({ machine, crashStep: step, recoveryStep: undefined, detectionSteps: new Map() })
+    for (const outage of found.outages.filter(({ recoveryStep }) => recoveryStep === undefined))
+      if (step.kind === 'recover' && machine === outage.machine) outage.recoveryStep = step
+      else updateDetection(outage, step, recording)
+  }
+  return found.outages
+}
+
+function updateDetection(
+  { machine, crashStep, detectionSteps }: MachineOutage,
+  step: Step<unknown>,
+  recording: Recording<unknown>,
+): void {
+  const { node, before, after, index } = step
+  const mayLearn = (layer: StackLayer) =>
+    node !== null &&
+    before !== after &&
+    (STACK_LAYER_MASTERS[layer] ?? node) === node &&
+    stackLayerOfNode(node) === layer
+  for (const layer of step === crashStep ? STACK_LAYERS : STACK_LAYERS.filter(mayLearn))
+    if (layerConsidersAlive(recording.frame(index), layer, machine)) detectionSteps.delete(layer)
+    else if (!detectionSteps.has(layer)) detectionSteps.set(layer, step)
+}
+
+/** Returns the step if it is at or before the cursor. */
+export const stepIfReached = (step: Step<unknown> | undefined, cursor: number): Step<unknown> | undefined =>
+  step !== undefined && step.index <= cursor ? step : undefined
+
+export const isOutageUndetected = (
+  { crashStep, recoveryStep, detectionSteps }: MachineOutage,
+  layer: StackLayer,
+  cursor: number,
+): boolean =>
+  crashStep.index <= cursor && !stepIfReached(recoveryStep, cursor) && !stepIfReached(detectionSteps.get(layer), cursor)

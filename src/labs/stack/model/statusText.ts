@@ -1,0 +1,107 @@
+import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import { mapReduceClusterIn, type StackLayer, writtenWordCounts } from '../../../protocols/stack/layers.ts'
+import { stackRingId } from '../../../protocols/stack/parts.ts'
+import type { StackStoreRequest } from './currentActivity.ts'
+import type { StackMachineContents } from './machineContents.ts'
+import type { StackViewModel } from './stackViewModel.ts'
+
+export const formatStackCount = (count: number, one: string, many = `${one}s`): string =>
+  `${count} ${count === 1 ? one : many}`
+export const roundedSumBy = <T>(items: readonly T[], amount: (one: T) => number): number =>
+  Number(items.reduce((sum, one) => sum + amount(one), 0).toFixed(3))
+
+export const formatStoreCall = ({ verb, word }: StackStoreRequest): string => `${verb}("${word}")`
+export const formatStoreResult = ({ answer, responders, need }: StackStoreRequest): string =>
+  answer === undefined ? `${responders.length} of ${need}` : `→ ${answer}`
+
+/** Describes the data that one layer has on a machine. */
+export function describeStackCell(
+  layer: StackLayer,
+  { name, tasks, mesosTasks, offered, blocks, incomingBlocks, ring, words }: StackMachineContents,
+): string {
+  const items = {
+    mapreduce: tasks.map(({ task, is }) => `${task} ${is}`),
+    mesos: [
+      ...mesosTasks.map(({ task, cpus }) => `${cpus} CPU for ${task}`),
+      ...(offered.cpus > 0 ? [`${offered.cpus} CPU offered`] : []),
+    ],
+    hdfs: [...blocks, ...incomingBlocks.map((id) => `${id} (in transfer)`)],
+    chord: [`${stackRingId(name)}`, `predecessor ${ring.predecessor ?? 'nil'}`, `successor ${ring.successor ?? 'nil'}`],
+    quorum: [...words].map(([word, count]) => `${word}: ${count}`),
+  }
+  return items[layer].join(', ') || '–'
+}
+
+type Lines = readonly [first: string, second: string]
+
+/** Returns two lines of status for each layer. If the step concerns a task, the top three layers describe that task. */
+export function describeLayerStatuses(model: StackViewModel): Readonly<Record<StackLayer, Lines>> {
+  const { frame, config, machines, request } = model
+  const {
+    master: { job },
+    client,
+  } = mapReduceClusterIn(frame)
+  const live = machines.filter(({ isUp }) => isUp)
+  const copies = live.flatMap(({ blocks }) => blocks)
+  const rooms = live.flatMap((item) => item.mesosTasks)
+  const { n, w, r } = config.parts.quorum
+  return {
+    mapreduce: job
+      ? [
+          `The job ${job.phase === 'failed' ? 'has' : 'is'} ${job.phase}`,
+          `${job.mapsDone} of ${job.maps.length} map tasks and ${job.reducesDone} of ${job.reduces.length} reducers done`,
+        ]
+      : [
+          'No job yet',
+          client.phase === 'idle'
+            ? 'waiting for a job to be submitted'
+            : 'the client stores the input, then submits the job',
+        ],
+    mesos: [
+      `${roundedSumBy(rooms, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
+      `open offers: ${formatShortList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'none'}`,
+    ],
+    hdfs: [
+      formatStackCount(new Set(copies).size, 'block'),
+      `${formatStackCount(copies.length, 'replica')} on live machines`,
+    ],
+    chord: request
+      ? [
+          `“${request.word}” hashes to ${stackRingId(request.word)}`,
+          `so its replicas are on ${request.replicas.join(', ') || 'no machine'}`,
+        ]
+      : [`A ring of ${formatStackCount(live.length, 'node')}`, 'the columns are in ring order'],
+    quorum: request
+      ? [
+          `${formatStoreCall(request)} ${formatStoreResult(request)}`,
+          request.responders.length > 0
+            ? `replies from ${request.responders.join(', ')}; quorum is ${request.need} of ${n}`
+            : `${formatStackCount(writtenWordCounts(frame).size, 'word')} written so far`,
+        ]
+      : ['No counts yet', `N = ${n}, W = ${w}, R = ${r}`],
+    ...describeCurrentTask(model),
+  }
+}
+
+function describeCurrentTask({ currentTask, machines }: StackViewModel): Partial<Record<StackLayer, Lines>> {
+  if (currentTask === undefined) return {}
+  const { task, machine, block } = currentTask
+  const own = machines.find(({ name }) => name === machine) as StackMachineContents
+  const hosts = machines.filter(({ isUp, blocks }) => isUp && blocks.includes(block ?? '')).map(({ name }) => name)
+  const isLocal = hosts.includes(machine)
+  return {
+    mapreduce: [
+      `Task ${task} is assigned to ${machine}`,
+      block
+        ? `it reads its block ${isLocal ? 'from the local disk' : 'over the network'}`
+        : 'it sums the counts from all map tasks',
+    ],
+    mesos: [`Mesos offered ${machine}`, describeStackCell('mesos', own)],
+    ...(block && {
+      hdfs: [
+        isLocal ? `${machine} stores ${block}` : `${machine} does not store ${block}`,
+        `replicas are on ${hosts.join(', ') || 'no live machine'}`,
+      ],
+    }),
+  }
+}

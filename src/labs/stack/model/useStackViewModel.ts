@@ -1,0 +1,26 @@
+import { useMemo } from 'react'
+import type { StackConfig } from '../../../protocols/stack/config.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { stackMachineOfNode } from './layerNodes.ts'
+import { machineOutagesOf } from './outages.ts'
+import { buildStackViewModel, type StackViewModel } from './stackViewModel.ts'
+
+/**
+ * Returns the view model of the current frame. If several machines have crashed, it describes the crash of the selected
+ * machine, or else the latest crash.
+ */
+export function useStackViewModel(): StackViewModel | undefined {
+  const { frame, scenario, recording } = useSession(({ opened }) => opened) ?? {}
+  const chosen = useView((view) => view.selected)
+  return useMemo(() => {
+    if (scenario?.lab !== 'stack' || !frame || !recording) return undefined
+    const config = scenario.config as StackConfig
+    const past = machineOutagesOf(recording).filter(({ crashStep }) => crashStep.index <= frame.cursor)
+    return buildStackViewModel(
+      frame,
+      config,
+      past.findLast(({ machine }) => machine === stackMachineOfNode(chosen, config)) ?? past.at(-1),
+    )
+  }, [frame, scenario, recording, chosen])
+}

@@ -1,0 +1,57 @@
+import type { Address } from '../../engine/kernel/role.ts'
+import { isStackMachineUp, mapReduceClusterIn, writtenWordCounts } from '../../protocols/stack/layers.ts'
+import { nodesOnMachine } from '../../protocols/stack/parts.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
+import { STACK_LAYER_TITLES, stackLayerOfNode, stackMachineOfNode } from './model/layerNodes.ts'
+import type { StackViewModel } from './model/stackViewModel.ts'
+import { openLayerInLab } from './zoom/openLayerInLab.ts'
+
+/** Crashes or recovers a machine. This takes one step for each node on the machine. */
+export const crashOrRecoverMachine = (verb: 'crash' | 'recover', node: string): boolean =>
+  performAction({ do: verb, node }, nodesOnMachine(node).length)
+
+export const canSubmitStackJob = ({ frame }: StackViewModel): boolean =>
+  mapReduceClusterIn(frame).client.phase === 'idle'
+
+const MAX_READ_ITEMS = 4
+
+/** Returns the menu items for a node, with the most common action first. */
+export function stackNodeActions(node: Address, model: StackViewModel): MenuItem[] {
+  const { frame, config, machines } = model
+  const [name, layer] = [stackMachineOfNode(node, config), stackLayerOfNode(node)]
+  const items: MenuItem[] = []
+  if (name !== undefined)
+    items.push(
+      isStackMachineUp(frame, name)
+        ? {
+            label: `Crash ${name}`,
+            hint: 'Stops everything that runs on this machine, in all layers',
+            run: () => crashOrRecoverMachine('crash', name),
+          }
+        : {
+            label: `Recover ${name}`,
+            hint: 'Restarts the machine with the data on its disk',
+            run: () => crashOrRecoverMachine('recover', name),
+          },
+    )
+  else if (layer === 'mapreduce' && canSubmitStackJob(model))
+    items.push({
+      label: 'Submit',
+      hint: 'The client submits its MapReduce job',
+      run: () => performAction({ do: 'submit' }),
+    })
+  if (layer === 'quorum') {
+    const words = machines.find((machine) => machine.name === name)?.words ?? writtenWordCounts(frame)
+    for (const key of [...words.keys()].slice(0, MAX_READ_ITEMS))
+      items.push({ label: `Read “${key}”`, hint: '', run: () => performAction({ do: 'get', key }) })
+  }
+  return [
+    ...items,
+    {
+      label: `Open ${STACK_LAYER_TITLES[layer]}`,
+      hint: 'Shows this layer in its own lab, at the same step',
+      run: () => openLayerInLab(layer),
+    },
+  ]
+}

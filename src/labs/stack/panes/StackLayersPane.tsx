@@ -1,0 +1,113 @@
+import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
+import { usePlayer } from '../../../store/player/player.ts'
+import { useView } from '../../../store/view.ts'
+import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
+import { formatSecondsSince, type LayerCrashEffect, layerCrashEffects } from '../model/crashEffects.ts'
+import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
+import { stepIfReached } from '../model/outages.ts'
+import type { StackViewModel } from '../model/stackViewModel.ts'
+import { describeLayerStatuses } from '../model/statusText.ts'
+import { useStackViewModel } from '../model/useStackViewModel.ts'
+import styles from './panes.module.css'
+import { StackStatePane } from './StackStatePane.tsx'
+
+/**
+ * Shows the status of each layer. After a crash, shows when each layer detected it, why that took so long, and what the
+ * layer lost.
+ */
+export function StackLayersPane() {
+  const model = useStackViewModel()
+  const showsNode = useView(({ selected, presenting }) => selected !== undefined && !presenting)
+  if (model === undefined) return null
+  const { failure, frame, config, active } = model
+  const effects = layerCrashEffects(model)
+  const back = stepIfReached(failure?.recoveryStep, frame.cursor)
+  const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...effects.map(({ undetected_s }) => undetected_s))
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: where it is higher than the rail, the keyboard must scroll it
+    <section className={styles.layers} aria-label="Status of each layer" tabIndex={0}>
+      {showsNode && (
+        <div className={styles.selectedNode}>
+          <StackStatePane />
+        </div>
+      )}
+      <table>
+        <caption>
+          {failure
+            ? `${failure.machine} ${back ? `recovered after ${formatSecondsSince(failure.crashStep, back.time_us)}` : `crashed ${formatSecondsSince(failure.crashStep, frame.now_us)} ago`}. Time to detect the crash:`
+            : 'Status of each layer'}
+        </caption>
+        <tbody>
+          {failure ? (
+            effects.map((cost) => (
+              <CrashEffectRow key={cost.layer} cost={cost} span_s={span_s} isActive={cost.layer === active.layer} />
+            ))
+          ) : (
+            <LayerStatusRows picture={model} />
+          )}
+        </tbody>
+      </table>
+    </section>
+  )
+}
+
+function LayerStatusRows({ picture }: { picture: StackViewModel }) {
+  const lines = describeLayerStatuses(picture)
+  return STACK_LAYERS.map((layer) => (
+    <tr key={layer} className={styles.status} aria-current={layer === picture.active.layer}>
+      <th scope="row">{STACK_LAYER_TITLES[layer]}</th>
+      <td>
+        <strong>{lines[layer][0]}</strong>
+        <p>{lines[layer][1]}</p>
+      </td>
+    </tr>
+  ))
+}
+
+function CrashEffectRow({
+  cost: { layer, detectionStep, when, why, undetected_s, isUndetected, lost, repair, recoveryTime },
+  span_s,
+  isActive,
+}: {
+  cost: LayerCrashEffect
+  span_s: number
+  isActive: boolean
+}) {
+  const numberOf = useStepNumberFormatter()
+  return (
+    <tr data-cost={layer} aria-current={isActive}>
+      <th scope="row">
+        {STACK_LAYER_TITLES[layer]}
+        {detectionStep ? (
+          <button
+            type="button"
+            className={styles.when}
+            title={`Go to step ${numberOf(detectionStep.index)}, where this layer detects the crash`}
+            onClick={() => usePlayer.getState().seek(detectionStep.index)}
+          >
+            {when}
+          </button>
+        ) : (
+          <span className={`${styles.when} ${isUndetected ? styles.lost : ''}`}>{when}</span>
+        )}
+      </th>
+      <td>
+        <div className={styles.time}>
+          <span className={styles.track}>
+            <span style={{ width: `${(100 * undetected_s) / span_s}%` }} />
+          </span>
+          {recoveryTime && `recovered in ${recoveryTime}`}
+        </div>
+        <p>{why}</p>
+        <p>
+          Lost: {lost ? <b className={styles.lost}>{lost}</b> : 'nothing'}
+          {repair && (
+            <>
+              ; <b className={styles.mended}>{repair}</b>
+            </>
+          )}
+        </p>
+      </td>
+    </tr>
+  )
+}

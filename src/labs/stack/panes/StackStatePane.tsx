@@ -1,0 +1,69 @@
+import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
+import { layerConsidersAlive, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
+import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { StackActions } from '../components/StackActions.tsx'
+import {
+  STACK_LAYER_MASTERS,
+  STACK_LAYER_TITLES,
+  stackLayerOfNode,
+  stackMachineOfNode,
+  stackNodeOnMachine,
+} from '../model/layerNodes.ts'
+import { describeLayerStatuses, describeStackCell } from '../model/statusText.ts'
+import { useStackViewModel } from '../model/useStackViewModel.ts'
+import { stackNodeActions } from '../nodeActions.ts'
+
+/**
+ * For each layer: the field's title, and the state fields that "Why?" traces for a node on a machine and for a master.
+ */
+const FIELDS: Readonly<Record<StackLayer, readonly [title: string, own: string, masters?: string]>> = {
+  mapreduce: ['Tasks', 'maps', 'workers'],
+  mesos: ['Resources', 'tasks', 'agents'],
+  hdfs: ['Blocks', 'blocks', 'datanodes'],
+  chord: ['Ring', 'successor'],
+  quorum: ['Counts', 'copies'],
+}
+
+/** Summarizes the selected node's data. The layer's own lab shows the full state. */
+export function StackStatePane() {
+  const model = useStackViewModel()
+  const node = useSelectedNode() ?? MAPREDUCE_CLIENT
+  if (model === undefined) return null
+  const { frame, config, machines } = model
+  const machine = machines.find(({ name }) => name === stackMachineOfNode(node, config))
+  const layer = stackLayerOfNode(node)
+  return (
+    <NodeInspector
+      address={node}
+      tone={machine?.isUp === false ? 'down' : 'plain'}
+      statusText={STACK_LAYER_TITLES[layer]}
+      actions={stackNodeActions(node, model).slice(0, 1)}
+      smallScreenActions={<StackActions picture={model} />}
+      below={!machine && <p>{describeLayerStatuses({ ...model, currentTask: undefined })[layer].join(', ')}.</p>}
+    >
+      {machine &&
+        STACK_LAYERS.filter((layer) => stackNodeOnMachine(layer, machine.name) === node).map((layer) => {
+          const [before, after] = [describeStackCell(layer, machine.before), describeStackCell(layer, machine)]
+          return (
+            <InspectorField key={layer} title={FIELDS[layer][0]} name={FIELDS[layer][1]} wraps>
+              {before === after || before.length + after.length > 26 ? (
+                after
+              ) : (
+                <ValueDiff before={before} after={after} />
+              )}
+            </InspectorField>
+          )
+        })}
+      {node === STACK_LAYER_MASTERS[layer] && (
+        <InspectorField title="Believed alive" name={FIELDS[layer][2] ?? ''} wraps>
+          {machines
+            .filter(({ name }) => layerConsidersAlive(frame, layer, name))
+            .map(({ name, isUp }) => (isUp ? name : `${name} (crashed)`))
+            .join(', ') || 'none'}
+        </InspectorField>
+      )}
+    </NodeInspector>
+  )
+}

@@ -1,0 +1,145 @@
+import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
+import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
+import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import { type DiningTableLayout, diningTablePoint, PHILOSOPHER_RADIUS } from '../layout/threadsLayout.ts'
+import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
+import styles from './figure.module.css'
+import { threadClassName, WaitForArrow } from './threadShapes.tsx'
+
+/** The path of a fork that points down and is 40 units long. */
+const FORK = 'M0 -20V20M-6 20V9a6 6 0 0 1 12 0V20'
+
+/** Draws the philosophers at their table. The arrows around the table are the wait-for graph. */
+export function DiningPhilosophers({
+  picture,
+  table,
+  chosen,
+}: {
+  picture: ThreadsViewModel
+  table: DiningTableLayout
+  chosen?: unknown
+}) {
+  const { survey, lastAccess } = picture
+  const { radius, seats } = table
+  const names = survey.code.threads
+  const top = radius - PHILOSOPHER_RADIUS - 6
+  const scale = Math.min(1.1, top / 130)
+  /** Converts a distance along a circle from pixels to seats. */
+  const arcToSeats = (pixels: number, circle: number) => (pixels / circle / (2 * Math.PI)) * seats
+  const { deadlocked } = survey
+  return (
+    <>
+      <circle className={styles.ground} cx={table.x} cy={table.y} r={top} />
+      <TableStatus survey={survey} table={table} isSmall={top < 150} />
+      {survey.threads.map((thread, i) => {
+        const { name, waitsAt } = thread
+        const fork = `fork ${i + 1}`
+        const holder = survey.memory.cells[fork]?.holder
+        const handOffset = arcToSeats(30 * scale, top - 24 * scale)
+        const forkSeat = holder == null ? i - 0.5 : holder === name ? i - handOffset : i - 1 + handOffset
+        const forkAt = diningTablePoint(table, forkSeat, top - (holder == null ? 30 : 12) * scale)
+        const plate = diningTablePoint(table, i, top - 26 * scale)
+        const side = waitsAt === fork ? -1 : 1
+        const gap = arcToSeats(PHILOSOPHER_RADIUS + 6, radius)
+        const [from, to] = [gap, 1 - gap].map((part) =>
+          formatSvgPoint(diningTablePoint(table, i + side * part, radius)),
+        )
+        const [awaited] = survey.waitsFor(thread)
+        const isDead = deadlocked.includes(name)
+        return (
+          <g key={name}>
+            <circle
+              className={thread.holds.length === 2 ? styles.meal : styles.plate}
+              cx={plate.x}
+              cy={plate.y}
+              r={15 * scale}
+            />
+            <g
+              className={`${styles.fork} ${holder == null ? '' : styles.held} ${lastAccess?.on === fork ? styles.touched : ''}`}
+              data-shared={fork}
+            >
+              <path
+                d={FORK}
+                transform={`translate(${formatSvgPoint(forkAt)}) rotate(${(-360 * forkSeat) / seats}) scale(${scale})`}
+              />
+              <text
+                className={styles.strong}
+                dy="0.35em"
+                {...diningTablePoint(table, forkSeat, top - (holder == null ? 50 : 34) * scale - 11)}
+              >
+                {i + 1}
+              </text>
+            </g>
+            {awaited !== undefined && awaited !== name && (
+              <>
+                <WaitForArrow
+                  from={name}
+                  to={awaited}
+                  d={`M${from}A${radius} ${radius} 0 0 ${side > 0 ? 0 : 1} ${to}`}
+                  isDead={isDead}
+                />
+                <text
+                  className={`${isDead ? styles.failed : styles.words} ${styles.onLine}`}
+                  dy="0.35em"
+                  {...diningTablePoint(table, i + side / 2, radius)}
+                >
+                  {waitsAt}
+                </text>
+              </>
+            )}
+            <g
+              className={threadClassName(picture, thread)}
+              transform={`translate(${formatSvgPoint(diningTablePoint(table, names.indexOf(name), radius))})`}
+              data-node={name}
+              data-phase={thread.phase}
+            >
+              {name === chosen && <circle className={styles.halo} r={PHILOSOPHER_RADIUS + 4} />}
+              <circle className={styles.body} r={PHILOSOPHER_RADIUS} />
+              <text className={styles.name} dy="0.35em">
+                {name}
+              </text>
+              {(thread.phase === 'done' || thread.phase === 'killed') && (
+                <text
+                  className={`${styles.strong} ${styles.onLine}`}
+                  x={PHILOSOPHER_RADIUS - 3}
+                  y={-PHILOSOPHER_RADIUS + 9}
+                >
+                  {thread.phase === 'done' ? '✓' : '✕'}
+                </text>
+              )}
+            </g>
+          </g>
+        )
+      })}
+    </>
+  )
+}
+
+function TableStatus({
+  survey,
+  table: { x, y },
+  isSmall,
+}: {
+  survey: ThreadsSnapshot
+  table: DiningTableLayout
+  isSmall: boolean
+}) {
+  const problem = survey.deadlocked.length > 0 ? 'deadlock' : survey.livelocked.length > 0 ? 'livelock' : undefined
+  const waiting = survey.threads.filter(({ phase }) => phase === 'waiting').length
+  return (
+    <>
+      {problem && (
+        <text className={styles.trouble} x={x} y={isSmall ? y + 5 : y - 2} fontSize={isSmall ? 15 : 24}>
+          {problem}
+        </text>
+      )}
+      {!isSmall && (
+        <text className={styles.words} x={x} y={y + 18}>
+          {survey.busy.length === 0
+            ? survey.outcome && formatThreadsOutcome(survey.outcome.code)
+            : `${waiting} blocked, ${survey.ready.length} ready`}
+        </text>
+      )}
+    </>
+  )
+}

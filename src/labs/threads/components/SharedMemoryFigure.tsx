@@ -1,0 +1,219 @@
+import type { ThreadStatus } from '../../../protocols/threads/snapshot.ts'
+import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
+import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import {
+  type BezierCurve,
+  curveToSvgPath,
+  formatSvgPoint,
+  type PixelRect,
+  pointOnCurve,
+} from '../../../scene/graphics/geometry.ts'
+import {
+  type ThreadsLayout,
+  type ThreadsShapeBounds,
+  threadsConnectorPath,
+  waitForEdgePath,
+} from '../layout/threadsLayout.ts'
+import {
+  formatSharedValue,
+  formatThreadLocals,
+  THREAD_PHASE_LABELS,
+  type ThreadsViewModel,
+} from '../model/threadsViewModel.ts'
+import styles from './figure.module.css'
+import { threadClassName, WaitForArrow } from './threadShapes.tsx'
+
+const centeredRect = ({ width, height }: ThreadsShapeBounds, padding = 0) => ({
+  x: -width / 2 - padding,
+  y: -height / 2 - padding,
+  width: width + 2 * padding,
+  height: height + 2 * padding,
+})
+
+/** Draws the threads above their shared objects, with the held locks, the wait-for graph and the last memory access. */
+export function SharedMemoryFigure({
+  picture,
+  plan,
+  room,
+  chosen,
+}: {
+  picture: ThreadsViewModel
+  plan: ThreadsLayout
+  room: PixelRect
+  chosen?: unknown
+}) {
+  const { survey, actor, lastAccess } = picture
+  const { deadlocked, race } = survey
+  const at = (name: string) => plan.nodes.get(name) as ThreadsShapeBounds
+  const cell = (name: string) => plan.cells.get(name) as ThreadsShapeBounds
+  const band = plan.nodes.get(SHARED_MEMORY_ADDRESS)
+  const isLastAccess = (name: string, on: string) => name === actor && on === lastAccess?.on
+  return (
+    <>
+      {band && (
+        <rect
+          className={styles.ground}
+          transform={`translate(${formatSvgPoint(band)})`}
+          {...centeredRect(band)}
+          rx={12}
+        />
+      )}
+      {survey.threads.map((seen) => {
+        const { name, holds, waitsAt } = seen
+        const isDead = deadlocked.includes(name)
+        return (
+          <g key={name}>
+            {survey.waitsFor(seen).map((other) => (
+              <WaitForArrow
+                key={other}
+                from={name}
+                to={other}
+                d={curveToSvgPath(waitForEdgePath(at(name), at(other), room))}
+                isDead={isDead}
+              />
+            ))}
+            {holds.map(
+              (on) =>
+                !isLastAccess(name, on) && (
+                  <Connector
+                    key={on}
+                    way={threadsConnectorPath(at(name), cell(on))}
+                    look={styles.holds}
+                    words="holds"
+                  />
+                ),
+            )}
+            {waitsAt && !isLastAccess(name, waitsAt) && (
+              <Connector
+                way={threadsConnectorPath(at(name), cell(waitsAt))}
+                look={isDead ? styles.waitsForEver : styles.waitsAt}
+              />
+            )}
+            <ThreadCard
+              seen={seen}
+              spot={at(name)}
+              className={threadClassName(picture, seen)}
+              isChosen={name === chosen}
+            />
+          </g>
+        )
+      })}
+      {[...plan.cells].map(([name, spot]) => {
+        const kind = survey.code.shared[name]?.kind as string
+        const text = formatSharedValue(survey, name)
+        const isChanged = lastAccess?.on === name && lastAccess.op !== 'read' && !lastAccess.answer.waits
+        const isRaced = race?.on === name
+        return (
+          <g
+            key={name}
+            transform={`translate(${formatSvgPoint(spot)})`}
+            className={`${styles.cell} ${styles[kind] ?? ''} ${isChanged ? styles.changed : ''}`}
+            data-shared={name}
+          >
+            <rect {...centeredRect(spot)} rx={kind === 'variable' || kind === 'tally' ? 4 : 21} />
+            <text
+              className={styles.value}
+              data-value-is={isChanged ? 'new' : undefined}
+              dy="0.35em"
+              fontSize={text.length > 2 ? 14 : 22}
+            >
+              {text}
+            </text>
+            <text className={styles.strong} y={38}>
+              {name}
+            </text>
+            <text className={isRaced ? styles.failed : styles.words} y={55}>
+              {isRaced ? 'race' : kind === 'tally' ? 'count' : fitText(kind, spot.width + 14, 12)}
+            </text>
+          </g>
+        )
+      })}
+      {actor && lastAccess && (
+        <AccessArrow
+          way={
+            lastAccess.op === 'read'
+              ? threadsConnectorPath(cell(lastAccess.on), at(actor))
+              : threadsConnectorPath(at(actor), cell(lastAccess.on))
+          }
+          used={lastAccess}
+        />
+      )}
+    </>
+  )
+}
+
+function ThreadCard({
+  seen,
+  spot,
+  className,
+  isChosen,
+}: {
+  seen: ThreadStatus
+  spot: ThreadsShapeBounds
+  className: string
+  isChosen: boolean
+}) {
+  const locals = formatThreadLocals(seen).join('  ')
+  return (
+    <g
+      className={className}
+      transform={`translate(${formatSvgPoint(spot)})`}
+      data-node={seen.name}
+      data-phase={seen.phase}
+    >
+      {isChosen && <rect className={styles.halo} {...centeredRect(spot, 4)} rx={18} />}
+      <rect className={styles.body} {...centeredRect(spot)} rx={14} />
+      <text className={styles.name} y={-12}>
+        {seen.name}
+      </text>
+      <text className={styles.words} y={6}>
+        {THREAD_PHASE_LABELS[seen.phase]}
+      </text>
+      <text className={styles.code} y={25}>
+        {locals.length * 8.4 > spot.width - 8 ? locals.replaceAll(' = ', '=') : locals}
+      </text>
+    </g>
+  )
+}
+
+function Connector({ way, look, words }: { way: BezierCurve; look: string | undefined; words?: string }) {
+  return (
+    <>
+      <path className={look} d={curveToSvgPath(way)} />
+      {words && (
+        <text className={`${styles.words} ${styles.onLine}`} {...pointOnCurve(way, 0.78)}>
+          {words}
+        </text>
+      )}
+    </>
+  )
+}
+
+function AccessArrow({
+  way,
+  used: { op, value = 0, answer },
+}: {
+  way: BezierCurve
+  used: NonNullable<ThreadsViewModel['lastAccess']>
+}) {
+  const text =
+    op === 'read' || op === 'write'
+      ? `${op} ${answer.value}`
+      : op === 'add'
+        ? value < 0
+          ? `− ${-value}`
+          : `+ ${value}`
+        : op
+  const width = estimateTextWidth(text, 17) + 20
+  return (
+    <g className={styles.use}>
+      <path d={curveToSvgPath(way)} markerEnd="url(#head-message)" />
+      <g transform={`translate(${formatSvgPoint(pointOnCurve(way, op === 'read' ? 0.6 : 0.4))})`}>
+        <rect x={-width / 2} y={-12} width={width} height={24} rx={12} />
+        <text className={styles.code} dy="0.35em">
+          {text}
+        </text>
+      </g>
+    </g>
+  )
+}

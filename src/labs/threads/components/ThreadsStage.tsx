@@ -1,0 +1,139 @@
+import { useMemo, useRef } from 'react'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { isAtEndOfRun } from '../../../ui/stage/SummarySlot.tsx'
+import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
+import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
+import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
+import { InterleavingList } from '../interleavings/InterleavingList.tsx'
+import { threadsViewLayers } from '../layers.ts'
+import { layOutThreadMessages } from '../layout/messageCapsules.ts'
+import { layOutThreads } from '../layout/threadsLayout.ts'
+import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
+import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
+import { runThreadOneLine, scheduleThreadsRandomly, threadMenuItems } from '../scheduling.ts'
+import { DiningPhilosophers } from './DiningPhilosophers.tsx'
+import { SharedMemoryFigure } from './SharedMemoryFigure.tsx'
+import styles from './ThreadsStage.module.css'
+import { ThreadsTables } from './ThreadsTables.tsx'
+import { ThreadTrace } from './ThreadTrace.tsx'
+
+/** Draws the threads, next to either the lines that they have run or all interleavings of the program. */
+export function ThreadsStage() {
+  const model = useThreadsViewModel()
+  return model && <Stage picture={model} />
+}
+
+/** Returns the figure's area before zoom, and the side panel's area in pixels. A phone has no side panel. */
+function availableAreasOf({ width, height }: ElementSize, pageZoom: number, presenting: boolean, hasSide: boolean) {
+  const zoom = Math.max(
+    1,
+    Math.min(presenting ? pageZoom : 1.25, height / (presenting ? 320 : 540), width / (presenting ? 400 : 1000)),
+  )
+  const margin = width < 560 ? 8 : width < 860 ? 20 : 32
+  const availableHeight = Math.max(160, height - (presenting ? 12 : width < 560 ? 58 : 70))
+  const side = hasSide && width / zoom >= 640 ? Math.min(presenting ? 375 * zoom : 350, width * 0.44) : 0
+  return {
+    zoom,
+    room: {
+      x: margin / zoom,
+      y: 4,
+      width: (width - side - (side > 0 ? 3 : 2) * margin) / zoom,
+      height: availableHeight / zoom - 4,
+    },
+    side: side > 0 && { right: margin, width: side, height: availableHeight },
+  }
+}
+
+function Stage({ picture }: { picture: ThreadsViewModel }) {
+  const { survey } = picture
+  const presenting = useView((view) => view.presenting)
+  const chosen = useView((view) => view.selected)
+  // In a challenge, the list of all interleavings would reveal the solution.
+  const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
+  const selected = useSelectedNode()
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const pageZoom = useFigureZoom()
+  const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))
+  // Presenter mode has no buttons, so the list appears automatically when the run ends.
+  const allLayers = useMemo(() => threadsViewLayers(presenting && isAtEnd), [presenting, isAtEnd])
+  const layers = useLayerVisibility(allLayers)
+  const showsInterleavings = layers.orders && !isChallenge
+  const drawn = useMemo(() => {
+    if (size === undefined || layers.table) return undefined
+    const areas = availableAreasOf(size, pageZoom, presenting, showsInterleavings || layers.trace)
+    const layout = layOutThreads(picture.survey, areas.room)
+    return { ...areas, plan: layout, messages: layOutThreadMessages(picture, layout, areas.zoom) }
+  }, [picture, size, pageZoom, presenting, layers, showsInterleavings])
+  const switches = allLayers.filter(({ name }) => !isChallenge || name !== 'orders')
+  const { ready, code } = survey
+  return (
+    <StageFigure
+      box={box}
+      size={size}
+      label={`${code.program.title}, ${code.threads.length} threads`}
+      ids={code.threads}
+      selected={selected}
+      menuTitle={(name) => `Thread ${name}`}
+      menuOf={(name) => threadMenuItems(survey, name as string)}
+      staticLayer={
+        drawn && (
+          <g transform={`scale(${drawn.zoom})`} data-key-object>
+            {drawn.plan.table ? (
+              <DiningPhilosophers picture={picture} table={drawn.plan.table} chosen={chosen} />
+            ) : (
+              <SharedMemoryFigure picture={picture} plan={drawn.plan} room={drawn.room} chosen={chosen} />
+            )}
+          </g>
+        )
+      }
+      messages={drawn?.messages ?? []}
+      zoom={drawn?.zoom ?? 1}
+      tableView={layers.table && <ThreadsTables survey={survey} />}
+      layers={switches}
+      showActionsOnPhone
+      actions={
+        <div className={styles.bar} role="group" aria-label="Choose the next thread">
+          <span>Run next:</span>
+          {code.threads.map((name) => (
+            // Uses aria-disabled, so that the button keeps the focus when its thread blocks.
+            <Button
+              key={name}
+              aria-label={`Run thread ${name}`}
+              aria-disabled={!ready.includes(name)}
+              onClick={() => ready.includes(name) && runThreadOneLine(name)}
+            >
+              {name}
+            </Button>
+          ))}
+          {!isChallenge && (
+            <Button
+              title="Let the scheduler pick threads at random from now on"
+              disabled={ready.length === 0}
+              onClick={scheduleThreadsRandomly}
+            >
+              Run at random
+            </Button>
+          )}
+          {drawn?.side && !isChallenge && (
+            <Button onClick={() => useView.getState().setLayer('orders', !showsInterleavings)}>
+              {showsInterleavings ? 'Show this interleaving' : 'Show all interleavings'}
+            </Button>
+          )}
+          <PhoneViewMenu layers={switches} />
+        </div>
+      }
+    >
+      {drawn?.side && (
+        <div className={styles.side} style={drawn.side}>
+          {showsInterleavings ? <InterleavingList /> : <ThreadTrace picture={picture} />}
+        </div>
+      )}
+    </StageFigure>
+  )
+}

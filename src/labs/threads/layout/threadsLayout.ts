@@ -1,0 +1,113 @@
+import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
+import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
+import { type BezierCurve, lerp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
+
+/** The center and size of a shape. */
+export interface ThreadsShapeBounds extends Point {
+  readonly width: number
+  readonly height: number
+}
+
+/** The positions of all shapes. They stay the same for the whole run. */
+export interface ThreadsLayout {
+  /** The threads, and the shared memory as a whole. */
+  readonly nodes: ReadonlyMap<string, ThreadsShapeBounds>
+  readonly cells: ReadonlyMap<string, ThreadsShapeBounds>
+  /** Present only for the dining philosophers. */
+  readonly table?: DiningTableLayout
+}
+
+export interface DiningTableLayout extends Point {
+  /** The distance from the center of the table to a philosopher. */
+  readonly radius: number
+  readonly seats: number
+}
+
+export const PHILOSOPHER_RADIUS = 22
+
+/**
+ * Returns a point at a seat's angle. Seat 0 is at the top and the others follow counterclockwise, so the next seat is
+ * on each philosopher's right.
+ */
+export function diningTablePoint({ x, y, seats }: DiningTableLayout, seat: number, radius: number): Point {
+  const angle = (2 * Math.PI * seat) / seats
+  return { x: x - radius * Math.sin(angle), y: y - radius * Math.cos(angle) }
+}
+
+export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect): ThreadsLayout {
+  const middle = { x: area.x + area.width / 2, y: area.y + area.height / 2 }
+  if (memory.setup.program === 'philosophers') {
+    const table = {
+      ...middle,
+      radius: Math.min(area.width, area.height) / 2 - PHILOSOPHER_RADIUS - 6,
+      seats: code.threads.length,
+    }
+    const seats = code.threads.map((name, i): [string, ThreadsShapeBounds] => [
+      name,
+      { ...diningTablePoint(table, i, table.radius), width: 2 * PHILOSOPHER_RADIUS, height: 2 * PHILOSOPHER_RADIUS },
+    ])
+    return {
+      table,
+      nodes: new Map([...seats, [SHARED_MEMORY_ADDRESS, { ...middle, width: 0, height: 0 }]]),
+      cells: new Map(),
+    }
+  }
+  const height = Math.min(area.height, 430)
+  const [top, bottom] = [middle.y - height / 2, middle.y + height / 2]
+  const row = (names: readonly string[], y: number, maxWidth: number, boxHeight: number) => {
+    const pitch = Math.min(area.width / names.length, 1.7 * maxWidth)
+    return names.map((name, i): [string, ThreadsShapeBounds] => [
+      name,
+      {
+        x: middle.x + (i - (names.length - 1) / 2) * pitch,
+        y,
+        width: Math.min(maxWidth, pitch - 8),
+        height: boxHeight,
+      },
+    ])
+  }
+  const shared = Object.keys(code.shared)
+  if (shared.length === 0) {
+    const [master = [], workers = []] = code.routines.map(({ threads }) => threads)
+    return {
+      nodes: new Map([...row(master, top + 40, 300, 70), ...row(workers, bottom - 40, 120, 70)]),
+      cells: new Map(),
+    }
+  }
+  const band = { x: middle.x, y: bottom - 48, width: area.width, height: 96 }
+  // Leave space above the threads for the wait-for arrows.
+  const threads = row(code.threads, top + Math.min(60, height * 0.13) + 35, 120, 70)
+  return {
+    nodes: new Map([...threads, [SHARED_MEMORY_ADDRESS, band]]),
+    cells: new Map(row(shared, bottom - 66, 72, 42)),
+  }
+}
+
+/**
+ * Returns a line between the edges of two shapes in different rows. Lines in opposite directions are offset from each
+ * other.
+ */
+export function threadsConnectorPath(a: ThreadsShapeBounds, b: ThreadsShapeBounds): BezierCurve {
+  const down = Math.sign(b.y - a.y)
+  const port = (own: ThreadsShapeBounds, other: ThreadsShapeBounds, side: number) => ({
+    x: own.x + Math.max(-own.width / 3, Math.min(own.width / 3, (other.x - own.x) / 7)) + 5 * down,
+    y: own.y + side * (own.height / 2 + 3),
+  })
+  const [from, to] = [port(a, b, down), port(b, a, -down)]
+  return { from, control: lerp(from, to, 0.5), to }
+}
+
+/**
+ * Returns an edge of the wait-for graph. Within a row, it is an arc whose height grows with its length. Between rows,
+ * it is straight.
+ */
+export function waitForEdgePath(a: ThreadsShapeBounds, b: ThreadsShapeBounds, area: PixelRect): BezierCurve {
+  if (a.y !== b.y) return threadsConnectorPath(a, b)
+  const y = a.y - a.height / 2 - 2
+  const span = Math.abs(b.x - a.x) / area.width
+  const side = Math.sign(b.x - a.x) || 1
+  const inset = side * a.width * (side > 0 ? 0.36 - 0.3 * span : 0.08 - 0.3 * span)
+  const top = y - Math.min(y - area.y, 60) * (0.4 + 0.6 * span + (side > 0 ? 0 : 0.4))
+  const [from, to] = [a.x + inset, b.x - inset]
+  return { from: { x: from, y }, control: { x: from, y: top }, control2: { x: to, y: top }, to: { x: to, y } }
+}

@@ -1,0 +1,91 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Recording } from '../../../engine/record/recording.ts'
+import { isRoutineStep, type Step } from '../../../engine/record/step.ts'
+import { type ThreadStatus, ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
+import type {
+  MemoryAccess,
+  MemoryAccessResult,
+  ThreadState,
+  ThreadsNodeState,
+} from '../../../protocols/threads/state.ts'
+import { describeThreadWait } from '../../../protocols/threads/stuck.ts'
+
+/** The view model of one frame in the threads lab. */
+export interface ThreadsViewModel {
+  readonly frame: Frame<ThreadsNodeState>
+  readonly survey: ThreadsSnapshot
+  /** The thread whose line has just run. */
+  readonly actor: string | undefined
+  /** The memory access that this line made. */
+  readonly lastAccess: (MemoryAccess & { readonly answer: MemoryAccessResult }) | undefined
+}
+
+export function buildThreadsViewModel(frame: Frame<ThreadsNodeState>): ThreadsViewModel {
+  const survey = new ThreadsSnapshot(frame)
+  const { last } = frame
+  if (last?.before?.role !== 'thread' || isRoutineStep(last))
+    return { frame, survey, actor: undefined, lastAccess: undefined }
+  const actor = last.node as string
+  const answer = last.input as MemoryAccessResult | null
+  const access = answer?.kind === 'answer' ? survey.code.accessOf(actor, last.before) : undefined
+  return { frame, survey, actor, lastAccess: access && { ...access, answer: answer as MemoryAccessResult } }
+}
+
+/** A step in which a thread is scheduled, with the line that it runs. */
+export interface ThreadTurn {
+  readonly step: number
+  readonly name: string
+  readonly line: string
+}
+
+export function threadTurnsOf(steps: readonly Step<unknown>[]): ThreadTurn[] {
+  return steps.flatMap(({ kind, index, node, before }) =>
+    kind === 'timer' ? { step: index, name: node as string, line: (before as ThreadState).line as string } : [],
+  )
+}
+
+/** Returns the last step of a line, after the memory has replied and all messages have arrived. */
+export function lastStepOfLine(recording: Pick<Recording<unknown>, 'step'>, step: number): number {
+  const kind = recording.step(step + 1)?.kind
+  return kind === 'message' || kind === 'lost' ? lastStepOfLine(recording, step + 1) : step
+}
+
+export const THREAD_PHASE_LABELS = {
+  ready: 'ready',
+  running: 'running',
+  waiting: 'blocked',
+  done: 'finished',
+  killed: 'killed',
+} as const
+
+/** Describes a thread's status, such as "waits for fork 2 (held by P2)". For a ready thread, returns its next line. */
+export function describeThreadStatus(survey: ThreadsSnapshot, thread: ThreadStatus): string {
+  if (thread.phase === 'waiting') return `waits for ${describeThreadWait(survey, thread)}`
+  return thread.phase === 'ready'
+    ? (survey.code.lineAt(thread.state)?.text.trim() ?? '')
+    : THREAD_PHASE_LABELS[thread.phase]
+}
+
+export function formatThreadLocals({ state: { locals, inbox } }: ThreadStatus): string[] {
+  return [
+    ...Object.entries(locals)
+      .map(([name, value]) => `${name} = ${value}`)
+      .sort(),
+    ...(inbox.length > 0 ? [`✉ ${inbox.map(({ value }) => value).join(' ')}`] : []),
+  ]
+}
+
+/** Formats the current value of a shared variable, lock, condition variable or barrier. */
+export function formatSharedValue({ code, memory }: ThreadsSnapshot, name: string): string {
+  const { value = 0, holder, queue = [] } = memory.cells[name] ?? {}
+  switch (code.shared[name]?.kind) {
+    case 'lock':
+      return holder ?? 'free'
+    case 'condition':
+      return `${queue.length} waiting`
+    case 'barrier':
+      return `${queue.length} of ${value}`
+    default:
+      return String(value)
+  }
+}

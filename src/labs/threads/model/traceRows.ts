@@ -1,0 +1,46 @@
+import type { Step } from '../../../engine/record/step.ts'
+import {
+  SHARED_MEMORY_ADDRESS,
+  type SharedMemoryState,
+  type ThreadsNodeState,
+} from '../../../protocols/threads/state.ts'
+import { lastStepOfLine, type ThreadsViewModel, threadTurnsOf } from './threadsViewModel.ts'
+
+/** A line that a thread has run. */
+export interface ThreadTraceRow {
+  /** The position in the interleaving, starting at 1. */
+  readonly number: number
+  readonly thread: string
+  readonly text: string
+  /** The value that the line computed, or "blocked". */
+  readonly result: string | undefined
+  /** The value of the program's only shared variable after the line. */
+  readonly watched: number | undefined
+}
+
+/** Returns the name of the program's shared variable, if it has exactly one. */
+export function soleSharedVariable({ survey }: ThreadsViewModel): string | undefined {
+  const variables = Object.entries(survey.code.shared).filter(([, { kind }]) => kind === 'variable')
+  return variables.length === 1 ? variables[0]?.[0] : undefined
+}
+
+/** Returns the last `count` lines that the threads have run up to the frame. */
+export function threadTraceRows(model: ThreadsViewModel, count: number): ThreadTraceRow[] {
+  const { recording, cursor } = model.frame
+  const variable = soleSharedVariable(model)
+  const steps = Array.from({ length: cursor }, (_, i) => recording.step(i + 1) as Step<ThreadsNodeState>)
+  const turns = threadTurnsOf(steps)
+  const skipped = Math.max(0, turns.length - count)
+  return turns.slice(skipped).map(({ step, name, line }, i) => {
+    const end = Math.min(cursor, lastStepOfLine(recording, step))
+    const notes = steps.slice(step - 1, end).flatMap((step) => (step.node === name ? step.notes : []))
+    const { cells } = recording.stateAt(SHARED_MEMORY_ADDRESS, end) as SharedMemoryState
+    return {
+      number: skipped + i + 1,
+      thread: name,
+      text: model.survey.code.lines.get(line)?.text.trim() ?? line,
+      result: notes.findLast((note) => note.line === line && note.value !== undefined)?.value,
+      watched: variable === undefined ? undefined : cells[variable]?.value,
+    }
+  })
+}

@@ -1,0 +1,46 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import { invariantsOfOtherPrograms } from '../../../protocols/threads/properties.ts'
+import { useView } from '../../../store/view.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
+import { CodePane } from '../../../ui/panes/CodePane.tsx'
+import { InterleavingList } from '../interleavings/InterleavingList.tsx'
+import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
+
+/** Shows the whole program, and marks the line that each thread will run next. */
+export function ThreadsCode() {
+  const model = useThreadsViewModel()
+  const threadsByLine = new Map<string, Address[]>()
+  for (const {
+    name,
+    state: { line },
+  } of model?.survey.threads ?? [])
+    if (line !== null) threadsByLine.set(line, [...(threadsByLine.get(line) ?? []), name])
+  return <CodePane nodesAtLine={threadsByLine} />
+}
+
+export function ThreadsInvariantsPane() {
+  const survey = useThreadsViewModel()?.survey
+  if (survey === undefined) return null
+  const violationLabels: Readonly<Record<string, string>> = {
+    NoDeadlock: `Deadlock: ${survey.deadlockCycle.length > 1 ? 'circular wait' : 'no thread can run'}`,
+    NoLivelock: 'Livelock: all threads retry',
+    NoLostUpdate: 'An update is lost',
+    NoRace: `Data race on ${survey.race?.on}`,
+  }
+  return (
+    <InvariantsPane
+      hidden={invariantsOfOtherPrograms(survey.memory.setup.program)}
+      formatViolation={(property) => violationLabels[property]}
+    />
+  )
+}
+
+export function InterleavingsPane() {
+  const isStopped = useView((view) => view.layers.orders === false)
+  return isStopped ? (
+    <Button onClick={() => useView.getState().setLayer('orders', true)}>Count all interleavings</Button>
+  ) : (
+    <InterleavingList />
+  )
+}

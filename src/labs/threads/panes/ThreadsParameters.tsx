@@ -1,0 +1,97 @@
+import { programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from '../../../protocols/threads/code.ts'
+import {
+  MAX_THREAD_ROUNDS,
+  THREAD_PROGRAM_NAMES,
+  type ThreadProgramName,
+  type ThreadsConfig,
+} from '../../../protocols/threads/config.ts'
+import { SHARED_MEMORY_ADDRESS, type SharedMemoryState } from '../../../protocols/threads/state.ts'
+import { editScenario, getRunBeingEdited } from '../../../store/session/editScenario.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
+import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
+import { threadTurnsOf } from '../model/threadsViewModel.ts'
+
+const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THREAD_PROGRAMS[name].title])) as Record<
+  ThreadProgramName,
+  string
+>
+
+/**
+ * Edits the configuration. An interleaving that the user chose becomes the scenario's scripted actions, because its
+ * step numbers no longer apply. Actions of removed threads are dropped.
+ */
+function edit(description: string, change: (config: ThreadsConfig) => ThreadsConfig): void {
+  editScenario(description, (old) => {
+    const recording = getRunBeingEdited()?.recording
+    if (recording === undefined) return old
+    const before = old.config as ThreadsConfig
+    const { scheduler } = recording.stateAt(SHARED_MEMORY_ADDRESS, recording.length) as SharedMemoryState
+    const config = change({ ...before, scheduler })
+    if (config.program !== before.program) return { ...old, config, actions: [], without: [] }
+    const { threads } = ThreadProgramCode.of(programSetupOf({ config }))
+    const { steps } = recording
+    const kills = steps
+      .filter(({ kind }) => kind === 'crash')
+      .map(({ index, node }) => ({ do: 'crash', step: index, name: node as string }))
+    const actions = old.actions.every(({ at_step }) => at_step === undefined)
+      ? old.actions
+      : [...threadTurnsOf(steps).map((turn) => ({ do: 'run', ...turn })), ...kills]
+          .sort((a, b) => a.step - b.step)
+          .map((item) => ({ do: item.do, node: item.name }))
+    return {
+      ...old,
+      config,
+      actions: actions.filter(({ node }) => node === undefined || threads.includes(node as string)),
+    }
+  })
+}
+
+/** Form fields for the program's parameters. A change reruns the scenario immediately. */
+export function ThreadsParameters() {
+  const scenario = useSession((session) => session.opened?.scenario)
+  if (scenario?.lab !== 'threads') return null
+  const setup = programSetupOf(scenario)
+  const {
+    variants,
+    threads: { noun, min, max },
+  } = THREAD_PROGRAMS[setup.program]
+  return (
+    <>
+      <LabeledSelect
+        label="Variant"
+        options={variants}
+        value={setup.variant}
+        onChange={(variant) => edit('the variant', (old) => ({ ...old, variant }))}
+      />
+      <LabeledSelect
+        label="Program"
+        options={TITLES}
+        value={setup.program}
+        onChange={(program) => edit('the program', ({ scheduler }) => ({ program, rounds: 1, scheduler }))}
+      />
+      {min < max && (
+        <NumberStepper
+          label={noun.replace(/^./, (first) => first.toUpperCase())}
+          title={`Number of ${noun}`}
+          value={setup.threads}
+          min={min}
+          max={max}
+          onChange={(threads) => edit(noun, (old) => ({ ...old, threads }))}
+        />
+      )}
+      {ThreadProgramCode.of(setup).routines.some(({ rounds }) => rounds !== undefined) && (
+        <NumberStepper
+          label="Rounds"
+          title="How many times each thread repeats its work"
+          value={setup.rounds}
+          min={1}
+          max={MAX_THREAD_ROUNDS}
+          onChange={(rounds) => edit('rounds', (old) => ({ ...old, rounds }))}
+        />
+      )}
+      <SeedStepper />
+    </>
+  )
+}

@@ -1,0 +1,55 @@
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { programSetupOf } from '../../../protocols/threads/code.ts'
+import type { ThreadProgramSetup } from '../../../protocols/threads/state.ts'
+import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import { describeThreadStatus } from '../model/threadsViewModel.ts'
+import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
+import { InterleavingPathGrid } from './InterleavingPathGrid.tsx'
+import styles from './ThreadsStatePane.module.css'
+
+const fitsGrid = ({ program, threads, rounds }: ThreadProgramSetup) =>
+  program === 'counter' && threads === 2 && rounds === 1
+
+export const hasInterleavingPathGrid = (scenario: Scenario): boolean => fitsGrid(programSetupOf(scenario))
+
+/**
+ * Lists the locks and the next line of each thread. For two threads that each add once, shows the interleaving grid
+ * instead.
+ */
+export function ThreadsStatePane() {
+  const model = useThreadsViewModel()
+  if (model === undefined) return null
+  const { survey } = model
+  return (
+    <section className={styles.pane} aria-label="Threads">
+      {fitsGrid(survey.memory.setup) ? (
+        <InterleavingPathGrid picture={model} />
+      ) : (
+        <table>
+          <thead>
+            <tr>
+              {['Thread', 'Holds', 'Next line'].map((title) => (
+                <th key={title} scope="col">
+                  {title}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {survey.threads.map((thread) => (
+              <tr key={thread.name}>
+                <th scope="row">
+                  <NodeChip address={thread.name} tone={thread.phase === 'killed' ? 'down' : 'plain'} />
+                </th>
+                <td>{thread.holds.join(', ')}</td>
+                <td className={survey.deadlocked.includes(thread.name) ? styles.dead : ''}>
+                  {describeThreadStatus(survey, thread)}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,130 @@
+import { slowRequestProbability, type TiersLoadTestStats } from '../../../experiments/tiers/loadTest.ts'
+import { SLOW_REPLY_ms } from '../../../protocols/tiers/latencies.ts'
+import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
+import type { TiersLayout } from '../layout/tiersLayout.ts'
+import { useLoadTestSlot, useLoadTests } from '../load-test/loadTestStore.ts'
+import { groupByKey } from '../model/groupByKey.ts'
+import { formatPercentOneDecimal } from '../model/text.ts'
+import type { TiersViewModel } from '../model/tiersViewModel.ts'
+import styles from './figure.module.css'
+
+const DOT = 4.4
+const BINS = 12
+
+interface Scale {
+  xOf(ms: number): number
+  readonly span_ms: number
+}
+
+/**
+ * Draws the latencies of the load test, without and with hedging, on the same time axis as the single request above.
+ */
+export function LoadTestDistribution({
+  picture: { config, frame },
+  plan,
+  hasDots,
+  ...scale
+}: { picture: TiersViewModel; plan: TiersLayout; hasDots: boolean } & Scale) {
+  const slot = useLoadTestSlot()
+  const tallies = useLoadTests((all) => all[slot].tallies)
+  const { xOf, span_ms } = scale
+  const axisY = plan.height - 20
+  const height = (axisY - plan.border) / Math.max(1, tallies.length)
+  const isTruncated = tallies.some(({ percentiles_ms }) => (percentiles_ms.at(-2) ?? 0) > span_ms)
+  const { isTiny } = plan
+  const down = frame.addresses.filter((name) => frame.status(name) !== 'up').length
+  const note =
+    down > 0
+      ? `${down} node${down === 1 ? '' : 's'} down`
+      : `predicted: ${formatPercentOneDecimal(slowRequestProbability(config))}`
+  return (
+    <>
+      {hasDots &&
+        tallies.map((tally, i) => {
+          const lines = summaryLines(
+            tally,
+            tallies.length === 1 ? '' : i > 0 ? 'Hedged: ' : 'Not hedged: ',
+            note,
+            plan,
+          ).slice(0, Math.max(1, Math.floor(height / 26)))
+          return (
+            <g key={i} transform={`translate(0 ${plan.border + (i + 1) * height})`} data-tail={i}>
+              <Dots tally={tally} height={height} below={16 * lines.length + 4} isHedged={i > 0} {...scale} />
+              <path className={styles.rule} d={`M${xOf(0)} 0H${xOf(span_ms)}`} />
+              {lines.map((line, row) => (
+                <text
+                  key={row}
+                  className={row > 0 ? undefined : i > 0 ? styles.hedged : styles.strong}
+                  x={plan.width}
+                  y={16 * row + 14 - height}
+                  textAnchor="end"
+                >
+                  {line}
+                </text>
+              ))}
+            </g>
+          )
+        })}
+      {(isTiny ? [0, 1] : [0, 1 / 3, 2 / 3, 1]).map((part) => (
+        <g key={part} transform={`translate(${xOf(part * span_ms)} ${axisY})`}>
+          <path className={styles.way} d="M0 0v4" />
+          <text y={17} textAnchor="middle">
+            {Math.round(part * span_ms)}
+            {part === 1 && `${isTruncated ? '+' : ''} ms`}
+          </text>
+        </g>
+      ))}
+    </>
+  )
+}
+
+/** Returns the summary lines, with the most important line first. */
+function summaryLines(
+  { slow, answered, lost, hits, misses }: TiersLoadTestStats,
+  name: string,
+  note: string,
+  { isTiny }: TiersLayout,
+): string[] {
+  const share =
+    lost > 0
+      ? `${formatPercentOneDecimal(lost / (lost + answered))} unanswered`
+      : `${formatPercentOneDecimal(slow / answered)} ${isTiny || name ? '' : 'took '}≥ ${SLOW_REPLY_ms} ms`
+  if (isTiny) return [share, `${formatChartNumber(answered + lost)} requests`]
+  return [
+    name + share,
+    `${formatChartNumber(answered + lost)} requests sent`,
+    misses > 0 ? `hit rate: ${formatPercentOneDecimal(hits / (hits + misses))}` : note,
+  ]
+}
+
+/**
+ * Draws one dot per percentile, except for the maximum. Near the right edge, the dots leave `below` pixels free for the
+ * summary text.
+ */
+function Dots({
+  tally,
+  height,
+  below,
+  isHedged,
+  xOf,
+  span_ms,
+}: { tally: TiersLoadTestStats; height: number; below: number; isHedged: boolean } & Scale) {
+  const width = (xOf(span_ms) - xOf(0)) / BINS
+  const across = Math.max(1, Math.round(width / DOT))
+  const bins = [
+    ...groupByKey(tally.percentiles_ms.slice(0, -1), (ms) => Math.min(BINS - 1, Math.floor((ms / span_ms) * BINS))),
+  ]
+  const heightAbove = (bin: number) => height - 4 - ((BINS - 1 - bin) * width < 115 ? below : 0)
+  const rise = Math.min(DOT, ...bins.map(([bin, dots]) => heightAbove(bin) / Math.ceil(dots.length / across)))
+  return bins.flatMap(([bin, dots]) =>
+    dots.map((ms, i) => (
+      <circle
+        key={`${bin} ${i}`}
+        className={ms >= SLOW_REPLY_ms ? styles.longest : isHedged ? styles.hedged : styles.dot}
+        cx={xOf(0) + (bin + ((i % across) + 0.5) / across) * width}
+        cy={-3 - Math.floor(i / across) * rise}
+        r={1.9}
+      />
+    )),
+  )
+}

@@ -1,0 +1,70 @@
+import { TIERS_HEADER_HEIGHT, type TiersLayout } from '../layout/tiersLayout.ts'
+import { groupByKey } from '../model/groupByKey.ts'
+import type { TiersViewModel } from '../model/tiersViewModel.ts'
+import styles from './figure.module.css'
+
+/** The width that the column heading and the total need side by side. */
+const BOTH_HEADINGS_WIDTH = 230
+
+/** Draws the time that the web server has waited for each reply, in the row of the reply's shard. */
+export function ReplyTimeBars({
+  picture: { waits, operation, elapsed_ms },
+  plan,
+  xOf,
+}: {
+  picture: TiersViewModel
+  plan: TiersLayout
+  xOf(ms: number): number
+}) {
+  const latest_ms = Math.max(...waits.map(({ to_ms }) => to_ms))
+  // The bars end at the web server. The user's latency also includes the two hops back, so it is shown separately.
+  const total = operation?.returned_us === undefined ? undefined : `${Math.round(elapsed_ms)} ms`
+  return (
+    <>
+      <g className={styles.heading} transform="translate(0 12)">
+        {(total === undefined || plan.width - plan.x.waits >= BOTH_HEADINGS_WIDTH) && (
+          <text x={plan.x.waits}>Reply time (ms)</text>
+        )}
+        {total && (
+          <text x={plan.width} textAnchor="end">
+            {plan.isTiny ? 'Total:' : 'User waited'} {total}
+          </text>
+        )}
+      </g>
+      <path className={styles.rule} d={`M${xOf(0)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
+      {operation && <path className={styles.way} d={`M${xOf(elapsed_ms)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />}
+      {[...groupByKey(waits, ({ shard }) => shard)].map(([shard, row]) => {
+        const height = Math.min(14, (plan.pitch * 0.8) / row.length)
+        const end_ms = Math.max(...row.map(({ to_ms }) => to_ms))
+        const isOver =
+          row.every(({ outcome }) => outcome !== 'waiting') && row.some(({ outcome }) => outcome === 'answered')
+        return (
+          <g key={shard} transform={`translate(0 ${plan.rowOf(shard)})`}>
+            {row.map(({ target, from_ms, to_ms, outcome, isRetry }, i) => (
+              <rect
+                key={i}
+                className={
+                  styles[
+                    outcome === 'unused' ? outcome : isRetry ? 'again' : to_ms === latest_ms ? 'longest' : 'answered'
+                  ]
+                }
+                x={xOf(from_ms)}
+                y={(i - row.length / 2) * height}
+                width={Math.max(2, xOf(to_ms) - xOf(from_ms))}
+                height={Math.max(1.2, height - 1.5)}
+                rx={2}
+                data-wait={target}
+                data-outcome={outcome}
+              />
+            ))}
+            {isOver && plan.hasRowLabels && (
+              <text className={styles.clear} x={xOf(end_ms) + 8} y={4}>
+                {Math.round(end_ms)}
+              </text>
+            )}
+          </g>
+        )
+      })}
+    </>
+  )
+}

@@ -1,8 +1,0 @@
-import type { TiersLoadTestConfig } from '../../../experiments/tiers/crowd.ts'
-import { runLoadTestsInSlices } from './news.ts'
-
-const REPORT_INTERVAL_ms = 250
-
-self.addEventListener('message', ({ data }: MessageEvent<readonly TiersLoadTestConfig[]>) => {
-  for (const progress of runLoadTestsInSlices(data, REPORT_INTERVAL_ms)) self.postMessage(progress)
-})

@@ -1,0 +1,101 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import { TIERS_USERS, type TiersConfig } from '../../../protocols/tiers/config.ts'
+import {
+  DATABASE_NODE,
+  getShardReplicas,
+  INDEX_NODE,
+  JOBS_NODE,
+  LOAD_BALANCER_NODE,
+  rangeFromOne,
+  WEB_SERVER_NODES,
+} from '../../../protocols/tiers/names.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+
+/** The center and size of a node. */
+export interface TiersNodeBox extends Point {
+  readonly width: number
+  readonly height: number
+  /** The node's position along a request's path, from 0 (users) to 4 (second tier). */
+  readonly depth: number
+}
+
+/** The positions of everything in the figure. They do not depend on the step. */
+export interface TiersLayout {
+  readonly width: number
+  readonly height: number
+  /** Whether the figure is too narrow for long labels. */
+  readonly isNarrow: boolean
+  /** Whether the figure is too narrow for the cache bars as well. */
+  readonly isTiny: boolean
+  /** Whether the rows are tall enough for text. */
+  readonly hasRowLabels: boolean
+  readonly nodeBoxes: ReadonlyMap<Address, TiersNodeBox>
+  readonly pitch: number
+  /** The y coordinate of the line between the tiers. */
+  readonly border: number
+  /** The left edges of the columns. `shaft` is the vertical line along which cache misses travel to the second tier. */
+  readonly x: Readonly<Record<'shards' | 'caches' | 'shaft' | 'waits', number>>
+  rowOf(shard: number): number
+}
+
+export const TIERS_HEADER_HEIGHT = 22
+
+export function layOutTiers(config: TiersConfig, width: number, height: number): TiersLayout {
+  const isNarrow = width < 760
+  const isTiny = width < 480
+  const shaft = width * (isTiny ? 0.64 : 0.61)
+  const step = isTiny ? 31 : 40
+  const caches = shaft - (isTiny ? 4 : isNarrow ? 58 : 134)
+  const shards = caches - config.replicas * step - 4
+  const border = height - Math.min(150, Math.max(84, height * 0.3))
+  const pitch = Math.min(52, (border - TIERS_HEADER_HEIGHT - 6) / config.shards)
+  const middle = (TIERS_HEADER_HEIGHT + border - 6) / 2
+  const rowOf = (shard: number) => middle + (shard - (config.shards + 1) / 2) * pitch
+  const nodeBoxes = new Map<Address, TiersNodeBox>()
+  const size = isTiny ? 26 : 34
+  const column = (names: readonly string[], x: number, depth: number) => {
+    const gap = Math.min(64, (border - TIERS_HEADER_HEIGHT) / 3.8)
+    for (const [i, name] of names.entries())
+      nodeBoxes.set(name, {
+        x,
+        y: middle + (i - (names.length - 1) / 2) * gap,
+        width: size,
+        height: name === LOAD_BALANCER_NODE ? 2 * size : size,
+        depth,
+      })
+  }
+  const webs = shards * (isNarrow && !isTiny ? 0.48 : 0.58)
+  column(TIERS_USERS, size / 2, 0)
+  column([LOAD_BALANCER_NODE], (size / 2 + webs) / 2, 1)
+  column(WEB_SERVER_NODES, webs, 2)
+  for (const shard of rangeFromOne(config.shards))
+    for (const [i, name] of getShardReplicas(shard, config).entries())
+      nodeBoxes.set(name, {
+        x: shards + (i + 0.5) * step,
+        y: rowOf(shard),
+        width: step - 7,
+        height: Math.min(28, pitch * 0.78),
+        depth: 3,
+      })
+  const box = Math.min(132, shaft / 3.9)
+  for (const [i, name] of [JOBS_NODE, DATABASE_NODE, INDEX_NODE].entries())
+    nodeBoxes.set(name, {
+      x: box / 2 + (i * (shaft + 12 - box)) / 2,
+      y: (border + height) / 2 + 5,
+      width: box,
+      height: isNarrow ? 30 : 44,
+      depth: 4,
+    })
+  return {
+    width,
+    height,
+    isNarrow,
+    isTiny,
+    hasRowLabels: pitch >= 16,
+    nodeBoxes,
+    pitch,
+    border,
+    rowOf,
+    x: { shards, caches, shaft, waits: shaft + (isTiny ? 20 : 34) },
+  }
+}

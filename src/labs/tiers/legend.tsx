@@ -1,0 +1,31 @@
+import type { LegendEntry } from '../lab.ts'
+import styles from './components/figure.module.css'
+
+const bar = (look: string, y: number, width: number) => (
+  <rect key={look} className={styles[look]} x={4} y={y} width={width} height={10} rx={2} />
+)
+
+export const tiersLegend: readonly LegendEntry[] = [
+  {
+    drawing: [bar('answered', 4, 24), bar('longest', 18, 56)],
+    name: 'Reply time',
+    meaning: 'The time until a shard’s reply reaches the web server. The longest bar is highlighted.',
+  },
+  {
+    drawing: [bar('unused', 4, 56), bar('again', 18, 30)],
+    name: 'Hedged request or retry',
+    meaning: 'A green dashed bar is a second request for the same data. A dotted bar is a reply that was not used.',
+  },
+  {
+    drawing: [bar('room', 11, 56), bar('cached', 11, 36)],
+    name: 'Cache',
+    meaning: 'One bar per replica shows how full its cache is.',
+  },
+  {
+    drawing: [8, 14, 20, 26, 54].map((x) => (
+      <circle key={x} className={x > 40 ? styles.longest : styles.dot} cx={x} cy={16} r={2.5} />
+    )),
+    name: 'Load test',
+    meaning: 'Each dot stands for 1% of the requests. Its position shows how long those requests took.',
+  },
+]

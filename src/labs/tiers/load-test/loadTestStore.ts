@@ -1,0 +1,66 @@
+import { use } from 'react'
+import { create } from 'zustand'
+import type { TiersLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
+import { CompareSideContext, type CompareSideName } from '../../../store/compareSide.ts'
+import { isEmbedded } from '../../../store/embedded.ts'
+import { type LoadTestProgress, runLoadTestsInSlices } from './runLoadTests.ts'
+
+/** Identifies a set of load tests: for the open run, for the published examples, or for one side of a comparison. */
+export type LoadTestSlot = 'own' | 'published' | CompareSideName
+
+/** Returns the set of load tests that the figure shows. */
+export const useLoadTestSlot = (): LoadTestSlot => use(CompareSideContext) ?? 'own'
+
+const NONE: LoadTestProgress = { state: 'stopped', tallies: [] }
+
+export const useLoadTests = create<Record<LoadTestSlot, LoadTestProgress>>(() => ({
+  own: NONE,
+  published: NONE,
+  A: NONE,
+  B: NONE,
+}))
+
+/** Waits briefly, because the user may still be moving a slider. */
+const DEBOUNCE_ms = 120
+const SLICE_ms = 12
+const cancelCallbacks = new Map<LoadTestSlot, () => void>()
+
+/** Runs load tests in a worker, replacing any earlier load tests in this slot. */
+export function startLoadTests(slot: LoadTestSlot, loadTests: readonly TiersLoadTestConfig[]): void {
+  stopLoadTests(slot)
+  useLoadTests.setState({ [slot]: { state: 'playing', tallies: [] } })
+  const timer = setTimeout(() => {
+    if (isEmbedded) runOnMainThread(slot, runLoadTestsInSlices(loadTests, SLICE_ms))
+    else startWorker(slot).postMessage(loadTests)
+  }, DEBOUNCE_ms)
+  cancelCallbacks.set(slot, () => clearTimeout(timer))
+}
+
+/** Runs in short time slices, because a run exported as one HTML file has no script from which to start a worker. */
+function runOnMainThread(slot: LoadTestSlot, updates: Iterator<LoadTestProgress, undefined>): void {
+  const { value } = updates.next()
+  if (value === undefined) return
+  useLoadTests.setState({ [slot]: value })
+  const timer = setTimeout(() => runOnMainThread(slot, updates))
+  cancelCallbacks.set(slot, () => clearTimeout(timer))
+}
+
+function startWorker(slot: LoadTestSlot): Worker {
+  const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
+  cancelCallbacks.set(slot, () => worker.terminate())
+  worker.addEventListener('message', ({ data }: MessageEvent<LoadTestProgress>) => {
+    useLoadTests.setState({ [slot]: data })
+    if (data.state === 'done') worker.terminate()
+  })
+  worker.addEventListener('error', (event) => {
+    event.preventDefault()
+    stopLoadTests(slot, 'failed')
+  })
+  return worker
+}
+
+/** Stops the load tests and keeps their results so far. */
+export function stopLoadTests(slot: LoadTestSlot, state: LoadTestProgress['state'] = 'stopped'): void {
+  cancelCallbacks.get(slot)?.()
+  useLoadTests.setState((old) => (old[slot].state === 'playing' ? { [slot]: { ...old[slot], state } } : old))
+}

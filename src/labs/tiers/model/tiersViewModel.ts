@@ -1,0 +1,105 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { MessageRecord } from '../../../engine/record/step.ts'
+import type { TiersConfig } from '../../../protocols/tiers/config.ts'
+import type { TiersDatabaseState, TiersMessage, TiersState } from '../../../protocols/tiers/messages.ts'
+import { getTiersCacheStats } from '../../../protocols/tiers/result.ts'
+import { frameFocus } from '../../../scene/frameFocus.ts'
+import { groupByKey } from './groupByKey.ts'
+
+/** The period during which a web server waits for one reply. Times are measured from the user's request. */
+export interface ShardReplyWait {
+  readonly shard: number
+  readonly target: Address
+  readonly from_ms: number
+  /** The end of the wait: when the reply arrived, when the server responded without it, or the current time. */
+  readonly to_ms: number
+  readonly outcome: 'answered' | 'waiting' | 'unused'
+  /** Whether this is a hedged request or a retry after a timeout. */
+  readonly isRetry: boolean
+  /** The result at the replica. `old` is a cache hit on a version that the database had already replaced. */
+  readonly found: 'hit' | 'old' | 'miss' | 'put' | 'lost' | undefined
+}
+
+/** The view model of a frame. It covers the one request or update that the current step belongs to. */
+export interface TiersViewModel {
+  readonly frame: Frame<TiersState>
+  readonly config: TiersConfig
+  readonly active: readonly Address[]
+  readonly operation: UserOperation | undefined
+  readonly elapsed_ms: number
+  readonly sent: readonly MessageRecord[]
+  readonly waits: readonly ShardReplyWait[]
+  readonly load: readonly number[]
+}
+
+const operationIdOf = (input: unknown): unknown => Object(input).op
+
+export function buildTiersViewModel(frame: Frame<TiersState>, config: TiersConfig): TiersViewModel {
+  const { operations, recording, cursor, last } = frame
+  const operation = operations.find(({ id }) => id === operationIdOf(last?.input)) ?? operations.at(-1)
+  const sent = recording.messages.filter(
+    ({ sentStep, message, copyOf }) =>
+      operation && sentStep <= cursor && copyOf === undefined && operationIdOf(message) === operation.id,
+  )
+  return {
+    frame,
+    config,
+    operation,
+    sent,
+    active: frameFocus(frame).nodes.filter((name) => typeof name === 'string'),
+    elapsed_ms: operation ? ((operation.returned_us ?? frame.now_us) - operation.invoked_us) / 1000 : 0,
+    waits: waitsOf(frame, sent, operation?.invoked_us ?? 0),
+    load: getTiersCacheStats(frame).load,
+  }
+}
+
+function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start_us: number): ShardReplyWait[] {
+  const kindOf = ({ message }: MessageRecord) => (message as TiersMessage).kind
+  const shardOf = ({ message, to }: MessageRecord): number => Object(message).shard ?? Number.parseInt(String(to), 10)
+  const reply = sent.find((item) => kindOf(item) === 'page' || kindOf(item) === 'ok')
+  const bySender = groupByKey(sent, ({ from }) => from)
+  const requests = sent.filter(
+    (item) => frame.state(item.from)?.role === 'web' && ['ask', 'put', 'find'].includes(kindOf(item)),
+  )
+  return requests.map((request) => {
+    const shard = shardOf(request)
+    const sentByTarget = bySender.get(request.to) ?? []
+    const answer = sentByTarget.find(
+      (item) =>
+        item.to === request.from &&
+        shardOf(item) === shard &&
+        item.lost === undefined &&
+        item.endStep <= (reply?.sentStep ?? frame.cursor),
+    )
+    const end_us = (answer && frame.recording.step(answer.endStep)?.time_us) ?? reply?.sentAt_us ?? frame.now_us
+    return {
+      shard,
+      target: request.to,
+      from_ms: (request.sentAt_us - start_us) / 1000,
+      to_ms: (end_us - start_us) / 1000,
+      outcome: answer ? 'answered' : reply ? 'unused' : 'waiting',
+      isRetry: request.sentStep !== requests[0]?.sentStep,
+      found:
+        request.lost && request.endStep <= frame.cursor
+          ? 'lost'
+          : sentByTarget[0] && cacheResultOf(frame, sentByTarget[0]),
+    }
+  })
+}
+
+function cacheResultOf({ recording }: Frame<TiersState>, record: MessageRecord): ShardReplyWait['found'] {
+  const message = record.message as TiersMessage
+  const { versions } = recording.stateAt('db', record.sentStep) as TiersDatabaseState
+  return message.kind === 'part' && message.version < (versions[message.key] ?? 0)
+    ? 'old'
+    : CACHE_RESULT_BY_KIND[message.kind]
+}
+
+/** The first message that a replica sends reveals the result of its cache lookup. */
+const CACHE_RESULT_BY_KIND: Partial<Record<TiersMessage['kind'], ShardReplyWait['found']>> = {
+  part: 'hit',
+  find: 'miss',
+  ack: 'put',
+}

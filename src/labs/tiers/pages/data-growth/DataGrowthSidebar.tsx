@@ -1,0 +1,67 @@
+import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
+import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
+import { CalculatorSection, StatList } from '../../../../ui/page/CalculatorPage.tsx'
+import { formatByteSize, formatHumanDuration, formatLargeNumber } from '../../../../ui/page/formatQuantities.ts'
+import { formatMachineCount } from '../../formatMachineCount.ts'
+import { GROWTH_FIRST_YEAR, projectDataGrowth } from './growth.ts'
+import { DATA_GROWTH_SLIDER_STOPS, type DataGrowthSettings, type DataGrowthSliderName } from './urlState.ts'
+
+const terabytes = (tb: number) => formatByteSize(tb * 1e12)
+const percent = (value: number) => `${value}%`
+
+export function DataGrowthSidebar({
+  place,
+  onChange,
+}: {
+  place: DataGrowthSettings
+  onChange(to: Partial<DataGrowthSettings>): void
+}) {
+  const { year, machines } = place
+  const projection = projectDataGrowth(place, year)
+  const slider = (name: DataGrowthSliderName, letter: string, label: string, text: (value: number) => string) => (
+    <ParameterSlider
+      letter={letter}
+      description={label}
+      min={0}
+      max={DATA_GROWTH_SLIDER_STOPS[name].length - 1}
+      value={DATA_GROWTH_SLIDER_STOPS[name].indexOf(place[name])}
+      text={text(place[name])}
+      onChange={(stop) => onChange({ [name]: DATA_GROWTH_SLIDER_STOPS[name][stop] })}
+    />
+  )
+  return (
+    <>
+      <CalculatorSection title="Year and cluster size">
+        {slider('year', 't', 'Year', String)}
+        {slider('machines', 'n', 'Machines', formatChartNumber)}
+      </CalculatorSection>
+      <CalculatorSection title={`Projection for ${year}`} showInPresenterMode>
+        <StatList
+          rows={[
+            ['Data size', formatByteSize(projection.data_bytes)],
+            ['Disk capacity', formatByteSize(projection.disk_bytes), projection.toHold > 1],
+            ['Disk read speed', `${formatByteSize(projection.rate_bytes_s)}/s`],
+            ['Scan time, 1 machine', formatHumanDuration(projection.alone_s), projection.toRead > 1],
+            [
+              `Scan time, ${formatMachineCount(machines)}`,
+              formatHumanDuration(projection.together_s),
+              projection.toRead > machines,
+            ],
+            ['Machines to store the data', formatLargeNumber(projection.toHold)],
+            ['Machines for a 1-day scan', formatLargeNumber(projection.toRead)],
+          ]}
+        />
+      </CalculatorSection>
+      <CalculatorSection title={`Starting values in ${GROWTH_FIRST_YEAR}`}>
+        {slider('data_tb', 'D', 'Data size', terabytes)}
+        {slider('disk_tb', 'C', 'Disk capacity', terabytes)}
+        {slider('rate_mb_s', 'r', 'Read speed', (mb) => `${formatByteSize(mb * 1e6)}/s`)}
+      </CalculatorSection>
+      <CalculatorSection title="Growth per year">
+        {slider('data_percent', 'D', 'Data growth', percent)}
+        {slider('disk_percent', 'C', 'Capacity growth', percent)}
+        {slider('rate_percent', 'r', 'Speed growth', percent)}
+      </CalculatorSection>
+    </>
+  )
+}

@@ -1,0 +1,93 @@
+import type { ChartCurve, ChartModel, CurveTone } from '../../../../ui/chart/chartModel.ts'
+import { formatByteSize } from '../../../../ui/page/formatQuantities.ts'
+import { formatMachineCount } from '../../formatMachineCount.ts'
+import {
+  GROWTH_FIRST_YEAR,
+  GROWTH_LAST_YEAR,
+  GROWTH_YEARS,
+  growthFactorByYear,
+  MOORES_LAW_percent,
+  projectDataGrowth,
+  SECONDS_PER_DAY,
+} from './growth.ts'
+import type { DataGrowthSettings } from './urlState.ts'
+
+const line = (name: string, tone: CurveTone, mark: number, of: (year: number) => number): ChartCurve => ({
+  name,
+  tone,
+  mark,
+  shape: 'line',
+  points: GROWTH_YEARS.map((year) => [year, of(year)]),
+})
+
+/** Returns the selected chart over all years, with a vertical line at the selected year. */
+export function dataGrowthChart(settings: DataGrowthSettings): ChartModel {
+  const { title, y, curves } = selectedCurves(settings)
+  const { year } = settings
+  return {
+    title,
+    y,
+    x: {
+      label: 'Year (projected, not measured)',
+      scale: 'linear',
+      from: GROWTH_FIRST_YEAR,
+      to: GROWTH_LAST_YEAR,
+      text: String,
+    },
+    curves: [
+      ...curves,
+      {
+        name: String(year),
+        tone: 'reference',
+        mark: 1,
+        shape: 'line',
+        points: [
+          [year, 1],
+          [year, 2],
+        ],
+      },
+    ],
+  }
+}
+
+function selectedCurves(settings: DataGrowthSettings): Omit<ChartModel, 'x'> {
+  const { show, machines } = settings
+  const at = (year: number) => projectDataGrowth(settings, year)
+  const cluster = (of: (year: number) => number) =>
+    machines > 1 ? [line(formatMachineCount(machines), 'cat-3', 2, of)] : []
+  if (show === 'growth')
+    return {
+      title: 'Growth',
+      y: { label: `Growth factor since ${GROWTH_FIRST_YEAR} (log scale)`, scale: 'log10' },
+      curves: [
+        line('data', 'now', 0, (year) => growthFactorByYear(settings.data_percent, year)),
+        line('Moore’s law', 'cat-5', 3, (year) => growthFactorByYear(MOORES_LAW_percent, year)),
+        line('disk read speed', 'cat-2', 1, (year) => growthFactorByYear(settings.rate_percent, year)),
+      ],
+    }
+  if (show === 'size')
+    return {
+      title: 'Data size',
+      y: { label: 'Data size and disk capacity (log scale)', scale: 'log10', text: formatByteSize },
+      curves: [
+        line('data', 'now', 0, (year) => at(year).data_bytes),
+        line('1 machine', 'cat-2', 1, (year) => at(year).disk_bytes),
+        ...cluster((year) => at(year).disk_bytes * machines),
+      ],
+    }
+  return {
+    title: 'Scan time',
+    y: { label: 'Hours to read all the data (log scale)', scale: 'log10' },
+    curves: [
+      line('1 machine', 'cat-2', 1, (year) => at(year).alone_s / 3600),
+      ...cluster((year) => at(year).together_s / 3600),
+      {
+        name: 'one day',
+        tone: 'reference',
+        mark: 0,
+        shape: 'line',
+        points: [GROWTH_FIRST_YEAR, GROWTH_LAST_YEAR].map((year) => [year, SECONDS_PER_DAY / 3600]),
+      },
+    ],
+  }
+}

@@ -1,0 +1,31 @@
+import { formatByteSize, formatHumanDuration, formatTwoDigits } from '../../../../ui/page/formatQuantities.ts'
+import {
+  firstYearWithTooFewMachines,
+  GROWTH_FIRST_YEAR,
+  GROWTH_LAST_YEAR,
+  growthFactorByYear,
+  MOORES_LAW_percent,
+  projectDataGrowth,
+} from './growth.ts'
+import type { DataGrowthSettings } from './urlState.ts'
+
+/** Returns the headline for the selected chart and year. */
+export function dataGrowthHeadline(settings: DataGrowthSettings): string {
+  const { show, year } = settings
+  const { data_bytes, disk_bytes, alone_s } = projectDataGrowth(settings, year)
+  if (show === 'growth') {
+    const factor = (percent: number) => formatTwoDigits(growthFactorByYear(percent, year))
+    return `From ${GROWTH_FIRST_YEAR} to ${year}, data grows *${factor(settings.data_percent)}×*, transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×, and disk read speed grows ${factor(settings.rate_percent)}×.`
+  }
+  const first = firstYearWithTooFewMachines(settings, show === 'size' ? 'toHold' : 'toRead', 1)
+  if (show === 'size') {
+    const limitText = first
+      ? `The data becomes too large for one machine in *${first}*`
+      : `One machine is still enough in ${GROWTH_LAST_YEAR}`
+    return `In ${year}, the data size is ${formatByteSize(data_bytes)} and one machine stores ${formatByteSize(disk_bytes)}. ${limitText}.`
+  }
+  const limitText = first
+    ? `From *${first}* on, a scan takes more than a day`
+    : `Even in ${GROWTH_LAST_YEAR}, a scan takes at most a day`
+  return `In ${year}, one machine needs ${formatHumanDuration(alone_s)} to scan ${formatByteSize(data_bytes)} of data. ${limitText}.`
+}

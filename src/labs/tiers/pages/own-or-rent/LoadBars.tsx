@@ -1,0 +1,66 @@
+import type { ReactNode } from 'react'
+import { patternTileAttributes } from '../../../../ui/dom/patternTile.ts'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { computeCapacityCosts } from './costs.ts'
+import { type LoadProfile, MAX_LOAD_MACHINES } from './loadProfiles.ts'
+import { ownOrRentSettingsFromUrl } from './urlState.ts'
+
+/**
+ * Draws a load against the line of owned machines. The hatched area below the line is idle capacity, and the red bars
+ * above it are rejected requests.
+ */
+export function MachineLoadBars({
+  load,
+  owned,
+  marked,
+  size: { width, height },
+}: {
+  load: LoadProfile
+  owned: number
+  marked?: number
+  size: ElementSize
+}) {
+  const band = width / load.length
+  const y = (machines: number) => height * (1 - machines / MAX_LOAD_MACHINES)
+  return (
+    <g>
+      <pattern id="hatch-idle" {...patternTileAttributes(9)} patternTransform="rotate(45)">
+        <rect width="9" height="9" fill="var(--page)" />
+        <rect width="1.3" height="9" fill="var(--band-b)" />
+      </pattern>
+      <rect y={y(owned)} width={width} height={height - y(owned)} fill="url(#hatch-idle)" />
+      {load.map((need, slot) => {
+        const served = y(Math.min(need, owned))
+        const column = { x: slot * band + 1, width: Math.max(0, band - 2) }
+        return (
+          <g key={slot}>
+            <rect
+              {...column}
+              y={served}
+              height={height - served}
+              fill={slot === marked ? 'var(--chg)' : 'var(--cat-1)'}
+            />
+            {need > owned && (
+              <rect {...column} y={y(need)} height={served - y(need)} fill="url(#hatch-fail)" stroke="var(--fail)" />
+            )}
+          </g>
+        )
+      })}
+      <path d={`M0 ${height}H${width}`} stroke="var(--ink-3)" />
+      <path d={`M0 ${y(owned)}H${width}`} stroke="var(--ink)" strokeWidth="3" />
+    </g>
+  )
+}
+
+export function drawOwnOrRentThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
+  const settings = ownOrRentSettingsFromUrl(rest)
+  return (
+    <g transform="translate(16 16)">
+      <MachineLoadBars
+        load={settings.load}
+        owned={computeCapacityCosts(settings).owned}
+        size={{ width: width - 32, height: height - 32 }}
+      />
+    </g>
+  )
+}

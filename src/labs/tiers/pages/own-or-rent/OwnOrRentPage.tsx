@@ -1,0 +1,109 @@
+import { useView } from '../../../../store/view.ts'
+import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
+import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
+import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import { breakEvenChart } from './breakEvenChart.ts'
+import { computeCapacityCosts } from './costs.ts'
+import { EditableLoadChart } from './EditableLoadChart.tsx'
+import {
+  applyLoadStroke,
+  findLoadPresetName,
+  LOAD_PRESETS,
+  type LoadPresetName,
+  timeSpanOfLoad,
+} from './loadProfiles.ts'
+import { OwnOrRentSidebar } from './OwnOrRentSidebar.tsx'
+import { OwnOrRentTables } from './OwnOrRentTables.tsx'
+import { ServiceModelStacks } from './ServiceModelStacks.tsx'
+import { describeBreakEven, describeLoadProfile, describeUtilization } from './text.ts'
+import {
+  formatOwnOrRentUrl,
+  OWN_OR_RENT_CHARTS,
+  type OwnOrRentSettings,
+  ownOrRentSettingsFromUrl,
+  parseOwnOrRentUrl,
+} from './urlState.ts'
+
+const TITLES = {
+  day: { sale: 'Ticket sale', office: 'Office', steady: 'Steady' },
+  year: { shop: 'Gift shop', startup: 'Start-up' },
+} satisfies Record<string, Partial<Record<LoadPresetName, string>>>
+
+/** Utility computing (K1). Compares owning enough machines for the peak with renting machines as needed. */
+export function OwnOrRentPage({ urlState, saveUrlState }: LabPageProps) {
+  const [settings, change] = useUrlState(urlState, saveUrlState, ownOrRentSettingsFromUrl, formatOwnOrRentUrl)
+  useUrlErrorNotice(urlState, parseOwnOrRentUrl)
+  const presenting = useView((view) => view.presenting)
+  const set = (to: Partial<OwnOrRentSettings>) => change((old) => ({ ...old, ...to }))
+  const choose = (name: LoadPresetName) => set({ load: LOAD_PRESETS[name], owned: 'peak' })
+  const { load } = settings
+  const costs = computeCapacityCosts(settings)
+  const span = timeSpanOfLoad(load).name
+  const show = presenting ? settings.show : 'load'
+  const sentences = {
+    load: describeLoadProfile(load, costs),
+    even: `${describeBreakEven(costs)}. ${describeUtilization(costs)}`,
+    layers:
+      'A hypervisor divides one physical machine into virtual machines. A cloud provider can manage some or all of the layers for you.',
+  }
+  const figure = (size: ElementSize) => {
+    if (show === 'layers') return <ServiceModelStacks />
+    if (show === 'even') return <InteractiveChart chart={breakEvenChart(settings, costs)} height={size.height} />
+    return (
+      <EditableLoadChart
+        key={span}
+        load={load}
+        costs={costs}
+        room={size}
+        onStroke={(from, to) => change((old) => ({ ...old, load: applyLoadStroke(old.load, from, to) }))}
+        onOwn={(owned) => set({ owned })}
+      />
+    )
+  }
+  return (
+    <CalculatorPage
+      title="Own or rent"
+      sentence={sentences[show]}
+      figure={figure}
+      table={<OwnOrRentTables load={load} owned={costs.owned} />}
+      tools={
+        <>
+          {presenting && (
+            <SegmentedControl
+              label="Chart"
+              options={OWN_OR_RENT_CHARTS}
+              value={show}
+              onChange={(to) => set({ show: to })}
+            />
+          )}
+          {show !== 'layers' && (
+            <>
+              <SegmentedControl
+                label="Time span"
+                options={{ day: 'Day', year: 'Year' }}
+                value={span}
+                onChange={(to) => to !== span && choose(to === 'day' ? 'sale' : 'shop')}
+              />
+              <SegmentedControl<string>
+                label="Load"
+                options={TITLES[span]}
+                value={findLoadPresetName(load) ?? ''}
+                onChange={(name) => choose(name as LoadPresetName)}
+              />
+            </>
+          )}
+          <Button weight="quiet" data-aside disabled={settings.owned === 'peak'} onClick={() => set({ owned: 'peak' })}>
+            Own enough for the peak
+          </Button>
+        </>
+      }
+      sidebar={show !== 'layers' && <OwnOrRentSidebar plan={settings} costs={costs} onChange={set} />}
+      footer={!presenting && <ServiceModelStacks />}
+    />
+  )
+}

@@ -1,0 +1,67 @@
+import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
+import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
+import { CalculatorSection, StatList } from '../../../../ui/page/CalculatorPage.tsx'
+import { breakEvenChart } from './breakEvenChart.ts'
+import { CostComparisonBars } from './CostComparisonBars.tsx'
+import type { CapacityCosts, CapacityPlan } from './costs.ts'
+import { MAX_LOAD_MACHINES, timeSpanOfLoad } from './loadProfiles.ts'
+import { describeBreakEven, describeUtilization, formatCapacityPercent, formatCentsAsDollars } from './text.ts'
+import { MAX_HOURLY_PRICE_ct } from './urlState.ts'
+
+export function OwnOrRentSidebar({
+  plan,
+  costs,
+  onChange,
+}: {
+  plan: CapacityPlan
+  costs: CapacityCosts
+  onChange(to: Partial<CapacityPlan>): void
+}) {
+  const { own_ct, rent_ct } = plan
+  const { owned, use, turnedAway } = costs
+  return (
+    <>
+      <CalculatorSection title="Machines and example prices">
+        <ParameterSlider
+          letter="n"
+          description="Owned"
+          min={0}
+          max={MAX_LOAD_MACHINES}
+          value={owned}
+          onChange={(to) => onChange({ owned: to })}
+        />
+        <ParameterSlider
+          letter="o"
+          description="Own, per hour"
+          max={MAX_HOURLY_PRICE_ct}
+          value={own_ct}
+          text={formatCentsAsDollars(own_ct)}
+          onChange={(to) => onChange({ own_ct: to })}
+        />
+        <ParameterSlider
+          letter="r"
+          description="Rent, per hour"
+          max={MAX_HOURLY_PRICE_ct}
+          value={rent_ct}
+          text={formatCentsAsDollars(rent_ct)}
+          onChange={(to) => onChange({ rent_ct: to })}
+        />
+      </CalculatorSection>
+      <CalculatorSection title={`Cost per ${timeSpanOfLoad(plan.load).name}`} showInPresenterMode>
+        <CostComparisonBars costs={costs} />
+        <StatList
+          rows={[
+            ['Idle time of owned machines', owned === 0 ? 'none' : formatCapacityPercent(1 - use)],
+            ['Requests rejected', turnedAway === 0 ? 'none' : formatCapacityPercent(turnedAway), turnedAway > 0],
+          ]}
+        />
+      </CalculatorSection>
+      <CalculatorSection title={describeBreakEven(costs)}>
+        <p>
+          Break-even: o / r = {formatCapacityPercent(costs.breakEven)}. {describeUtilization(costs)}
+        </p>
+        <InteractiveChart chart={breakEvenChart(plan, costs)} height={230} small />
+      </CalculatorSection>
+    </>
+  )
+}

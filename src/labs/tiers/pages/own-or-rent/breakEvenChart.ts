@@ -1,0 +1,47 @@
+import type { ChartCurve, ChartModel } from '../../../../ui/chart/chartModel.ts'
+import { integersBetween } from '../../../../ui/page/queryParser.ts'
+import type { CapacityCosts, CapacityPlan } from './costs.ts'
+import { formatCentsAsDollars } from './text.ts'
+
+/** Returns a chart of the hourly cost of an owned and a rented machine, as a function of utilization. */
+export function breakEvenChart({ own_ct, rent_ct }: CapacityPlan, { use, owned }: CapacityCosts): ChartModel {
+  const percents = integersBetween(0, 10).map((tenth) => tenth * 10)
+  const currentLoadLine: ChartCurve = {
+    name: 'this load',
+    points: [
+      [use * 100, 0],
+      [use * 100, own_ct],
+    ],
+    shape: 'line',
+    tone: 'reference',
+    mark: 0,
+  }
+  return {
+    title: 'Cost by utilization',
+    x: {
+      label: 'Utilization',
+      scale: 'linear',
+      from: 0,
+      to: 100,
+      text: (percent) => `${Math.round(percent)}%`,
+    },
+    y: {
+      label: 'Cost per machine per hour',
+      scale: 'linear',
+      to: Math.max(own_ct + 1, rent_ct),
+      text: formatCentsAsDollars,
+    },
+    curves: [
+      { name: 'own', points: percents.map((x) => [x, own_ct]), shape: 'line', tone: 'now', mark: 0 },
+      {
+        name: 'rent',
+        points: percents.map((x) => [x, (x * rent_ct) / 100]),
+        shape: 'line',
+        tone: 'cat-2',
+        mark: 1,
+        labelAt: 70,
+      },
+      ...(owned > 0 ? [currentLoadLine] : []),
+    ],
+  }
+}

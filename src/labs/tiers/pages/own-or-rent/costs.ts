@@ -1,0 +1,64 @@
+import { type LoadProfile, timeSpanOfLoad } from './loadProfiles.ts'
+
+/** A load, the number of machines bought for it, and the hourly prices of a machine. */
+export interface CapacityPlan {
+  readonly load: LoadProfile
+  readonly owned: number | 'peak'
+  /** The hourly cost of an owned machine in cents. It is paid even when the machine is idle. */
+  readonly own_ct: number
+  readonly rent_ct: number
+}
+
+/** The costs of the owned machines and of the rented machines, in cents. */
+export interface MachineBill {
+  readonly own_ct: number
+  readonly rent_ct: number
+}
+
+/** The results of a capacity plan. Hours are machine-hours, and fractions range from 0 to 1. */
+export interface CapacityCosts {
+  readonly peak: number
+  readonly mean: number
+  readonly owned: number
+  readonly paid_h: number
+  readonly idle_h: number
+  /** The utilization: the fraction of paid hours in which the owned machines are busy. */
+  readonly use: number
+  /** The fraction of requests that exceed the capacity of the owned machines. */
+  readonly turnedAway: number
+  readonly owning: MachineBill
+  readonly renting: MachineBill
+  /** The cheapest mix: own this many machines and rent the rest. */
+  readonly cheapest: MachineBill & { readonly owned: number }
+  /** The utilization at which owning costs the same as renting. If it is above 1, owning is never cheaper. */
+  readonly breakEven: number
+}
+
+export const billTotal_ct = ({ own_ct, rent_ct }: MachineBill): number => own_ct + rent_ct
+
+export function computeCapacityCosts({ load, owned: wanted, own_ct, rent_ct }: CapacityPlan): CapacityCosts {
+  const { slot_h } = timeSpanOfLoad(load)
+  const span_h = slot_h * load.length
+  const above_h = (line: number) => slot_h * load.reduce((sum, need) => sum + Math.max(0, need - line), 0)
+  const mixed = (own: number): MachineBill => ({ own_ct: own * span_h * own_ct, rent_ct: above_h(own) * rent_ct })
+  const peak = Math.max(...load)
+  const owned = wanted === 'peak' ? peak : wanted
+  const needed_h = above_h(0)
+  const paid_h = owned * span_h
+  const used_h = needed_h - above_h(owned)
+  // Another machine is worth owning if it is busy in more than the fraction own_ct / rent_ct of the time slots.
+  const best = load.toSorted((a, b) => b - a)[Math.floor((load.length * own_ct) / rent_ct)] ?? 0
+  return {
+    peak,
+    mean: needed_h / span_h,
+    owned,
+    paid_h,
+    idle_h: paid_h - used_h,
+    use: paid_h === 0 ? 0 : used_h / paid_h,
+    turnedAway: needed_h === 0 ? 0 : above_h(owned) / needed_h,
+    owning: { ...mixed(owned), rent_ct: 0 },
+    renting: mixed(0),
+    cheapest: { ...mixed(best), owned: best },
+    breakEven: own_ct / rent_ct,
+  }
+}

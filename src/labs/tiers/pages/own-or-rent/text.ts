@@ -1,0 +1,34 @@
+import { formatTwoDigits } from '../../../../ui/page/formatQuantities.ts'
+import { formatMachineCount } from '../../formatMachineCount.ts'
+import type { CapacityCosts } from './costs.ts'
+import { type LoadProfile, timeSpanOfLoad } from './loadProfiles.ts'
+
+/** Formats a percentage, with extra digits near the ends so that it is not rounded to 0% or 100%. */
+export function formatCapacityPercent(fraction: number): string {
+  const isNearAnEnd = fraction < 0.01 || (fraction > 0.99 && fraction < 1)
+  // If both percentages ended in .5 and were rounded up, utilization and idle time would add up to 101%.
+  const isHalf = (fraction * 100).toFixed(2).endsWith('.50')
+  return `${Number((fraction * 100).toFixed(isNearAnEnd || isHalf ? 2 : 0))}%`
+}
+
+/** `$96`, `$19.06`, `$33,288`. */
+export function formatCentsAsDollars(ct: number): string {
+  const digits = ct % 100 === 0 || ct >= 100_000 ? 0 : 2
+  return `$${(ct / 100).toLocaleString('en', { minimumFractionDigits: digits, maximumFractionDigits: digits })}`
+}
+
+export function describeLoadProfile(load: LoadProfile, { peak, mean, owned, turnedAway }: CapacityCosts): string {
+  const { name, when, slots } = timeSpanOfLoad(load)
+  if (peak === 0) return `The load is zero for the whole ${name}. Drag on the chart to draw a load.`
+  const need = `${when} ${slots[load.indexOf(peak)]} the load peaks at *${formatMachineCount(peak)}*; the average is ${formatTwoDigits(mean)}.`
+  if (owned < peak)
+    return `${need} If you own ${owned} and rent none, ${formatCapacityPercent(turnedAway)} of the requests are rejected.`
+  const times = formatTwoDigits(owned / mean)
+  return `${need} If you own ${owned === peak ? 'enough for the peak' : owned}, you pay for ${times === '1' ? 'about as many machine-hours as' : `${times} times as many machine-hours as`} you use.`
+}
+
+export const describeBreakEven = ({ breakEven }: CapacityCosts): string =>
+  breakEven < 1 ? `Owning is cheaper above ${formatCapacityPercent(breakEven)} utilization` : 'Owning is never cheaper'
+
+export const describeUtilization = ({ owned, use }: CapacityCosts): string =>
+  owned === 0 ? 'You own no machines.' : `With this load, utilization is ${formatCapacityPercent(use)}.`

@@ -1,0 +1,64 @@
+import { Recorder } from '../../../../engine/record/recorder.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../../engine/scenario/scenario.ts'
+import { DATA_CENTER_NETWORK } from '../../../../experiments/tiers/loadTest.ts'
+import { createTiersConfig, type TiersConfig } from '../../../../protocols/tiers/config.ts'
+import { SLOW_REPLY_ms } from '../../../../protocols/tiers/latencies.ts'
+import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
+import { tiersProtocol } from '../../../../protocols/tiers/protocol.ts'
+import { buildTiersViewModel } from '../../model/tiersViewModel.ts'
+
+export const SLOW_REPLY_PROBABILITY = 0.01
+
+const SAMPLE_SIZE = 20
+
+/**
+ * A sample of 20 requests can differ a lot from the exact chance. The seeds starting here stay close to it at every
+ * fan-out.
+ */
+const FIRST_SEED = 59
+
+/** One simulated request. Times are measured from the moment when the user sent it. */
+export interface SampledRequest {
+  /** The request's position in the sample, starting at 1. */
+  readonly number: number
+  /** The scenario that reproduces exactly this request. */
+  readonly scenario: Scenario
+  readonly replies_ms: readonly number[]
+  readonly slowest_ms: number
+  readonly isSlow: boolean
+}
+
+export const isSlowReply = (reply_ms: number): boolean => reply_ms >= SLOW_REPLY_ms
+
+/** Simulates requests that each need a reply from `fanOut` servers. The requests differ only in their seed. */
+export function sampleRequests(fanOut: number): SampledRequest[] {
+  const config = createTiersConfig({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_REPLY_PROBABILITY })
+  return rangeFromOne(SAMPLE_SIZE).map((number) => {
+    const scenario = scenarioOf(config, number)
+    const recorder = new Recorder(tiersProtocol, scenario)
+    while (!recorder.advance(1000));
+    const { recording } = recorder
+    const replies_ms = buildTiersViewModel(recording.frame(recording.length), config).waits.map(({ to_ms }) => to_ms)
+    const slowest_ms = Math.max(...replies_ms)
+    return { number, scenario, replies_ms, slowest_ms, isSlow: isSlowReply(slowest_ms) }
+  })
+}
+
+/** Returns the first slow request, or the first request if none is slow. */
+export const pickExampleRequest = (requests: readonly SampledRequest[]): SampledRequest =>
+  (requests.find(({ isSlow }) => isSlow) ?? requests[0]) as SampledRequest
+
+function scenarioOf(config: TiersConfig, number: number): Scenario {
+  const servers = config.fanOut === 1 ? '1 server' : `${config.fanOut} servers`
+  return {
+    schema: SCENARIO_SCHEMA_VERSION,
+    lab: 'tiers',
+    title: `Request ${number} to ${servers}`,
+    summary: `A user requests a page that needs ${servers}. Each server stores one shard (one part of the data).`,
+    seed: FIRST_SEED + number - 1,
+    network: DATA_CENTER_NETWORK,
+    config,
+    actions: [{ do: 'request', user: 'u2', key: 1 }],
+    expect: [],
+  }
+}

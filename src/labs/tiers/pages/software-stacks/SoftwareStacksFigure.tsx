@@ -1,0 +1,97 @@
+import { Equal, Layers2, Play, X } from 'lucide-react'
+import { typedKeys } from '../../../../ui/page/queryParser.ts'
+import { componentGridArea } from './componentGrid.ts'
+import { type ComponentRelation, relationToSelection, type StackComponentSelection } from './dependencies.ts'
+import styles from './SoftwareStacks.module.css'
+import { BIG_DATA_COMPONENTS, BIG_DATA_LAYERS, BIG_DATA_STACK_NAMES, type BigDataComponent } from './stackComponents.ts'
+import { COMPONENT_RELATION_LABELS } from './text.ts'
+
+/** Draws the stacks side by side, with matching layers at the same height. */
+export function SoftwareStacksFigure({
+  place,
+  onChoose,
+}: {
+  place: StackComponentSelection
+  onChoose(part: BigDataComponent): void
+}) {
+  return (
+    <div className={styles.stacks} data-flows>
+      {typedKeys(BIG_DATA_STACK_NAMES).map((stack) => (
+        <section key={stack} className={styles.stack} aria-label={BIG_DATA_STACK_NAMES[stack]} data-stack={stack}>
+          <h2>
+            {BIG_DATA_STACK_NAMES[stack]} {stack === 'bdas' && <small>Berkeley Data Analytics Stack</small>}
+          </h2>
+          {BIG_DATA_LAYERS.map((layer) => (
+            <div key={layer} className={styles.layer} role="group" aria-label={layer}>
+              {BIG_DATA_COMPONENTS.filter((part) => part.stack === stack && part.layer === layer).map((part) => (
+                <ComponentBox key={part.id} part={part} place={place} onChoose={() => onChoose(part)} />
+              ))}
+            </div>
+          ))}
+        </section>
+      ))}
+    </div>
+  )
+}
+
+function ComponentBox({
+  part,
+  place,
+  onChoose,
+}: {
+  part: BigDataComponent
+  place: StackComponentSelection
+  onChoose(): void
+}) {
+  const { row, column, high, wide, columns } = componentGridArea(part)
+  const relation = relationToSelection(part, place)
+  const labelParts = [part.name, part.isThirdParty && 'third party', relation && COMPONENT_RELATION_LABELS[relation]]
+  return (
+    <button
+      type="button"
+      className={styles.box}
+      style={{ gridArea: `${row + 1} / ${column + 1} / span ${high} / span ${wide}` }}
+      aria-label={labelParts.filter(Boolean).join(', ')}
+      aria-pressed={part === place.part}
+      data-relation={relation}
+      data-third={part.isThirdParty}
+      data-slim={high > 1 && columns > 5 && part.layer === 'processing'}
+      onClick={onChoose}
+    >
+      <RelationIcon relation={relation} />
+      <span>{part.name}</span>
+      {part.labLink && <Play className={styles.runs} size={10} fill="currentColor" aria-hidden="true" />}
+    </button>
+  )
+}
+
+const RELATION_ICONS = { base: Layers2, counterpart: Equal, stopped: X, chosen: undefined, gone: undefined }
+
+function RelationIcon({ relation }: { relation: ComponentRelation | undefined }) {
+  const Icon = relation && RELATION_ICONS[relation]
+  return Icon && <Icon className={styles.mark} size={13} strokeWidth={2.5} aria-hidden="true" />
+}
+
+/** Explains the styles of the component boxes. */
+export function SoftwareStacksLegend() {
+  return (
+    <ul className={styles.legend} aria-label="Legend">
+      {(['base', 'counterpart', 'stopped'] as const).map((relation) => (
+        <li key={relation}>
+          <i className={styles.box} data-relation={relation}>
+            <RelationIcon relation={relation} />
+          </i>
+          {COMPONENT_RELATION_LABELS[relation]}
+        </li>
+      ))}
+      <li>
+        <i className={styles.box} data-third />
+        third-party component
+      </li>
+      <li>
+        <Play size={10} fill="currentColor" aria-hidden="true" />
+        can be run in a lab
+      </li>
+    </ul>
+  )
+}

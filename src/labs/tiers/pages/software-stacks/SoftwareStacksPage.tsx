@@ -1,0 +1,83 @@
+import buttons from '../../../../ui/controls/Button.module.css'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
+import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
+import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import { componentDependencies, componentDependsOn, equivalentComponents } from './dependencies.ts'
+import styles from './SoftwareStacks.module.css'
+import { SoftwareStacksFigure, SoftwareStacksLegend } from './SoftwareStacksFigure.tsx'
+import { SoftwareStacksTables } from './SoftwareStacksTables.tsx'
+import { BIG_DATA_COMPONENTS, type BigDataComponent } from './stackComponents.ts'
+import { formatComponentDependencies, formatComponentNames, softwareStacksHeadline } from './text.ts'
+import { formatSoftwareStacksUrl, parseSoftwareStacksUrl, stackSelectionFromUrl } from './urlState.ts'
+
+/**
+ * Big data stacks (S2). Shows each component's purpose, its dependencies, and the components that stop working without
+ * it.
+ */
+export function SoftwareStacksPage({ urlState, saveUrlState }: LabPageProps) {
+  const [selection, change] = useUrlState(urlState, saveUrlState, stackSelectionFromUrl, formatSoftwareStacksUrl)
+  useUrlErrorNotice(urlState, parseSoftwareStacksUrl)
+  const { part, without } = selection
+  const isRemoved = without.includes(part)
+  const setRemoved = (parts: readonly BigDataComponent[]) => change((old) => ({ ...old, without: parts }))
+  return (
+    <CalculatorPage
+      title="Software stacks"
+      sentence={softwareStacksHeadline(selection)}
+      figure={() => (
+        <SoftwareStacksFigure place={selection} onChoose={(to) => change((old) => ({ ...old, part: to }))} />
+      )}
+      table={<SoftwareStacksTables place={selection} />}
+      tools={
+        <>
+          <div className={styles.actions}>
+            <Button
+              onClick={() => setRemoved(isRemoved ? without.filter((item) => item !== part) : [...without, part])}
+            >
+              {isRemoved ? 'Restore component' : 'Remove component'}
+            </Button>
+            {part.labLink && (
+              <a className={`${buttons.button} ${buttons.solid} ${styles.way}`} href={`#/${part.labLink.path}`}>
+                {part.labLink.words}
+              </a>
+            )}
+            <a className={`${buttons.button} ${styles.way}`} href="#/stack/stack-word-count/0">
+              Run a whole stack
+            </a>
+            {without.some((item) => item !== part) && (
+              <Button weight="quiet" onClick={() => setRemoved([])}>
+                Reset
+              </Button>
+            )}
+          </div>
+          <SoftwareStacksLegend />
+        </>
+      }
+      footer={
+        <>
+          <CalculatorSection title={`${part.name} depends on`}>
+            <p>{formatComponentDependencies(componentDependencies(part)) || 'No other component'}.</p>
+          </CalculatorSection>
+          <CalculatorSection title="Components that depend on it">
+            <p>
+              {formatComponentNames(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(component, part))) ||
+                'None; applications use it directly'}
+              .
+            </p>
+          </CalculatorSection>
+          <CalculatorSection title="Equivalent components">
+            <p>{formatComponentNames(equivalentComponents(part)) || 'None in the other stack'}.</p>
+          </CalculatorSection>
+          <CalculatorSection title="Source">
+            <p>
+              The components and layers come from slides 41 to 46 (2017). The dependencies are simplified and apply only
+              within these stacks: Spark, Storm and Impala can also run without Yarn or Mesos.
+            </p>
+          </CalculatorSection>
+        </>
+      }
+    />
+  )
+}

@@ -1,0 +1,38 @@
+import type { ReactNode } from 'react'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { componentGridArea } from './componentGrid.ts'
+import { relationToSelection } from './dependencies.ts'
+import { BIG_DATA_COMPONENTS } from './stackComponents.ts'
+import { stackSelectionFromUrl } from './urlState.ts'
+
+/** The start and size of each stack and each layer, as fractions of the thumbnail. */
+const STACK_X_RANGES = { generic: [0.05, 0.1], hadoop: [0.19, 0.3], bdas: [0.53, 0.43] } as const
+const LAYER_Y_RANGES = { processing: [0.1, 0.42], resources: [0.55, 0.13], storage: [0.71, 0.2] } as const
+const FILLS = {
+  chosen: 'ink',
+  base: 'cat-1',
+  counterpart: 'chg',
+  stopped: 'fail',
+  gone: 'paper',
+  none: 'band-b',
+}
+
+export function drawSoftwareStacksThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
+  const selection = stackSelectionFromUrl(rest)
+  return BIG_DATA_COMPONENTS.map((part) => {
+    const { row, column, high, wide, rows, columns } = componentGridArea(part)
+    const [left, across] = STACK_X_RANGES[part.stack]
+    const [top, down] = LAYER_Y_RANGES[part.layer]
+    return (
+      <rect
+        key={part.id}
+        rx="2"
+        fill={`var(--${FILLS[relationToSelection(part, selection) ?? 'none']})`}
+        x={Math.round(width * (left + (across * column) / columns))}
+        y={Math.round(height * (top + (down * row) / rows))}
+        width={Math.round((width * across * wide) / columns) - 2}
+        height={Math.round((height * down * high) / rows) - 2}
+      />
+    )
+  })
+}

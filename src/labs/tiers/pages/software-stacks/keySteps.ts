@@ -1,0 +1,57 @@
+import type { LabPageKeySteps } from '../../../lab.ts'
+import { componentDependsOn, equivalentComponents, stoppedComponents } from './dependencies.ts'
+import { BIG_DATA_COMPONENTS, type BigDataComponent } from './stackComponents.ts'
+import { stackSelectionFromUrl } from './urlState.ts'
+
+const ids = (parts: readonly BigDataComponent[]) => parts.map(({ id }) => id)
+
+/** The key steps that introduce the three layers, and then the Hadoop and Berkeley stacks. */
+export const softwareStacksKeySteps: LabPageKeySteps = {
+  beats: [
+    {
+      rest: 'part=processing',
+      claim:
+        'A big data stack has *three layers*. The processing layer is on top of the resource management layer and the storage layer.',
+      check: [{ path: 'base', equals: ['resources', 'storage'] }],
+    },
+    {
+      rest: 'part=hive',
+      claim:
+        'In the Hadoop stack, *Hive* depends on HadoopMR, Yarn and HDFS. Its equivalent in the Berkeley stack (BDAS) is SparkSQL.',
+      check: [
+        { path: 'base', equals: ['mr', 'yarn', 'hdfs'] },
+        { path: 'counterparts', equals: ['sql'] },
+      ],
+      question: 'Which components stop working without HadoopMR?',
+    },
+    {
+      rest: 'part=mr&without=mr',
+      claim: 'Without HadoopMR, only *Hive and Pig* stop working. Storm, Impala and Giraph do not use HadoopMR.',
+      check: [{ path: 'stopped', equals: ['hive', 'pig'] }],
+      question: 'Which components stop working without Spark Core?',
+      notes:
+        'In this diagram Giraph runs directly on Yarn. In practice it is often started as a MapReduce job that has only map tasks.',
+    },
+    {
+      rest: 'part=spark&without=spark',
+      claim:
+        'In BDAS, Spark Core runs the tasks of the other processing components. Without Spark Core, *8 components* stop working.',
+      check: [{ path: 'stopped.length', equals: 8 }],
+    },
+    {
+      rest: 'part=mesos',
+      claim:
+        '*Mesos* is the resource manager of BDAS, like Yarn in Hadoop. It divides the cluster’s machines among the frameworks.',
+      check: [{ path: 'counterparts', equals: ['yarn'] }],
+    },
+  ],
+  draw: async (...of) => (await import('./drawThumbnail.tsx')).drawSoftwareStacksThumbnail(...of),
+  async facts(rest) {
+    const { part, without } = stackSelectionFromUrl(rest)
+    return {
+      base: ids(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(part, component))),
+      counterparts: ids(equivalentComponents(part)),
+      stopped: ids(stoppedComponents(without)),
+    }
+  },
+}

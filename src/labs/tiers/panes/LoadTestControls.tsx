@@ -1,0 +1,30 @@
+import type { TiersLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
+import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { type LoadTestSlot, startLoadTests, stopLoadTests, useLoadTests } from '../load-test/loadTestStore.ts'
+import styles from './panes.module.css'
+
+/** A button that starts or stops load tests, with their progress. */
+export function LoadTestControls({
+  whose,
+  crowds,
+  label,
+}: {
+  whose: LoadTestSlot
+  crowds: readonly TiersLoadTestConfig[]
+  label: string
+}) {
+  const { state, tallies } = useLoadTests((all) => all[whose])
+  const sent = tallies.reduce((sum, one) => sum + one.sent, 0)
+  const all = crowds.reduce((sum, one) => sum + one.requests, 0)
+  return (
+    <p className={styles.playing} data-crowd={whose} data-state={state}>
+      <Button onClick={() => (state === 'playing' ? stopLoadTests(whose) : startLoadTests(whose, crowds))}>
+        {state === 'playing' ? 'Stop' : label}
+      </Button>
+      {state === 'failed'
+        ? 'The load test failed to run.'
+        : (sent > 0 || state === 'playing') && `${formatChartNumber(sent)} of ${formatChartNumber(all)} requests sent`}
+    </p>
+  )
+}

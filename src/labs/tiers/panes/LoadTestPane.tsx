@@ -1,0 +1,64 @@
+import type { TiersLoadTestStats } from '../../../experiments/tiers/loadTest.ts'
+import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
+import { loadTestsForScenario } from '../load-test/loadTestConfigs.ts'
+import { useLoadTests } from '../load-test/loadTestStore.ts'
+import { formatPercentOneDecimal } from '../model/text.ts'
+import { useTiersRun } from '../model/useTiersRun.ts'
+import { LoadTestControls } from './LoadTestControls.tsx'
+import styles from './panes.module.css'
+
+/** With more shards than this, only the first and the last are labeled. */
+const MAX_LABELED_SHARDS = 12
+
+/** Shows the effect of thousands of requests on the caches, the shards and the second tier. */
+export function LoadTestPane() {
+  const run = useTiersRun()
+  const tally = useLoadTests(({ own }) => own.tallies.at(-1))
+  return (
+    run && (
+      <section className={styles.pane} aria-label="Load test results">
+        <div className={styles.load}>{tally && <LoadTestResults tally={tally} />}</div>
+        <LoadTestControls whose="own" crowds={loadTestsForScenario(run.scenario, run.frame)} label="Run again" />
+      </section>
+    )
+  )
+}
+
+function LoadTestResults({
+  tally: { hits, misses, load, databaseReads, sent, answered, incomplete, refused, percentiles_ms },
+}: {
+  tally: TiersLoadTestStats
+}) {
+  const totalReads = hits + misses
+  const maxLoad = Math.max(...load)
+  const figures = [
+    { id: 'hitRate', label: 'Hit rate', value: formatPercentOneDecimal(hits / totalReads) },
+    { id: 'databaseReads', label: 'Disk reads', value: formatChartNumber(databaseReads) },
+    { id: 'p99', label: 'p99 latency', value: `${percentiles_ms[98]?.toFixed(0) ?? '–'} ms` },
+    { id: 'complete', label: 'Full pages', value: formatPercentOneDecimal((answered - incomplete) / sent) },
+  ]
+  return (
+    <>
+      <dl>
+        {figures.map(({ id, label, value }) => (
+          <div key={id}>
+            <dt>{label}</dt>
+            <dd data-figure={id}>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      <p>
+        The busiest shard received <b>{formatPercentOneDecimal(maxLoad / totalReads)}</b> of{' '}
+        {formatChartNumber(totalReads)} reads.
+        {refused > 0 && ` The index dropped ${formatChartNumber(refused)} lookups because its queue was full.`}
+      </p>
+      <div className={styles.bars} role="img" aria-label={`Reads per shard: ${load.join(', ')}`}>
+        {load.map((one, i) => (
+          <span key={i} style={{ height: `${(100 * one) / Math.max(1, maxLoad)}%` }}>
+            {(load.length <= MAX_LABELED_SHARDS || i === 0 || i === load.length - 1) && <i>{i + 1}</i>}
+          </span>
+        ))}
+      </div>
+    </>
+  )
+}

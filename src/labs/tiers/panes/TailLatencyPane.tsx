@@ -1,0 +1,56 @@
+import { wilsonInterval95 } from '../../../experiments/statistics.ts'
+import { slowRequestProbability, type TiersLoadTestStats } from '../../../experiments/tiers/loadTest.ts'
+import { SLOW_REPLY_ms } from '../../../protocols/tiers/latencies.ts'
+import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
+import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
+import { DataTable } from '../../../ui/stage/TableView.tsx'
+import { TiersTableRow } from '../components/TiersTableRow.tsx'
+import { tailAtScaleLoadTests } from '../load-test/loadTestConfigs.ts'
+import { useLoadTests } from '../load-test/loadTestStore.ts'
+import { formatPercentOneDecimal } from '../model/text.ts'
+import { useTiersRun } from '../model/useTiersRun.ts'
+import { LoadTestControls } from './LoadTestControls.tsx'
+import styles from './panes.module.css'
+
+/** Compares the predicted and measured fraction of slow requests, for this scenario and the two published examples. */
+export function TailLatencyPane() {
+  const run = useTiersRun()
+  const { own, published } = useLoadTests()
+  if (run === undefined) return null
+  const examples = tailAtScaleLoadTests(run.scenario.seed)
+  const tallies = [own.tallies[0], ...published.tallies]
+  const { hits = 1, misses = 0 } = own.tallies[0] ?? {}
+  const missed = misses / (hits + misses)
+  return (
+    <section className={styles.pane} aria-label="Tail latency">
+      <DataTable
+        caption={`Requests that take ≥ ${SLOW_REPLY_ms} ms, without hedging`}
+        titles={['k', 'p', 'Predicted', 'Measured']}
+      >
+        {[run, ...examples].map(({ config }, i) => (
+          <TiersTableRow
+            key={i}
+            cells={[
+              `${formatChartNumber(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
+              formatOneInN(config.slow),
+              formatPercentOneDecimal(slowRequestProbability(config)),
+              formatMeasuredRate(tallies[i]),
+            ]}
+          />
+        ))}
+      </DataTable>
+      <p>
+        {missed > 0
+          ? `Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores cache misses (here ${formatPercentOneDecimal(missed)} of the reads).`
+          : 'Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores crashes and cache misses.'}
+      </p>
+      <LoadTestControls whose="published" crowds={examples} label="Measure k = 100 and 2,000" />
+    </section>
+  )
+}
+
+function formatMeasuredRate(tally: TiersLoadTestStats | undefined): string {
+  if (!tally?.answered) return '–'
+  const [low, high] = wilsonInterval95(tally.slow, tally.answered)
+  return `${((100 * tally.slow) / tally.answered).toFixed(1)} ± ${formatPercentOneDecimal((high - low) / 2)}`
+}

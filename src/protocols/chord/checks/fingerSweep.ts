@@ -1,0 +1,55 @@
+import type { DhtId } from '../../dht/identifiers.ts'
+
+/**
+ * Computes the correct finger tables of all nodes, in ascending order. Finger i only moves forward as n increases, so
+ * all tables together need one sweep around the ring for each i.
+ */
+export class FingerTableSweep {
+  readonly #ids: readonly DhtId[]
+  readonly #size: number
+  /** For each i, the node index that finger i has reached. Indexes keep increasing after a full turn. */
+  readonly #at: number[]
+
+  constructor(ids: readonly DhtId[], bits: number) {
+    this.#ids = ids
+    this.#size = 2 ** bits
+    this.#at = Array.from({ length: bits }, () => 0)
+  }
+
+  /** Returns the table of node `id`. Nodes must be passed in ascending order. */
+  next(id: DhtId): DhtId[] {
+    // `map` allocates the exact length. A growing array would keep spare capacity, and there may be a million tables.
+    return this.#at.map((_, i) => this.#finger(i, id + 2 ** i))
+  }
+
+  /** Whether `fingers` is the complete and correct table of node `id`. Nodes must be passed in ascending order. */
+  matches(id: DhtId, fingers: readonly DhtId[]): boolean {
+    for (let i = 0, distance = 1; i < this.#at.length; i++, distance *= 2) {
+      if (fingers[i] !== this.#finger(i, id + distance)) return false
+    }
+    return true
+  }
+
+  /** Returns the first node at or after `start`. For each `i`, successive starts must not decrease. */
+  #finger(i: number, start: DhtId): DhtId {
+    let at = this.#at[i] as number
+    while (this.#unrolled(at) < start) at++
+    this.#at[i] = at
+    return this.#ids[at % this.#ids.length] as DhtId
+  }
+
+  #unrolled(position: number): number {
+    const count = this.#ids.length
+    return (this.#ids[position % count] as DhtId) + (position < count ? 0 : this.#size)
+  }
+}
+
+/** The live nodes whose finger table is incomplete or has a stale entry. `live` is ascending. */
+export function nodesWithWrongFingers(
+  live: readonly DhtId[],
+  bits: number,
+  fingersOf: (id: DhtId) => readonly DhtId[],
+): DhtId[] {
+  const sweep = new FingerTableSweep(live, bits)
+  return live.filter((id) => !sweep.matches(id, fingersOf(id)))
+}

@@ -1,0 +1,66 @@
+import type { DhtId } from '../../dht/identifiers.ts'
+import type { ChordKeyStore, ChordMessage } from '../messages.ts'
+import type { ChordRingTopology } from './ringTopology.ts'
+
+/**
+ * Tracks the keys on all nodes, live or not, and in messages in flight. Detects keys that a lookup around the ring
+ * would not find.
+ */
+export class KeyLocationTracker {
+  readonly #ring: ChordRingTopology
+  /** Returns the keys that a node stores. */
+  readonly #storeOf: (id: DhtId) => ChordKeyStore | undefined
+  /** For each key, the number of nodes and messages that hold it. */
+  readonly #copies = new Map<DhtId, number>()
+  readonly #unreachable = new Set<DhtId>()
+  #signature = ''
+
+  constructor(ring: ChordRingTopology, storeOf: (id: DhtId) => ChordKeyStore | undefined) {
+    this.#ring = ring
+    this.#storeOf = storeOf
+  }
+
+  get isEmpty(): boolean {
+    return this.#copies.size === 0
+  }
+
+  /** Whether some key is missing from the ring member at which its lookup ends. */
+  get hasUnreachableKey(): boolean {
+    if (this.isEmpty) return false
+    const { signature } = this.#ring
+    if (signature !== this.#signature) for (const key of this.#copies.keys()) this.#checkReachable(key)
+    this.#signature = signature
+    return this.#unreachable.size > 0
+  }
+
+  /** Records that the keys of one node or message changed from `before` to `after`. */
+  replace(before: ChordKeyStore, after: ChordKeyStore): void {
+    if (before === after) return
+    for (const key in after) if (!(key in before)) this.#count(Number(key), 1)
+    for (const key in before) if (!(key in after)) this.#count(Number(key), -1)
+  }
+
+  #count(key: DhtId, delta: 1 | -1): void {
+    const copies = (this.#copies.get(key) ?? 0) + delta
+    if (copies === 0) {
+      this.#copies.delete(key)
+      this.#unreachable.delete(key)
+    } else {
+      this.#copies.set(key, copies)
+      this.#checkReachable(key)
+    }
+  }
+
+  #checkReachable(key: DhtId): void {
+    const owner = this.#ring.owner(key)
+    if (owner === undefined || this.#storeOf(owner)?.[key] === undefined) this.#unreachable.add(key)
+    else this.#unreachable.delete(key)
+  }
+}
+
+const NO_KEYS: ChordKeyStore = {}
+
+/** Returns the keys that a message transfers to a new owner. */
+export function keysInMessage(message: ChordMessage): ChordKeyStore {
+  return message.kind === 'transfer' || message.kind === 'leaving' ? message.keys : NO_KEYS
+}

@@ -1,0 +1,89 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import { type DhtId, findKeyOwner, findKeyOwnerIndex, inHalfOpenInterval } from '../../dht/identifiers.ts'
+import { type OverlayRouter, simulateDhtLookup } from '../../dht/simulateLookup.ts'
+import type { ChordState } from '../messages.ts'
+import { chordNextHop } from '../node/routing.ts'
+import type { ChordSettings } from '../settings.ts'
+
+/** Statistics of the lookups that the current ring would perform. */
+export interface ChordLookupStatistics {
+  /** The mean number of hops of the lookups that finish, including the last hop to the owner. */
+  readonly meanHops: number
+  /** The mean path length as Stoica et al. 2003 count it, without the last hop to the owner. */
+  readonly meanForwardings: number
+  /** The fraction of lookups that end at the correct live node, from 0 to 1. */
+  readonly found: number
+  /** Whether every live node looked up every key. False if nodes or keys were sampled. */
+  readonly complete: boolean
+}
+
+type Rules = Pick<ChordSettings, 'routing' | 'bits' | 'looksAtItself' | 'waits' | 'size' | 'mode'>
+
+/** The maximum number of start nodes, and of key ranges, in a sample. */
+const MAX_SAMPLES = 96
+/** The approximate hop budget for all lookups together. Views repeat the measurement at every step. */
+const MAX_TOTAL_HOPS = 200_000
+
+/**
+ * Simulates lookups from every live node for every key with the protocol's own `chordNextHop`. Pointers do not change
+ * during a lookup, and crashed nodes do not answer.
+ *
+ * All keys between two adjacent identifiers take the same path, so one lookup represents all of them.
+ */
+export function measureChordLookups(world: World<ChordState>, rules: Rules): ChordLookupStatistics | undefined {
+  const all = (world.addresses as readonly DhtId[]).toSorted((a, b) => a - b)
+  const ring = new Map(all.map((id) => [id, liveChordMemberState(world, id)]))
+  const live = all.filter((id) => ring.get(id) !== undefined)
+  if (live.length === 0) return undefined
+  const expected = rules.routing === 'finger' ? Math.log2(live.length) : live.length / 2
+  const limit = Math.min(MAX_SAMPLES, Math.floor(Math.sqrt(MAX_TOTAL_HOPS / Math.max(1, expected))))
+  const starts = sampleEvenly(live, limit)
+  const ends = sampleEvenly(all, limit)
+  const router = chordRouter(rules)
+  let walks = 0
+  let ended = 0
+  let hops = 0
+  let forwardings = 0
+  let correct = 0
+  for (const key of ends) {
+    const before = all[(findKeyOwnerIndex(key, all) - 1 + all.length) % all.length] as DhtId
+    const keys = all.length === 1 ? rules.size : (key - before + rules.size) % rules.size
+    const responsible = findKeyOwner(key, live)
+    for (const from of starts) {
+      walks += keys
+      const end = simulateDhtLookup(ring, from, key, router)
+      if (end === undefined) continue
+      ended += keys
+      hops += keys * end.hops
+      forwardings += keys * Math.max(0, end.hops - 1)
+      if (end.owner === responsible) correct += keys
+    }
+  }
+  const complete = starts.length === live.length && ends.length === all.length
+  const mean = (sum: number) => (ended === 0 ? 0 : sum / ended)
+  return { meanHops: mean(hops), meanForwardings: mean(forwardings), found: correct / walks, complete }
+}
+
+/** Returns the state of a node if it is running and has joined a ring. */
+export function liveChordMemberState(world: World<ChordState>, id: DhtId): ChordState | undefined {
+  const state = world.status(id) === 'up' ? world.state(id) : undefined
+  return state?.successor == null ? undefined : state
+}
+
+/** Adapts Chord's routing step to the router interface that all overlays share. */
+export function chordRouter(rules: Rules): OverlayRouter<ChordState> {
+  return {
+    nextHop(n, self, key, dead) {
+      const owns = rules.looksAtItself && n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, self)
+      return owns ? { next: self, owner: true } : chordNextHop(n, self, key, rules, dead)
+    },
+    waits: rules.waits,
+    remembersDead: rules.mode === 'iterative',
+  }
+}
+
+/** Returns at most `limit` evenly spaced items of a list. */
+function sampleEvenly(ids: readonly DhtId[], limit: number): readonly DhtId[] {
+  if (ids.length <= limit) return ids
+  return Array.from({ length: limit }, (_, i) => ids[Math.floor((i * ids.length) / limit)] as DhtId)
+}

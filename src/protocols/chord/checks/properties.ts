@@ -1,0 +1,321 @@
+import {
+  createPropertySuite,
+  holdsUnless,
+  type Property,
+  type PropertyVerdict,
+  VERDICT_HOLDS,
+  VERDICT_UNDECIDED,
+  vacuousVerdict,
+} from '../../../engine/checker/property.ts'
+import { type DhtId, findKeyOwner } from '../../dht/identifiers.ts'
+import type { ChordConfig } from '../config.ts'
+import type { ChordMessage, ChordState } from '../messages.ts'
+import {
+  fingersLostMilestone,
+  fingersRestoredMilestone,
+  idealRingLostMilestone,
+  idealRingRestoredMilestone,
+} from '../narration/repairMilestones.ts'
+import { isKeyStoreEmpty, successorListOf } from '../state.ts'
+import { nodesWithWrongFingers } from './fingerSweep.ts'
+import { RingPropertyTracker } from './ringPropertyTracker.ts'
+import {
+  type ChordRingSurvey,
+  extendedSuccessorList,
+  findPrincipalNodes,
+  isSkippedByList,
+  surveyRing,
+} from './ringSurvey.ts'
+
+/** Wraps a check so that it holds vacuously if no node is alive. */
+function requireLiveNodes(
+  check: (survey: ChordRingSurvey) => PropertyVerdict,
+): (survey: ChordRingSurvey) => PropertyVerdict {
+  return (survey) => (survey.live.length === 0 ? NO_LIVE_NODE : check(survey))
+}
+
+/**
+ * Returns the ring members whose best successor skips another ring member. A node that forms a ring by itself is not
+ * included.
+ */
+function disordered({ ring, best }: ChordRingSurvey): DhtId[] {
+  return ring.filter((id, i) => best.get(id) !== id && best.get(id) !== ring[(i + 1) % ring.length])
+}
+
+/** Returns the live nodes whose successor is not the next live node. */
+function wrongSuccessors({ live, states }: ChordRingSurvey): DhtId[] {
+  return live.filter((id, i) => states.get(id)?.successor !== live[(i + 1) % live.length])
+}
+
+/** Returns the live nodes whose predecessor is not the previous live node. A single node may have a nil predecessor. */
+function wrongPredecessors({ live, states }: ChordRingSurvey): DhtId[] {
+  return live.filter((id, i) => {
+    const predecessor = states.get(id)?.predecessor ?? null
+    if (live.length === 1 && predecessor === null) return false
+    return predecessor !== live[(i - 1 + live.length) % live.length]
+  })
+}
+
+/** Returns the live nodes whose successor list is wrong, or shorter than the longest list. */
+function wrongLists({ live, states, listLength }: ChordRingSurvey): DhtId[] {
+  if (listLength <= 1) return []
+  return live.filter((id, i) => {
+    const list = successorListOf(states.get(id) as ChordState)
+    return list.length < listLength || list.some((entry, j) => entry !== live[(i + 1 + j) % live.length])
+  })
+}
+
+/** Returns the members outside the ring whose pointers do not lead to the ring. */
+function lostAppendages({ members, best, ring }: ChordRingSurvey): DhtId[] {
+  const reaches = new Map<DhtId, boolean>(ring.map((id) => [id, true]))
+  const lost: DhtId[] = []
+  for (const start of members) {
+    const path: DhtId[] = []
+    let at: DhtId | null = start
+    while (at !== null && !reaches.has(at)) {
+      reaches.set(at, false)
+      path.push(at)
+      at = best.get(at) ?? null
+    }
+    const reached = at !== null && reaches.get(at) === true
+    for (const id of path) reaches.set(id, reached)
+    if (!reached) lost.push(start)
+  }
+  return lost
+}
+
+/**
+ * Returns the ring members whose best successor skips another ring member, and the members whose list skips a live node
+ * that is in the list of a node directly before them.
+ */
+function skippingLists(survey: ChordRingSurvey): DhtId[] {
+  const { ring, members, states, best } = survey
+  const skipping = new Set<DhtId>(ring.filter((id, i) => best.get(id) !== ring[(i + 1) % ring.length]))
+  if (survey.listLength > 1) {
+    for (const before of members) {
+      const id = best.get(before) ?? null
+      if (id === null) continue
+      const list = extendedSuccessorList(id, survey)
+      const known = successorListOf(states.get(before) as ChordState)
+      if (known.some((entry) => isMember(entry, survey) && isSkippedByList(entry, list))) skipping.add(id)
+    }
+  }
+  return [...skipping].sort((a, b) => a - b)
+}
+
+function isMember(id: DhtId, { states }: ChordRingSurvey): boolean {
+  return (states.get(id)?.successor ?? null) !== null
+}
+
+/** Returns the members that have no live member in their successor list. */
+function withoutLiveSuccessor({ members, best }: ChordRingSurvey): DhtId[] {
+  return members.filter((id) => (best.get(id) ?? null) === null)
+}
+
+/**
+ * Checks Zave's stable base: with lists of length r > 1, at least r + 1 members are skipped by no list. If the ring has
+ * never had that many members, the verdict says that her assumption does not apply.
+ */
+function checkPrincipals(survey: ChordRingSurvey): PropertyVerdict {
+  const { listLength, joined } = survey
+  if (listLength <= 1) return VERDICT_HOLDS
+  const where = findPrincipalNodes(survey)
+  if (where.length > listLength) return VERDICT_HOLDS
+  return joined > listLength ? { holds: false, where } : { holds: false, outside: TOO_FEW }
+}
+
+function checkPrincipalsIncrementally({ listLength, joined, hasBase }: RingPropertyTracker): PropertyVerdict {
+  if (listLength <= 1 || hasBase) return VERDICT_HOLDS
+  return joined > listLength ? { holds: false } : { holds: false, outside: TOO_FEW }
+}
+
+/** Whether the corrected protocol guarantees the stable base. Zave's proof requires the initial ring to have one. */
+function beginsWithBase({ variant, nodes, virtualNodes, successors }: ChordConfig): boolean {
+  const members = 'count' in nodes ? nodes.count * virtualNodes : nodes.length
+  return variant === 'corrected' && members > successors
+}
+
+/** The text shown if the ring is too small for Zave's assumption. */
+const TOO_FEW = 'too few nodes for Zave’s proof'
+
+const NO_KEYS = vacuousVerdict('no keys stored')
+const NO_LIVE_NODE = vacuousVerdict('no live nodes')
+
+function keysFound(survey: ChordRingSurvey): PropertyVerdict {
+  const { live, states, moving, leftBehind } = survey
+  const hasKeys =
+    moving.length > 0 || leftBehind.size > 0 || live.some((id) => !isKeyStoreEmpty((states.get(id) as ChordState).keys))
+  return hasKeys ? holdsUnless(misplacedKeys(survey)) : NO_KEYS
+}
+
+/** Returns the keys that a lookup around the ring would not find. */
+function misplacedKeys({ live, states, ring, moving, leftBehind }: ChordRingSurvey): DhtId[] {
+  const misplaced = new Set<DhtId>(
+    [...moving, ...leftBehind].filter((key) => states.get(findKeyOwner(key, ring) ?? -1)?.keys[key] === undefined),
+  )
+  for (const id of live) {
+    for (const text of Object.keys(states.get(id)?.keys ?? {})) {
+      const key = Number(text)
+      const owner = findKeyOwner(key, ring)
+      if (owner === undefined || states.get(owner)?.keys[key] === undefined) misplaced.add(key)
+    }
+  }
+  return [...misplaced].sort((a, b) => a - b)
+}
+
+function fingersCorrect({ live, states, bits }: ChordRingSurvey): PropertyVerdict {
+  if (bits === undefined) return VERDICT_UNDECIDED
+  return holdsUnless(nodesWithWrongFingers(live, bits, (id) => (states.get(id) as ChordState).fingers))
+}
+
+/** Returns the live nodes with a wrong successor, predecessor or successor list. */
+export function nodesWithWrongPointers(survey: ChordRingSurvey): DhtId[] {
+  return [...new Set([...wrongSuccessors(survey), ...wrongPredecessors(survey), ...wrongLists(survey)])]
+}
+
+/**
+ * A property with two equivalent checks: one on a full survey of the ring, and an incremental one for use during a run.
+ */
+interface ChordProperty extends Property {
+  readonly check: (survey: ChordRingSurvey) => PropertyVerdict
+  readonly checkIncrementally: (tracker: RingPropertyTracker) => PropertyVerdict
+}
+
+/** Builds an incremental check. Its verdict does not list the offending nodes. */
+function incrementalCheck(
+  holds: (tracker: RingPropertyTracker) => boolean,
+): (tracker: RingPropertyTracker) => PropertyVerdict {
+  return (tracker) => {
+    if (tracker.ring.live.size === 0) return NO_LIVE_NODE
+    return holds(tracker) ? VERDICT_HOLDS : { holds: false }
+  }
+}
+
+const followFingers = incrementalCheck(({ fingers }) => fingers?.areAllCorrect === true)
+
+/** The safety and liveness properties of a Chord ring. The names follow Zave 2017. */
+const properties: readonly ChordProperty[] = [
+  {
+    name: 'AtLeastOneRing',
+    label: 'At least one ring exists',
+    meaning:
+      'If you follow each node’s first live successor, at least one path returns to the node where it started (Zave 2017).',
+    kind: 'always',
+    check: requireLiveNodes(({ ring, live }) => (ring.length > 0 ? VERDICT_HOLDS : { holds: false, where: live })),
+    checkIncrementally: incrementalCheck(({ ring }) => ring.cycles > 0),
+  },
+  {
+    name: 'AtMostOneRing',
+    label: 'At most one ring exists',
+    meaning: 'The successor pointers form no more than one cycle (Zave 2017).',
+    kind: 'always',
+    check: requireLiveNodes(({ cycles }) => holdsUnless(cycles.slice(1).flat())),
+    checkIncrementally: incrementalCheck(({ ring }) => ring.cycles <= 1),
+  },
+  {
+    name: 'OrderedRing',
+    label: 'The ring is in identifier order',
+    meaning:
+      'On the ring, the pointer from a node to its first live successor never skips another ring member (Zave 2017).',
+    kind: 'always',
+    check: requireLiveNodes((survey) => holdsUnless(disordered(survey))),
+    checkIncrementally: incrementalCheck(({ ring }) => ring.isOrdered(true)),
+  },
+  {
+    name: 'ConnectedAppendages',
+    label: 'Every joined node can reach the ring',
+    meaning: 'From any node that has joined, the successor pointers lead to the ring (Zave 2017).',
+    kind: 'always',
+    check: requireLiveNodes((survey) => holdsUnless(lostAppendages(survey))),
+    // A path that does not lead to a ring must end at a node without a live successor.
+    checkIncrementally: incrementalCheck(({ ring }) => ring.cutOff === 0),
+  },
+  {
+    name: 'ValidSuccessorList',
+    label: 'Successor lists skip no live node',
+    meaning:
+      'No successor pointer skips a ring member. Also, no node’s successor list skips a live node that is in the previous node’s list (Zave 2012).',
+    kind: 'always',
+    check: requireLiveNodes((survey) => holdsUnless(skippingLists(survey))),
+    checkIncrementally: incrementalCheck(({ ring, skipsKnownNodes }) => ring.isOrdered(false) && !skipsKnownNodes),
+  },
+  {
+    name: 'OneLiveSuccessor',
+    label: 'Every node has a live successor',
+    meaning: 'Every member’s successor list contains at least one live node (Zave 2017).',
+    kind: 'always',
+    check: requireLiveNodes((survey) => holdsUnless(withoutLiveSuccessor(survey))),
+    checkIncrementally: incrementalCheck(({ ring }) => ring.cutOff === 0),
+  },
+  {
+    name: 'SufficientPrincipals',
+    label: 'At least r + 1 nodes are never skipped',
+    meaning:
+      'Zave (2017) calls a node a “principal” if no successor list skips it. Her proof assumes that the ring starts with at least r + 1 principals, where r > 1 is the length of a successor list.',
+    kind: 'eventually',
+    alwaysIn: (config) => beginsWithBase(config as ChordConfig),
+    check: requireLiveNodes(checkPrincipals),
+    checkIncrementally: (tracker) =>
+      tracker.ring.live.size === 0 ? NO_LIVE_NODE : checkPrincipalsIncrementally(tracker),
+  },
+  {
+    name: 'EveryKeyFound',
+    offenderNoun: 'key',
+    label: 'Every key can be found',
+    meaning: 'A lookup for any stored key ends at a node that has the key.',
+    kind: 'eventually',
+    check: keysFound,
+    checkIncrementally: ({ hasKeys, hasUnreachableKey }) =>
+      !hasKeys ? NO_KEYS : hasUnreachableKey ? { holds: false } : VERDICT_HOLDS,
+  },
+  {
+    name: 'SuccessorsCorrect',
+    label: 'All successors are correct',
+    meaning: 'Every live node’s successor is the next live node clockwise.',
+    kind: 'eventually',
+    check: requireLiveNodes((survey) => holdsUnless(wrongSuccessors(survey))),
+    checkIncrementally: incrementalCheck(({ wrongSuccessors }) => wrongSuccessors.size === 0),
+  },
+  {
+    name: 'PredecessorsCorrect',
+    label: 'All predecessors are correct',
+    meaning: 'Every live node’s predecessor is the next live node counterclockwise.',
+    kind: 'eventually',
+    check: requireLiveNodes((survey) => holdsUnless(wrongPredecessors(survey))),
+    checkIncrementally: incrementalCheck(({ wrongPredecessors }) => wrongPredecessors.size === 0),
+  },
+  {
+    name: 'Ideal',
+    label: 'The ring is fully stabilized',
+    meaning:
+      'Every successor list and every predecessor is correct. This is called the ideal state (Liben-Nowell et al. 2002; Zave 2017).',
+    kind: 'eventually',
+    restored: idealRingRestoredMilestone,
+    lost: idealRingLostMilestone,
+    check: requireLiveNodes((survey) => holdsUnless(nodesWithWrongPointers(survey))),
+    checkIncrementally: incrementalCheck(({ hasWrongPointers }) => !hasWrongPointers),
+  },
+  {
+    name: 'FingersCorrect',
+    label: 'All fingers are correct',
+    meaning:
+      'For every live node n, finger i points to the first live node at or after identifier n + 2^i (Stoica et al. 2003).',
+    kind: 'eventually',
+    restored: fingersRestoredMilestone,
+    lost: fingersLostMilestone,
+    check: requireLiveNodes(fingersCorrect),
+    checkIncrementally: (tracker) => (tracker.fingers === undefined ? VERDICT_UNDECIDED : followFingers(tracker)),
+  },
+]
+
+export const chordProperties = createPropertySuite<ChordState, ChordRingSurvey>(surveyRing, properties, (world) => {
+  const tracker = new RingPropertyTracker(world)
+  return {
+    sent: (message) => tracker.sent(message as ChordMessage),
+    ended: (message) => tracker.ended(message as ChordMessage),
+    verdicts() {
+      tracker.update()
+      return properties.map(({ checkIncrementally }) => checkIncrementally(tracker))
+    },
+  }
+})

@@ -1,0 +1,234 @@
+import type { LiveWorld } from '../../../engine/kernel/world.ts'
+import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
+import type { ChordConfig } from '../config.ts'
+import type { ChordKeyStore, ChordMessage, ChordState } from '../messages.ts'
+import { emptyChordState, type SuccessorPointers, successorListOf } from '../state.ts'
+import { FingerTracker } from './fingerTracker.ts'
+import { CircularIdSet } from './idCircle.ts'
+import { KeyLocationTracker, keysInMessage } from './keyLocationTracker.ts'
+import { findPrincipalNodes, isSkippedByList } from './ringSurvey.ts'
+import { ChordRingTopology } from './ringTopology.ts'
+
+/** The last observed state of a node. */
+interface NodeSnapshot {
+  readonly state: ChordState
+  readonly isLive: boolean
+}
+
+const UNSEEN: NodeSnapshot = { state: emptyChordState(), isLive: false }
+const NO_KEYS: ChordKeyStore = {}
+
+/**
+ * Incrementally tracks everything that Chord's properties need. The cost of a step depends only on the neighborhood of
+ * its node, because the nodes with wrong pointers are stored instead of searched for.
+ *
+ * Changes are detected by object identity, so node states must not be modified in place.
+ */
+export class RingPropertyTracker {
+  readonly ring: ChordRingTopology
+  /** Undefined if the world has no configuration, which gives the size of the identifier space. */
+  readonly fingers: FingerTracker | undefined
+  /** The live nodes whose pointers differ from those of an ideal ring. */
+  readonly wrongSuccessors = new Set<DhtId>()
+  readonly wrongPredecessors = new Set<DhtId>()
+  /** The number of nodes that have joined, including those that have since crashed or left. */
+  joined = 0
+  /** The length of the longest successor list (r). */
+  listLength = 0
+  readonly #world: LiveWorld<ChordState>
+  #steps: number
+  readonly #seen = new Map<DhtId, NodeSnapshot>()
+  readonly #keys: KeyLocationTracker
+  readonly #wrongLists = new Set<DhtId>()
+  /** Maps each successor list length to the number of live nodes with that length. */
+  readonly #lengths = new Map<number, number>()
+  /** The members whose list contains a node that their best successor's list skips. */
+  readonly #knowSkipped = new Set<DhtId>()
+  /**
+   * r + 1 members that no list skips, if that many exist. A new base is searched for only when this one becomes
+   * invalid.
+   */
+  #base = new CircularIdSet()
+
+  constructor(world: LiveWorld<ChordState>) {
+    this.#world = world
+    this.#steps = world.steps
+    this.ring = ChordRingTopology.of(world)
+    const config = world.config as ChordConfig | undefined
+    this.fingers = config && new FingerTracker(world, this.ring.live, config.bits)
+    this.#keys = new KeyLocationTracker(this.ring, (id) => this.#seen.get(id)?.state.keys)
+    this.#applyChanges(world.addresses as readonly DhtId[])
+    for (const message of world.messagesInFlight()) this.sent(message as ChordMessage)
+  }
+
+  /** Records a sent message, which may carry keys. */
+  sent(message: ChordMessage): void {
+    this.#keys.replace(NO_KEYS, keysInMessage(message))
+  }
+
+  /** Records that a message was delivered or lost. */
+  ended(message: ChordMessage): void {
+    this.#keys.replace(keysInMessage(message), NO_KEYS)
+  }
+
+  /** Processes the nodes that have taken a step since the last update. */
+  update(): void {
+    const touched = this.#world.touchedSince(this.#steps) as Iterable<DhtId>
+    this.#steps = this.#world.steps
+    let changed: DhtId[] | undefined
+    for (const id of touched) {
+      if (!this.#hasRelevantChange(id)) continue
+      changed ??= []
+      changed.push(id)
+    }
+    if (changed !== undefined) this.#applyChanges(changed)
+    this.fingers?.update(touched)
+  }
+
+  /** Whether a node's liveness, pointers or keys have changed. Most steps change only its pending requests. */
+  #hasRelevantChange(id: DhtId): boolean {
+    const before = this.#seen.get(id)
+    const state = this.#world.state(id) as ChordState
+    const isLive = this.#world.status(id) === 'up'
+    if (before === undefined || isLive !== before.isLive || state.keys !== before.state.keys) return true
+    return !hasSamePointers({ state, isLive }, before)
+  }
+
+  get hasKeys(): boolean {
+    return !this.#keys.isEmpty
+  }
+
+  /** Whether some key is missing from the node at which its lookup ends. */
+  get hasUnreachableKey(): boolean {
+    return this.#keys.hasUnreachableKey
+  }
+
+  /** Whether a successor list skips a live node that is in the list of a node directly before it. */
+  get skipsKnownNodes(): boolean {
+    return this.listLength > 1 && this.#knowSkipped.size > 0
+  }
+
+  /** Whether a live node has a wrong pointer, or a shorter list than other nodes. */
+  get hasWrongPointers(): boolean {
+    if (this.wrongSuccessors.size > 0 || this.wrongPredecessors.size > 0) return true
+    if (this.listLength <= 1) return false
+    return this.#wrongLists.size > 0 || this.#lengths.get(this.listLength) !== this.ring.live.size
+  }
+
+  /** Whether more than r members are skipped by no list. */
+  get hasBase(): boolean {
+    return this.#base.size > this.listLength
+  }
+
+  #applyChanges(touched: Iterable<DhtId>): void {
+    const isFirst = this.#seen.size === 0
+    const stores: (readonly [ChordKeyStore, ChordKeyStore])[] = []
+    /** The nodes whose pointers may have become wrong or correct. */
+    const toRecheck = new Set<DhtId>()
+    /** The nodes whose successor list or membership has changed. */
+    const changedLists: DhtId[] = []
+    for (const id of touched) {
+      const before = this.#seen.get(id) ?? UNSEEN
+      const now = { state: this.#world.state(id) as ChordState, isLive: this.#world.status(id) === 'up' }
+      if (now.state === before.state && now.isLive === before.isLive) continue
+      this.#seen.set(id, now)
+      if (now.state.keys !== before.state.keys) stores.push([before.state.keys, now.state.keys])
+      if (!isFirst && hasSamePointers(now, before)) continue
+      this.#count(before, -1)
+      this.#count(now, 1)
+      toRecheck.add(id)
+      const change = this.ring.updateNode(id, now.isLive, now.state)
+      if (change !== undefined || isFirst) changedLists.push(id)
+      if (now.isLive !== before.isLive && !isFirst) this.#addNeighbors(id, toRecheck)
+    }
+    for (const [before, now] of stores) this.#keys.replace(before, now)
+    for (const id of toRecheck) this.#comparePointers(id)
+    if (changedLists.length > 0) this.#compareLists(changedLists)
+  }
+
+  #count({ state, isLive }: NodeSnapshot, delta: 1 | -1): void {
+    if (state.successor !== null) this.joined += delta
+    if (!isLive) return
+    const { length } = successorListOf(state)
+    const count = (this.#lengths.get(length) ?? 0) + delta
+    if (count === 0) this.#lengths.delete(length)
+    else this.#lengths.set(length, count)
+    if (length >= this.listLength) this.listLength = Math.max(0, ...this.#lengths.keys())
+  }
+
+  /** Adds the neighbors of a node that has appeared or disappeared, because their correct pointers have changed. */
+  #addNeighbors(id: DhtId, to: Set<DhtId>): void {
+    const { live } = this.ring
+    const index = live.indexAtOrAfter(id)
+    for (let i = -Math.min(this.listLength, live.size); i <= 1; i++) {
+      const neighbour = live.at(index + i)
+      if (neighbour !== undefined) to.add(neighbour)
+    }
+  }
+
+  #comparePointers(id: DhtId): void {
+    const { live } = this.ring
+    const { state, isLive } = this.#seen.get(id) as NodeSnapshot
+    const index = live.indexAtOrAfter(id)
+    const isAlone = live.size === 1 && state.predecessor === null
+    setMembership(this.wrongSuccessors, id, isLive && state.successor !== live.at(index + 1))
+    setMembership(this.wrongPredecessors, id, isLive && !isAlone && state.predecessor !== live.at(index - 1))
+    const isWrong = () => successorListOf(state).some((entry, i) => entry !== live.at(index + 1 + i))
+    setMembership(this.#wrongLists, id, isLive && isWrong())
+  }
+
+  #compareLists(changed: readonly DhtId[]): void {
+    const { ring } = this
+    const knowing = new Set(changed)
+    for (const id of changed) for (const one of ring.listedBy(id)) knowing.add(one)
+    for (const id of knowing) setMembership(this.#knowSkipped, id, this.#knowsSkipped(id))
+    if (this.listLength <= 1) return
+    if (!this.hasBase || changed.some((id) => this.#invalidatesBase(id))) this.#base = this.#findBase()
+  }
+
+  #knowsSkipped(id: DhtId): boolean {
+    const { pointers } = this.ring
+    const best = this.ring.bestSuccessor(id)
+    if (best === null) return false
+    const list = [best, ...successorListOf(pointers.get(best) as SuccessorPointers)]
+    const known = successorListOf(pointers.get(id) as SuccessorPointers)
+    return known.some((entry) => pointers.has(entry) && isSkippedByList(entry, list))
+  }
+
+  /** Whether a node was in the base and is no longer a member, or its list skips a node of the base. */
+  #invalidatesBase(id: DhtId): boolean {
+    const pointers = this.ring.pointers.get(id)
+    if (pointers === undefined) return this.#base.has(id)
+    return successorListOf(pointers).some((entry, i, list) => {
+      const before = i === 0 ? id : (list[i - 1] as DhtId)
+      return inOpenInterval(this.#base.after(before) as DhtId, before, entry)
+    })
+  }
+
+  #findBase(): CircularIdSet {
+    const { members, pointers } = this.ring
+    const wanted = this.listLength + 1
+    if (members.size < wanted) return new CircularIdSet()
+    const found = findPrincipalNodes({ members: members.ids, states: pointers })
+    if (found.length < wanted) return new CircularIdSet()
+    // Choose evenly spaced nodes, so that a local change affects few of them.
+    return new CircularIdSet(
+      Array.from({ length: wanted }, (_, i) => found[Math.floor((i * found.length) / wanted)] as DhtId),
+    )
+  }
+}
+
+/** Whether two snapshots of a node have the same liveness and pointers. */
+function hasSamePointers(a: NodeSnapshot, b: NodeSnapshot): boolean {
+  return (
+    a.isLive === b.isLive &&
+    a.state.successor === b.state.successor &&
+    a.state.predecessor === b.state.predecessor &&
+    a.state.backups === b.state.backups
+  )
+}
+
+function setMembership(set: Set<DhtId>, id: DhtId, isIn: boolean): void {
+  if (isIn) set.add(id)
+  else set.delete(id)
+}

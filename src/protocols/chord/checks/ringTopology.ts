@@ -1,0 +1,212 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
+import type { ChordState } from '../messages.ts'
+import type { SuccessorPointers } from '../state.ts'
+import { CircularIdSet } from './idCircle.ts'
+import { findSuccessorCycles } from './ringSurvey.ts'
+
+/**
+ * A run of members that each point to the next member. The last member points into another segment, or back to the
+ * first member.
+ */
+interface Segment {
+  readonly first: DhtId
+  readonly last: DhtId
+}
+
+const NOBODY: readonly DhtId[] = []
+
+/**
+ * Incrementally tracks which nodes are alive, which are members, and which members form a ring. It gives the same
+ * results as `surveyRing`, which inspects all nodes.
+ *
+ * For almost every member, the best successor is the next member. The exceptions (`#irregular`) divide the members into
+ * segments, so the cycle search needs to visit only the exceptions.
+ */
+export class ChordRingTopology {
+  readonly live: CircularIdSet
+  readonly members: CircularIdSet
+  /** The last seen pointers of each member. */
+  readonly pointers = new Map<DhtId, SuccessorPointers>()
+  /** For each node, the members whose successor lists contain it. */
+  readonly #listedBy = new Map<DhtId, Set<DhtId>>()
+  readonly #best = new Map<DhtId, DhtId | null>()
+  readonly #irregular = new Set<DhtId>()
+  #cutOff = 0
+  /** The number of membership changes so far. */
+  #changes = 0
+  /** The segments that are part of a cycle, sorted by their last member. */
+  #segments: readonly Segment[] | undefined
+  #cycles = 0
+
+  /** @param nodes the live nodes. */
+  constructor(nodes: Iterable<readonly [DhtId, SuccessorPointers]>) {
+    const all = [...nodes].sort(([a], [b]) => a - b)
+    const members = all.filter(([, { successor }]) => successor !== null)
+    this.live = new CircularIdSet(all.map(([id]) => id))
+    this.members = new CircularIdSet(members.map(([id]) => id))
+    for (const [id, { successor, backups }] of members) this.pointers.set(id, { successor, backups })
+    for (const [id] of members) {
+      this.#indexList(id)
+      this.#updateBestSuccessor(id)
+    }
+  }
+
+  static of(world: World<ChordState>): ChordRingTopology {
+    const live = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === 'up')
+    return new ChordRingTopology(live.map((id) => [id, world.state(id) as ChordState]))
+  }
+
+  /** The number of members that have no live member in their successor list. */
+  get cutOff(): number {
+    return this.#cutOff
+  }
+
+  /** The number of rings. */
+  get cycles(): number {
+    this.#findSegments()
+    return this.#cycles
+  }
+
+  /** Returns the first live member in a member's successor list. */
+  bestSuccessor(id: DhtId): DhtId | null {
+    return this.#best.get(id) ?? null
+  }
+
+  listedBy(id: DhtId): Iterable<DhtId> {
+    return this.#listedBy.get(id) ?? NOBODY
+  }
+
+  /** Returns the ring member at or after a key, which is where a lookup around the ring ends. */
+  owner(key: DhtId): DhtId | undefined {
+    const member = this.members.atOrAfter(key)
+    if (member === undefined || this.#irregular.size === 0) return member
+    const segments = this.#findSegments()
+    const { first, last } = segments.find((segment) => segment.last >= member) ?? segments[0] ?? {}
+    if (first === undefined || last === undefined) return undefined
+    return member === last || !inHalfOpenInterval(first, member, last) ? member : first
+  }
+
+  /**
+   * Whether each ring member's best successor is the next ring member.
+   *
+   * @param exceptAlone whether to ignore members that point to themselves.
+   */
+  isOrdered(exceptAlone: boolean): boolean {
+    const segments = this.#findSegments()
+    return segments.every(({ last }, i) => {
+      const best = this.#best.get(last)
+      return best === segments[(i + 1) % segments.length]?.first || (exceptAlone && best === last)
+    })
+  }
+
+  /** A string that changes whenever the set of ring members changes. */
+  get signature(): string {
+    const segments = this.#findSegments().map(({ first, last }) => `${first}-${last}`)
+    return `${this.#changes} ${this.#cycles} ${segments.join(' ')}`
+  }
+
+  /**
+   * Records a node's current state. Returns whether its membership or its successor list changed, or undefined if
+   * neither did.
+   */
+  updateNode(id: DhtId, isLive: boolean, now: SuccessorPointers): 'membership' | 'list' | undefined {
+    if (isLive !== this.live.has(id)) {
+      if (isLive) this.live.add(id)
+      else this.live.delete(id)
+    }
+    const before = this.pointers.get(id)
+    const isMember = isLive && now.successor !== null
+    if (isMember && before !== undefined && isSame(before, now)) return undefined
+    if (!isMember && before === undefined) return undefined
+    this.#segments = undefined
+    if (before !== undefined) this.#unindexList(id, before)
+    if (isMember) {
+      this.pointers.set(id, { successor: now.successor, backups: now.backups })
+      this.#indexList(id)
+    } else this.pointers.delete(id)
+    if (isMember === (before !== undefined)) {
+      this.#updateBestSuccessor(id)
+      return 'list'
+    }
+    this.#updateMembership(id, isMember)
+    return 'membership'
+  }
+
+  #updateMembership(id: DhtId, isAdded: boolean): void {
+    this.#changes++
+    if (isAdded) {
+      this.members.add(id)
+      this.#updateBestSuccessor(id)
+    } else {
+      this.members.delete(id)
+      if (this.#best.get(id) === null) this.#cutOff--
+      this.#best.delete(id)
+      this.#irregular.delete(id)
+    }
+    for (const one of this.listedBy(id)) this.#updateBestSuccessor(one)
+    const before = this.members.before(id)
+    if (before !== undefined) this.#updateIrregular(before)
+  }
+
+  #indexList(id: DhtId): void {
+    const { successor, backups } = this.pointers.get(id) as SuccessorPointers
+    for (const one of [successor as DhtId, ...backups]) {
+      const others = this.#listedBy.get(one)
+      if (others === undefined) this.#listedBy.set(one, new Set([id]))
+      else others.add(id)
+    }
+  }
+
+  #unindexList(id: DhtId, { successor, backups }: SuccessorPointers): void {
+    for (const one of [successor as DhtId, ...backups]) this.#listedBy.get(one)?.delete(id)
+  }
+
+  /** Recomputes the best successor of a member. */
+  #updateBestSuccessor(id: DhtId): void {
+    const { successor, backups } = this.pointers.get(id) as SuccessorPointers
+    const isMember = (one: DhtId) => this.pointers.has(one)
+    const best = isMember(successor as DhtId) ? (successor as DhtId) : (backups.find(isMember) ?? null)
+    if (this.#best.get(id) === null) this.#cutOff--
+    if (best === null) this.#cutOff++
+    this.#best.set(id, best)
+    this.#updateIrregular(id)
+  }
+
+  #updateIrregular(id: DhtId): void {
+    if (this.#best.get(id) === this.members.after(id)) this.#irregular.delete(id)
+    else this.#irregular.add(id)
+  }
+
+  #findSegments(): readonly Segment[] {
+    this.#segments ??= this.#computeSegments()
+    return this.#segments
+  }
+
+  #computeSegments(): Segment[] {
+    if (this.#irregular.size === 0) {
+      this.#cycles = this.members.size === 0 ? 0 : 1
+      return []
+    }
+    const ends = new CircularIdSet([...this.#irregular].sort((a, b) => a - b))
+    /** Maps each irregular member to the end of the segment that it points into. */
+    const next = new Map(
+      ends.ids.map((id) => {
+        const best = this.bestSuccessor(id)
+        return [id, best === null ? null : (ends.atOrAfter(best) as DhtId)]
+      }),
+    )
+    const cycles = findSuccessorCycles(ends.ids, next)
+    this.#cycles = cycles.length
+    return cycles
+      .flat()
+      .map((id) => ({ first: this.bestSuccessor(id) as DhtId, last: next.get(id) as DhtId }))
+      .sort((a, b) => a.last - b.last)
+  }
+}
+
+function isSame(a: SuccessorPointers, b: SuccessorPointers): boolean {
+  if (a.successor !== b.successor) return false
+  if (a.backups === b.backups) return true
+  return a.backups.length === b.backups.length && a.backups.every((one, i) => one === b.backups[i])
+}

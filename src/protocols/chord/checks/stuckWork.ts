@@ -1,0 +1,273 @@
+import { keySegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import type { UserOperation, World } from '../../../engine/kernel/world.ts'
+import type { StuckWork } from '../../../engine/run/protocol.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import type { DhtLookupResult } from '../../dht/lookupResults.ts'
+import type { ChordConfig } from '../config.ts'
+import type { ChordOperation, ChordState } from '../messages.ts'
+import { nodesWithWrongPointers } from './properties.ts'
+import { findLargeRingRemedy } from './repairLargeRing.ts'
+import { type ChordRingSurvey, surveyRing } from './ringSurvey.ts'
+
+/** Repeated trials of full maintenance on a larger ring would block the page. */
+const MAX_NODES_FOR_FULL_TRIAL = 64
+
+type Remedy = NonNullable<StuckWork['remedy']>
+
+/** Returns the world after these actions, or undefined if simulating them would take too long. */
+export type ChordTrialRun = (actions: readonly ScenarioAction[]) => World<ChordState> | undefined
+
+/**
+ * Returns the smallest remedy that starts with these actions and makes the ring ideal, or undefined if there is none.
+ */
+type Repair = (label: string, actions: readonly ScenarioAction[]) => Remedy | undefined
+
+/** The numbers of maintenance rounds to try. A ring that is not repaired by then is considered beyond repair. */
+const ROUNDS = [1, 2, 4, 8, 16] as const
+/** Stabilizing a single node is tried only if at most this many nodes have wrong pointers. */
+const MAX_SINGLE_NODE_TRIALS = 8
+/** Stabilizing two nodes is tried only if at most this many nodes have wrong pointers. */
+const MAX_NODES_FOR_PAIR_TRIALS = 4
+
+/**
+ * Returns the problems left at the end of a run: a network partition, incomplete joins, wrong pointers and unanswered
+ * operations. Each suggested repair is first tested on a copy of the ring.
+ */
+export function chordStuckWork(
+  world: World<ChordState>,
+  config: ChordConfig,
+  trial: ChordTrialRun,
+): readonly StuckWork[] {
+  const view = surveyRing(world)
+  const waiting = unanswered(world)
+  const wrong = nodesWithWrongPointers(view)
+  const allDown = view.live.length === 0 && world.addresses.some((id) => world.status(id) === 'crashed')
+  if (wrong.length === 0 && waiting.length === 0 && !allDown) return []
+  const isPartitioned = world.networkPartition !== undefined
+  const repaired = createRepair(world, config, trial)
+  const repair =
+    view.live.length === 0
+      ? recovery(world, repaired)
+      : wrong.length === 0
+        ? NOTHING
+        : findSmallestRemedy(world, view, wrong, trial, repaired)
+  const heal: readonly ScenarioAction[] = isPartitioned ? [{ do: 'heal' }] : []
+  const found: StuckWork[] = []
+  if (isPartitioned)
+    found.push({
+      says: say`The network is partitioned`,
+      remedy: { label: 'Heal the network', actions: heal },
+    })
+  if (allDown) found.push(withRemedy(say`All nodes are down`, repair))
+  else if (wrong.length > 0) {
+    const after = repair && { ...repair, actions: [...heal, ...repair.actions] }
+    found.push(withRemedy(describeWrongPointers(world, view, wrong, config), after))
+  }
+  const before = repair === undefined ? undefined : [...heal, ...repair.actions]
+  return [
+    ...found,
+    ...waiting
+      .slice(0, MAX_SINGLE_NODE_TRIALS)
+      .map((item) => withRemedy(whyUnanswered(item, world), retryRemedy(item, view, before))),
+  ]
+}
+
+const NOTHING: Remedy = { label: '', actions: [] }
+
+function withRemedy(says: Sentence, remedy: Remedy | undefined): StuckWork {
+  return remedy === undefined ? { says } : { says, remedy }
+}
+
+/** Returns the operations that got no result, unless a later identical operation succeeded. */
+function unanswered({ operations }: World<ChordState>): UserOperation[] {
+  const answered = new Map<string, number>()
+  for (const operation of operations) {
+    const owner = (operation.result as DhtLookupResult | undefined)?.owner ?? null
+    if (owner !== null) answered.set(nameOf(operation), operation.id)
+  }
+  return operations.filter(
+    (operation) => operation.returned_us === undefined && (answered.get(nameOf(operation)) ?? -1) < operation.id,
+  )
+}
+
+const nameOf = ({ description }: UserOperation) => {
+  const { do: verb, key: sought } = description as ChordOperation
+  return `${verb} ${sought}`
+}
+
+function whyUnanswered(operation: UserOperation, world: World<ChordState>): Sentence {
+  const { do: verb, key: sought } = operation.description as ChordOperation
+  const what = say`The ${verb === 'get' ? 'read' : verb === 'put' ? 'write' : verb} of ${keySegment(sought)} got no reply`
+  const asked = operation.node
+  return world.status(asked) === 'up'
+    ? say`${what}: a message was lost, and node ${nodeSegment(asked)} does not retry`
+    : say`${what}, because node ${nodeSegment(asked)}, where it started, is down`
+}
+
+/** Suggests repairing the ring and retrying an operation, from the same node if that node is alive. */
+function retryRemedy(
+  { description }: UserOperation,
+  { members }: ChordRingSurvey,
+  before: readonly ScenarioAction[] | undefined,
+): Remedy | undefined {
+  const { do: verb, key: sought, from, ...rest } = description as ChordOperation & { value?: string }
+  const origin = members.includes(from) ? from : members[0]
+  if (before === undefined || origin === undefined) return undefined
+  const action: ScenarioAction = { do: verb, from: origin, key: sought, ...rest }
+  return { label: `Retry from node ${origin}`, actions: [...before, action] }
+}
+
+/** Describes the first problem of the ring, naming the nodes involved. */
+function describeWrongPointers(
+  world: World<ChordState>,
+  view: ChordRingSurvey,
+  wrong: readonly DhtId[],
+  { successors }: ChordConfig,
+): Sentence {
+  const { live, states, best, cycles } = view
+  const outside = live.find((id) => states.get(id)?.successor === null)
+  if (outside !== undefined) return explainFailedJoin(outside, world, view)
+  const lost = live.find((id) => best.get(id) === null)
+  if (lost !== undefined) {
+    const dead = states.get(lost)?.successor as DhtId
+    return successors === 1
+      ? say`Node ${nodeSegment(lost)}’s only successor, node ${nodeSegment(dead)}, is down. The ring needs successor lists to survive this`
+      : say`Every node in node ${nodeSegment(lost)}’s successor list is down`
+  }
+  if (cycles.length > 1) return say`The nodes have split into ${String(cycles.length)} separate rings`
+  if (wrong.length > MAX_SINGLE_NODE_TRIALS) return say`${String(wrong.length)} nodes still have incorrect pointers`
+  for (const [i, id] of live.entries()) {
+    const next = live[(i + 1) % live.length] as DhtId
+    const { successor } = states.get(id) as ChordState
+    if (successor === next) continue
+    return world.status(successor as DhtId) === 'up'
+      ? say`Node ${nodeSegment(id)} does not yet point to its correct successor, node ${nodeSegment(next)}`
+      : say`Node ${nodeSegment(id)} still points to node ${nodeSegment(successor as DhtId)}, which is down`
+  }
+  for (const [i, id] of live.entries()) {
+    const before = live[(i - 1 + live.length) % live.length] as DhtId
+    if (live.length > 1 && states.get(id)?.predecessor !== before)
+      return say`Node ${nodeSegment(id)} does not yet point to its correct predecessor, node ${nodeSegment(before)}`
+  }
+  return say`Node ${nodeSegment(wrong[0] as DhtId)}’s successor list is still out of date`
+}
+
+/**
+ * Explains why a node has not joined. It gets its successor from the preceding node, which may still point to a dead
+ * node.
+ */
+function explainFailedJoin(outside: DhtId, world: World<ChordState>, { members, states }: ChordRingSurvey): Sentence {
+  const before = members.findLast((id) => id < outside) ?? members.at(-1)
+  const successor = before === undefined ? null : (states.get(before)?.successor ?? null)
+  return successor === null || world.status(successor) === 'up'
+    ? say`Node ${nodeSegment(outside)} has not joined, because its join request got no reply`
+    : say`Node ${nodeSegment(outside)} has not joined, because node ${nodeSegment(before as DhtId)} still points to node ${nodeSegment(successor)}, which is down`
+}
+
+/**
+ * Returns a function that appends maintenance to some actions. A large ring gets only the maintenance that it needs.
+ */
+function createRepair(world: World<ChordState>, config: ChordConfig, trial: ChordTrialRun): Repair {
+  const after = (actions: readonly ScenarioAction[]) => {
+    const tried = actions.length === 0 ? world : trial(actions)
+    return tried && surveyRing(tried)
+  }
+  if (isLarge(world)) return (label, actions) => findLargeRingRemedy(label, actions, config, after)
+  return (label, actions) =>
+    ROUNDS.map((rounds): Remedy => ({ label, actions: [...actions, { do: 'maintain', rounds }] })).find((remedy) =>
+      isIdeal(after(remedy.actions)),
+    )
+}
+
+const isLarge = (world: World<ChordState>) => world.addresses.length > MAX_NODES_FOR_FULL_TRIAL
+const isIdeal = (view: ChordRingSurvey | undefined) => view !== undefined && nodesWithWrongPointers(view).length === 0
+
+/** Returns the smallest remedy that makes the ring ideal, or undefined if there is none. */
+function findSmallestRemedy(
+  world: World<ChordState>,
+  view: ChordRingSurvey,
+  wrong: readonly DhtId[],
+  trial: ChordTrialRun,
+  repaired: Repair,
+): Remedy | undefined {
+  const { live, states, members } = view
+  const helps = ({ actions }: Remedy) => {
+    const after = trial(actions)
+    return after !== undefined && isIdeal(surveyRing(after))
+  }
+  const outside = live.filter((id) => states.get(id)?.successor === null)
+  const [first] = outside
+  if (first !== undefined) {
+    const [via = first] = members
+    const joins = outside.map(
+      (id): ScenarioAction => (id === via ? { do: 'create', node: id } : { do: 'join', node: id, via }),
+    )
+    const joiners = outside.length === 1 ? `node ${first}` : `${outside.length} nodes`
+    const found =
+      repaired(`Rejoin ${joiners}`, joins) ??
+      repaired(`Stabilize all, then rejoin ${joiners}`, [{ do: 'maintain', rounds: 2 }, ...joins]) ??
+      recovery(world, repaired, joins)
+    if (found !== undefined) return found
+  }
+  if (isLarge(world)) return repaired('Stabilize all nodes', []) ?? recovery(world, repaired)
+  if (wrong.length <= MAX_SINGLE_NODE_TRIALS) {
+    const one = wrong
+      .map((id): Remedy => ({ label: `Stabilize node ${id}`, actions: [{ do: 'stabilize', node: id }] }))
+      .find(helps)
+    if (one !== undefined) return one
+  }
+  if (wrong.length <= MAX_NODES_FOR_PAIR_TRIALS) {
+    const two = wrong
+      .flatMap((a) => wrong.filter((b) => b !== a).map((b) => [a, b] as const))
+      .map(([a, b]): Remedy => {
+        const actions = [a, b].map((id): ScenarioAction => ({ do: 'stabilize', node: id }))
+        return { label: `Stabilize node ${a}, then node ${b}`, actions }
+      })
+      .find(helps)
+    if (two !== undefined) return two
+  }
+  return (
+    repaired('Stabilize all nodes', []) ??
+    recovery(world, repaired) ??
+    repaired('Rejoin the other nodes', rejoinActions(view))
+  )
+}
+
+/** Suggests recovering the crashed nodes, running `joins`, and repairing the ring. */
+function recovery(
+  world: World<ChordState>,
+  repaired: Repair,
+  joins: readonly ScenarioAction[] = [],
+): Remedy | undefined {
+  const crashed = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === 'crashed')
+  if (crashed.length === 0) return undefined
+  const label = crashed.length === 1 ? `Recover node ${crashed[0]}` : `Recover ${crashed.length} nodes`
+  const recovers = crashed.map((id): ScenarioAction => ({ do: 'recover', node: id }))
+  return repaired(label, [...recovers, ...joins])
+}
+
+/**
+ * The last resort: all nodes outside the largest ring rejoin it with their keys. If there is no ring, one node creates
+ * a new ring.
+ */
+function rejoinActions({ live, cycles }: ChordRingSurvey): ScenarioAction[] {
+  const [largest = []] = cycles.toSorted((a, b) => b.length - a.length)
+  const others = live.filter((id) => !largest.includes(id))
+  const via = largest[0] ?? (others.shift() as DhtId)
+  const starts: readonly ScenarioAction[] =
+    largest.length > 0
+      ? []
+      : [
+          { do: 'fail', node: via },
+          { do: 'create', node: via },
+        ]
+  return [
+    ...others.map((id): ScenarioAction => ({ do: 'fail', node: id })),
+    ...starts,
+    ...others.flatMap((id): ScenarioAction[] => [
+      { do: 'join', node: id, via },
+      { do: 'stabilize', node: 'all' },
+    ]),
+  ]
+}

@@ -1,0 +1,107 @@
+import type { RandomStream } from '../../engine/kernel/random.ts'
+import { drawDistinctIntegersInSlices, ITEMS_PER_SLICE, runAllSlices } from '../dht/distinctIntegers.ts'
+import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../dht/identifiers.ts'
+import { initialDhtKeys } from '../dht/initialKeys.ts'
+import { hashMachineIdentifiers } from '../dht/nameHashing.ts'
+import { FingerTableSweep } from './checks/fingerSweep.ts'
+import type { ChordConfig } from './config.ts'
+import type { ChordState } from './messages.ts'
+import { emptyChordState, setSuccessorList, storeChordKeys } from './state.ts'
+
+/**
+ * Yields the initial nodes in ascending order. They form a correct ring with full successor lists and finger tables,
+ * and each key is on its owner and its replicas (slides 9, 10, 29 to 31). `config.state` overrides the pointers of
+ * individual nodes.
+ */
+export function* chordInitialNodes(config: ChordConfig, workload: RandomStream): Generator<[DhtId, ChordState]> {
+  for (const member of chordInitialNodesInSlices(config, workload)) if (member !== undefined) yield member
+}
+
+/**
+ * Like `chordInitialNodes`, for callers that must not block. Yields `undefined` after every `ITEMS_PER_SLICE` random
+ * numbers or keys, until the first node is ready.
+ */
+export function* chordInitialNodesInSlices(
+  config: ChordConfig,
+  workload: RandomStream,
+): Generator<[DhtId, ChordState] | undefined> {
+  const ids = yield* identifiersInSlices(config, workload)
+  const stores = yield* keyStores(config, ids, workload)
+  const fingers = new FingerTableSweep(ids, config.bits)
+  for (let i = 0; i < ids.length; i++) {
+    const id = ids[i] as DhtId
+    const state = emptyChordState()
+    const override = config.state?.[id]
+    setSuccessorList(state, override?.successors ?? following(ids, i, config.successors), config.successors)
+    state.predecessor =
+      override === undefined ? (ids[(i - 1 + ids.length) % ids.length] as DhtId) : override.predecessor
+    state.fingers = Object.freeze(fingers.next(id))
+    const keys = stores.get(id)
+    if (keys !== undefined) storeChordKeys(state, keys)
+    yield [id, state]
+  }
+}
+
+/** Returns the `count` identifiers after `index`, wrapping around as often as necessary. */
+function following(ids: readonly DhtId[], index: number, count: number): DhtId[] {
+  const list: DhtId[] = []
+  for (let j = 1; j <= count; j++) list.push(ids[(index + j) % ids.length] as DhtId)
+  return list
+}
+
+/** Returns the initial node identifiers in ascending order, either as listed in the scenario or generated. */
+export function initialRingIdentifiers(
+  config: Pick<ChordConfig, 'nodes' | 'bits'> & { readonly virtualNodes?: number },
+  workload: RandomStream,
+): DhtId[] {
+  return runAllSlices(identifiersInSlices(config, workload))
+}
+
+function* identifiersInSlices(
+  config: Pick<ChordConfig, 'nodes' | 'bits'> & { readonly virtualNodes?: number },
+  workload: RandomStream,
+): Generator<undefined, DhtId[]> {
+  const { nodes, bits, virtualNodes = 1 } = config
+  if (Array.isArray(nodes)) return sortIdsAscending(nodes as readonly DhtId[])
+  const { count, placement } = nodes as { count: number; placement?: 'hash' | 'even' | 'random' }
+  const size = 2 ** bits
+  const wanted = count * virtualNodes
+  if (placement === 'even') return Array.from({ length: wanted }, (_, i) => Math.floor((i * size) / wanted))
+  if (placement === 'hash') return hashed(count, virtualNodes, bits)
+  return sortIdsAscending(yield* drawDistinctIntegersInSlices(wanted, size, workload))
+}
+
+/** Caches the last hashed ring, because every branch and edit of a run starts with the same nodes. */
+let lastHashed: { readonly name: string; readonly ids: DhtId[] } | undefined
+
+function hashed(count: number, virtualNodes: number, bits: number): DhtId[] {
+  const name = `${count}/${virtualNodes}/${bits}`
+  if (lastHashed?.name !== name) {
+    lastHashed = {
+      name,
+      ids: sortIdsAscending([...hashMachineIdentifiers(count, virtualNodes, bits)].map(([, id]) => id)),
+    }
+  }
+  return lastHashed.ids
+}
+
+/** Returns the keys of each node: the keys that it owns, and replicas of its predecessors' keys. */
+function* keyStores(
+  config: ChordConfig,
+  ids: readonly DhtId[],
+  workload: RandomStream,
+): Generator<undefined, Map<DhtId, Record<DhtId, string>>> {
+  const stores = new Map<DhtId, Record<DhtId, string>>()
+  let stored = 0
+  for (const [key, value] of yield* initialDhtKeys(config, workload)) {
+    const owner = findKeyOwnerIndex(key, ids)
+    for (let j = 0; j < Math.min(config.replicas, ids.length); j++) {
+      const holder = ids[(owner + j) % ids.length] as DhtId
+      const store = stores.get(holder)
+      if (store === undefined) stores.set(holder, { [key]: value })
+      else store[key] = value
+    }
+    if (++stored % ITEMS_PER_SLICE === 0) yield
+  }
+  return stores
+}

@@ -1,0 +1,43 @@
+import type { ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
+import { chordSettingsOf, maintenanceRoundOf } from './settings.ts'
+import { successorListOf } from './state.ts'
+
+/**
+ * Returns the model checker's settings, following Zave 2012: any node may run maintenance at any time, one operation at
+ * a time.
+ */
+export function chordModelCheckSpec(
+  scenario: Scenario,
+  property?: string,
+): ModelCheckSpec<ChordState, ChordMessage, ChordTimer> {
+  // Fingers only shorten lookups. No other pointer depends on them.
+  const verbs = new Set(maintenanceRoundOf(chordSettingsOf(scenario)).flat())
+  if (property !== 'FingersCorrect') verbs.delete('fixFingers')
+  const may = [...verbs].map((verb) => ({ do: verb, node: 'all' }))
+  return { canonicalState: withoutRequestCounter, allows, may, settles: true }
+}
+
+/** Drops the request counter, which is irrelevant once all of a node's requests are answered. */
+function withoutRequestCounter(n: ChordState): ChordState {
+  if (n.requests === undefined || (n.waiting ?? []).length > 0) return n
+  const { requests: _requests, waiting: _waiting, ...rest } = n
+  return rest
+}
+
+/**
+ * Enforces the paper's assumptions: a node may crash only if every other node keeps a live successor, and identifiers
+ * are not reused.
+ */
+function allows(action: ScenarioAction, world: World<ChordState>): boolean {
+  const isUp = (id: DhtId) => world.status(id) === 'up' && world.state(id)?.successor !== null
+  if (action.do === 'join') return world.status(action.node as DhtId) === undefined
+  if (action.do !== 'crash') return true
+  const others = (world.addresses as readonly DhtId[]).filter((id) => id !== action.node && isUp(id))
+  return others.every((id) =>
+    successorListOf(world.state(id) as ChordState).some((entry) => entry !== action.node && isUp(entry)),
+  )
+}

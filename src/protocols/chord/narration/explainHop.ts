@@ -1,0 +1,115 @@
+import {
+  callSegment,
+  keySegment,
+  nodeSegment,
+  type Sentence,
+  type SentenceSegment,
+  say,
+} from '../../../engine/kernel/role.ts'
+import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
+import type { DhtNextHop } from '../../dht/simulateLookup.ts'
+import { type ChordQuery, type ChordRouting, type ChordState, chordQueryLabel } from '../messages.ts'
+import type { ChordContext } from '../node/requests.ts'
+import { asFingerNote } from './fingerNote.ts'
+
+/** The inputs to the choice of a hop, other than the node's state and the query. */
+export interface HopContext {
+  /** Whether the next node is only asked for the following hop (iterative lookup) instead of receiving the query. */
+  readonly asks: boolean
+  /** The nodes that did not answer. */
+  readonly dead: readonly DhtId[]
+  readonly routing: ChordRouting
+}
+
+/** Narrates which node a query goes to next, and why. */
+export function explainChordHop(
+  n: Readonly<ChordState>,
+  query: ChordQuery,
+  { next, owner }: DhtNextHop,
+  { asks, dead, routing }: HopContext,
+  ctx: ChordContext,
+): void {
+  if (ctx.explain === undefined) return
+  const self = ctx.self as DhtId
+  const k = query.key
+  // After a timeout, the effective successor is the first one that has not failed.
+  const successor = owner && dead.length > 0 ? next : (n.successor as DhtId)
+  const procedure = query.do === 'join' ? 'find' : 'lookup'
+  ctx.explain({ line: `${procedure}.if`, value: `${k} ∈ (${self}, ${successor}]`, outcome: owner })
+  const isInternal = query.do === 'finger' || query.do === 'join'
+  if (owner && isInternal) return
+  if (!owner) explainClosestPrecedingNode(n, query, next, { dead, routing }, ctx)
+  const sought: SentenceSegment = isInternal ? `identifier ${k}` : keySegment(k)
+  const verb = query.path.length > 1 ? 'forwards' : 'sends'
+  ctx.explain({
+    line: owner ? 'lookup.last' : `${procedure}.forward`,
+    value: owner ? `${next}` : `${next}.${procedure === 'find' ? 'find_successor' : procedure}(${k})`,
+    // fix_fingers has already narrated which identifier it looks up.
+    ...(query.do === 'finger' && query.origin === self ? {} : { says: reason() }),
+    sends: asks
+      ? say`asks node ${nodeSegment(next)} for the next hop`
+      : say`${verb} ${callSegment(chordQueryLabel(query))} to node ${nodeSegment(next)}${owner && dead.length === 0 ? ', the key’s owner' : ''}`,
+  })
+
+  function reason(): Sentence {
+    // After a timeout, the sentence has already named this node.
+    if (dead.length > 0)
+      return owner || routing === 'successor'
+        ? say`It tries its next successor`
+        : say`It tries the next closest preceding node`
+    const subject = say`Node ${nodeSegment(self)}`
+    if (owner)
+      return say`${subject} finds that ${sought} lies between itself and its successor, node ${nodeSegment(next)}`
+    if (routing === 'successor')
+      return say`${subject} finds that ${sought} lies beyond its successor, node ${nodeSegment(next)}`
+    return say`${subject} finds that its closest preceding node for ${sought} is ${describeNextHop(n, next)}`
+  }
+}
+
+/** Describes a next hop and the pointer that it comes from: "node 20 (finger 6)" or "node 96 (its successor)". */
+export function describeNextHop(n: Readonly<ChordState>, next: DhtId): Sentence {
+  if (next === n.successor) return say`node ${nodeSegment(next)} (its successor)`
+  const i = n.fingers.lastIndexOf(next)
+  return i < 0 ? say`node ${nodeSegment(next)} (from its successor list)` : say`node ${nodeSegment(next)} (finger ${i})`
+}
+
+/**
+ * Annotates the lines of `closest_preceding_node` with each distinct finger that it tested, farthest first, and the
+ * result of the test. Nodes that did not answer are skipped. The successor counts as the first finger, even if the node
+ * has no table yet.
+ */
+export function explainClosestPrecedingNode(
+  { fingers, successor }: Readonly<ChordState>,
+  query: ChordQuery,
+  next: DhtId,
+  { dead, routing }: Pick<HopContext, 'dead' | 'routing'>,
+  ctx: ChordContext,
+): void {
+  if (ctx.explain === undefined) return
+  if (routing === 'successor') {
+    if (query.routing !== undefined) ctx.explain({ line: 'lookup.successor', value: `n′ = ${next}` })
+    return
+  }
+  const self = ctx.self as DhtId
+  ctx.explain({ line: 'lookup.closest', value: `n′ = ${next}` })
+  let stopped: number | undefined
+  for (let i = fingers.length - 1; i >= 0 && stopped === undefined; i--) {
+    const finger = fingers[i] as DhtId
+    if (finger === fingers[i + 1]) continue
+    const isDead = dead.includes(finger)
+    const outcome = !isDead && inOpenInterval(finger, self, query.key)
+    const value = isDead ? `${finger} is alive` : `${finger} ∈ (${self}, ${query.key})`
+    if (outcome) stopped = i
+    const candidate = { node: finger, key: query.key, isDead }
+    ctx.explain(asFingerNote({ line: 'closest.if', value, outcome, candidate }))
+  }
+  if (stopped !== undefined)
+    ctx.explain(asFingerNote({ line: 'closest.for', value: `i = ${stopped}`, fingerIndex: stopped }))
+  if (stopped === undefined && next === successor) {
+    const value = `${next} ∈ (${self}, ${query.key})`
+    const candidate = { node: next, key: query.key, isDead: false }
+    ctx.explain(asFingerNote({ line: 'closest.if', value, outcome: true, candidate }))
+  }
+  const byFinger = next === successor || (stopped !== undefined && fingers[stopped] === next)
+  ctx.explain({ line: byFinger ? 'closest.return' : 'closest.list', value: `${next}` })
+}

@@ -1,0 +1,36 @@
+import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { formatSuccessorList } from '../messages.ts'
+
+/** The reason for a pointer change. It is empty in a ring of one node, where the interval is the whole ring. */
+export function explainIdLiesBetween(id: DhtId, from: DhtId, to: DhtId): string {
+  return from === to || id === from ? '' : `, because ${id} lies between ${from} and ${to}`
+}
+
+/** Why stabilize() keeps the successor, whose predecessor is `x`. */
+export function explainUnchangedSuccessor(x: DhtId | null, self: DhtId, isBetween: boolean): string {
+  if (x === null) return ', because that node has no predecessor'
+  if (x === self) return `, because that node’s predecessor is already node ${self}`
+  return isBetween ? `, although node ${x} lies between them` : `, because node ${x} does not lie between them`
+}
+
+/** The `sends` clause of a reply to stabilize(). */
+export function describePredecessorReply(
+  self: DhtId,
+  to: DhtId,
+  predecessor: DhtId | null,
+  successors: readonly DhtId[] | undefined,
+): Sentence {
+  const receiver = to === self ? say`itself` : say`node ${nodeSegment(to)}`
+  const list = successors ? `, and sends its successor list ${formatSuccessorList(successors)}` : ''
+  if (predecessor === null) return say`replies to ${receiver} that it has no predecessor${list}`
+  return say`replies to ${receiver} that its predecessor is node ${nodeSegment(predecessor)}${list}`
+}
+
+export function describeNewPredecessor(self: DhtId, old: DhtId | null, next: DhtId, isOldDead: boolean): Sentence {
+  if (old === null)
+    return say`Node ${nodeSegment(self)} has no predecessor when node ${nodeSegment(next)} notifies it, so it ${changeSegment(`sets its predecessor to node ${next}`)}`
+  const fromTo = changeSegment(`from ${old} to ${next}`)
+  if (isOldDead) return say`It marks that node dead and changes its predecessor ${fromTo}`
+  return say`Node ${nodeSegment(self)} changes its predecessor ${fromTo}${explainIdLiesBetween(next, old, self)}`
+}

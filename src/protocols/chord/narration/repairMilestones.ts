@@ -1,0 +1,33 @@
+import type { MilestoneRule } from '../../../engine/checker/property.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import type { ChordConfig } from '../config.ts'
+import type { ChordCommand } from '../messages.ts'
+import {
+  chordMilestones,
+  IDEAL_WITH_STALE_FINGERS,
+  JOIN_COMPLETE,
+  JOIN_COMPLETE_WITH_STALE_FINGERS,
+  RING_STABILIZED,
+} from './milestones.ts'
+
+// The timeline calls a ring repaired only if `Ideal` holds and, where lookups use fingers, `FingersCorrect` holds too.
+
+const usesFingers = (config: unknown): boolean => (config as ChordConfig).routing === 'finger'
+
+export const idealRingRestoredMilestone: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
+  const isJoin = cause?.kind === 'command' && (cause.input as ChordCommand).do === 'join'
+  if (usesFingers(config) && !holds('FingersCorrect'))
+    return isJoin ? JOIN_COMPLETE_WITH_STALE_FINGERS : IDEAL_WITH_STALE_FINGERS
+  if (isJoin) return JOIN_COMPLETE
+  return cause?.kind === 'crash' ? chordMilestones.ringRepaired() : RING_STABILIZED
+}
+
+/** Without this milestone, "Ring repaired" would remain the last label of a ring that has broken again. */
+export const idealRingLostMilestone: MilestoneRule = ({ event }) =>
+  event.kind === 'crash' ? chordMilestones.crash(event.node as DhtId) : chordMilestones.repairNeeded()
+
+export const fingersRestoredMilestone: MilestoneRule = ({ config, holds }) =>
+  usesFingers(config) && holds('Ideal') ? chordMilestones.fingersRepaired() : undefined
+
+export const fingersLostMilestone: MilestoneRule = ({ config, holds }) =>
+  usesFingers(config) && holds('Ideal') ? chordMilestones.repairNeeded() : undefined

@@ -1,0 +1,108 @@
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
+import { ownDhtId } from '../../dht/pendingRequests.ts'
+import type { ChordQuery, ChordState } from '../messages.ts'
+import { asFingerNote } from '../narration/fingerNote.ts'
+import type { ChordSettings } from '../settings.ts'
+import type { ChordContext } from './requests.ts'
+
+/** Returns the start of finger `i` of node `id`: n + 2^i (slide 29; Stoica et al. 2003, table I). */
+export function fingerStart(id: DhtId, i: number, size: number): DhtId {
+  return (id + 2 ** i) % size
+}
+
+/**
+ * `n.fix_fingers()` (Stoica et al. 2003, figure 6): sets finger[i] = find_successor(n + 2^i), one entry at a time. If
+ * an entry starts at or before the previous entry's node, it gets the same node without a lookup.
+ */
+export function createFingerMaintenance(
+  { bits, size, routing }: ChordSettings,
+  find: (n: ChordState, query: ChordQuery, ctx: ChordContext) => void,
+) {
+  /** Rebuilds the whole table, in response to an action. */
+  function fixAll(n: ChordState, ctx: ChordContext): void {
+    fix(n, 0, true, ctx)
+  }
+
+  /** Refreshes the next entry that needs a lookup, in response to the timer. */
+  function fixNext(n: ChordState, ctx: ChordContext): void {
+    fix(n, (n.nextFinger ?? 0) % bits, false, ctx)
+  }
+
+  function fix(n: ChordState, first: number, pass: boolean, ctx: ChordContext): void {
+    const { successor } = n
+    if (successor === null) {
+      ctx.explain?.({
+        says: say`Node ${nodeSegment(ctx.self)} cannot build its finger table, because it has no successor yet`,
+      })
+      return
+    }
+    const i = first === 0 ? setFingerRun(n, 0, successor, ctx) : Math.min(first, n.fingers.length)
+    n.nextFinger = (i + 1) % bits
+    if (i >= bits) return
+    const start = fingerStart(ownDhtId(ctx), i, size)
+    ctx.explain?.(
+      asFingerNote({
+        line: 'fix.ask',
+        fingerIndex: i,
+        value: `find_successor(${ctx.self} + 2^${i} = ${start})`,
+        // During a full rebuild, the sentence has already named this node for the entries that needed no lookup.
+        says: say`${pass || first === 0 ? 'It' : say`Node ${nodeSegment(ctx.self)}`} looks up identifier ${start} to find finger ${i}`,
+      }),
+    )
+    const query: ChordQuery = {
+      do: 'finger',
+      key: start,
+      finger: i,
+      pass,
+      origin: ownDhtId(ctx),
+      operation: 0,
+      path: [],
+    }
+    // Always route by fingers here. Routing by successors on a large ring would take millions of messages for all
+    // tables.
+    find(n, routing === 'finger' ? query : { ...query, routing: 'finger' }, ctx)
+  }
+
+  /**
+   * Sets finger `i`, and all later fingers that start at or before `finger`, to that node. Returns the index of the
+   * first finger that was not set.
+   */
+  function setFingerRun(n: ChordState, i: number, finger: DhtId, ctx: ChordContext): number {
+    const self = ownDhtId(ctx)
+    const table = [...n.fingers]
+    let next = i
+    do table[next++] = finger
+    while (next < bits && inHalfOpenInterval(fingerStart(self, next, size), self, finger))
+    const changed = table.length !== n.fingers.length || table.some((one, j) => one !== n.fingers[j])
+    const old = [...new Set(n.fingers.slice(i, next))].filter((item) => item !== finger)
+    n.fingers = Object.freeze(table)
+    const which = next === i + 1 ? `finger ${i}` : `fingers ${i} to ${next - 1}`
+    const from = old.length === 0 ? '' : ` instead of ${old.length === 1 ? 'node' : 'nodes'} ${old.join(' and ')}`
+    ctx.announce?.({
+      line: 'fix.set',
+      value: `${finger}`,
+      says: changed
+        ? say`Node ${nodeSegment(self)} points ${changeSegment(`${which} to node ${finger}`)}${from}`
+        : say`Node ${nodeSegment(self)} keeps node ${nodeSegment(finger)} as ${which}`,
+      ...(changed ? {} : { routine: true }),
+    })
+    return next
+  }
+
+  /** Handles the result of find_successor for a finger. */
+  function found(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void {
+    const i = query.finger as number
+    if (i > n.fingers.length) {
+      ctx.explain?.({
+        says: say`Node ${nodeSegment(ctx.self)} ignores the late reply for finger ${i}, because it has started to rebuild its finger table`,
+      })
+      return
+    }
+    const next = setFingerRun(n, i, finger, ctx)
+    n.nextFinger = next % bits
+    if (query.pass && next < bits) fix(n, next, true, ctx)
+  }
+
+  return { fixAll, fixNext, found }
+}

@@ -1,0 +1,382 @@
+import type { Milestone } from '../../../engine/kernel/milestone.ts'
+import {
+  callSegment,
+  keySegment,
+  nodeSegment,
+  type OperationId,
+  type Sentence,
+  say,
+} from '../../../engine/kernel/role.ts'
+import { type DhtId, inHalfOpenInterval, inOpenInterval } from '../../dht/identifiers.ts'
+import { countLookupHops, type DhtLookupResult } from '../../dht/lookupResults.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import type { DhtNextHop } from '../../dht/simulateLookup.ts'
+import {
+  type ChordCommand,
+  type ChordMessage,
+  type ChordOperation,
+  type ChordQuery,
+  type ChordState,
+  chordMessageLabel,
+  chordQueryLabel,
+  type PendingChordRequest,
+} from '../messages.ts'
+import { describeNextHop, explainChordHop, explainClosestPrecedingNode } from '../narration/explainHop.ts'
+import {
+  describeChordAck,
+  describeFingerResult,
+  describeKeyOwnership,
+  describeQueryResult,
+  describeServedQuery,
+} from '../narration/lookupSentences.ts'
+import { chordMilestones } from '../narration/milestones.ts'
+import type { ChordSettings } from '../settings.ts'
+import { storeChordKeys } from '../state.ts'
+import { cancelChordOperationTimeout, startChordOperationTimeout } from './operationTimeout.ts'
+import { addNodeToQueryPath } from './queryPath.ts'
+import { beginChordRequest, type ChordContext } from './requests.ts'
+import { chordNextHop } from './routing.ts'
+import { forwardKeyToOwner, replicateChordKeys } from './storage.ts'
+
+/**
+ * Handlers for the protocol's internal queries (joins and finger lookups), called once the key's successor has been
+ * found.
+ */
+export interface InternalQueryHandlers {
+  /** Sends a joining node its successor. Runs on the node that precedes the joining node. */
+  welcome(n: ChordState, query: ChordQuery, successor: DhtId, ctx: ChordContext): void
+  /** Delivers the result of a finger lookup to the node that started it. */
+  fingerFound(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void
+}
+
+const NONE: readonly DhtId[] = []
+
+type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }>
+type UserCommand = Extract<ChordCommand, { key: DhtId }>
+
+/**
+ * Chord lookups (slide 13; Stoica et al. 2003, figure 5): by successors or by fingers, recursive or iterative. If
+ * `settings.waits` is set, a node tries the next best node after a timeout.
+ */
+export function createLookupHandlers(settings: ChordSettings, internalQueries: InternalQueryHandlers) {
+  const { bits } = settings
+  const routingOptions = { successor: { routing: 'successor', bits }, finger: { routing: 'finger', bits } } as const
+
+  /** Starts a user's lookup, get or put at this node. */
+  function ask(n: ChordState, command: UserCommand, ctx: ChordContext): void {
+    const { do: verb, key: sought } = command
+    const routing = command.do === 'lookup' ? command.routing : undefined
+    const asked: ChordOperation = { do: verb, key: sought, from: ownDhtId(ctx), ...(routing ? { routing } : {}) }
+    const operation = ctx.begin(asked)
+    startChordOperationTimeout(n, operation, routing ?? settings.routing, settings, ctx)
+    const value = command.do === 'put' ? command.value : undefined
+    start(n, { do: verb, key: sought, value, routing, origin: ownDhtId(ctx), operation, path: [] }, ctx)
+  }
+
+  /** Starts a query at this node. */
+  function start(n: ChordState, query: ChordQuery, ctx: ChordContext): void {
+    lookup(n, query, false, ctx)
+  }
+
+  function arrives(n: ChordState, { query, owner, request }: Message<'query'>, from: DhtId, ctx: ChordContext): void {
+    if (request !== undefined) ctx.send(from, { kind: 'ack', request })
+    lookup(n, query, owner, ctx)
+  }
+
+  /** `n.lookup(key)`: answers the query, or forwards it toward the key's owner. */
+  function lookup(n: ChordState, query: ChordQuery, told: boolean, ctx: ChordContext): void {
+    const here = addNodeToQueryPath(query, ownDhtId(ctx), told)
+    const k = query.key
+    const isOwner = told || (query.do !== 'join' && owns(n, k, ctx))
+    if (told) ctx.explain?.({ line: 'answer.return', value: `${ctx.self}` })
+    else if (isOwner) ctx.explain?.({ line: 'lookup.answer', value: `${ctx.self}` })
+    if (!isOwner) forwardQuery(n, here, NONE, ctx)
+    else if (query.do === 'finger') replyWithFinger(n, here, ownDhtId(ctx), ctx)
+    else serve(n, here, ctx)
+  }
+
+  /** Whether the key lies between this node's predecessor and the node itself. */
+  function owns(n: ChordState, k: DhtId, ctx: ChordContext): boolean {
+    if (!settings.looksAtItself) return false
+    const isOwner = n.predecessor !== null && inHalfOpenInterval(k, n.predecessor, ownDhtId(ctx))
+    ctx.explain?.({
+      line: 'lookup.own',
+      value: `${k} ∈ (${n.predecessor ?? 'nil'}, ${ctx.self}]`,
+      outcome: isOwner,
+    })
+    return isOwner
+  }
+
+  /** Returns the routing mode of a query: the scenario's mode, unless the user chose another. */
+  function routingOf({ routing }: ChordQuery): Pick<ChordSettings, 'routing' | 'bits'> {
+    return routing === undefined ? settings : routingOptions[routing]
+  }
+
+  /** Sends the query to the best next hop that is not known to be dead. */
+  function forwardQuery(n: ChordState, query: ChordQuery, dead: readonly DhtId[], ctx: ChordContext): void {
+    const hop = chordNextHop(n, ownDhtId(ctx), query.key, routingOf(query), dead)
+    if (hop === null) return dead.length === 0 ? discardQuery(query, ctx) : reportNoRoute(n, query, ctx)
+    const iterative = settings.mode === 'iterative' && query.origin === ctx.self && query.do !== 'join'
+    const asks = iterative && !hop.owner
+    if (ctx.explain !== undefined) {
+      explainChordHop(n, query, hop, { asks, dead, routing: routingOf(query).routing }, ctx)
+    }
+    if (hop.owner && query.do === 'finger') return replyWithFinger(n, query, hop.next, ctx)
+    if (hop.owner && query.do === 'join') return internalQueries.welcome(n, query, hop.next, ctx)
+    if (asks) askNext(n, query, hop, ownDhtId(ctx), dead, ctx)
+    else send(n, query, hop, ownDhtId(ctx), dead, ctx)
+  }
+
+  function send(
+    n: ChordState,
+    query: ChordQuery,
+    hop: DhtNextHop,
+    via: DhtId,
+    dead: readonly DhtId[],
+    ctx: ChordContext,
+  ): void {
+    const request = awaitHopAck(n, query, hop, via, dead, ctx)
+    ctx.send(hop.next, { kind: 'query', query, owner: hop.owner, request })
+  }
+
+  /** Iterative lookup: asks a node on the path for the next hop. */
+  function askNext(
+    n: ChordState,
+    query: ChordQuery,
+    hop: DhtNextHop,
+    via: DhtId,
+    dead: readonly DhtId[],
+    ctx: ChordContext,
+  ): void {
+    const request = awaitHopAck(n, query, hop, via, dead, ctx)
+    ctx.send(hop.next, { kind: 'ask', query, dead: [...dead], request })
+  }
+
+  function awaitHopAck(
+    n: ChordState,
+    query: ChordQuery,
+    { next, owner }: DhtNextHop,
+    via: DhtId,
+    dead: readonly DhtId[],
+    ctx: ChordContext,
+  ): number | undefined {
+    if (!settings.waits || next === ctx.self) return undefined
+    return beginChordRequest(n, next, { for: 'hop', query, owner, via, dead: [...dead] }, settings, ctx)
+  }
+
+  /** Iterative lookup: answers another node's request for the next hop. */
+  function tellNext(n: ChordState, { query, dead, request }: Message<'ask'>, from: DhtId, ctx: ChordContext): void {
+    const k = query.key
+    const isOwner = owns(n, k, ctx)
+    const ways = routingOf(query)
+    const hop = isOwner ? { next: ownDhtId(ctx), owner: true } : chordNextHop(n, ownDhtId(ctx), k, ways, dead)
+    if (hop === null) {
+      ctx.explain?.({
+        says: say`Node ${nodeSegment(ctx.self)} knows no live node on the route to ${keySegment(k)}, so it reports a failure to node ${nodeSegment(from)}`,
+      })
+      ctx.send(from, { kind: 'failed', query, request })
+      return
+    }
+    ctx.send(from, { kind: 'next', query, next: hop.next, owner: hop.owner, request })
+    if (!isOwner)
+      ctx.explain?.({ line: 'lookup.if', value: `${k} ∈ (${ctx.self}, ${n.successor}]`, outcome: hop.owner })
+    if (!hop.owner) explainClosestPrecedingNode(n, query, hop.next, { dead, routing: ways.routing }, ctx)
+    ctx.explain?.({
+      line: 'lookup.forward',
+      value: `${hop.next}`,
+      says: hop.owner
+        ? say`Node ${nodeSegment(ctx.self)} finds that node ${nodeSegment(hop.next)} is responsible for ${keySegment(k)}`
+        : ways.routing === 'successor'
+          ? say`Node ${nodeSegment(ctx.self)} finds that ${keySegment(k)} lies beyond its successor, node ${nodeSegment(hop.next)}`
+          : say`Node ${nodeSegment(ctx.self)} finds that its closest preceding node for ${keySegment(k)} is ${describeNextHop(n, hop.next)}`,
+      sends: say`replies to node ${nodeSegment(from)} with ${callSegment(`next = ${hop.next}`)}`,
+    })
+  }
+
+  /** Iterative lookup: handles the reply that names the next hop. */
+  function toldNext(n: ChordState, message: Message<'next'>, from: DhtId, ctx: ChordContext): void {
+    const waiting = endDhtRequest(n, message.request, ctx)
+    if (message.request !== undefined && waiting?.for !== 'hop') return late(from, ctx)
+    const asked = waiting?.for === 'hop' ? waiting : undefined
+    const isAskedAgain = asked?.via === from
+    const query = isAskedAgain ? message.query : addNodeToQueryPath(message.query, from)
+    const { next, owner } = message
+    // Keep the full list of dead nodes while asking the same node again, or it could alternate between two dead nodes
+    // forever. After moving on, drop the dead nodes that the lookup has already passed.
+    const told = asked?.dead ?? NONE
+    const dead = isAskedAgain ? told : told.filter((id) => inOpenInterval(id, from, ownDhtId(ctx)))
+    if (owner && query.do === 'finger') {
+      internalQueries.fingerFound(n, query, next, ctx)
+      return
+    }
+    if (owner) send(n, query, { next, owner }, from, dead, ctx)
+    else askNext(n, query, { next, owner }, from, dead, ctx)
+    ctx.explain?.({
+      line: owner ? 'lookup.last' : 'lookup.forward',
+      value: `${next}`,
+      says: say`Node ${nodeSegment(ctx.self)} learns from node ${nodeSegment(from)} that node ${nodeSegment(next)} ${owner ? 'is responsible for' : 'is the next hop for'} ${keySegment(query.key)}`,
+      sends: owner
+        ? say`sends ${callSegment(chordQueryLabel(query))} to node ${nodeSegment(next)}`
+        : say`asks node ${nodeSegment(next)} for the next hop`,
+    })
+  }
+
+  /** Handles the acknowledgment of a request, and returns the request that it ends. */
+  function accepted(
+    n: ChordState,
+    { request }: Message<'ack'>,
+    from: DhtId,
+    ctx: ChordContext,
+  ): PendingChordRequest | undefined {
+    const waiting = endDhtRequest(n, request, ctx)
+    if (waiting === undefined) late(from, ctx)
+    else {
+      ctx.announce?.({ says: describeChordAck(waiting, from, ctx), routine: true })
+    }
+    return waiting
+  }
+
+  /** Handles a timeout of the next hop by trying the next best node. */
+  function hopTimedOut(n: ChordState, waiting: Extract<PendingChordRequest, { for: 'hop' }>, ctx: ChordContext): void {
+    const { to, via, query } = waiting
+    const dead = [...waiting.dead, to]
+    const counted = { ...query, lastTimeouts: (query.lastTimeouts ?? 0) + 1 }
+    ctx.explain?.({
+      line: 'timeout.retry',
+      value: `no reply from ${to}`,
+      says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)} within ${String(settings.timeout_us / 1000)} ms`,
+    })
+    // If the node that suggested the hop is the one that timed out, choose another hop locally.
+    if (via === ctx.self || via === to) return forwardQuery(n, counted, dead, ctx)
+    askNext(n, counted, { next: via, owner: false }, via, dead, ctx)
+    ctx.explain?.({ sends: say`asks node ${nodeSegment(via)} for a different next hop` })
+  }
+
+  /** Fails a query for which no next hop is left. */
+  function reportNoRoute(n: ChordState, query: ChordQuery, ctx: ChordContext): void {
+    ctx.explain?.({ line: 'timeout.fail', says: say`It has no other node to try` })
+    if (query.origin === ctx.self) return fail(n, query, say`The request for ${keySegment(query.key)} fails`, ctx)
+    ctx.send(query.origin, { kind: 'failed', query })
+    ctx.explain?.({
+      sends: say`tells node ${nodeSegment(query.origin)} that the request for ${keySegment(query.key)} has failed`,
+    })
+  }
+
+  /** Fails a user's operation that got no result in time. A node may have crashed while it held the query. */
+  function unanswered(n: ChordState, operation: OperationId, ctx: ChordContext): void {
+    if (n.unanswered?.[operation] === undefined) return
+    cancelChordOperationTimeout(n, operation, ctx)
+    ctx.reply(operation, { owner: null, path: [ownDhtId(ctx)], value: null } satisfies DhtLookupResult)
+    ctx.announce?.({
+      says: say`Node ${nodeSegment(ctx.self)} gets no result before the timeout. Another node may have crashed before it could forward the request`,
+      milestone: chordMilestones.lookupTimeout(),
+    })
+  }
+
+  function failed(n: ChordState, { query, request }: Message<'failed'>, from: DhtId, ctx: ChordContext): void {
+    const isLate = request !== undefined && endDhtRequest(n, request, ctx) === undefined
+    if (isLate) return late(from, ctx)
+    const k = query.do === 'join' ? `identifier ${query.key}` : keySegment(query.key)
+    fail(n, query, say`Node ${nodeSegment(ctx.self)} learns that there is no route to ${k}, so its request fails`, ctx)
+  }
+
+  function fail(n: ChordState, query: ChordQuery, says: Sentence, ctx: ChordContext): void {
+    if (query.do === 'join') ctx.announce?.({ says, milestone: chordMilestones.joinFailed() })
+    if (query.operation === 0) return
+    cancelChordOperationTimeout(n, query.operation, ctx)
+    ctx.reply(query.operation, answerOf(query, null, null))
+    ctx.announce?.({ says, milestone: chordMilestones.lookupFailed(query.key) })
+  }
+
+  /** Executes a query at the key's owner, and replies to the origin. */
+  function serve(n: ChordState, query: ChordQuery, ctx: ChordContext): void {
+    const k = query.key
+    const old = n.keys[k]
+    if (query.do === 'put') storeChordKeys(n, { [k]: query.value as string })
+    const value = n.keys[k] ?? null
+    const answer: ChordMessage = { kind: 'answer', query, owner: ownDhtId(ctx), value }
+    ctx.explain?.({
+      says: say`Node ${nodeSegment(ctx.self)} ${describeKeyOwnership(n, query, ctx)} ${keySegment(k)}${describeServedQuery(query, old)}`,
+    })
+    if (query.origin === ctx.self) finish(n, query, answer, ctx)
+    else {
+      ctx.send(query.origin, answer)
+      ctx.explain?.({
+        sends:
+          query.do === 'put'
+            ? say`confirms the write to node ${nodeSegment(query.origin)}`
+            : say`replies with ${callSegment(chordMessageLabel(answer))} to node ${nodeSegment(query.origin)}, where the request started`,
+      })
+    }
+    if (query.do !== 'put') return
+    replicateChordKeys(n, { [k]: query.value as string }, settings, ctx)
+    forwardKeyToOwner(n, k, settings, ctx)
+  }
+
+  function replyWithFinger(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void {
+    if (query.origin === ctx.self) return internalQueries.fingerFound(n, query, finger, ctx)
+    ctx.send(query.origin, { kind: 'answer', query, owner: finger, value: null })
+    ctx.explain?.({
+      line: 'lookup.last',
+      value: `${finger}`,
+      says: say`Node ${nodeSegment(ctx.self)} finds that ${describeFingerResult(finger, query)}`,
+      sends: say`replies to node ${nodeSegment(query.origin)} with ${callSegment(`succ = ${finger}`)}`,
+    })
+  }
+
+  function answered(n: ChordState, answer: Message<'answer'>, ctx: ChordContext): void {
+    const { query, owner, value } = answer
+    if (query.do === 'finger') return internalQueries.fingerFound(n, query, owner, ctx)
+    ctx.explain?.({
+      line: 'lookup.forward',
+      value: `${owner}`,
+      says: say`Node ${nodeSegment(ctx.self)} ${describeQueryResult(query, owner, value)}`,
+    })
+    finish(n, query, answer, ctx)
+  }
+
+  function late(from: DhtId, ctx: ChordContext): void {
+    ctx.announce?.({
+      says: say`Node ${nodeSegment(ctx.self)} ignores the reply from node ${nodeSegment(from)}, because the reply arrived too late`,
+      routine: true,
+    })
+  }
+
+  return {
+    ask,
+    start,
+    arrives,
+    tellNext,
+    toldNext,
+    accepted,
+    answered,
+    failed,
+    unanswered,
+    hopTimedOut,
+    late,
+  }
+}
+
+function finish(n: ChordState, query: ChordQuery, answer: Message<'answer'>, ctx: ChordContext): void {
+  cancelChordOperationTimeout(n, query.operation, ctx)
+  ctx.reply(query.operation, answerOf(query, answer.owner, answer.value))
+  ctx.announce?.({ milestone: answerMilestone(query, answer) })
+}
+
+/** The answer to a get does not tell whether the node owns the key or holds a replica. */
+function answerMilestone(query: ChordQuery, { owner, value }: Message<'answer'>): Milestone {
+  if (query.do === 'lookup') return chordMilestones.findOwner(owner, countLookupHops(owner, query))
+  if (query.do === 'put') return chordMilestones.store(owner, query.key)
+  return value === null ? chordMilestones.readMissing(owner, query.key) : chordMilestones.read(owner, query.key)
+}
+
+function answerOf(query: ChordQuery, owner: DhtId | null, value: string | null): DhtLookupResult {
+  const { path, skipped, timeouts, lastTimeouts } = query
+  return { owner, path, value, skipped, timeouts, lastTimeouts }
+}
+
+function discardQuery(query: ChordQuery, ctx: ChordContext): void {
+  ctx.explain?.({
+    says: say`Node ${nodeSegment(ctx.self)} discards ${callSegment(chordQueryLabel(query))}, because it has no successor yet`,
+  })
+}

@@ -1,0 +1,309 @@
+import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { ownDhtId } from '../../dht/pendingRequests.ts'
+import {
+  type ChordKeyStore,
+  type ChordMessage,
+  type ChordQuery,
+  type ChordState,
+  formatKeysPhrase,
+  formatNodeIds,
+  formatSuccessorList,
+} from '../messages.ts'
+import { describeNextHop } from '../narration/explainHop.ts'
+import { chordMilestones } from '../narration/milestones.ts'
+import type { ChordSettings } from '../settings.ts'
+import { clearChordPointers, isKeyStoreEmpty, setSuccessorList, storeChordKeys, successorListOf } from '../state.ts'
+import type { CorrectedMaintenanceRules } from './correctedMaintenance.ts'
+import { beginChordRequest, type ChordContext, hasPendingChordRequest } from './requests.ts'
+import { chordNextHop } from './routing.ts'
+import { deleteTransferredKeys, replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
+
+type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }>
+
+/**
+ * Returns the successor for a node that joins right after this node. A node that rejoins after a crash may still be in
+ * this node's list, so it is skipped. If the result is too far ahead, stabilize corrects it.
+ */
+function successorForJoiner(n: ChordState, joining: DhtId, self: DhtId): DhtId {
+  return [...successorListOf(n), ...n.fingers].find((id) => id !== joining) ?? self
+}
+
+/** Membership changes: create, join (slides 15 and 16) and leave (Stoica et al. 2003, section IV-E.4). */
+export function createChordMembership(settings: ChordSettings, corrected: CorrectedMaintenanceRules | undefined) {
+  const { successors: length, size } = settings
+
+  function create(n: ChordState, ctx: ChordContext): void {
+    clearChordPointers(n)
+    // In the `corrected` variant, the successor list is full from the start.
+    const entries = corrected === undefined ? 1 : length
+    setSuccessorList(
+      n,
+      Array.from({ length: entries }, () => ownDhtId(ctx)),
+      length,
+    )
+    if (corrected !== undefined) n.predecessor = ownDhtId(ctx)
+    ctx.announce?.({
+      line: 'create.succ',
+      says: say`Node ${nodeSegment(ctx.self)} runs create() and starts a new ring in which it is its own successor`,
+      milestone: chordMilestones.createRing(ownDhtId(ctx)),
+    })
+  }
+
+  /** `n.join(n′)` (slides 15 and 16): the joining node asks a known node to find its successor. */
+  function join(n: ChordState, via: DhtId, ctx: ChordContext): void {
+    clearChordPointers(n)
+    const id = ownDhtId(ctx)
+    if (settings.waits) {
+      const query: ChordQuery = { do: 'join', key: id, origin: id, operation: 0, path: [id] }
+      const request = beginChordRequest(n, via, { for: 'join' }, settings, ctx)
+      ctx.send(via, { kind: 'query', query, owner: false, request })
+    } else ctx.send(via, { kind: 'join', node: id })
+    ctx.announce?.({
+      line: 'join.ask',
+      value: `n′ = ${via}`,
+      says: say`Node ${nodeSegment(ctx.self)} runs join() to find its successor`,
+      sends: say`sends ${callSegment(`join(${ctx.self})`)} to node ${nodeSegment(via)}, the only ring member that it knows`,
+      milestone: chordMilestones.sendJoin(),
+    })
+  }
+
+  /** `n.find_successor(id)`: routes a join request to the node that precedes the new node. */
+  function find(n: ChordState, joining: DhtId, ctx: ChordContext): void {
+    const hop = chordNextHop(n, ownDhtId(ctx), joining, settings)
+    if (hop === null) {
+      const label = callSegment(`join(${joining})`)
+      ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} discards ${label}, because it has no successor yet` })
+      return
+    }
+    const successor = hop.owner ? successorForJoiner(n, joining, ownDhtId(ctx)) : (n.successor as DhtId)
+    ctx.explain?.({
+      line: 'find.if',
+      value: `${joining} ∈ (${ctx.self}, ${successor}]`,
+      outcome: hop.owner,
+    })
+    if (hop.owner) {
+      ctx.send(joining, { kind: 'joined', successor })
+      ctx.explain?.({
+        line: 'find.return',
+        value: `${successor}`,
+        says: say`Node ${nodeSegment(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${nodeSegment(successor)}`,
+        sends: say`replies to node ${nodeSegment(joining)} with ${callSegment(`succ = ${successor}`)}`,
+      })
+      return
+    }
+    const { next } = hop
+    ctx.send(next, { kind: 'join', node: joining })
+    const label = callSegment(`join(${joining})`)
+    ctx.explain?.({
+      line: 'find.forward',
+      value: `${next}.find_successor(${joining})`,
+      says:
+        next === successor
+          ? say`Node ${nodeSegment(ctx.self)} runs find_successor(${joining}), but identifier ${joining} lies beyond its successor, node ${nodeSegment(next)}`
+          : say`Node ${nodeSegment(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${describeNextHop(n, next)}`,
+      sends: say`forwards ${label} to node ${nodeSegment(next)}`,
+    })
+  }
+
+  /**
+   * Runs on the node that precedes a joining node. Sends the new node its successor or, in the `corrected` variant, the
+   * whole successor list.
+   */
+  function welcome(n: ChordState, { key: joining }: ChordQuery, found: DhtId, ctx: ChordContext): void {
+    if (corrected?.isBusy(n)) return corrected.defer(n, { from: joining, about: 'join' }, ctx)
+    if (corrected !== undefined) corrected.dropUntil(n, found, ctx)
+    const list = successorListOf(n).filter((id) => id !== joining)
+    const successor = found === joining ? successorForJoiner(n, joining, ownDhtId(ctx)) : found
+    if (corrected === undefined) ctx.send(joining, { kind: 'joined', successor })
+    else {
+      const full = list.length === 0 ? [successor] : list
+      while (full.length < length) full.push(((full[full.length - 1] as DhtId) + 1) % size)
+      const [first, ...backups] = full as [DhtId, ...DhtId[]]
+      ctx.send(joining, { kind: 'joined', successor: first, backups, predecessor: ownDhtId(ctx) })
+    }
+    ctx.explain?.({
+      line: 'find.return',
+      value: `${successor}`,
+      says: say`Node ${nodeSegment(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${nodeSegment(successor)}`,
+      sends: say`replies to node ${nodeSegment(joining)} with ${callSegment(`succ = ${successor}`)}${corrected ? ' and its successor list' : ''}`,
+    })
+  }
+
+  /** Handles the reply to a join request. Returns whether the join is now complete. */
+  function joined(n: ChordState, message: Message<'joined'>, ctx: ChordContext): boolean {
+    const { successor, backups = [], predecessor } = message
+    if (n.successor !== null || hasPendingChordRequest(n, ['takeOver'])) {
+      ctx.explain?.({
+        says: say`Node ${nodeSegment(ctx.self)} ignores this reply, because its join request has already been answered`,
+      })
+      return false
+    }
+    if (settings.variant === 'paper') {
+      const request = beginChordRequest(n, successor, { for: 'takeOver' }, settings, ctx)
+      ctx.send(successor, { kind: 'askSuccessors', request })
+      ctx.explain?.({ line: 'join.ask', value: `${successor}` })
+      ctx.announce?.({
+        line: 'join.list',
+        says: say`Node ${nodeSegment(ctx.self)} learns that its successor is node ${nodeSegment(successor)}`,
+        sends: say`asks node ${nodeSegment(successor)} to send its successor list`,
+        milestone: chordMilestones.findSuccessor(ownDhtId(ctx), successor),
+      })
+      return false
+    }
+    setSuccessorList(n, [successor, ...backups], length)
+    if (predecessor !== undefined) n.predecessor = predecessor
+    ctx.announce?.({
+      line: 'join.ask',
+      value: `${successor}`,
+      says: say`Node ${nodeSegment(ctx.self)} receives the reply to its join request and ${changeSegment(`changes its successor from nil to node ${successor}`)}`,
+      milestone: chordMilestones.findSuccessor(ownDhtId(ctx), successor),
+    })
+    return true
+  }
+
+  /** Completes a join by copying the successor's list, as in the authors' simulator. */
+  function takeOver(n: ChordState, successor: DhtId, successorsList: readonly DhtId[], ctx: ChordContext): void {
+    const others = successorsList.filter((id) => id !== successor && id !== ctx.self)
+    setSuccessorList(n, [successor, ...others], length)
+    const list = successorListOf(n)
+    ctx.announce?.({
+      line: 'join.list',
+      value: formatNodeIds(list),
+      says:
+        list.length === 1
+          ? say`Node ${nodeSegment(ctx.self)} ${changeSegment(`sets its successor to node ${successor}`)}`
+          : say`Node ${nodeSegment(ctx.self)} ${changeSegment(`sets its successor list to ${formatSuccessorList(list)}`)}`,
+      milestone: chordMilestones.join(ownDhtId(ctx)),
+    })
+  }
+
+  /** Fails a join because the successor is dead. The node stays outside the ring and may try again. */
+  function joinFails(successor: DhtId, ctx: ChordContext): void {
+    ctx.announce?.({
+      line: 'join.list',
+      says: say`Node ${nodeSegment(ctx.self)} gets no reply from its successor, node ${nodeSegment(successor)}, so the join fails`,
+      milestone: chordMilestones.joinFailed(),
+    })
+    ctx.explain?.({ says: say`It can try again after the ring has stabilized` })
+  }
+
+  /**
+   * A voluntary departure: the node introduces its neighbors to each other and transfers its keys. With timeouts, it
+   * stops only after a successor has acknowledged the keys.
+   */
+  function leave(n: ChordState, ctx: ChordContext): void {
+    ctx.announce?.({
+      says: say`Node ${nodeSegment(ctx.self)} leaves the ring`,
+      milestone: chordMilestones.leave(ownDhtId(ctx)),
+    })
+    if (n.successor === null || n.successor === ctx.self) return depart(n, ctx)
+    transferAllKeys(n, n.successor, ctx)
+    if (!settings.waits) departAfter(n, { ...n.keys }, ctx)
+  }
+
+  function transferAllKeys(n: ChordState, successor: DhtId, ctx: ChordContext): void {
+    const keys = { ...n.keys }
+    const waiting = { for: 'leave', keys: { ...keys } } as const
+    const request = settings.waits ? beginChordRequest(n, successor, waiting, settings, ctx) : undefined
+    // Zave's protocol has no leave message; other nodes detect the departure as a failure. Only the keys are
+    // transferred.
+    if (corrected === undefined) ctx.send(successor, { ...leaveMessage(n, ctx), keys, request })
+    else ctx.send(successor, { kind: 'transfer', keys, request })
+    const label = callSegment(`leave(${ctx.self})`)
+    ctx.explain?.({
+      line: 'leave.successor',
+      value: `${successor}`,
+      sends: say`sends ${corrected === undefined ? label : 'its keys'} to its successor (node ${nodeSegment(successor)})`,
+    })
+  }
+
+  function leaveMessage({ predecessor, successor, backups }: ChordState, ctx: ChordContext) {
+    const others = length > 1 ? [...backups] : undefined
+    return { kind: 'leaving', node: ownDhtId(ctx), predecessor, successor, backups: others } as const
+  }
+
+  /** Retries the transfer with the next successor, because the first one is dead or is also leaving. */
+  function leavesInVain(n: ChordState, dead: DhtId, ctx: ChordContext): void {
+    ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}` })
+    const next = successorListOf(n).find((id, i, list) => i > list.indexOf(dead) && id !== ctx.self)
+    if (next === undefined) return depart(n, ctx)
+    const list = successorListOf(n)
+    setSuccessorList(n, list.slice(list.indexOf(next)), length)
+    transferAllKeys(n, next, ctx)
+  }
+
+  /** Departs after a key transfer. Keys that users have written since then are transferred first. */
+  function departAfter(n: ChordState, transferred: ChordKeyStore, ctx: ChordContext): void {
+    deleteTransferredKeys(n, transferred)
+    if (isKeyStoreEmpty(n.keys) || n.successor === null) depart(n, ctx)
+    else transferAllKeys(n, n.successor, ctx)
+  }
+
+  function depart(n: ChordState, ctx: ChordContext): void {
+    const { successor, predecessor } = n
+    const notifiesPredecessor = predecessor !== null && predecessor !== ctx.self && predecessor !== successor
+    if (notifiesPredecessor && corrected === undefined) {
+      ctx.send(predecessor, { ...leaveMessage(n, ctx), keys: {} })
+      ctx.explain?.({
+        line: 'leave.predecessor',
+        value: `${predecessor}`,
+        sends: say`sends ${callSegment(`leave(${ctx.self})`)} to its predecessor (node ${nodeSegment(predecessor)})`,
+      })
+    }
+    if (n.periodic) n.periodic = false
+    ctx.stop()
+  }
+
+  function neighbourLeaves(n: ChordState, message: Message<'leaving'>, ctx: ChordContext): void {
+    const changes: Sentence[] = []
+    const { node: gone, backups = [] } = message
+    if (gone === n.predecessor) {
+      n.predecessor = message.predecessor
+      changes.push(say`predecessor ${changeSegment(`from ${gone} to ${n.predecessor ?? 'nil'}`)}`)
+      ctx.explain?.({ line: 'left.predecessor' })
+    }
+    if (gone === n.successor && settings.code.has('left.successor')) {
+      if (message.successor === null) n.successor = null
+      else setSuccessorList(n, [message.successor, ...backups], length)
+      changes.push(say`successor ${changeSegment(`from ${gone} to ${n.successor ?? 'nil'}`)}`)
+      ctx.explain?.({ line: 'left.successor' })
+    } else if (n.backups.includes(gone)) {
+      n.backups = Object.freeze(n.backups.filter((id) => id !== gone))
+      changes.push(say`successor list ${changeSegment(`to ${formatSuccessorList(successorListOf(n))}`)}`)
+    }
+    const [first, second] = changes
+    if (first === undefined)
+      ctx.explain?.({
+        says: say`Node ${nodeSegment(ctx.self)} learns that node ${nodeSegment(gone)} is leaving, but changes no pointer`,
+      })
+    else
+      ctx.explain?.({
+        says: say`Node ${nodeSegment(ctx.self)} learns that node ${nodeSegment(gone)} is leaving, so it changes its ${first}${second ? say` and its ${second}` : ''}`,
+      })
+    if (!isKeyStoreEmpty(message.keys)) {
+      storeChordKeys(n, message.keys)
+      ctx.explain?.({
+        line: 'left.keys',
+        says: say`It ${changeSegment(`takes over ${formatKeysPhrase(message.keys)}`)}`,
+      })
+      // These keys arrive here even if a closer predecessor has joined, so pass on the keys that it owns.
+      if (settings.replicas === 1 && n.predecessor !== null) transferKeysToPredecessor(n, n.predecessor, settings, ctx)
+    }
+    replicateOwnedKeys(n, settings, ctx)
+  }
+
+  return {
+    create,
+    join,
+    find,
+    welcome,
+    joined,
+    takeOver,
+    joinFails,
+    leave,
+    leavesInVain,
+    departAfter,
+    neighbourLeaves,
+  }
+}

@@ -1,0 +1,42 @@
+import type { OperationId } from '../../../engine/kernel/role.ts'
+import type { ChordRouting, ChordState } from '../messages.ts'
+import type { ChordSettings } from '../settings.ts'
+import type { ChordContext } from './requests.ts'
+
+/**
+ * A generous average for the dead nodes that a lookup meets per hop. Reaching it requires more than half of the ring to
+ * be down.
+ */
+const MAX_TIMEOUTS_PER_HOP = 8
+/** Lookups by successors are not expected to take more hops than this. */
+const MAX_SUCCESSOR_HOPS = 20_000
+
+/**
+ * Returns the worst-case duration of a lookup, in request timeouts. A lookup by fingers takes at most one hop per
+ * identifier bit.
+ */
+function maxTimeouts(routing: ChordRouting, { bits, size }: ChordSettings): number {
+  return routing === 'finger' ? MAX_TIMEOUTS_PER_HOP * bits : Math.min(size, MAX_SUCCESSOR_HOPS)
+}
+
+/** Starts the overall timeout of a user's operation, because a node may crash after it has accepted the query. */
+export function startChordOperationTimeout(
+  n: ChordState,
+  operation: OperationId,
+  routing: ChordRouting,
+  settings: ChordSettings,
+  ctx: ChordContext,
+): void {
+  if (!settings.waits) return
+  const delay_us = maxTimeouts(routing, settings) * settings.timeout_us
+  const timer = ctx.setTimer({ kind: 'unanswered', operation }, delay_us, 'foreground')
+  n.unanswered = { ...n.unanswered, [operation]: timer }
+}
+
+/** Cancels the overall timeout of an operation that has succeeded or failed. */
+export function cancelChordOperationTimeout(n: ChordState, operation: OperationId, ctx: ChordContext): void {
+  const timer = n.unanswered?.[operation]
+  if (timer === undefined) return
+  ctx.cancelTimer(timer)
+  delete (n.unanswered as Record<OperationId, unknown>)[operation]
+}

@@ -1,0 +1,237 @@
+import { callSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { endDhtRequest, findPendingRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import {
+  type ChordCommand,
+  type ChordMessage,
+  type ChordState,
+  type ChordTimer,
+  chordMessageLabel,
+  type PendingChordRequest,
+} from '../messages.ts'
+import type { ChordSettings } from '../settings.ts'
+import { createCorrectedMaintenance } from './correctedMaintenance.ts'
+import { createFingerMaintenance } from './fixFingers.ts'
+import { createLookupHandlers } from './lookup.ts'
+import { createChordMembership } from './membership.ts'
+import { createPeriodicMaintenance } from './periodicMaintenance.ts'
+import {
+  type ChordContext,
+  clearChordRequests,
+  hasPendingChordRequest,
+  replaceRequestTimer,
+  requestTimerKind,
+} from './requests.ts'
+import { createChordMaintenance } from './stabilization.ts'
+import { deleteTransferredKeys, receiveTransferredKeys, releaseKeyReplicas, storeKeyReplicas } from './storage.ts'
+
+export type ChordRole = Role<ChordState, ChordMessage, ChordTimer, ChordCommand>
+
+/** A node waits at least this many timeouts for a deferred reply. */
+const DEFERRED_REPLY_TIMEOUTS = 10
+
+/**
+ * Assembles a Chord node from the parts of the protocol that the settings select. The default is the node of CS162
+ * slides 13 to 28: successor pointers, join, stabilize and notify. That version has no timeouts, so a lost message is
+ * not retried until the next stabilize.
+ */
+export function chordNodeRole(settings: ChordSettings): ChordRole {
+  const standardRules = createChordMaintenance(settings)
+  const corrected =
+    settings.variant === 'corrected' ? createCorrectedMaintenance(standardRules, settings, resumeJoin) : undefined
+  const rules = corrected ?? standardRules
+  const members = createChordMembership(settings, corrected)
+  const lookup = createLookupHandlers(settings, {
+    welcome: members.welcome,
+    fingerFound: (n, query, id, ctx) => fingers.found(n, query, id, ctx),
+  })
+  const fingers = createFingerMaintenance(settings, lookup.start)
+  const periodic = createPeriodicMaintenance(settings)
+
+  function resumeJoin(n: ChordState, joining: DhtId, ctx: ChordContext): void {
+    lookup.start(n, { do: 'join', key: joining, origin: joining, operation: 0, path: [] }, ctx)
+  }
+
+  /** A node that has not joined a ring ignores requests, so other nodes treat it as dead. */
+  const isOutside = (n: ChordState) => settings.waits && n.successor === null
+
+  /** Acknowledges a key transfer, unless this node is leaving too. Returns whether the node accepts the keys. */
+  function acceptKeys(
+    n: ChordState,
+    { request }: { readonly request?: number },
+    from: DhtId,
+    ctx: ChordContext,
+  ): boolean {
+    if (request === undefined) return true
+    const leaves = hasPendingChordRequest(n, ['leave'])
+    if (leaves)
+      ctx.explain?.({
+        says: say`Node ${nodeSegment(ownDhtId(ctx))} does not accept the keys, because it is leaving the ring too`,
+      })
+    else ctx.send(from, { kind: 'ack', request })
+    return !leaves
+  }
+
+  /** Completes a key transfer or a departure once the keys are acknowledged. */
+  function onTransferAcknowledged(n: ChordState, waiting: PendingChordRequest | undefined, ctx: ChordContext): void {
+    if (waiting?.for === 'handOver') deleteTransferredKeys(n, waiting.keys)
+    if (waiting?.for === 'leave') members.departAfter(n, waiting.keys, ctx)
+  }
+
+  function requestTimedOut(n: ChordState, request: number, ctx: ChordContext): void {
+    const waiting = endDhtRequest(n, request, ctx)
+    if (waiting?.for === 'hop') lookup.hopTimedOut(n, waiting, ctx)
+    else if (waiting?.for === 'leave') members.leavesInVain(n, waiting.to, ctx)
+    else if (waiting?.for === 'takeOver') members.joinFails(waiting.to, ctx)
+    else if (waiting !== undefined) rules.timedOut(n, waiting, ctx)
+  }
+
+  /** Extends the timeout of a request whose receiver is alive but will reply later. */
+  function onReplyDeferred(n: ChordState, request: number | undefined, from: DhtId, ctx: ChordContext): void {
+    const waiting = findPendingRequest(n, request)
+    if (waiting === undefined) return lookup.late(from, ctx)
+    ctx.cancelTimer(waiting.timer)
+    // Randomize the delay, so that nodes that wait for each other in a cycle do not all give up at once.
+    const delay_us = settings.timeout_us * (DEFERRED_REPLY_TIMEOUTS + ctx.choose(DEFERRED_REPLY_TIMEOUTS))
+    const kind = requestTimerKind(waiting, settings)
+    const timer = ctx.setTimer({ kind: 'patience', request: request as number }, delay_us, kind)
+    replaceRequestTimer(n, waiting, timer)
+    ctx.announce?.({
+      says: say`Node ${nodeSegment(ctx.self)} extends its timeout, because node ${nodeSegment(from)} has asked it to wait`,
+      routine: true,
+    })
+  }
+
+  /**
+   * Handles a received successor list. A joining node adopts it and stabilizes immediately; otherwise it is part of
+   * maintenance.
+   */
+  function onSuccessorList(
+    n: ChordState,
+    message: Extract<ChordMessage, { kind: 'successors' }>,
+    from: DhtId,
+    ctx: ChordContext,
+  ): void {
+    const waiting = findPendingRequest(n, message.request)
+    if (waiting?.for !== 'takeOver') return rules.successorsTold(n, message, from, ctx)
+    endDhtRequest(n, message.request, ctx)
+    members.takeOver(n, from, message.successors, ctx)
+    rules.stabilize(n, ctx)
+    periodic.start(n, ctx)
+  }
+
+  function onDeferredReplyTimeout(n: ChordState, request: number, ctx: ChordContext): void {
+    const waiting = endDhtRequest(n, request, ctx)
+    if (waiting !== undefined) corrected?.abandon(n, waiting, ctx)
+  }
+
+  function runMaintenance(
+    n: ChordState,
+    subject: 'stabilize' | 'fixFingers' | 'checkPredecessor',
+    ctx: ChordContext,
+  ): void {
+    if (subject === 'fixFingers') return fingers.fixNext(n, ctx)
+    rules[subject](n, ctx)
+    // The paper's stabilize does not copy the successor list, so run Zave's reconcile together with it.
+    if (subject === 'stabilize' && settings.variant === 'paper') rules.reconcile(n, ctx)
+  }
+
+  return {
+    onCommand(n, command, ctx) {
+      switch (command.do) {
+        case 'create':
+          members.create(n, ctx)
+          return periodic.start(n, ctx)
+        case 'join':
+          return members.join(n, command.via, ctx)
+        case 'stabilize':
+        case 'reconcile':
+        case 'update':
+        case 'checkPredecessor':
+          return rules[command.do](n, ctx)
+        case 'fixFingers':
+          return fingers.fixAll(n, ctx)
+        case 'start':
+          return periodic.start(n, ctx)
+        case 'leave':
+          return members.leave(n, ctx)
+        default:
+          return lookup.ask(n, command, ctx)
+      }
+    },
+
+    onMessage(n, message, sender, ctx) {
+      const from = sender as DhtId
+      switch (message.kind) {
+        case 'query':
+          return isOutside(n) ? ignoreMessage(message, ctx) : lookup.arrives(n, message, from, ctx)
+        case 'answer':
+          return lookup.answered(n, message, ctx)
+        case 'join':
+          return members.find(n, message.node, ctx)
+        case 'joined':
+          if (members.joined(n, message, ctx)) periodic.start(n, ctx)
+          return
+        case 'askPredecessor':
+          return isOutside(n) ? ignoreMessage(message, ctx) : rules.tellPredecessor(n, from, message.request, ctx)
+        case 'predecessor':
+          return rules.predecessorTold(n, message, from, ctx)
+        case 'notify':
+          return rules.notify(n, message.node, ctx)
+        case 'askSuccessors':
+          return isOutside(n) ? ignoreMessage(message, ctx) : rules.tellSuccessors(n, from, message.request, ctx)
+        case 'successors':
+          return onSuccessorList(n, message, from, ctx)
+        case 'ping':
+          return isOutside(n) ? ignoreMessage(message, ctx) : rules.pong(from, message.request, ctx)
+        case 'ack':
+          return onTransferAcknowledged(n, lookup.accepted(n, message, from, ctx), ctx)
+        case 'wait':
+          return onReplyDeferred(n, message.request, from, ctx)
+        case 'ask':
+          return isOutside(n) ? ignoreMessage(message, ctx) : lookup.tellNext(n, message, from, ctx)
+        case 'next':
+          return lookup.toldNext(n, message, from, ctx)
+        case 'failed':
+          return lookup.failed(n, message, from, ctx)
+        case 'transfer':
+          if (!acceptKeys(n, message, from, ctx)) return
+          return receiveTransferredKeys(n, message.keys, from, settings, ctx)
+        case 'replicate':
+          return storeKeyReplicas(n, message.keys, from, ctx)
+        case 'release':
+          return releaseKeyReplicas(n, message.keys, from, ctx)
+        case 'leaving':
+          if (!acceptKeys(n, message, from, ctx)) return
+          return members.neighbourLeaves(n, message, ctx)
+      }
+    },
+
+    onTimer(n, timer, ctx) {
+      switch (timer.kind) {
+        case 'timeout':
+          return requestTimedOut(n, timer.request, ctx)
+        case 'patience':
+          return onDeferredReplyTimeout(n, timer.request, ctx)
+        case 'unanswered':
+          return lookup.unanswered(n, timer.operation, ctx)
+        default:
+          periodic.again(timer.kind, ctx)
+          if (n.successor !== null) runMaintenance(n, timer.kind, ctx)
+      }
+    },
+
+    onRecover(n, ctx) {
+      clearChordRequests(n)
+      if (n.periodic) n.periodic = false
+      periodic.start(n, ctx)
+    },
+  }
+
+  function ignoreMessage(message: ChordMessage, ctx: ChordContext): void {
+    const subject = callSegment(chordMessageLabel(message))
+    ctx.explain?.({
+      says: say`Node ${nodeSegment(ownDhtId(ctx))} ignores ${subject}, because it has not joined a ring`,
+    })
+  }
+}

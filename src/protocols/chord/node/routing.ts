@@ -1,0 +1,73 @@
+import { type DhtId, inHalfOpenInterval, inOpenInterval } from '../../dht/identifiers.ts'
+import type { DhtNextHop } from '../../dht/simulateLookup.ts'
+import type { ChordState } from '../messages.ts'
+import type { ChordSettings } from '../settings.ts'
+
+const NOBODY: readonly DhtId[] = []
+
+/**
+ * One step of `n.find_successor(key)`: either the successor owns the key, or the query goes to the closest preceding
+ * node. Skips the nodes in `dead`, and returns null if no node is left.
+ */
+export function chordNextHop(
+  n: Readonly<ChordState>,
+  self: DhtId,
+  key: DhtId,
+  settings: Pick<ChordSettings, 'routing' | 'bits'>,
+  dead: readonly DhtId[] = NOBODY,
+): DhtNextHop | null {
+  const successor = firstLiveSuccessor(n, dead)
+  if (successor === null) return null
+  if (inHalfOpenInterval(key, self, successor)) return { next: successor, owner: true }
+  if (settings.routing === 'successor') return { next: successor, owner: false }
+  return { next: closestPreceding(n, self, key, successor, settings.bits, dead), owner: false }
+}
+
+/**
+ * Returns the first successor that is not known to be dead. If the whole list is dead, returns the nearest finger,
+ * which may be too far ahead (Stoica et al. 2003, section IV-E.3).
+ */
+export function firstLiveSuccessor(n: Readonly<ChordState>, dead: readonly DhtId[]): DhtId | null {
+  const { successor, backups, fingers } = n
+  if (successor === null || dead.length === 0 || !dead.includes(successor)) return successor
+  for (const backup of backups) if (!dead.includes(backup)) return backup
+  for (const finger of fingers) if (!dead.includes(finger)) return finger
+  return null
+}
+
+/**
+ * `n.closest_preceding_node(key)`: the last node before the key among the fingers and the successor list
+ * (Stoica et al. 2003, figure 5 and section IV-E.3).
+ */
+function closestPreceding(
+  { fingers, backups }: Readonly<ChordState>,
+  self: DhtId,
+  key: DhtId,
+  successor: DhtId,
+  bits: number,
+  dead: readonly DhtId[],
+): DhtId {
+  let best = successor
+  for (let i = Math.min(fingers.length - 1, furthestFinger(self, key, bits)); i >= 0; i--) {
+    const finger = fingers[i] as DhtId
+    if (inOpenInterval(finger, self, key) && (dead.length === 0 || !dead.includes(finger))) {
+      best = finger
+      break
+    }
+  }
+  for (let i = backups.length - 1; i >= 0; i--) {
+    const backup = backups[i] as DhtId
+    if (!inOpenInterval(backup, best, key)) continue
+    if (dead.length === 0 || !dead.includes(backup)) return backup
+  }
+  return best
+}
+
+/**
+ * Returns the index of the highest finger that can precede the key, or -1 if none can. Finger i is at least 2^i away.
+ */
+function furthestFinger(self: DhtId, key: DhtId, bits: number): number {
+  // Shift the distance minus 1 into the top `bits` bits. The number of leading zeros then gives its bit length.
+  const distance = (key - self - 1) << (32 - bits)
+  return bits - 1 - Math.clz32(distance)
+}

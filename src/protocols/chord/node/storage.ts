@@ -1,0 +1,158 @@
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
+import { ownDhtId } from '../../dht/pendingRequests.ts'
+import { type ChordKeyStore, type ChordState, formatKeysLabel, formatKeysPhrase } from '../messages.ts'
+import type { ChordSettings } from '../settings.ts'
+import { isKeyStoreEmpty, storeChordKeys, successorListOf } from '../state.ts'
+import { beginChordRequest, type ChordContext } from './requests.ts'
+
+/**
+ * Transfers to a new predecessor the keys that it now owns (slide 9). With replication, this node keeps them as
+ * replicas.
+ */
+export function transferKeysToPredecessor(
+  n: ChordState,
+  predecessor: DhtId,
+  settings: ChordSettings,
+  ctx: ChordContext,
+): void {
+  if (!settings.code.has('notify.transfer')) return
+  const transferred: Record<DhtId, string> = {}
+  for (const text in n.keys) {
+    const k = Number(text)
+    if (!inHalfOpenInterval(k, predecessor, ownDhtId(ctx))) transferred[k] = n.keys[k] as string
+  }
+  if (isKeyStoreEmpty(transferred)) return
+  transferKeys(n, predecessor, transferred, settings, ctx)
+  ctx.explain?.({
+    line: 'notify.transfer',
+    value: formatKeysLabel(transferred),
+    sends: say`transfers ${callSegment(formatKeysPhrase(transferred))} to the new owner, node ${nodeSegment(predecessor)}`,
+  })
+}
+
+/** Sends keys to their owner. With timeouts, this node keeps them until the transfer is acknowledged. */
+function transferKeys(
+  n: ChordState,
+  owner: DhtId,
+  keys: ChordKeyStore,
+  settings: ChordSettings,
+  ctx: ChordContext,
+): void {
+  const moves = settings.replicas === 1
+  const waits = moves && settings.waits
+  const request = waits ? beginChordRequest(n, owner, { for: 'handOver', keys: { ...keys } }, settings, ctx) : undefined
+  if (moves && !waits) deleteTransferredKeys(n, keys)
+  ctx.send(owner, { kind: 'transfer', keys, request })
+}
+
+/** Deletes keys that were transferred, except those whose values have changed since. */
+export function deleteTransferredKeys(n: ChordState, keys: ChordKeyStore): void {
+  for (const text in keys) if (n.keys[Number(text)] === keys[Number(text)]) delete n.keys[Number(text)]
+}
+
+/**
+ * Forwards a key that was just written if this node's predecessor owns it. This happens when the predecessor is new and
+ * the node before it does not know about it yet.
+ */
+export function forwardKeyToOwner(n: ChordState, k: DhtId, settings: ChordSettings, ctx: ChordContext): void {
+  const { predecessor } = n
+  if (predecessor === null || predecessor === ctx.self || inHalfOpenInterval(k, predecessor, ownDhtId(ctx))) return
+  const keys = { [k]: n.keys[k] as string }
+  transferKeys(n, predecessor, keys, settings, ctx)
+  ctx.explain?.({
+    line: 'notify.transfer',
+    value: formatKeysLabel(keys),
+    sends: say`transfers ${callSegment(formatKeysPhrase(keys))} to the owner, node ${nodeSegment(predecessor)}`,
+  })
+}
+
+export function receiveTransferredKeys(
+  n: ChordState,
+  keys: ChordKeyStore,
+  from: DhtId,
+  settings: ChordSettings,
+  ctx: ChordContext,
+): void {
+  storeChordKeys(n, keys)
+  ctx.explain?.({
+    line: 'take.store',
+    says: say`Node ${nodeSegment(ctx.self)} receives and stores ${changeSegment(formatKeysPhrase(keys))}, which node ${nodeSegment(from)} has transferred to it`,
+  })
+  if (settings.replicas > 1) return replicateOwnedKeys(n, settings, ctx)
+  // A closer predecessor may have joined while the keys were in flight. If the predecessor sent them, it is leaving.
+  if (n.predecessor !== null && n.predecessor !== from) transferKeysToPredecessor(n, n.predecessor, settings, ctx)
+}
+
+/** Returns the nodes that store replicas of this node's keys: the next `replicas` - 1 successors (slide 31). */
+function replicaHolders(n: ChordState, settings: ChordSettings, self: DhtId): DhtId[] {
+  const others = successorListOf(n).filter((id) => id !== self)
+  return others.slice(0, settings.replicas - 1)
+}
+
+/**
+ * Restores the replicas of this node's keys after its range or its successors have changed. Sends the keys to the
+ * replica holders, and tells the next successor to delete its replicas.
+ */
+export function replicateOwnedKeys(n: ChordState, settings: ChordSettings, ctx: ChordContext): void {
+  if (settings.replicas === 1 || n.predecessor === null) return
+  const own: Record<DhtId, string> = {}
+  for (const text in n.keys) {
+    if (inHalfOpenInterval(Number(text), n.predecessor, ownDhtId(ctx)))
+      own[Number(text)] = n.keys[Number(text)] as string
+  }
+  replicateChordKeys(n, own, settings, ctx)
+}
+
+/** Sends `keys`, which this node owns, to the replica holders. */
+export function replicateChordKeys(
+  n: ChordState,
+  keys: ChordKeyStore,
+  settings: ChordSettings,
+  ctx: ChordContext,
+): void {
+  const names = Object.keys(keys)
+  if (names.length === 0 || settings.replicas === 1) return
+  const to = replicaHolders(n, settings, ownDhtId(ctx))
+  for (const holder of to) ctx.send(holder, { kind: 'replicate', keys: { ...keys } })
+  const beyond = successorListOf(n)[settings.replicas - 1]
+  if (beyond !== undefined && beyond !== ctx.self && !to.includes(beyond)) {
+    ctx.send(beyond, { kind: 'release', keys: names.map(Number) })
+  }
+  if (to.length === 0) return
+  ctx.explain?.({
+    line: 'replicate.send',
+    value: to.join(', '),
+    sends: say`replicates ${callSegment(formatKeysPhrase(keys))} to ${to.length === 1 ? 'node' : 'nodes'} ${to.flatMap((id, i) => (i === 0 ? [nodeSegment(id)] : [i === to.length - 1 ? ' and ' : ', ', nodeSegment(id)]))}`,
+  })
+}
+
+export function storeKeyReplicas(n: ChordState, keys: ChordKeyStore, from: DhtId, ctx: ChordContext): void {
+  const isNew = Object.keys(keys).some((key) => n.keys[Number(key)] !== keys[Number(key)])
+  if (isNew) storeChordKeys(n, keys)
+  ctx.announce?.({
+    line: 'replicate.keep',
+    says: isNew
+      ? say`Node ${nodeSegment(ctx.self)} ${changeSegment(`stores a replica of ${formatKeysPhrase(keys)}`)} for the owner, node ${nodeSegment(from)}`
+      : say`Node ${nodeSegment(ctx.self)} already has the replica of ${formatKeysPhrase(keys)} that node ${nodeSegment(from)} sent, so nothing changes`,
+    ...(isNew ? {} : { routine: true }),
+  })
+}
+
+/** Deletes replicas that their owner no longer needs on this node. */
+export function releaseKeyReplicas(n: ChordState, keys: readonly DhtId[], from: DhtId, ctx: ChordContext): void {
+  const dropped = keys.filter(
+    (key) =>
+      n.keys[key] !== undefined && !(n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, ownDhtId(ctx))),
+  )
+  for (const key of dropped) delete n.keys[key]
+  const label = `${dropped.length === 1 ? 'key' : 'keys'} ${dropped.slice(0, 3).join(', ')}`
+  ctx.announce?.({
+    line: 'replicate.release',
+    says:
+      dropped.length > 0
+        ? say`Node ${nodeSegment(ctx.self)} ${changeSegment(`deletes its replica of ${label}`)}, because the owner, node ${nodeSegment(from)}, now keeps its replicas on other nodes`
+        : say`Node ${nodeSegment(ctx.self)} receives a request from node ${nodeSegment(from)} to delete extra replicas, but it has none`,
+    ...(dropped.length > 0 ? {} : { routine: true }),
+  })
+}

@@ -1,0 +1,160 @@
+import type { ResolvedScenarioDocument } from '../../engine/scenario/parse.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import type { DhtId } from './identifiers.ts'
+import { hashNameToId, isDhtName, isPrefixedNumber, MAX_HASHED_NAMES } from './nameHashing.ts'
+import { type NamedScenarioPart, validateHashedNames } from './nameValidation.ts'
+
+/** The names from which identifiers were hashed. A configuration or an action stores the names that appeared in it. */
+export interface HashedNames {
+  readonly nodes?: readonly string[]
+  readonly keys?: readonly string[]
+}
+
+type Kind = keyof HashedNames
+type Fields = Record<string, unknown>
+/** Returns the replacement for a node or a key. */
+type Replace = (found: unknown, kind: Kind) => unknown
+
+export const NAMEABLE_FIELDS: Readonly<Record<string, Kind>> = {
+  nodes: 'nodes',
+  node: 'nodes',
+  via: 'nodes',
+  from: 'nodes',
+  groups: 'nodes',
+  key: 'keys',
+}
+const SCRIPTS = ['actions', 'may', 'solution'] as const
+
+/**
+ * Returns a configuration or an action with every node and key replaced. The input has not been validated, so it may
+ * have any shape.
+ */
+export function mapNodesAndKeys(part: Fields, replace: Replace): Fields {
+  const each = (found: unknown, kind: Kind): unknown =>
+    Array.isArray(found) ? found.map((item) => each(item, kind)) : replace(found, kind)
+  const result = { ...part }
+  for (const [field, kind] of Object.entries(NAMEABLE_FIELDS))
+    if (field === 'nodes' || field === 'groups' ? Array.isArray(part[field]) : field in part)
+      result[field] = each(part[field], kind)
+  if (isObject(part.keys)) {
+    result.keys = Object.fromEntries(Object.entries(part.keys).map(([one, value]) => [replace(one, 'keys'), value]))
+  }
+  return result
+}
+
+/** Applies a function to a scenario's configuration and to each of its actions. */
+export function mapConfigAndActions(document: Fields, changed: (part: Fields, path: string) => Fields): Fields {
+  const result: Fields = { ...document, config: changed(document.config as Fields, 'config') }
+  for (const script of SCRIPTS) {
+    const actions: unknown = document[script]
+    if (Array.isArray(actions))
+      result[script] = actions.map((one: unknown, i) => (isObject(one) ? changed(one, `${script}[${i}]`) : one))
+  }
+  return result
+}
+
+export function savedNamesOf({ names }: Fields, kind: Kind): string[] {
+  const list: unknown = isObject(names) ? names[kind] : undefined
+  return Array.isArray(list) ? list.slice(0, MAX_HASHED_NAMES + 1).filter(isDhtName) : []
+}
+
+/** Replaces the names in a configuration or an action with identifiers, and stores the names under `names`. */
+export function hashNamesInPart<Part extends Fields>(part: Part, bits: number): Part {
+  const found: Partial<Record<Kind, Set<string>>> = {}
+  const result = mapNodesAndKeys(part, (name, kind) => {
+    if (!isDhtName(name)) return name
+    found[kind] ??= new Set(savedNamesOf(part, kind))
+    if (found[kind].size > MAX_HASHED_NAMES) return name
+    found[kind].add(name.normalize())
+    return hashNameToId(name, bits)
+  })
+  const lists = Object.entries(found).map(([kind, names]) => [kind, [...names]])
+  return lists.length === 0
+    ? part
+    : ({ ...result, names: { ...(part.names as HashedNames), ...Object.fromEntries(lists) } } as Fields as Part)
+}
+
+/** Hashes the names in a scenario document, and reports collisions and unknown names. */
+export function resolveScenarioNames(document: Fields): ResolvedScenarioDocument {
+  const { config } = document
+  if (!isObject(config) || !isBits(config.bits)) return { document, faults: [] }
+  const { bits } = config
+  const named: NamedScenarioPart[] = []
+  const resolved = mapConfigAndActions(document, (written, path) => {
+    const part = hashNamesInPart(written, bits)
+    if (part.names !== undefined)
+      named.push({ path, part, nodes: savedNamesOf(part, 'nodes'), keys: savedNamesOf(part, 'keys') })
+    return part
+  })
+  return { document: resolved, faults: named.length === 0 ? [] : validateHashedNames(named, config, bits) }
+}
+
+const isBits = (bits: unknown): bits is number => Number.isInteger(bits) && Number(bits) >= 3 && Number(bits) <= 32
+
+/** A node or a key that has a name. */
+export interface NamedIdentifier {
+  readonly kind: 'node' | 'key'
+  readonly name: string
+  readonly identifier: DhtId
+}
+
+/** Returns all names in a scenario in order of appearance, with nodes before keys. */
+export function listNamedIdentifiers({ config, actions }: Pick<Scenario, 'config' | 'actions'>): NamedIdentifier[] {
+  const { bits } = config as { readonly bits: number }
+  return (['node', 'key'] as const).flatMap((kind) => {
+    const names = new Set([config as Fields, ...actions].flatMap((part) => savedNamesOf(part, `${kind}s`)))
+    return Array.from(names, (name) => ({ kind, name, identifier: hashNameToId(name, bits) }))
+  })
+}
+
+/** Returns the `names` field of a run's result, or an empty object if the scenario has no names. */
+export function namedIdentifiersLegend(scenario: Scenario): Fields {
+  const names = listNamedIdentifiers(scenario)
+  return names.length === 0 ? {} : { names }
+}
+
+/** Replaces a scenario's identifiers with their names, so that the names are hashed again if `bits` changes. */
+export function restoreScenarioNames(scenario: Scenario): Scenario {
+  // Older files contain hashed names such as "0x2c". If they were restored, they would be read as numbers.
+  const byIdentifier = (names: readonly NamedIdentifier[]) =>
+    new Map(
+      names
+        .filter(({ name }) => !isPrefixedNumber(name))
+        .map(({ kind, name, identifier }) => [`${kind}s ${identifier}`, name]),
+    )
+  if (listNamedIdentifiers(scenario).length === 0) return scenario
+  // If a node or a stored key has a name, its identifier is replaced with that name everywhere.
+  const all = byIdentifier(
+    listNamedIdentifiers({
+      ...scenario,
+      actions: scenario.actions.filter((action) => action.do !== 'lookup' && action.do !== 'get'),
+    }),
+  )
+  const { bits } = scenario.config as Fields
+  return mapConfigAndActions({ ...scenario }, ({ names, ...part }) => {
+    const own = byIdentifier(listNamedIdentifiers({ config: { bits, names }, actions: [] }))
+    return mapNodesAndKeys(
+      part,
+      (found, kind) => own.get(`${kind} ${found as DhtId}`) ?? all.get(`${kind} ${found as DhtId}`) ?? found,
+    )
+  }) as unknown as Scenario
+}
+
+/** Returns a scenario with a different identifier length. Its names are hashed again when it is parsed. */
+export function withIdentifierBits(scenario: Scenario, bits: number): Scenario {
+  const written = restoreScenarioNames(scenario)
+  return { ...written, config: { ...(written.config as object), bits } }
+}
+
+/**
+ * Appends bits to every identifier without moving it on the ring. Numbers get zeros, and names get more bits of their
+ * hash.
+ */
+export function widenIdentifiers(scenario: Scenario, bits: number): Scenario {
+  const factor = 2 ** (bits - (scenario.config as { readonly bits: number }).bits)
+  const wider: Replace = (found) => (/^\d+$/.test(found as string) ? Number(found) * factor : found)
+  return mapConfigAndActions({ ...withIdentifierBits(scenario, bits) }, (part) =>
+    hashNamesInPart(mapNodesAndKeys(part, wider), bits),
+  ) as unknown as Scenario
+}

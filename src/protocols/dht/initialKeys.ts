@@ -1,0 +1,19 @@
+import type { RandomStream } from '../../engine/kernel/random.ts'
+import { drawDistinctIntegersInSlices } from './distinctIntegers.ts'
+import { type DhtId, sortIdsAscending } from './identifiers.ts'
+
+/** Returns a scenario's initial keys with their values. Yields periodically while it draws random keys. */
+export function* initialDhtKeys(
+  config: { readonly bits: number; readonly keys: { count: number } | Record<string, string> },
+  workload: RandomStream,
+): Generator<undefined, Iterable<readonly [DhtId, string]>> {
+  if ('count' in config.keys && typeof config.keys.count === 'number') {
+    const drawn = yield* drawDistinctIntegersInSlices(config.keys.count, 2 ** config.bits, workload)
+    return numbered(sortIdsAscending(drawn))
+  }
+  return Object.entries(config.keys as Record<string, string>).map(([key, value]) => [Number(key), value])
+}
+
+function* numbered(keys: readonly DhtId[]): Generator<[DhtId, string]> {
+  for (const key of keys) yield [key, `V${key}`]
+}

@@ -1,0 +1,116 @@
+import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { formatValueForError, type ValidationError } from '../../engine/scenario/validationError.ts'
+import { findIdentifierLookalike } from './identifierLookalikes.ts'
+import type { DhtId } from './identifiers.ts'
+import { hashNameToId, isDhtName, MAX_HASHED_NAMES } from './nameHashing.ts'
+
+type Fields = Record<string, unknown>
+
+/** A configuration or an action after hashing, with the names that it contained. */
+export interface NamedScenarioPart {
+  readonly path: string
+  readonly part: Fields
+  readonly nodes: readonly string[]
+  readonly keys: readonly string[]
+}
+
+/** @param config the configuration before hashing. */
+export function validateHashedNames(
+  parts: readonly NamedScenarioPart[],
+  config: Fields,
+  bits: number,
+): ValidationError[] {
+  const tooMany = parts.flatMap((part) =>
+    (['nodes', 'keys'] as const).flatMap((kind) =>
+      part[kind].length > MAX_HASHED_NAMES
+        ? { path: part.path, text: `at most ${MAX_HASHED_NAMES} ${kind} can have names` }
+        : [],
+    ),
+  )
+  return tooMany.length > 0
+    ? tooMany
+    : [
+        ...validateSavedNames(parts, bits),
+        ...validateNodeNames(parts, config, bits),
+        ...validateKeyNames(parts, config, bits),
+      ]
+}
+
+const collisionError = (path: string, kind: string, other: string, name: string, bits: number): ValidationError => ({
+  path,
+  text: `the ${kind} ${formatValueForError(other)} and ${formatValueForError(name)} both hash to identifier ${hashNameToId(name, bits)} with ${bits} bits. Use more bits or a different name`,
+})
+
+/**
+ * Reports a name that matches no node or key. A saved file contains numbers, which do not change when its `bits` are
+ * edited.
+ */
+function validateSavedNames([first]: readonly NamedScenarioPart[], bits: number): ValidationError[] {
+  if (first?.path !== 'config') return []
+  const nodes = new Set([first.part.nodes].flat())
+  const lost =
+    first.nodes.find((name) => !nodes.has(hashNameToId(name, bits))) ??
+    first.keys.find((name) => !(hashNameToId(name, bits) in Object(first.part.keys)))
+  if (lost === undefined) return []
+  return [
+    {
+      path: 'config.names',
+      text: `${formatValueForError(lost)} hashes to identifier ${hashNameToId(lost, bits)} with ${bits} bits, but no node or key has that identifier. In the scenario, refer to named nodes and keys by name, not by number`,
+    },
+  ]
+}
+
+/**
+ * Reports hash collisions between nodes, and names that no listed or joined node has. A misspelled name could otherwise
+ * hash to any other node.
+ */
+function validateNodeNames(parts: readonly NamedScenarioPart[], config: Fields, bits: number): ValidationError[] {
+  const nameById = new Map<DhtId, string>()
+  const clashes = parts.flatMap(({ path, part, nodes }) =>
+    nodes.flatMap((name) => {
+      const id = hashNameToId(name, bits)
+      if (path !== 'config' && !((part.do === 'join' || part.do === 'create') && part.node === id)) return []
+      const other = nameById.get(id) ?? name
+      nameById.set(id, other)
+      return other === name ? [] : collisionError(path, 'nodes', other, name, bits)
+    }),
+  )
+  if (clashes.length > 0) return clashes
+  const names = new Set(nameById.values())
+  const areHashed = isObject(config.nodes) && config.nodes.placement === 'hash'
+  const isKnown = (name: string) => names.has(name) || (areHashed && /^node \d+(\/\d+)?$/.test(name))
+  return parts.flatMap(({ path, nodes }) =>
+    nodes.flatMap((name) => (isKnown(name) ? [] : unknownNode(path, name, names, bits))),
+  )
+}
+
+function unknownNode(path: string, name: string, known: Iterable<string>, bits: number): ValidationError {
+  const text = `there is no node named ${formatValueForError(name)}`
+  const intended = findIdentifierLookalike(name, { bits })?.intended?.text
+  if (intended === undefined) return { path, text, spelling: { given: name, known } }
+  return { path, text: `${text}. Did you mean the identifier ${intended}?`, suggestions: [intended] }
+}
+
+/**
+ * Reports hash collisions that would overwrite a value or read another key's value. Keys that are only looked up may
+ * share an identifier.
+ */
+function validateKeyNames(parts: readonly NamedScenarioPart[], config: Fields, bits: number): ValidationError[] {
+  const written = Object.keys(isObject(config.keys) ? config.keys : {})
+  const stored = new Map<DhtId, string>(written.filter((item) => !isDhtName(item)).map((item) => [Number(item), item]))
+  const errors: ValidationError[] = []
+  for (const name of written.filter(isDhtName)) {
+    const other = stored.get(hashNameToId(name, bits))
+    if (other !== undefined) errors.push(collisionError('config', 'keys', other, name, bits))
+    stored.set(hashNameToId(name, bits), name)
+  }
+  for (const { path, part, keys } of parts) {
+    for (const name of part.do === 'lookup' ? [] : keys) {
+      const id = hashNameToId(name, bits)
+      const other = stored.get(id) ?? name
+      if (path !== 'config' && other !== name) errors.push(collisionError(path, 'keys', other, name, bits))
+      else if (part.do !== 'get') stored.set(id, name)
+    }
+  }
+  return errors
+}

@@ -1,0 +1,138 @@
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { DownNodeTracker } from '../downNodes.ts'
+import { validatePartitionGroups } from '../validatePartitionGroups.ts'
+import type { DhtId } from './identifiers.ts'
+
+type Path = readonly (string | number)[]
+type Fields = Record<string, unknown>
+
+/** Whether the schema accepted the value at a path. */
+export type IsValidAtPath = (path: Path) => boolean
+
+/** Returns an error if `found` is outside an identifier space of this size. */
+export function validateIdRange(size: number, path: Path, found: number): ValidationError[] {
+  return found < size ? [] : [validationError(formatDocumentPath(path), `an identifier from 0 to ${size - 1}`, found)]
+}
+
+/** Checks that the node identifiers are unique and in range. */
+export function validateDhtNodes(nodes: readonly DhtId[], size: number): ValidationError[] {
+  const seen = new Set<DhtId>()
+  return nodes.flatMap((node, i) => {
+    const path = ['config', 'nodes', i]
+    const errors = validateIdRange(size, path, node)
+    if (seen.has(node))
+      errors.push(validationError(formatDocumentPath(path), 'an identifier that is not already in the list', node))
+    seen.add(node)
+    return errors
+  })
+}
+
+export function validateDhtKeys(keys: Fields, size: number, whole: string): ValidationError[] {
+  const { count } = keys
+  if (typeof count !== 'number')
+    return Object.keys(keys).flatMap((key) => validateIdRange(size, ['config', 'keys', key], Number(key)))
+  return count > size
+    ? [validationError('config.keys.count', `at most ${size}, the number of identifiers in the ${whole}`, count)]
+    : []
+}
+
+interface InitialOverlay {
+  /** The size of the identifier space. */
+  readonly size: number
+  /** The initial nodes, or undefined if other errors make them unknown. */
+  readonly first: readonly DhtId[] | undefined
+  /** The name of the overlay in error messages, such as "ring". */
+  readonly whole: string
+}
+
+/** Tracks the membership through the script. A node must be present to receive a request, and absent to join. */
+export function validateDhtActions(
+  actions: readonly Fields[],
+  { size, first, whole }: InitialOverlay,
+  isValid: IsValidAtPath,
+): ValidationError[] {
+  const inRange: boolean[] = []
+  const errors = actions.flatMap((action, i) => {
+    const found = isValid(['actions', i]) ? validateActionIds(action, i, size) : undefined
+    inRange.push(found?.length === 0)
+    return found ?? []
+  })
+  if (first === undefined) return errors
+  const unclear = actions.filter((action, i) => !inRange[i] || action.at_step !== undefined)
+  const members: Members = {
+    present: new Set(first),
+    down: new DownNodeTracker(unclear.map((action) => action?.node)),
+    joined: new Set(),
+  }
+  actions.forEach((action, i) => {
+    if (inRange[i] && action.at_step === undefined) errors.push(...validateMembership(action, i, members, whole))
+  })
+  return errors
+}
+
+function validateActionIds(action: Fields, index: number, size: number): ValidationError[] {
+  const errors: ValidationError[] = []
+  const expected = (found: unknown) =>
+    typeof found === 'number' && found >= size ? `an identifier from 0 to ${size - 1}` : undefined
+  for (const field of ['node', 'via', 'from', 'key']) {
+    const expectation = expected(action[field])
+    if (expectation !== undefined)
+      errors.push(validationError(formatDocumentPath(['actions', index, field]), expectation, action[field]))
+  }
+  if (action.do !== 'partition') return errors
+  const groups = action.groups as readonly (readonly DhtId[])[]
+  return [...errors, ...validatePartitionGroups(groups, ['actions', index, 'groups'], expected)]
+}
+
+/** The membership at one point of the script. */
+interface Members {
+  readonly present: Set<DhtId>
+  readonly down: DownNodeTracker
+  /** The nodes that joined through an action. They may join again, because the first join may have been lost. */
+  readonly joined: Set<DhtId>
+}
+
+const ARRIVALS: readonly unknown[] = ['join', 'create', 'recover']
+const DEPARTURES: readonly unknown[] = ['fail', 'crash', 'leave']
+
+function validateMembership(
+  action: Fields,
+  index: number,
+  { present, down, joined }: Members,
+  whole: string,
+): ValidationError[] {
+  const errors: ValidationError[] = []
+  const expected = (field: string, found: DhtId): string | undefined => {
+    if (down.isUncertain(found)) return undefined
+    if (field === 'node' && ARRIVALS.includes(action.do)) {
+      return present.has(found) && !joined.has(found) ? `a node that is not in the ${whole} yet` : undefined
+    }
+    return present.has(found) ? undefined : `a node that is in the ${whole} when this action runs`
+  }
+  const { node } = action
+  for (const field of ['node', 'via', 'from']) {
+    const found = action[field]
+    if (typeof found !== 'number') continue
+    const path = ['actions', index, field]
+    if (field === 'node' && action.do === 'recover') {
+      errors.push(...down.recover(found, path))
+      continue
+    }
+    const expectation = expected(field, found)
+    if (expectation !== undefined) errors.push(validationError(formatDocumentPath(path), expectation, found))
+  }
+  if (action.do === 'failPart') down.crashSomeOf(present)
+  const moving = node === 'all' ? [...present] : [node as DhtId]
+  if (ARRIVALS.includes(action.do)) {
+    for (const id of moving) {
+      present.add(id)
+      if (action.do === 'join') joined.add(id)
+      down.markUp(id)
+    }
+  } else if (DEPARTURES.includes(action.do)) {
+    for (const id of moving) {
+      if (present.delete(id) && action.do !== 'leave') down.crash(id)
+    }
+  }
+  return errors
+}

@@ -1,0 +1,159 @@
+import {
+  holdsUnless,
+  type PropertyVerdict,
+  undecidedVerdict,
+  VERDICT_HOLDS,
+  vacuousVerdict,
+} from '../../../engine/checker/property.ts'
+import type { UserOperation, World } from '../../../engine/kernel/world.ts'
+import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
+import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
+import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
+import { messageDataBytes } from '../../mapreduce/settings.ts'
+import { type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'
+import { sampleFileText, sampleRecordText } from '../client/userOperations.ts'
+import { isMaintenancePending, needsBlockMaintenance } from '../namenode/onDemandMaintenance.ts'
+import { isBlockMaintenanceActive } from '../namenode/reReplication.ts'
+import type { BlockInfo, BlockSegment } from '../state.ts'
+import { type AppendedRecord, consistsOfWholeRecords } from './appendedRecords.ts'
+import { writtenFileLengths } from './writeOutcomes.ts'
+
+interface ReplicationCacheEntry {
+  /**
+   * The workers that were down when the entry was computed. The result depends on nothing else, because disks never
+   * lose data.
+   */
+  readonly down: string
+  readonly where: readonly string[]
+}
+
+const replicationCache = new WeakMap<readonly BlockInfo[], ReplicationCacheEntry>()
+
+/** Returns the blocks of complete files that have too few live replicas. */
+function underReplicated({ namenode, workers }: MapReduceCluster): readonly string[] {
+  const isDown = new Set(workers.flatMap(({ name, isUp }) => (isUp ? [] : [name])))
+  const down = [...isDown].join(' ')
+  const wanted = Math.min(namenode.replication, workers.length)
+  return Object.values(namenode.files).flatMap((blocks) => {
+    const known = replicationCache.get(blocks)
+    if (known?.down === down) return known.where
+    const where = blocks.flatMap(({ id, replicas }) =>
+      replicas.filter((name) => !isDown.has(name)).length < wanted ? [id] : [],
+    )
+    replicationCache.set(blocks, { down, where })
+    return where
+  })
+}
+
+function isRepairComing(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
+  if (isBlockMaintenanceActive(cluster.namenode)) return isMaintenancePending(world, cluster)
+  return cluster.workers.some(({ isUp }) => !isUp) && needsBlockMaintenance(world, cluster)
+}
+
+/** Checks that every block is fully replicated. The verdict is undecided while re-replication is pending. */
+export function checkBlocksReplicated(world: World<MapReduceState>, cluster: MapReduceCluster): PropertyVerdict {
+  if (Object.keys(cluster.namenode.files).length === 0) return vacuousVerdict('no complete file yet')
+  const where = underReplicated(cluster)
+  if (where.length > 0 && isRepairComing(world, cluster)) {
+    return { ...undecidedVerdict('awaiting re-replication'), where }
+  }
+  return holdsUnless(where)
+}
+
+/** Whether a message with file data is in flight to or from the namenode. */
+export function isDataAtNamenode(world: World<MapReduceState>): boolean {
+  return world.messagesInFlight(NAMENODE).some((message) => messageDataBytes(message as MapReduceMessage) > 0)
+}
+
+const readCheckCache = new WeakMap<object, boolean>()
+
+/**
+ * Returns the files for which a user's read returned something other than the written data. Results never change, so
+ * each read is checked only once.
+ */
+export function findIncorrectReads(world: World<MapReduceState>, cluster: MapReduceCluster): readonly string[] {
+  const { client, workers } = cluster
+  // Return early if there are no reads, because a job has thousands of other operations.
+  const users = [client, ...workers.map(({ state }) => state)]
+  if (users.every(({ reads }) => reads === undefined || Object.keys(reads).length === 0)) return []
+  return world.operations.flatMap((read) => {
+    const request = read.description as MapReduceOperation
+    const { text } = (read.result ?? {}) as { text?: string }
+    if (request.do !== 'read' || text === undefined) return []
+    const isRight = readCheckCache.get(read.result as object) ?? isWhatWasWritten(read, text, world, cluster)
+    readCheckCache.set(read.result as object, isRight)
+    return isRight ? [] : [request.file]
+  })
+}
+
+function isWhatWasWritten(
+  read: UserOperation,
+  text: string,
+  { operations }: World<MapReduceState>,
+  { client: { input }, namenode }: MapReduceCluster,
+): boolean {
+  const { file, offset, length } = read.description as MapReduceOperation & { do: 'read' }
+  const fileOperations = operations.flatMap((operation) => {
+    const request = operation.description as MapReduceOperation
+    return 'file' in request && request.file === file ? [{ operation, asked: request }] : []
+  })
+  const written = [
+    ...input.flatMap(({ name, data }) => (name === file ? [data] : [])),
+    ...fileOperations.flatMap(({ operation, asked }) => {
+      if (asked.do !== 'write') return []
+      return writtenFileLengths(operation, asked.bytes, namenode).map((bytes) => sampleFileText(file, bytes))
+    }),
+  ]
+  // A job's output files are checked by comparing them with the sequential result instead.
+  if (written.length === 0) return true
+  const wasDeleted = fileOperations.some(({ asked }) => asked.do === 'delete')
+  const records = fileOperations.flatMap(({ operation, asked }): AppendedRecord[] => {
+    if (asked.do !== 'append') return []
+    const { offset = null } = (operation.result ?? {}) as { offset?: number }
+    const isBefore = !wasDeleted && (operation.returned_us ?? Number.POSITIVE_INFINITY) <= read.invoked_us
+    return [{ text: sampleRecordText(operation.id, asked.bytes), at: isBefore ? offset : null }]
+  })
+  return written.some((all) => {
+    const start = decodeUtf8(all.slice(offset, offset + length))
+    if (Object(read.result).being_written === true) return start.startsWith(text)
+    if (records.length === 0) return text === start
+    return (
+      text.startsWith(start) &&
+      consistsOfWholeRecords(text.slice(start.length), offset + start.length, offset + length, records)
+    )
+  })
+}
+
+const recordOffsetCache = new WeakMap<readonly BlockSegment[], ReadonlySet<string>>()
+
+/**
+ * Returns the positions of the records in a block, as "RECORD at OFFSET" strings. The result is cached, because the
+ * list is never modified in place.
+ */
+function recordOffsetsIn(parts: readonly BlockSegment[]): ReadonlySet<string> {
+  const known = recordOffsetCache.get(parts)
+  if (known !== undefined) return known
+  const found = new Set(parts.map(({ record, from }) => `${record} at ${from}`))
+  recordOffsetCache.set(parts, found)
+  return found
+}
+
+/** Checks that every acknowledged append is at the same offset on every replica. */
+export function checkAppendedAtLeastOnce(
+  { operations }: World<MapReduceState>,
+  { namenode, workers }: MapReduceCluster,
+): PropertyVerdict {
+  if (namenode.leases === undefined) return VERDICT_HOLDS
+  const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
+  const infos = new Map(Object.values(namenode.files).flatMap((blocks) => blocks.map((info) => [info.id, info])))
+  const lost = operations.flatMap(({ id, description, result }) => {
+    const { block, from } = (result ?? {}) as { block?: string; from?: number }
+    // Skip the blocks of deleted files.
+    const info = infos.get(block ?? '')
+    if ((description as MapReduceOperation).do !== 'append' || info === undefined) return []
+    const has = (datanode: string) =>
+      recordOffsetsIn(disks.get(datanode)?.[info.id]?.parts ?? []).has(`${id} at ${from}`)
+    return info.replicas.every(has) ? [] : [info.id]
+  })
+  return holdsUnless([...new Set(lost)])
+}

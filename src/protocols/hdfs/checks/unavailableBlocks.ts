@@ -1,0 +1,34 @@
+import { nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import type { StuckWork } from '../../../engine/run/protocol.ts'
+import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
+import { formatNounCount, formatTruncatedList } from '../../mapreduce/text/phrases.ts'
+import { formatBlockOrdinal } from '../text/blockOrdinal.ts'
+
+/** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
+export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluster): StuckWork[] {
+  const up = new Set(workers.flatMap(({ name, isUp }) => (isUp ? [name] : [])))
+  const lost = Object.entries(namenode.files).flatMap(([file, blocks]) =>
+    blocks.flatMap(({ id, replicas }, index) =>
+      replicas.length > 0 && !replicas.some((name) => up.has(name)) ? [{ id, file, index, replicas }] : [],
+    ),
+  )
+  const [first] = lost
+  if (first === undefined) return []
+  const needed: string[] = []
+  for (const { replicas } of lost) {
+    if (!replicas.some((name) => needed.includes(name))) needed.push(replicas[0] as string)
+  }
+  const others = lost.length > 1 ? `. The same is true of ${formatNounCount(lost.length - 1, 'other block')}` : ''
+  return [
+    {
+      says: say`The ${formatBlockOrdinal(first.index)} of ${first.file} is unavailable: it is stored only on ${nodes(first.replicas)}, which ${first.replicas.length > 1 ? 'are' : 'is'} down${others}`,
+      remedy: {
+        label: `Recover ${formatTruncatedList(needed)}`,
+        actions: needed.map((name) => ({ do: 'recover', node: name })),
+      },
+    },
+  ]
+}
+
+const nodes = (names: readonly string[]): Sentence =>
+  names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), nodeSegment(name)])

@@ -1,0 +1,41 @@
+import type { UserOperation } from '../../../engine/kernel/world.ts'
+import { acknowledgedBlocks, userWriterId } from '../namenode/writeLeases.ts'
+import type { NamenodeState } from '../state.ts'
+
+/**
+ * `written`: the writer closed the file. `refused`: the name was taken. `recovered`: the lease expired, and the namenode
+ * closed the file. `open`: the writer still holds the lease. `failed`: the write ended without a file. `pending`: the
+ * writer has no answer and holds no lease.
+ */
+export type HdfsWriteOutcome = 'written' | 'refused' | 'recovered' | 'open' | 'failed' | 'pending'
+
+export interface HdfsWriteResult {
+  readonly outcome: HdfsWriteOutcome
+  /** The number of bytes that this write put into the file. */
+  readonly stored_bytes: number
+}
+
+/** The outcome of a user's write. A crashed writer reports nothing, so the namenode's state decides then. */
+export function hdfsWriteResultOf({ id, result }: UserOperation, n: NamenodeState): HdfsWriteResult {
+  const reply = result as { bytes?: number; outcome?: HdfsWriteOutcome } | undefined
+  if (reply?.bytes !== undefined) return { outcome: 'written', stored_bytes: reply.bytes }
+  const revoked = n.revokedLeases?.[userWriterId(id)]
+  if (revoked?.cause === 'expired') return { outcome: 'recovered', stored_bytes: revoked.bytes }
+  const open = n.open[userWriterId(id)]
+  if (open?.lease !== undefined) {
+    const blocks = acknowledgedBlocks({ ...open, lease: open.lease })
+    return { outcome: 'open', stored_bytes: blocks.reduce((sum, { bytes }) => sum + bytes, 0) }
+  }
+  if (reply?.outcome === 'refused') return { outcome: 'refused', stored_bytes: 0 }
+  return { outcome: reply === undefined && revoked === undefined ? 'pending' : 'failed', stored_bytes: 0 }
+}
+
+/** The lengths of the files that a write of `bytes` has created. A late duplicate of its first request may create a second file. */
+export function writtenFileLengths(write: UserOperation, bytes: number, n: NamenodeState): number[] {
+  const { outcome } = hdfsWriteResultOf(write, n)
+  const revoked = n.revokedLeases?.[userWriterId(write.id)]
+  return [
+    ...(outcome === 'refused' || outcome === 'recovered' ? [] : [bytes]),
+    ...(revoked?.cause === 'expired' ? [revoked.bytes] : []),
+  ]
+}

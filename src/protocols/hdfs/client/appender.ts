@@ -1,0 +1,201 @@
+import { callSegment, nodeSegment, type OperationId, say } from '../../../engine/kernel/role.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
+import { NAMENODE } from '../../mapreduce/state.ts'
+import type { HdfsFailure } from '../failures.ts'
+import type { HdfsMessage } from '../messages.ts'
+import type { FileAppend } from '../state.ts'
+import { nodeAsObject, nodeAsSubject } from '../text/nodePhrases.ts'
+
+type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
+
+/** Starts appending a record to a file: GFS (SOSP 2003), section 3.3 and figure 2. */
+export function startRecordAppend(
+  record: OperationId,
+  file: string,
+  data: string,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): FileAppend {
+  const append: FileAppend = {
+    writer: `append ${record}`,
+    file,
+    record,
+    data,
+    phase: 'locate',
+    block: null,
+    index: 0,
+    stamp: 0,
+    isFull: false,
+    replicas: [],
+    pushed: [],
+    from: null,
+    offset: null,
+    failed: null,
+    tries: 0,
+    timer: null,
+    why: null,
+  }
+  requestPrimary(append, settings, ctx)
+  return append
+}
+
+/** Handles the namenode's list of replicas, with the primary first. Pushes the record to all of them. */
+export function onPrimaryFound(
+  append: FileAppend,
+  message: Received<'primary'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { block, index, stamp, replicas, wait_us, leaseHolder } = message
+  const { writer, file, data } = append
+  if (append.phase !== 'locate') return
+  if (wait_us !== null) {
+    append.phase = 'wait'
+    ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} waits until the old primary’s lease expires` })
+    return restartTimer(append, wait_us, ctx)
+  }
+  if (leaseHolder !== undefined) return fail(append, { kind: 'fileLeased', file, node: leaseHolder }, ctx)
+  if (block === null && index === 0) return fail(append, { kind: 'noDatanode', file, index }, ctx)
+  if (block === null) return fail(append, { kind: 'noSuchFile', file }, ctx)
+  if (replicas.length === 0) return fail(append, { kind: 'lastBlockUnavailable', file }, ctx)
+  Object.assign(append, { phase: 'push', block, index, stamp, replicas: [...replicas], pushed: [] })
+  append.isFull = false
+  append.failed = null
+  const [first, ...others] = replicas as [string, ...string[]]
+  ctx.send(first, { kind: 'push', writer, data, route: [ctx.self, ...replicas], at: 1 })
+  restartTimer(append, settings.replyTimeout(data.length, replicas.length), ctx)
+  ctx.explain?.({
+    line: 'append.push',
+    value: `${data.length} B`,
+    says: say`${nodeAsSubject(ctx.self)} learns that ${nodeSegment(first)} is the primary replica of ${block}`,
+    sends: say`pushes the record (${callSegment(`${data.length} B`)}) ${others.length > 0 ? `down the pipeline ${replicas.join(' → ')}` : `to ${first}`}`,
+  })
+}
+
+/**
+ * Handles a replica's confirmation that it has buffered the record. Once all replicas have, asks the primary to append
+ * the record.
+ */
+export function onRecordPushed(
+  append: FileAppend,
+  from: string,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { writer, record, block, stamp, replicas, pushed } = append
+  if (append.phase !== 'push' || pushed.includes(from)) return
+  pushed.push(from)
+  if (pushed.length < replicas.length) {
+    ctx.announce?.({
+      routine: true,
+      says: say`${nodeAsSubject(ctx.self)} learns that ${nodeSegment(from)} has buffered the record, and waits for the other replicas`,
+    })
+    return
+  }
+  append.phase = 'append'
+  const primary = replicas[0] as string
+  ctx.send(primary, { kind: 'append', writer, record, block: block as string, stamp })
+  // Allow three hops, because the primary may have to request a lease and must wait for the secondaries.
+  restartTimer(append, settings.replyTimeout(0, 3), ctx)
+  ctx.explain?.({
+    line: 'append.order',
+    value: `${block}`,
+    says: say`${nodeAsSubject(ctx.self)} learns that every replica has buffered the record`,
+    sends: say`asks the primary ${nodeSegment(primary)} to ${callSegment(`append it to ${block as string}`)}`,
+  })
+}
+
+/** Handles the primary's reply, which gives the record's offset or requires a retry. */
+export function onRecordAppendReply(
+  append: FileAppend,
+  message: Received<'appended'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { block, offset, isFull, failed } = message
+  if (append.phase !== 'append' || block !== append.block) return
+  if (offset === null) {
+    const why = failed === null ? '' : say`, because ${nodeSegment(failed)} did not confirm it`
+    ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} learns that the append failed${why}` })
+    return retry(append, failed, settings, ctx)
+  }
+  if (!isFull) {
+    stopAppend(append, ctx)
+    append.phase = 'done'
+    append.from = offset
+    append.offset = append.index * settings.blockBytes + offset
+    return
+  }
+  append.isFull = true
+  append.tries = 0
+  append.phase = 'locate'
+  ctx.explain?.({
+    line: 'append.full',
+    value: block,
+    outcome: true,
+    says: say`${nodeAsSubject(ctx.self)} learns that the record does not fit into ${block}`,
+  })
+  requestPrimary(append, settings, ctx)
+}
+
+/** Handles a request timeout, or the end of the wait for an old lease to expire. */
+export function onRecordAppendTimeout(append: FileAppend, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  append.timer = null
+  const { phase, replicas, pushed } = append
+  if (phase === 'wait') {
+    append.phase = 'locate'
+    append.tries++
+    return append.tries < MAX_REQUEST_TRIES ? requestPrimary(append, settings, ctx) : giveUp(append, ctx)
+  }
+  const silent = phase === 'push' ? replicas.find((replica) => !pushed.includes(replica)) : replicas[0]
+  ctx.explain?.({
+    says: say`${nodeAsSubject(ctx.self)} times out waiting for ${nodeAsObject(phase === 'locate' ? NAMENODE : (silent as string))}`,
+  })
+  retry(append, phase === 'locate' ? append.failed : (silent ?? null), settings, ctx)
+}
+
+/** Retries the append. The guarantee is at-least-once: replicas that already have the record will store it twice. */
+function retry(append: FileAppend, failed: string | null, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  append.failed = failed
+  append.tries++
+  if (append.tries >= MAX_REQUEST_TRIES) return giveUp(append, ctx)
+  append.phase = 'locate'
+  ctx.explain?.({
+    line: 'append.retry',
+    value: failed === null ? 'failed' : `without ${failed}`,
+    outcome: true,
+  })
+  requestPrimary(append, settings, ctx)
+}
+
+const giveUp = (append: FileAppend, ctx: MapReduceContext) => fail(append, { kind: 'tooManyTries' }, ctx)
+
+/** Asks the namenode for the last block and its primary. */
+function requestPrimary(append: FileAppend, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  const { writer, file, isFull, block, failed, stamp } = append
+  ctx.send(NAMENODE, { kind: 'findPrimary', writer, file, full: isFull ? block : null, failed, stamp })
+  restartTimer(append, settings.replyTimeout(0), ctx)
+  ctx.explain?.({
+    line: 'append.locate',
+    value: file,
+    sends: isFull
+      ? say`asks the ${nodeSegment(NAMENODE)} for a new block after ${block ?? ''}`
+      : say`asks the ${nodeSegment(NAMENODE)} for the primary of the last block`,
+  })
+}
+
+function restartTimer(append: FileAppend, delay_us: number, ctx: MapReduceContext): void {
+  if (append.timer !== null) ctx.cancelTimer(append.timer)
+  append.timer = ctx.setTimer({ kind: 'noAppend', writer: append.writer }, delay_us, 'foreground')
+}
+
+function stopAppend(append: FileAppend, ctx: MapReduceContext): void {
+  if (append.timer !== null) ctx.cancelTimer(append.timer)
+  append.timer = null
+}
+
+function fail(append: FileAppend, why: HdfsFailure, ctx: MapReduceContext): void {
+  stopAppend(append, ctx)
+  append.phase = 'failed'
+  append.why = why
+}

@@ -1,0 +1,196 @@
+import { nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
+import { NAMENODE } from '../../mapreduce/state.ts'
+import type { HdfsFailure } from '../failures.ts'
+import type { HdfsMessage } from '../messages.ts'
+import type { BlockId, FileRead, StoredBlock } from '../state.ts'
+import { formatBlockOrdinal } from '../text/blockOrdinal.ts'
+import { nodeAsObject, nodeAsSubject } from '../text/nodePhrases.ts'
+
+type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
+
+/** The blocks on the reading node's disk. The client has none. */
+type Disk = Readonly<Record<BlockId, StoredBlock>>
+
+/** Starts reading the bytes `from` .. `to` of a file (H2). `reader` identifies this read. */
+export function startFileRead(
+  reader: string,
+  file: string,
+  from: number,
+  to: number,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): FileRead {
+  const read: FileRead = {
+    reader,
+    file,
+    from,
+    to,
+    data: '',
+    phase: 'done',
+    index: 0,
+    block: null,
+    blockBytes: 0,
+    locations: [],
+    tries: 0,
+    timer: null,
+    why: null,
+  }
+  readNextBlock(read, settings, ctx)
+  return read
+}
+
+/** Continues a read up to the new end offset `to`. */
+export function extendFileRead(read: FileRead, to: number, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  read.to = to
+  readNextBlock(read, settings, ctx)
+}
+
+export function stopFileRead(read: FileRead, ctx: MapReduceContext): void {
+  if (read.timer !== null) ctx.cancelTimer(read.timer)
+  read.timer = null
+  read.phase = 'failed'
+}
+
+/** Handles the namenode's reply with a block's locations. A local replica is read without a message. */
+export function onBlockLocated(
+  read: FileRead,
+  message: Received<'located'>,
+  disk: Disk,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { index, block, bytes, locations, grows, gone, isOpen } = message
+  if (read.phase !== 'locate' || index !== read.index) return
+  if (gone) return fail(read, { kind: 'noSuchFile', file: read.file }, ctx)
+  const start = index * settings.blockBytes
+  if (isOpen && block === null) read.isPartial = true
+  // The file may end before the requested range does.
+  if (block === null || read.from + read.data.length >= start + bytes) return finish(read, ctx)
+  read.block = block
+  read.blockBytes = bytes
+  const isStale = grows === true && !locations.includes(ctx.self as string)
+  const localReplica = Object.hasOwn(disk, block) && !isStale ? disk[block] : undefined
+  if (localReplica !== undefined) {
+    const [from, to] = rangeInBlock(read, settings)
+    const data = localReplica.data.slice(from, to)
+    ctx.explain?.({
+      line: 'read.local',
+      value: `${block} is local`,
+      outcome: true,
+      says: say`${nodeAsSubject(ctx.self)} reads ${data.length} bytes of ${block} locally`,
+    })
+    return acceptData(read, data, settings, ctx)
+  }
+  if (locations.length === 0) return fail(read, { kind: 'blockUnavailable', file: read.file, index }, ctx)
+  read.phase = 'fetch'
+  read.locations = [...locations]
+  ctx.explain?.({
+    line: 'read.local',
+    value: `${block} is local`,
+    outcome: false,
+    says: say`${nodeAsSubject(ctx.self)} learns that ${block} has replicas on ${locations.join(', ')}`,
+  })
+  sendRequest(read, settings, ctx)
+}
+
+/** Handles a datanode's reply to a read request. */
+export function onBlockData(
+  read: FileRead,
+  message: Received<'data'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { block, from, data } = message
+  if (read.phase !== 'fetch' || block !== read.block || from !== rangeInBlock(read, settings)[0]) return
+  if (data === null) {
+    ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} learns that the datanode has no replica of ${block}` })
+    return tryNextReplica(read, settings, ctx)
+  }
+  ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} receives ${data.length} bytes of ${block}` })
+  acceptData(read, data, settings, ctx)
+}
+
+/** Handles a timeout: retries a request to the namenode, or skips a silent datanode. */
+export function onFileReadTimeout(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  read.timer = null
+  const asked = read.phase === 'fetch' ? (read.locations[0] as string) : NAMENODE
+  ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} times out waiting for ${nodeAsObject(asked)}` })
+  if (read.phase === 'fetch') return tryNextReplica(read, settings, ctx)
+  retryLocate(read, settings, ctx)
+}
+
+function tryNextReplica(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  const silent = read.locations.shift()
+  ctx.explain?.({ line: 'read.next', value: `skip ${silent}` })
+  if (read.locations.length > 0) return sendRequest(read, settings, ctx)
+  // Ask the namenode again, because the block's locations may have changed.
+  read.phase = 'locate'
+  retryLocate(read, settings, ctx)
+}
+
+function retryLocate(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  read.tries++
+  if (read.tries >= MAX_REQUEST_TRIES)
+    return fail(read, { kind: 'blockUnreadable', file: read.file, index: read.index }, ctx)
+  sendRequest(read, settings, ctx)
+}
+
+function acceptData(read: FileRead, data: string, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  const [from, to] = rangeInBlock(read, settings)
+  read.data += data
+  // A short reply marks the end of the file. Only datanodes know the current length of a file with appends.
+  if (data.length < to - from) return finish(read, ctx)
+  readNextBlock(read, settings, ctx)
+}
+
+function readNextBlock(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  const position = read.from + read.data.length
+  if (position >= read.to) return finish(read, ctx)
+  read.phase = 'locate'
+  read.tries = 0
+  read.index = Math.floor(position / settings.blockBytes)
+  sendRequest(read, settings, ctx)
+}
+
+/** Sends the request for the current phase, and starts its timeout. */
+function sendRequest(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  if (read.timer !== null) ctx.cancelTimer(read.timer)
+  const { reader, file, index, block } = read
+  const timer = { kind: 'noRead', reader } as const
+  if (read.phase === 'locate') {
+    ctx.send(NAMENODE, { kind: 'locate', reader, file, index })
+    read.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
+    ctx.explain?.({
+      line: 'read.locate',
+      value: `${formatBlockOrdinal(index)}`,
+      sends: say`asks the ${nodeSegment(NAMENODE)} to locate the ${formatBlockOrdinal(index)} of ${file}`,
+    })
+    return
+  }
+  const [from, to] = rangeInBlock(read, settings)
+  const datanode = read.locations[0] as string
+  ctx.send(datanode, { kind: 'read', reader, block: block as string, from, to })
+  read.timer = ctx.setTimer(timer, settings.replyTimeout(to - from), 'foreground')
+  ctx.explain?.({
+    line: 'read.remote',
+    value: `bytes ${from}–${to - 1}`,
+    sends: say`asks datanode ${nodeSegment(datanode)} for bytes ${from} to ${to - 1} of ${block as string}`,
+  })
+}
+
+/** Returns the range that is still needed from the current block, relative to the block's start. */
+function rangeInBlock({ from, data, to, index, blockBytes }: FileRead, settings: MapReduceSettings): [number, number] {
+  const start = index * settings.blockBytes
+  return [from + data.length - start, Math.min(to - start, blockBytes)]
+}
+
+function finish(read: FileRead, ctx: MapReduceContext): void {
+  stopFileRead(read, ctx)
+  read.phase = 'done'
+}
+
+function fail(read: FileRead, why: HdfsFailure, ctx: MapReduceContext): void {
+  stopFileRead(read, ctx)
+  read.why = why
+}

@@ -1,0 +1,183 @@
+import { callSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
+import { NAMENODE } from '../../mapreduce/state.ts'
+import type { HdfsFailure } from '../failures.ts'
+import type { HdfsMessage } from '../messages.ts'
+import { isUserWriter } from '../namenode/writeLeases.ts'
+import type { FileWrite } from '../state.ts'
+import { formatBlockOrdinal } from '../text/blockOrdinal.ts'
+import { nodeAsObject, nodeAsSubject } from '../text/nodePhrases.ts'
+
+type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
+
+/** Starts writing a file. `writer` identifies the write: the client, a reduce attempt, or a user's operation. */
+export function startFileWrite(
+  writer: string,
+  file: string,
+  data: string,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): FileWrite {
+  const write: FileWrite = {
+    writer,
+    file,
+    data,
+    phase: data === '' ? 'complete' : 'allocate',
+    index: 0,
+    block: null,
+    pipeline: [],
+    excluded: [],
+    stored: [],
+    tries: 0,
+    timer: null,
+    why: null,
+  }
+  sendRequest(write, settings, ctx)
+  return write
+}
+
+/** Stops a write. The blocks already stored remain on the datanodes. */
+export function stopFileWrite(write: FileWrite, ctx: MapReduceContext): void {
+  if (write.timer !== null) ctx.cancelTimer(write.timer)
+  write.timer = null
+  write.phase = 'failed'
+}
+
+/** Handles the namenode's reply with a new block and its pipeline. */
+export function onBlockAllocated(
+  write: FileWrite,
+  message: Received<'allocated'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { file, index, block, pipeline } = message
+  if (write.phase !== 'allocate' || file !== write.file || index !== write.index) return
+  if (pipeline.length === 0) return fail(write, { kind: 'noDatanode', file, index }, ctx)
+  write.phase = 'send'
+  write.block = block
+  write.pipeline = [...pipeline]
+  write.tries = 0
+  ctx.explain?.({
+    says: say`${nodeAsSubject(ctx.self)} learns which datanodes will store ${block}`,
+  })
+  sendRequest(write, settings, ctx)
+}
+
+/** Handles the pipeline's acknowledgment, which may report a failed datanode. */
+export function onBlockStored(
+  write: FileWrite,
+  message: Received<'stored'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { block, replicas, failed } = message
+  if (write.phase !== 'send' || block !== write.block) return
+  if (failed !== null) {
+    ctx.explain?.({
+      says: say`${nodeAsSubject(ctx.self)} learns that datanode ${nodeSegment(failed)} does not respond`,
+    })
+    return exclude(write, failed, settings, ctx)
+  }
+  write.stored.push({ id: block, bytes: blockData(write, settings).length, replicas: [...replicas] })
+  write.index++
+  write.tries = 0
+  write.phase = write.index * settings.blockBytes < write.data.length ? 'allocate' : 'complete'
+  ctx.explain?.({
+    says: say`${nodeAsSubject(ctx.self)} learns that ${block} is stored on ${replicas.join(', ')}`,
+  })
+  sendRequest(write, settings, ctx)
+}
+
+/** Handles the namenode's reply to the request to close the file. */
+export function onFileCompleted(write: FileWrite, message: Received<'completed'>, ctx: MapReduceContext): void {
+  if (write.phase !== 'complete' || message.file !== write.file) return
+  if (message.late) return fail(write, { kind: 'leaseExpired' }, ctx)
+  if (message.taken) return fail(write, { kind: 'fileExists', file: message.file }, ctx)
+  if (write.timer !== null) ctx.cancelTimer(write.timer)
+  write.timer = null
+  write.phase = 'done'
+}
+
+/**
+ * Handles the namenode's refusal of a write. The refusal of a duplicated request must not fail a file that is complete.
+ */
+export function onFileWriteRefused(write: FileWrite, { why }: Received<'refused'>, ctx: MapReduceContext): void {
+  if (write.phase === 'complete' && why.kind === 'fileExists') return
+  fail(write, { ...why }, ctx)
+}
+
+/** Handles a timeout: retries the request and, if that fails too, excludes the first datanode of the pipeline. */
+export function onFileWriteTimeout(write: FileWrite, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  write.timer = null
+  write.tries++
+  const asked = write.phase === 'send' ? (write.pipeline[0] as string) : NAMENODE
+  ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} times out waiting for ${nodeAsObject(asked)}` })
+  if (settings.isHdfsOnly && write.phase === 'send' && write.pipeline.length > 1) {
+    // Continue with the remaining datanodes. The namenode replaces the missing replica later.
+    write.pipeline.shift()
+    return sendRequest(write, settings, ctx)
+  }
+  if (write.phase === 'send' && write.tries > 1) return exclude(write, asked, settings, ctx)
+  if (write.tries >= MAX_REQUEST_TRIES) return fail(write, { kind: 'noAnswer', node: NAMENODE }, ctx)
+  sendRequest(write, settings, ctx)
+}
+
+function exclude(write: FileWrite, datanode: string, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  write.excluded.push(datanode)
+  write.phase = 'allocate'
+  write.tries = 0
+  ctx.explain?.({ line: 'write.retry', value: `exclude ${datanode}` })
+  sendRequest(write, settings, ctx)
+}
+
+function fail(write: FileWrite, why: HdfsFailure, ctx: MapReduceContext): void {
+  stopFileWrite(write, ctx)
+  write.why = why
+}
+
+/** Sends the request for the current phase, and starts its timeout. */
+function sendRequest(write: FileWrite, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  if (write.timer !== null) ctx.cancelTimer(write.timer)
+  const { writer, file, index, block, pipeline } = write
+  const timer = { kind: 'noWrite', writer } as const
+  if (write.phase === 'send') {
+    const data = blockData(write, settings)
+    const first = pipeline[0] as string
+    const route = [ctx.self, ...pipeline]
+    ctx.send(first, { kind: 'write', writer, file, index, block: block as string, data, route, at: 1 })
+    write.timer = ctx.setTimer(timer, settings.replyTimeout(data.length, pipeline.length), 'foreground')
+    const label = callSegment(`${block}: ${data.length} B`)
+    const target = first === ctx.self ? say`its local datanode` : nodeSegment(first)
+    ctx.explain?.({
+      line: 'write.send',
+      value: `${data.length} B`,
+      sends:
+        pipeline.length > 1
+          ? say`sends ${label} down the pipeline ${pipeline.join(' → ')}`
+          : say`sends ${label} to ${target}`,
+    })
+    return
+  }
+  write.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
+  if (write.phase === 'allocate') {
+    const bytes = isUserWriter(writer) ? { bytes: blockData(write, settings).length } : {}
+    ctx.send(NAMENODE, { kind: 'allocate', writer, file, index, excluded: [...write.excluded], ...bytes })
+    ctx.explain?.({
+      line: 'write.allocate',
+      value: `${formatBlockOrdinal(index)}`,
+      sends: say`asks the ${nodeSegment(NAMENODE)} where to store the ${formatBlockOrdinal(index)} of ${file}`,
+    })
+  } else {
+    const blocks = write.stored.map((info) => ({ ...info, replicas: [...info.replicas] }))
+    ctx.send(NAMENODE, { kind: 'complete', writer, file, blocks })
+    ctx.explain?.({
+      line: 'write.complete',
+      value: file,
+      sends: say`asks the ${nodeSegment(NAMENODE)} to close ${file}`,
+    })
+  }
+}
+
+function blockData({ data, index }: FileWrite, { blockBytes }: MapReduceSettings): string {
+  return data.slice(index * blockBytes, (index + 1) * blockBytes)
+}

@@ -1,0 +1,41 @@
+import type { OperationId } from '../../../engine/kernel/role.ts'
+import type { BlockSegment, StoredBlock } from '../state.ts'
+
+/** The byte that fills the parts of a block that hold no record. */
+export const BLOCK_PADDING = '\0'
+
+interface Record {
+  readonly from: number
+  readonly record: OperationId
+  readonly data: string
+}
+
+/**
+ * Returns a block of length `bytes` with the `added` record and all existing records that still fit completely. Gaps
+ * are filled with padding, so a replica that missed a record has padding in its place.
+ */
+export function rebuildBlock(block: StoredBlock, bytes: number, added?: Record): StoredBlock {
+  const { parts: before = [] } = block
+  const end = added === undefined ? 0 : added.from + added.data.length
+  const isKept = ({ from, bytes: length }: BlockSegment) =>
+    from + length <= bytes && (added === undefined || from >= end || from + length <= added.from)
+  const records = before.flatMap((part): Record[] =>
+    part.record !== null && isKept(part)
+      ? [{ from: part.from, record: part.record, data: block.data.slice(part.from, part.from + part.bytes) }]
+      : [],
+  )
+  if (added !== undefined) records.push(added)
+  let data = block.data.slice(0, before[0]?.from)
+  const parts: BlockSegment[] = []
+  const padTo = (to: number) => {
+    if (to > data.length) parts.push({ from: data.length, bytes: to - data.length, record: null })
+    data = data.padEnd(to, BLOCK_PADDING)
+  }
+  for (const { from, record, data: text } of records.sort((a, b) => a.from - b.from)) {
+    padTo(from)
+    parts.push({ from, bytes: text.length, record })
+    data += text
+  }
+  padTo(bytes)
+  return { ...block, data, parts }
+}

@@ -1,0 +1,231 @@
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
+import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
+import type { HdfsMessage } from '../messages.ts'
+import type { BlockId } from '../state.ts'
+import { nodeAsObject } from '../text/nodePhrases.ts'
+
+/** The part of a worker's state that belongs to its datanode. */
+type Datanode = Pick<MapReduceWorkerState, 'blocks' | 'relays'>
+
+type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
+
+/** Stores a block and forwards it down the pipeline. The last datanode sends the acknowledgment. */
+export function storeAndForwardBlock(
+  d: Datanode,
+  message: Received<'write'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { writer, file, index, block, data, route, at } = message
+  const relay = d.relays[block]
+  if (relay?.at === at && relay.route.join() === route.join()) {
+    ctx.announce?.({
+      routine: true,
+      says: say`Datanode ${nodeSegment(ctx.self)} ignores this duplicate message, because it is already forwarding ${block}`,
+    })
+    return
+  }
+  d.blocks[block] = { file, index, data }
+  ctx.explain?.({
+    line: 'store.disk',
+    value: `${block}: ${data.length} B`,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`stores a replica of ${block}`)}, which belongs to ${file}`,
+  })
+  if (route[at + 1] === undefined || !settings.lines.forwards) {
+    return acknowledge(block, writer, [ctx.self as string], null, route, at, ctx)
+  }
+  clearRelay(d, block, ctx)
+  forward(d, message, settings, ctx)
+}
+
+/** Sends a block to the next datanode in its pipeline, and waits for the acknowledgment. */
+function forward(d: Datanode, message: Received<'write'>, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  const { writer, block, data, route, at } = message
+  const next = route[at + 1] as string
+  const hops = route.length - 1 - at
+  const timer = ctx.setTimer({ kind: 'noRelay', block }, settings.replyTimeout(data.length, hops), 'foreground')
+  d.relays[block] = { writer, route: [...route], at, timer }
+  ctx.send(next, { ...message, route: [...route], at: at + 1 })
+  ctx.explain?.({
+    line: 'store.forward',
+    value: `${next}`,
+    sends: say`forwards ${callSegment(`${block}: ${data.length} B`)} to ${nodeSegment(next)}, the next datanode in the pipeline`,
+  })
+}
+
+/** Passes the acknowledgment from the rest of the pipeline on to the previous node. */
+export function onPipelineAck(d: Datanode, message: Received<'stored'>, ctx: MapReduceContext): void {
+  const { block, replicas, failed } = message
+  const relay = d.relays[block]
+  if (relay === undefined) return
+  const { writer, at } = relay
+  const route = [...relay.route]
+  clearRelay(d, block, ctx)
+  ctx.announce?.({
+    routine: true,
+    says: say`Datanode ${nodeSegment(ctx.self)} learns that the rest of the pipeline has ${failed === null ? 'stored' : 'failed to store'} ${block}`,
+  })
+  acknowledge(block, writer, [ctx.self as string, ...replicas], failed, route, at, ctx)
+}
+
+/**
+ * Handles a timeout of the next datanode in the pipeline: reports it to the writer or, without a job, bypasses that
+ * datanode.
+ */
+export function onPipelineTimeout(
+  d: Datanode,
+  block: BlockId,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const relay = d.relays[block]
+  if (relay === undefined) return
+  const { writer, at } = relay
+  const route = [...relay.route]
+  const next = route[at + 1] as string
+  delete d.relays[block]
+  ctx.explain?.({
+    says: say`Datanode ${nodeSegment(ctx.self)} times out waiting for an acknowledgment from ${nodeSegment(next)}`,
+  })
+  // The block is gone if its file was deleted meanwhile. The writer learns that when it asks for a new pipeline.
+  const stored = d.blocks[block]
+  if (!settings.isHdfsOnly || stored === undefined)
+    return acknowledge(block, writer, [ctx.self as string], next, route, at, ctx)
+  // Continue the pipeline without the failed datanode. The namenode replaces the missing replica later.
+  const survivors = [...route.slice(0, at + 1), ...route.slice(at + 2)]
+  if (survivors.length === at + 1) {
+    return acknowledge(block, writer, [ctx.self as string], null, route, at, ctx)
+  }
+  forward(d, { kind: 'write', writer, ...stored, block, route: survivors, at }, settings, ctx)
+}
+
+/** Sends the namenode a heartbeat with a block report, and schedules the next heartbeat. */
+export function sendDatanodeHeartbeat(
+  d: Datanode,
+  isBack: boolean,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const blocks = Object.keys(d.blocks)
+  const appended = Object.entries(d.blocks).flatMap(([block, { data, stamp }]) =>
+    stamp === undefined ? [] : [[block, { bytes: data.length, stamp }] as const],
+  )
+  const grown = appended.length > 0 ? { grown: Object.fromEntries(appended) } : {}
+  ctx.send(NAMENODE, { kind: 'heartbeat', blocks, ...(isBack ? { isBack } : {}), ...grown })
+  ctx.setTimer({ kind: 'beat' }, settings.heartbeat_us, 'background')
+  if (!isBack)
+    ctx.announce?.({
+      routine: true,
+      says: say`Datanode ${nodeSegment(ctx.self)} reports that it is alive`,
+      sends: say`sends the ${nodeSegment(NAMENODE)} a heartbeat with its list of blocks`,
+    })
+}
+
+/** Sends a replica of a block to another datanode, on the namenode's request. */
+export function sendReplica(d: Datanode, { block, to, stamp, moves }: Received<'copy'>, ctx: MapReduceContext): void {
+  const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
+  if (stored === undefined) return
+  // Use the stamp from the request, because records appended after the request may be missing from this transfer.
+  const { file, index, data, parts } = stored
+  const grown = parts === undefined ? {} : { parts: parts.map((part) => ({ ...part })) }
+  const extraFields = { ...(stamp === undefined ? {} : { stamp }), ...(moves ? { moves } : {}) }
+  ctx.send(to, { kind: 'replica', block, file, index, data, ...grown, ...extraFields })
+  ctx.explain?.({
+    line: 'copy.send',
+    value: `${block}: ${stored.data.length} B`,
+    says: say`Datanode ${nodeSegment(ctx.self)} reads ${block} from its disk, because the ${nodeSegment(NAMENODE)} asked for a new replica`,
+    sends: say`sends ${callSegment(`${block}: ${stored.data.length} B`)} to ${nodeSegment(to)}`,
+  })
+}
+
+/** Stores a replica that another datanode has sent, and reports it to the namenode. */
+export function storeBlockReplica(d: Datanode, message: Received<'replica'>, ctx: MapReduceContext): void {
+  const { block, file, index, data, parts, stamp } = message
+  if (stamp !== undefined && (d.blocks[block]?.stamp ?? 0) > stamp) {
+    ctx.explain?.({
+      says: say`Datanode ${nodeSegment(ctx.self)} ignores the transfer, because it already has a newer version of ${block}`,
+    })
+    return
+  }
+  const extraFields = stamp === undefined ? {} : { stamp }
+  const grown = parts === undefined ? {} : { parts: parts.map((part) => ({ ...part })) }
+  d.blocks[block] = { file, index, data, ...grown, ...extraFields }
+  ctx.send(NAMENODE, { kind: 'received', block, ...extraFields })
+  ctx.explain?.({
+    line: 'keep.tell',
+    value: block,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`stores a new replica of ${block}`)}, which belongs to ${file}`,
+    sends: say`reports the replica to the ${nodeSegment(NAMENODE)}`,
+  })
+}
+
+/** Deletes the garbage, stale or surplus replicas that the namenode has listed. */
+export function discardReplicas(
+  d: Datanode,
+  { blocks: all, stamps = {} }: Received<'discard'>,
+  ctx: MapReduceContext,
+): void {
+  const blocks = all.filter((block) => (d.blocks[block]?.stamp ?? 0) <= (stamps[block] ?? 0))
+  if (blocks.length === 0) return
+  for (const block of blocks) delete d.blocks[block]
+  ctx.explain?.({
+    line: 'discard.disk',
+    value: blocks.join(', '),
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`deletes ${blocks.join(', ')}`)} from its disk`,
+  })
+}
+
+/** Sends a byte range of a block to a reader. */
+export function serveBlockRead(
+  d: Datanode,
+  message: Received<'read'>,
+  from: string | number,
+  ctx: MapReduceContext,
+): void {
+  const { reader, block } = message
+  const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
+  const data = stored === undefined ? null : stored.data.slice(message.from, message.to)
+  ctx.send(from, { kind: 'data', reader, block, from: message.from, data })
+  ctx.explain?.({
+    line: 'serve.return',
+    value: block,
+    says:
+      data === null
+        ? say`Datanode ${nodeSegment(ctx.self)} has no replica of ${block}`
+        : say`Datanode ${nodeSegment(ctx.self)} reads ${block} from its disk`,
+    sends:
+      data === null
+        ? say`returns an error to ${nodeAsObject(from)}`
+        : say`sends the data (${callSegment(`${data.length} B`)}) directly to ${nodeAsObject(from)}`,
+  })
+}
+
+function acknowledge(
+  block: BlockId,
+  writer: string,
+  replicas: readonly string[],
+  failed: string | null,
+  route: readonly (string | number)[],
+  at: number,
+  ctx: MapReduceContext,
+): void {
+  const before = route[at - 1] as string
+  ctx.send(before, { kind: 'stored', writer, block, replicas, failed, at: at - 1 })
+  const isLocal = before === ctx.self
+  ctx.explain?.({
+    line: 'store.ack',
+    value: failed === null ? 'stored' : `${failed} timed out`,
+    sends:
+      failed !== null
+        ? say`reports the failure to ${isLocal ? 'the writer on the same machine' : nodeAsObject(before)}`
+        : say`sends an acknowledgment to ${isLocal ? 'the writer on the same machine' : nodeAsObject(before)}`,
+  })
+}
+
+function clearRelay(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
+  const relay = d.relays[block]
+  if (relay === undefined) return
+  ctx.cancelTimer(relay.timer)
+  delete d.relays[block]
+}

@@ -1,0 +1,340 @@
+import { type Address, callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { fromSeconds } from '../../../engine/kernel/time.ts'
+import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
+import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
+import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
+import type { HdfsMessage } from '../messages.ts'
+import type { BlockId, DatanodeAppendState, HeldPrimaryLease, PendingAppend, StoredBlock } from '../state.ts'
+import { nodeAsObject } from '../text/nodePhrases.ts'
+import { rebuildBlock } from './blockRecords.ts'
+
+/** The part of a datanode's state that record append uses. */
+type Datanode = Pick<MapReduceWorkerState, 'blocks'> & DatanodeAppendState
+
+type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
+
+/** The duration of a primary's lease on a block (GFS, SOSP 2003, section 3.1). */
+export const HDFS_LEASE_s = 60
+
+/** Buffers a record in memory and forwards it to the next replica. The primary chooses its offset later. */
+export function bufferPushedRecord(d: Datanode, message: Received<'push'>, ctx: MapReduceContext): void {
+  const { writer, data, route, at } = message
+  const next = route[at + 1]
+  d.buffers ??= {}
+  d.buffers[writer] = data
+  if (next !== undefined) ctx.send(next, { ...message, route: [...route], at: at + 1 })
+  ctx.send(route[0] as Address, { kind: 'pushed', writer, datanode: ctx.self as string })
+  const user = nodeAsObject(route[0] as Address)
+  ctx.explain?.({
+    line: next === undefined ? 'push.tell' : 'push.forward',
+    value: `${data.length} B`,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('buffers the record')} (${data.length} B) in memory`,
+    sends:
+      next === undefined
+        ? say`sends an acknowledgment to ${user}`
+        : say`forwards the record to ${nodeSegment(next)} and sends an acknowledgment to ${user}`,
+  })
+}
+
+/**
+ * Handles a user's request to append a pushed record. If the datanode has no valid lease, it first requests one from
+ * the namenode.
+ */
+export function onRecordAppendRequest(
+  d: Datanode,
+  message: Received<'append'>,
+  from: Address,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { writer, record, block, stamp } = message
+  const known = d.ordered?.[writer]
+  if (known !== undefined && known.offset !== null) {
+    ctx.announce?.({
+      routine: true,
+      says: say`Datanode ${nodeSegment(ctx.self)} ignores the duplicate request, because it is already appending this record`,
+    })
+    return
+  }
+  d.ordered ??= {}
+  d.ordered[writer] = {
+    writer,
+    user: from,
+    record,
+    block,
+    offset: null,
+    isFull: false,
+    waitsFor: [],
+    timer: null,
+  }
+  if (d.buffers?.[writer] === undefined) {
+    ctx.explain?.({ says: say`Datanode ${nodeSegment(ctx.self)} no longer has the record in its buffer` })
+    return answer(d, d.ordered[writer], null, ctx)
+  }
+  const lease = d.primaryOf?.[block]
+  // A newer stamp in the request means that the block has lost replicas since the lease was granted.
+  if (lease?.stamp != null && lease.stamp >= stamp && Object.hasOwn(d.blocks, block))
+    return appendAsPrimary(d, writer, lease, settings, ctx)
+  requestLease(d, block, ctx)
+}
+
+/**
+ * Requests the lease on a block. The lease timer starts now instead of at the grant, so that a delayed grant cannot
+ * result in two primaries.
+ */
+function requestLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
+  const isOld = d.primaryOf?.[block] !== undefined
+  dropLease(d, block, true, ctx)
+  const timer = ctx.setTimer({ kind: 'leaseEnds', block }, fromSeconds(HDFS_LEASE_s), 'background')
+  d.primaryOf ??= {}
+  d.primaryOf[block] = { timer, stamp: null, secondaries: [], base: 0 }
+  const bytes = d.blocks[block]?.data.length ?? 0
+  ctx.send(NAMENODE, { kind: 'askLease', block, asked: timer, bytes })
+  ctx.explain?.({
+    line: 'order.lease',
+    value: block,
+    says: isOld
+      ? say`Datanode ${nodeSegment(ctx.self)} cannot use its old lease on ${block}, because the set of replicas has changed`
+      : say`Datanode ${nodeSegment(ctx.self)} needs a lease on ${block} to act as its primary`,
+    sends: say`asks the ${nodeSegment(NAMENODE)} for ${isOld ? 'a new lease' : 'the lease'}`,
+  })
+}
+
+/** Handles the namenode's grant, which makes this datanode the primary of a block. */
+export function onLeaseGranted(
+  d: Datanode,
+  message: Received<'lease'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { block, asked, file, index, stamp, isFirst, secondaries } = message
+  const lease = d.primaryOf?.[block]
+  if (lease?.timer !== asked || lease.stamp !== null) {
+    ctx.explain?.({
+      says: say`Datanode ${nodeSegment(ctx.self)} ignores the lease, because its request has already timed out`,
+    })
+    return
+  }
+  const stored = d.blocks[block] ?? (isFirst ? { file, index, data: '', parts: [] } : undefined)
+  if (stored === undefined) {
+    ctx.explain?.({
+      says: say`Datanode ${nodeSegment(ctx.self)} cannot use the lease, because it has no replica of ${block}`,
+    })
+    return dropLease(d, block, false, ctx)
+  }
+  d.blocks[block] = { ...stored, stamp }
+  lease.stamp = stamp
+  lease.secondaries = [...secondaries]
+  lease.base = stored.data.length
+  ctx.explain?.({
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('gets the lease')} for ${HDFS_LEASE_s} s`,
+  })
+  for (const { writer, block: other, offset } of Object.values(d.ordered ?? {})) {
+    if (other === block && offset === null) appendAsPrimary(d, writer, lease, settings, ctx)
+  }
+}
+
+/** Chooses the offset, appends the record to the primary's replica, and instructs the secondaries to do the same. */
+function appendAsPrimary(
+  d: Datanode,
+  writer: string,
+  { stamp, secondaries, base }: HeldPrimaryLease,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const ordered = d.ordered?.[writer] as PendingAppend
+  const { block, record } = ordered
+  const stored = d.blocks[block] as StoredBlock
+  const offset = stored.data.length
+  const bytes = d.buffers?.[writer]?.length ?? 0
+  ordered.offset = offset
+  ordered.isFull = offset + bytes > settings.blockBytes
+  ordered.waitsFor = [...secondaries]
+  const { isFull } = ordered
+  writeRecord(d, block, { writer, record, offset, isFull }, settings)
+  const { file, index } = stored
+  for (const datanode of secondaries) {
+    const message = { writer, record, file, index, block, stamp: stamp as number, base, offset, isFull }
+    ctx.send(datanode, { kind: 'apply', ...message })
+  }
+  ctx.explain?.({
+    line: isFull ? 'order.pad' : 'order.offset',
+    value: `${offset}`,
+    says: isFull
+      ? say`The record does not fit, so the primary ${nodeSegment(ctx.self)} ${changeSegment(`pads ${block}`)} from offset ${offset} to its end`
+      : say`The primary ${nodeSegment(ctx.self)} ${changeSegment(`writes the record at offset ${offset}`)} of ${block}`,
+    ...(secondaries.length > 0 ? { sends: say`tells ${formatTruncatedList(secondaries)} to do the same` } : {}),
+  })
+  if (secondaries.length === 0) return answer(d, ordered, null, ctx)
+  ordered.timer = ctx.setTimer({ kind: 'noApply', writer }, settings.replyTimeout(0), 'foreground')
+}
+
+interface RecordPosition {
+  readonly writer: string
+  readonly record: number
+  readonly offset: number
+  readonly isFull: boolean
+}
+
+/**
+ * Writes a record at the offset that the primary chose, or pads the block to its end. Returns false if the datanode
+ * does not have the record.
+ */
+function writeRecord(
+  d: Datanode,
+  block: BlockId,
+  position: RecordPosition,
+  { blockBytes }: MapReduceSettings,
+): boolean {
+  const { writer, record, offset, isFull } = position
+  const stored = d.blocks[block] as StoredBlock
+  const data = d.buffers?.[writer]
+  const isAlreadyWritten = stored.parts?.some((part) => part.from === offset && part.record === record)
+  if (isFull) d.blocks[block] = rebuildBlock(stored, blockBytes)
+  else if (data !== undefined) {
+    const bytes = Math.max(stored.data.length, offset + data.length)
+    d.blocks[block] = rebuildBlock(stored, bytes, { from: offset, record, data })
+  }
+  if (d.buffers !== undefined) delete d.buffers[writer]
+  return isFull || data !== undefined || isAlreadyWritten === true
+}
+
+/** Applies the primary's write to this secondary's replica. */
+export function applyAsSecondary(
+  d: Datanode,
+  message: Received<'apply'>,
+  from: Address,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { writer, file, index, block, stamp, base, offset, isFull } = message
+  // Create a missing replica only if the block was empty when the lease began.
+  const stored = d.blocks[block] ?? (base === 0 ? { file, index, data: '', parts: [] } : undefined)
+  const known = stored?.stamp ?? 0
+  let ok = stored !== undefined && known <= stamp
+  if (ok) {
+    // On a new lease, discard the unacknowledged records that an earlier primary wrote beyond `base`.
+    d.blocks[block] = { ...(stored as StoredBlock), stamp }
+    if (known < stamp) d.blocks[block] = rebuildBlock(d.blocks[block], base)
+    ok = writeRecord(d, block, message, settings)
+  }
+  ctx.send(from, { kind: 'applied', writer, block, ok })
+  const done = isFull
+    ? `pads ${block} from offset ${offset} to its end`
+    : `writes the record at offset ${offset} of ${block}`
+  ctx.explain?.({
+    line: 'apply.put',
+    value: `${offset}`,
+    says: ok
+      ? say`The secondary ${nodeSegment(ctx.self)} ${changeSegment(done)}`
+      : say`The secondary ${nodeSegment(ctx.self)} cannot apply the write to its replica of ${block}`,
+    sends: say`replies to the primary ${nodeSegment(from)}`,
+  })
+}
+
+/** Handles a secondary's report that a write succeeded or failed. */
+export function onSecondaryReply(d: Datanode, message: Received<'applied'>, from: string, ctx: MapReduceContext): void {
+  const ordered = d.ordered?.[message.writer]
+  if (ordered?.waitsFor.includes(from) !== true) return
+  if (!message.ok) {
+    ctx.explain?.({
+      says: say`The primary ${nodeSegment(ctx.self)} learns that the write failed on ${nodeSegment(from)}`,
+    })
+    return answer(d, ordered, from, ctx)
+  }
+  ordered.waitsFor = ordered.waitsFor.filter((datanode) => datanode !== from)
+  const left = ordered.waitsFor.join(', ')
+  if (left === '') {
+    ctx.explain?.({ says: say`The primary ${nodeSegment(ctx.self)} has an acknowledgment from every secondary` })
+    return answer(d, ordered, null, ctx)
+  }
+  ctx.announce?.({
+    routine: true,
+    says: say`The primary ${nodeSegment(ctx.self)} receives an acknowledgment from ${nodeSegment(from)} and still waits for ${left}`,
+  })
+}
+
+/** Reports a secondary's timeout to the user, who must retry the append. */
+export function onSecondaryTimeout(d: Datanode, writer: string, ctx: MapReduceContext): void {
+  const ordered = d.ordered?.[writer]
+  if (ordered === undefined) return
+  const silent = ordered.waitsFor[0] as string
+  ctx.explain?.({ says: say`The primary ${nodeSegment(ctx.self)} times out waiting for ${nodeSegment(silent)}` })
+  answer(d, ordered, silent, ctx)
+}
+
+/** Returns the lease on the namenode's request, unless an append is in progress. */
+export function returnPrimaryLease(d: Datanode, { block }: Received<'revoke'>, ctx: MapReduceContext): void {
+  const stamp = d.primaryOf?.[block]?.stamp ?? null
+  if (stamp === null || Object.values(d.ordered ?? {}).some((ordered) => ordered.block === block)) {
+    ctx.announce?.({
+      routine: true,
+      says: say`Datanode ${nodeSegment(ctx.self)} cannot return the lease on ${block}, because ${stamp === null ? 'it does not hold the lease' : 'an append is still in progress'}`,
+    })
+    return
+  }
+  dropLease(d, block, false, ctx)
+  ctx.send(NAMENODE, { kind: 'returned', block, stamp })
+  ctx.explain?.({
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`stops being the primary of ${block}`)}`,
+    sends: say`returns the lease to the ${nodeSegment(NAMENODE)}`,
+  })
+}
+
+export function onPrimaryLeaseExpired(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
+  ctx.explain?.({
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`is no longer the primary of ${block}`)}, because its lease has expired`,
+  })
+  dropLease(d, block, false, ctx)
+}
+
+/**
+ * Drops a lease and fails the block's pending appends. If the lease is being renewed, appends that have no offset yet
+ * keep waiting.
+ */
+function dropLease(d: Datanode, block: BlockId, isRenewed: boolean, ctx: MapReduceContext): void {
+  const lease = d.primaryOf?.[block]
+  if (d.primaryOf === undefined || lease === undefined) return
+  ctx.cancelTimer(lease.timer)
+  delete d.primaryOf[block]
+  for (const ordered of Object.values(d.ordered ?? {})) {
+    if (ordered.block === block && !(isRenewed && ordered.offset === null)) answer(d, ordered, null, ctx)
+  }
+}
+
+/**
+ * Sends the user the result of an append. Even after a failure, some replicas may contain the record (GFS, section
+ * 3.3).
+ */
+function answer(
+  d: Datanode,
+  { writer, user, block, offset, isFull, waitsFor, timer }: PendingAppend,
+  failed: string | null,
+  ctx: MapReduceContext,
+): void {
+  if (timer !== null) ctx.cancelTimer(timer)
+  const isDone = offset !== null && waitsFor.length === 0
+  ctx.send(user, {
+    kind: 'appended',
+    writer,
+    block,
+    offset: isDone ? offset : null,
+    isFull: isDone && isFull,
+    failed,
+  })
+  ctx.explain?.({
+    line: 'order.return',
+    value: isDone ? (isFull ? 'full' : `${offset}`) : 'failed',
+    sends: isDone
+      ? say`tells ${nodeAsObject(user)} that ${isFull ? '' : 'the record was '}${callSegment(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)}`
+      : say`tells ${nodeAsObject(user)} that the append failed`,
+  })
+  delete d.ordered?.[writer]
+}
+
+/** Discards the buffers, leases and pending appends, which a crash erases from memory. */
+export function clearAppendState(d: Datanode): void {
+  delete d.buffers
+  delete d.primaryOf
+  delete d.ordered
+}

@@ -1,0 +1,218 @@
+import { type Address, callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { fromSeconds } from '../../../engine/kernel/time.ts'
+import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
+import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
+import { HDFS_LEASE_s } from '../datanode/recordAppend.ts'
+import type { HdfsMessage } from '../messages.ts'
+import type { BlockInfo, NamenodeState } from '../state.ts'
+import { nodeAsObject } from '../text/nodePhrases.ts'
+import { blockLeaseHolder, freezeBlockInfo, liveReplicasOf, updateBlockInfos } from './blockMetadata.ts'
+import { chooseReplicaTargets } from './replicaPlacement.ts'
+import { findLeasedFile } from './writeLeases.ts'
+
+type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
+
+/**
+ * Returns the number of ticks after which a new lease has certainly expired, even if it starts in the middle of a tick.
+ */
+export const leaseDurationInTicks = ({ heartbeat_us }: MapReduceSettings, more_us = 0) =>
+  Math.ceil((fromSeconds(HDFS_LEASE_s) + more_us) / heartbeat_us) + 1
+
+/** Answers an append request with the last block of the file and its replicas, with the primary first. */
+export function onFindPrimary(
+  n: NamenodeState,
+  message: Received<'findPrimary'>,
+  from: Address,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { writer, file, full, failed, stamp } = message
+  const answer = (info: Partial<BlockInfo>, replicas: readonly string[], wait_us: number | null) => {
+    const { id: block = null, stamp = 0 } = info
+    // An append to an empty file goes to block 0; -1 means that there is no such file.
+    const index = Object.hasOwn(n.files, file) ? Math.max(0, (n.files[file]?.length ?? 0) - 1) : -1
+    ctx.send(from, { kind: 'primary', writer, index, block, stamp, replicas, wait_us })
+  }
+  const leaseHolder = findLeasedFile(n, file)?.lease.holder
+  if (leaseHolder !== undefined) {
+    ctx.send(from, {
+      kind: 'primary',
+      writer,
+      index: -1,
+      block: null,
+      stamp: 0,
+      replicas: [],
+      wait_us: null,
+      leaseHolder,
+    })
+    ctx.explain?.({
+      says: say`The ${nodeSegment(ctx.self)} refuses the append, because ${nodeAsObject(leaseHolder)} holds the lease on ${file}`,
+      sends: say`returns an error to ${nodeAsObject(from)}`,
+    })
+    return
+  }
+  if (!Object.hasOwn(n.files, file)) {
+    ctx.explain?.({
+      says: say`The ${nodeSegment(ctx.self)} cannot find ${file} in its namespace`,
+      sends: say`returns an error to ${nodeAsObject(from)}`,
+    })
+    return answer({}, [], null)
+  }
+  // A file is empty if its writer died before the first block was stored.
+  const isEmpty = n.files[file]?.length === 0
+  const isNew = (isEmpty || lastBlockOf(n, file).id === full) && addBlock(n, file, from, settings, ctx)
+  if (isEmpty && !isNew) {
+    ctx.explain?.({
+      says: say`The ${nodeSegment(ctx.self)} finds no datanode that can store the first block of ${file}`,
+      sends: say`returns an error to ${nodeAsObject(from)}`,
+    })
+    return answer({}, [], null)
+  }
+  if (failed !== null) excludeReplica(n, file, failed, stamp, ctx)
+  const info = lastBlockOf(n, file)
+  const live = liveReplicasOf(n, info)
+  const holder = blockLeaseHolder(n, info.id)
+  if (holder !== undefined && !live.includes(holder)) {
+    const left_us = ((n.leases?.[info.id]?.until ?? 0) - n.tick) * settings.heartbeat_us
+    ctx.explain?.({
+      line: 'findPrimary.wait',
+      value: `${holder} is unavailable`,
+      outcome: true,
+      says: say`The ${nodeSegment(ctx.self)} must wait until the lease on ${info.id}, held by ${nodeSegment(holder)}, expires`,
+      sends: say`tells ${nodeAsObject(from)} to retry in ${Math.round(left_us / 1e6)} s`,
+    })
+    return answer(info, [], left_us)
+  }
+  const primary = holder ?? live[0]
+  if (primary === undefined) {
+    ctx.explain?.({
+      says: say`The ${nodeSegment(ctx.self)} finds no live replica of ${info.id}, the last block of ${file}`,
+      sends: say`returns an error to ${nodeAsObject(from)}`,
+    })
+    return answer(info, [], null)
+  }
+  const replicas = [primary, ...live.filter((datanode) => datanode !== primary)]
+  answer(info, replicas, null)
+  ctx.explain?.({
+    line: 'findPrimary.return',
+    value: `${info.id}, ${primary}`,
+    ...(!isNew && {
+      says:
+        holder === undefined
+          ? say`The ${nodeSegment(ctx.self)} chooses ${nodeSegment(primary)} as the primary of ${info.id}`
+          : say`The ${nodeSegment(ctx.self)} finds that ${nodeSegment(primary)} holds the lease on ${info.id}`,
+    }),
+    sends: say`replies with the block ID and its primary: ${callSegment(`${info.id}, primary ${primary}`)}`,
+  })
+}
+
+const lastBlockOf = (n: NamenodeState, file: string) => n.files[file]?.at(-1) as BlockInfo
+
+/** Adds a block to a file that is empty or whose last block is full. Returns false if no datanode can store it. */
+function addBlock(
+  n: NamenodeState,
+  file: string,
+  from: Address,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): boolean {
+  const { blockBytes: bytes } = settings
+  const placements = chooseReplicaTargets(n, { source: from, has: [], count: n.replication, bytes, excluded: [] })
+  if (placements.length === 0) return false
+  const id = `blk_${n.nextBlock++}`
+  const replicas = placements.map(({ datanode }) => datanode)
+  n.files[file] = Object.freeze([...(n.files[file] ?? []), freezeBlockInfo({ id, bytes: 0, replicas, stamp: 0 })])
+  // No datanode stores the block yet. While the lease lasts, its replicas do not count as lost.
+  n.leases ??= {}
+  n.leases[id] = {
+    primary: replicas[0] as string,
+    until: n.tick + leaseDurationInTicks(settings),
+    stamp: 0,
+    isFirst: true,
+  }
+  ctx.explain?.({
+    line: 'findPrimary.add',
+    value: id,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`adds ${id} to ${file}`)} and places its replicas on ${formatTruncatedList(replicas)}`,
+  })
+  return true
+}
+
+/**
+ * Removes a failed datanode from the block's replicas, unless it holds the lease. The new stamp makes its replica
+ * stale.
+ */
+function excludeReplica(n: NamenodeState, file: string, failed: string, stamp: number, ctx: MapReduceContext): void {
+  const info = lastBlockOf(n, file)
+  const { id, replicas, stamp: now = 0 } = info
+  const others = replicas.filter((datanode) => datanode !== failed)
+  if (stamp !== now || others.length === replicas.length || liveReplicasOf(n, { replicas: others }).length === 0) return
+  if (blockLeaseHolder(n, id) === failed) return
+  updateBlockInfos(n, file, (one) => (one.id === id ? { replicas: others, stamp: now + 1 } : undefined))
+  ctx.explain?.({
+    line: 'findPrimary.leave',
+    value: failed,
+    outcome: true,
+    says: say`Datanode ${failed} missed a record, so ${changeSegment(`its replica of ${id} is stale`)}`,
+  })
+}
+
+/** Grants a datanode the lease that makes it the primary of a block. No other datanode gets the lease until it ends. */
+export function grantPrimaryLease(
+  n: NamenodeState,
+  message: Received<'askLease'>,
+  from: string,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { block, asked, bytes } = message
+  const [file = '', infos = []] =
+    Object.entries(n.files).find(([, blocks]) => blocks.some(({ id }) => id === block)) ?? []
+  const index = infos.findIndex(({ id }) => id === block)
+  const { replicas = [], stamp: before = 0 } = infos[index] ?? {}
+  const holder = blockLeaseHolder(n, block)
+  if (!replicas.includes(from) || (holder !== undefined && holder !== from)) {
+    ctx.explain?.({
+      says: say`The ${nodeSegment(ctx.self)} refuses to grant ${nodeSegment(from)} the lease on ${block}`,
+    })
+    return
+  }
+  const secondaries = liveReplicasOf(n, { replicas }).filter((datanode) => datanode !== from)
+  const stamp = before + 1
+  const isFirst = holder === from && n.leases?.[block]?.isFirst === true
+  n.leases ??= {}
+  n.leases[block] = {
+    primary: from,
+    until: n.tick + leaseDurationInTicks(settings),
+    stamp,
+    ...(isFirst ? { isFirst } : {}),
+  }
+  // Datanodes that are down will miss appends, so the new stamp makes their replicas stale.
+  updateBlockInfos(n, file, (one) =>
+    one.id === block ? { bytes, replicas: [from, ...secondaries], stamp } : undefined,
+  )
+  ctx.send(from, { kind: 'lease', block, asked, file, index, stamp, isFirst, secondaries: [...secondaries] })
+  ctx.explain?.({
+    line: 'lease.grant',
+    value: from,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`grants ${from} the lease on ${block}`)} for ${HDFS_LEASE_s} s`,
+    sends: say`${secondaries.length > 0 ? `replies with the list of secondary replicas: ${formatTruncatedList(secondaries)}` : 'replies that there are no secondary replicas'}`,
+  })
+}
+
+/** Ends a lease that the primary has returned early. From now on, a new replica cannot miss an acknowledged append. */
+export function onLeaseReturned(
+  n: NamenodeState,
+  { block, stamp }: Received<'returned'>,
+  from: string,
+  ctx: MapReduceContext,
+): void {
+  const lease = n.leases?.[block]
+  if (n.leases === undefined || lease?.primary !== from || lease.stamp !== stamp) return
+  delete n.leases[block]
+  ctx.explain?.({
+    line: 'lease.back',
+    value: block,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`gets the lease on ${block} back`)}, so it can now re-replicate the block`,
+  })
+}

@@ -1,0 +1,257 @@
+import { type Address, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { MapReduceOperation } from '../../mapreduce/messages.ts'
+import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
+import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
+import { formatNounCount } from '../../mapreduce/text/phrases.ts'
+import type { BalancerOutcome, BalancerRun, BlockId, BlockInfo, BlockMove, NamenodeState } from '../state.ts'
+import { formatBalancerOutcome, formatBlockMoveReason, formatDiskUsage } from '../text/reasonTexts.ts'
+import { blockLeaseHolder, blockStampsField, liveReplicasOf, updateBlockInfos } from './blockMetadata.ts'
+import { datanodeCapacity, datanodeFreeBytes } from './replicaPlacement.ts'
+
+/**
+ * As in Hadoop's `Balancer`, a datanode is balanced if its disk usage is within 10 percentage points of the cluster's
+ * mean.
+ */
+const THRESHOLD = 0.1
+
+/** In one round, a datanode sends or receives at most this many bytes, and at most this fraction of its disk. */
+const MAX_ROUND_BYTES = 10e9
+const MAX_ROUND_FRACTION = 0.1
+
+/** The maximum number of moves that involve one datanode at the same time. */
+const MAX_CONCURRENT_MOVES = 5
+
+/** The balancer stops after this many consecutive rounds without a successful move. */
+const MAX_IDLE_ROUNDS = 5
+
+/** A datanode's disk usage relative to the mean. `over` and `under` are beyond the threshold. */
+type UsageGroup = 'over' | 'above' | 'below' | 'under'
+
+interface Datanode {
+  readonly name: string
+  readonly rack: string
+  /** The used fraction of the disk. */
+  readonly use: number
+  readonly group: UsageGroup
+  /** The bytes that the datanode may still send or receive in this round. */
+  left: number
+}
+
+/** The source and target groups to pair, in order. All pairs are tried within a rack first, then across racks. */
+const SOURCE_TARGET_GROUPS: readonly (readonly [UsageGroup, UsageGroup])[] = [
+  ['over', 'under'],
+  ['over', 'below'],
+  ['above', 'under'],
+]
+
+/** Starts the balancer on a user's request, unless it is already running. */
+export function startBalancer(n: NamenodeState, ctx: MapReduceContext): void {
+  const operation = ctx.begin({ do: 'rebalance' } satisfies MapReduceOperation)
+  if (n.balancing?.phase === 'running') {
+    ctx.reply(operation, { moves: [], why: 'the balancer is already running' })
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} ignores the request, because it is already rebalancing` })
+    return
+  }
+  n.balancing = { operation, phase: 'running', round: 0, idle: 0, moves: [], outcome: null }
+  nextRound(n, n.balancing, ctx)
+}
+
+/** Returns the mean disk usage, and the live datanodes with their usage groups. */
+export function classifyDatanodesByUsage(n: NamenodeState): { readonly mean: number; readonly datanodes: Datanode[] } {
+  const live = Object.entries(n.datanodes).filter(([, { alive }]) => alive)
+  const disks = live.map(([name, { rack }]) => ({
+    name,
+    rack,
+    disk: datanodeCapacity(n, name),
+    free: datanodeFreeBytes(n, name),
+  }))
+  const total = disks.reduce((sum, { disk }) => sum + disk, 0)
+  const mean = total === 0 ? 0 : disks.reduce((sum, { disk, free }) => sum + disk - free, 0) / total
+  const datanodes = disks.map(({ name, rack, disk, free }): Datanode => {
+    const use = (disk - free) / disk
+    const group = use > mean + THRESHOLD ? 'over' : use > mean ? 'above' : use >= mean - THRESHOLD ? 'below' : 'under'
+    const capacity = use > mean ? disk - free : free
+    const left = Math.min(MAX_ROUND_BYTES, MAX_ROUND_FRACTION * disk, Math.abs(use - mean) * disk, capacity)
+    return { name, rack, use, group, left }
+  })
+  return { mean, datanodes }
+}
+
+/** Chooses the blocks to move in one round. */
+export function planBalancerRound(n: NamenodeState, round: number): BlockMove[] {
+  const { mean, datanodes } = classifyDatanodesByUsage(n)
+  const moves: BlockMove[] = []
+  const taken = new Set<BlockId>()
+  for (const inRack of [true, false]) {
+    for (const [sourceGroup, targetGroup] of SOURCE_TARGET_GROUPS) {
+      for (const source of datanodes.filter(({ group }) => group === sourceGroup)) {
+        const blocks = blocksOn(n, source.name)
+        for (const target of datanodes.filter(({ group }) => group === targetGroup)) {
+          if ((source.rack === target.rack) !== inRack) continue
+          for (const { file, index, info } of blocks) {
+            if (taken.has(info.id) || Math.min(source.left, target.left) < info.bytes) continue
+            if (!mayMove(n, info, source.name, target.name)) continue
+            taken.add(info.id)
+            source.left -= info.bytes
+            target.left -= info.bytes
+            const reason = { sourceUse: source.use, targetUse: target.use, meanUse: mean, isSameRack: inRack }
+            const from = source.name
+            const to = target.name
+            moves.push({
+              block: info.id,
+              file,
+              index,
+              bytes: info.bytes,
+              from,
+              to,
+              reason,
+              round,
+              phase: 'waiting',
+              tick: n.tick,
+            })
+          }
+        }
+      }
+    }
+  }
+  return moves
+}
+
+function blocksOn(n: NamenodeState, datanode: string) {
+  return Object.entries(n.files).flatMap(([file, infos]) =>
+    infos.flatMap((info, index) => (info.replicas.includes(datanode) ? [{ file, index, info }] : [])),
+  )
+}
+
+/**
+ * Whether a block may move. The target must not have the block already, and the move must not reduce the number of
+ * racks that hold the block.
+ */
+function mayMove(n: NamenodeState, info: BlockInfo, from: string, to: string): boolean {
+  const racks = (names: readonly string[]) => new Set(names.map((name) => n.datanodes[name]?.rack)).size
+  const after = [...info.replicas.filter((name) => name !== from), to]
+  return (
+    info.bytes > 0 &&
+    !info.replicas.includes(to) &&
+    datanodeFreeBytes(n, to) >= info.bytes &&
+    blockLeaseHolder(n, info.id) === undefined &&
+    racks(after) >= racks(info.replicas)
+  )
+}
+
+function nextRound(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): void {
+  const { mean, datanodes } = classifyDatanodesByUsage(n)
+  if (datanodes.every(({ group }) => group === 'above' || group === 'below')) {
+    const hasMoved = b.moves.some(({ phase }) => phase === 'done')
+    return end(b, { kind: hasMoved ? 'balanced' : 'alreadyBalanced', meanUse: mean }, ctx)
+  }
+  const moves = planBalancerRound(n, b.round + 1)
+  if (moves.length === 0) return end(b, { kind: 'noMovableBlock' }, ctx)
+  if (b.idle >= MAX_IDLE_ROUNDS) return end(b, { kind: 'noProgress', rounds: MAX_IDLE_ROUNDS }, ctx)
+  b.round++
+  b.moves.push(...moves)
+  ctx.explain?.({
+    line: 'balance.pair',
+    value: `round ${b.round}`,
+    ...(b.round === 1 && {
+      says: say`The ${nodeSegment(ctx.self)} ${changeSegment('starts rebalancing')}, with ${formatNounCount(moves.length, 'block')} to move in the first round`,
+    }),
+  })
+  startMoves(n, b, ctx)
+}
+
+/** Starts the waiting moves whose datanodes are not busy with other moves. */
+function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): void {
+  const busy = (datanode: string) =>
+    b.moves.filter(({ phase, from, to }) => phase === 'copying' && (from === datanode || to === datanode)).length
+  let others = 0
+  for (const move of b.moves) {
+    const { block, from, to, phase } = move
+    if (phase !== 'waiting' || busy(from) >= MAX_CONCURRENT_MOVES || busy(to) >= MAX_CONCURRENT_MOVES) continue
+    move.phase = 'copying'
+    move.tick = n.tick
+    const stamp = infoOf(n, move)?.stamp
+    ctx.send(from, { kind: 'copy', block, to, ...(stamp === undefined ? {} : { stamp }), moves: true })
+    // Narrate only the first move in detail. The others appear in the list of moves.
+    if (others++ > 0) continue
+    ctx.explain?.({
+      line: 'balance.copy',
+      value: `${block} to ${to}`,
+      sends: say`moves ${block} from ${nodeSegment(from)} (${formatDiskUsage(move.reason.sourceUse)} full) to ${nodeSegment(to)} (${formatDiskUsage(move.reason.targetUse)} full)`,
+    })
+  }
+  if (others > 1) ctx.explain?.({ sends: say`starts ${formatNounCount(others - 1, 'more move')}` })
+}
+
+const infoOf = (n: NamenodeState, { file, block }: BlockMove) => n.files[file]?.find(({ id }) => id === block)
+
+/**
+ * Handles a newly received replica. If it belongs to a move, tells the source to delete its replica. Returns whether it
+ * belonged to a move.
+ */
+export function completeBlockMove(n: NamenodeState, block: BlockId, from: Address, ctx: MapReduceContext): boolean {
+  const b = n.balancing
+  const move = b?.moves.find((move) => move.block === block && move.to === from && move.phase === 'copying')
+  if (b === undefined || move === undefined) return false
+  const info = infoOf(n, move)
+  const others = info?.replicas.filter((name) => name !== move.from) ?? []
+  // Keep the source replica if another replica was lost in the meantime. Redundancy matters more than balance.
+  const isSafe =
+    info !== undefined &&
+    liveReplicasOf(n, { replicas: others }).length >= Math.min(liveReplicasOf(n, info).length, n.replication)
+  move.phase = isSafe && others.includes(move.to) ? 'done' : 'failed'
+  if (move.phase === 'done') {
+    updateBlockInfos(n, move.file, ({ id }) => (id === block ? { replicas: others } : undefined))
+    ctx.send(move.from, { kind: 'discard', blocks: [block], ...blockStampsField([block], () => info?.stamp) })
+    ctx.explain?.({
+      line: 'balance.delete',
+      value: move.from,
+      says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`has moved ${block} to ${move.to}`)}`,
+      sends: say`tells ${nodeSegment(move.from)} to delete ${block}`,
+    })
+  }
+  continueBalancing(n, b, ctx)
+  return true
+}
+
+/** Fails the moves that have timed out or that involve a dead datanode. */
+export function expireBlockMoves(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  const b = n.balancing
+  if (b?.phase !== 'running') return
+  for (const move of b.moves) {
+    const { phase, bytes, tick, from, to } = move
+    const isDead = n.datanodes[from]?.alive !== true || n.datanodes[to]?.alive !== true
+    const isLate = n.tick - tick > Math.ceil(settings.replyTimeout(bytes, MAX_CONCURRENT_MOVES) / settings.heartbeat_us)
+    if ((phase === 'copying' && (isDead || isLate)) || (phase === 'waiting' && isDead)) move.phase = 'failed'
+  }
+  continueBalancing(n, b, ctx)
+}
+
+function continueBalancing(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): void {
+  startMoves(n, b, ctx)
+  if (b.moves.some(({ phase }) => phase === 'copying' || phase === 'waiting')) return
+  const isIdle = b.moves.every(({ phase, round }) => round !== b.round || phase === 'failed')
+  b.idle = isIdle ? b.idle + 1 : 0
+  nextRound(n, b, ctx)
+}
+
+function end(b: BalancerRun, outcome: BalancerOutcome, ctx: MapReduceContext): void {
+  b.phase = 'done'
+  b.outcome = outcome
+  const why = formatBalancerOutcome(outcome)
+  const moves = b.moves
+    .filter(({ phase }) => phase === 'done')
+    .map((move) => ({ block: move.block, from: move.from, to: move.to, why: formatBlockMoveReason(move) }))
+  ctx.reply(b.operation, { rounds: b.round, moves, why })
+  ctx.announce?.({
+    line: 'balance.end',
+    value: formatNounCount(moves.length, 'move'),
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('stops rebalancing')}: ${why}`,
+    milestone: moves.length > 0 ? mapReduceMilestones.balanced() : mapReduceMilestones.nothingToBalance(),
+  })
+}
+
+/** Ends the balancer run after the namenode has crashed. */
+export function abortBalancer(n: NamenodeState, ctx: MapReduceContext): void {
+  if (n.balancing?.phase === 'running') end(n.balancing, { kind: 'crashed', node: ctx.self }, ctx)
+}

@@ -1,0 +1,55 @@
+import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
+
+/** Returns the live datanodes that have a block. */
+export const liveReplicasOf = (n: NamenodeState, { replicas }: Pick<BlockInfo, 'replicas'>) =>
+  replicas.filter((datanode) => n.datanodes[datanode]?.alive)
+
+/** Returns the datanode that holds the lease on a block, or undefined if there is no valid lease. */
+export function blockLeaseHolder(n: NamenodeState, block: BlockId): string | undefined {
+  const lease = n.leases?.[block]
+  return lease !== undefined && n.tick < lease.until ? lease.primary : undefined
+}
+
+/**
+ * Freezes a block's metadata. The namenode scans all blocks at every heartbeat, and frozen objects need no
+ * copy-on-write draft.
+ */
+export const freezeBlockInfo = (info: BlockInfo): BlockInfo =>
+  Object.freeze({ ...info, replicas: Object.freeze([...info.replicas]) })
+
+/** Updates the metadata of a file's blocks. The block list is replaced, never modified in place. */
+export function updateBlockInfos(
+  n: NamenodeState,
+  file: string,
+  getChanges: (info: BlockInfo) => Partial<BlockInfo> | undefined,
+): void {
+  const infos = (n.files[file] ?? []).map((info) => {
+    const change = getChanges(info)
+    return change === undefined ? info : freezeBlockInfo({ ...info, ...change })
+  })
+  n.files[file] = Object.freeze(infos)
+}
+
+/** Records that a datanode has replicas of these blocks. */
+export function recordReplicas(n: NamenodeState, datanode: string, blocks: ReadonlySet<BlockId>): void {
+  const isNew = ({ id, replicas }: BlockInfo) => blocks.has(id) && !replicas.includes(datanode)
+  for (const [file, infos] of Object.entries(n.files)) {
+    if (!infos.some(isNew)) continue
+    updateBlockInfos(n, file, (info) => (isNew(info) ? { replicas: [...info.replicas, datanode] } : undefined))
+  }
+}
+
+/**
+ * Returns the `stamps` field of a `discard` message, which limits the deletion to the current versions of blocks with
+ * appends.
+ */
+export function blockStampsField(
+  blocks: readonly BlockId[],
+  stampOf: (block: BlockId) => number | undefined,
+): { readonly stamps?: Readonly<Record<BlockId, number>> } {
+  const stamps = blocks.flatMap((block) => {
+    const stamp = stampOf(block)
+    return stamp === undefined ? [] : [[block, stamp] as const]
+  })
+  return stamps.length === 0 ? {} : { stamps: Object.fromEntries(stamps) }
+}

@@ -1,0 +1,153 @@
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
+import type { MapReduceContext } from '../../mapreduce/settings.ts'
+import type { MapReduceWorkerState } from '../../mapreduce/state.ts'
+import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
+import type { HdfsMessage } from '../messages.ts'
+import type { BlockId, BlockInfo, NamenodeState, SurplusReason } from '../state.ts'
+import { SURPLUS_REASON_TEXTS } from '../text/reasonTexts.ts'
+import {
+  blockLeaseHolder,
+  blockStampsField,
+  liveReplicasOf,
+  recordReplicas,
+  updateBlockInfos,
+} from './blockMetadata.ts'
+import { chooseSurplusReplicas, datanodeFreeBytes } from './replicaPlacement.ts'
+import { recordOpenFileReplicas } from './writeLeases.ts'
+
+type Report = Required<Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'blocks'>> &
+  Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'grown'>
+
+/**
+ * Processes the block report in a datanode's heartbeat. Tells the datanode to delete blocks that belong to no file
+ * (GFS, SOSP 2003, section 4.4), and stale or surplus replicas. Returns whether there is anything to delete.
+ */
+export function processBlockReport(
+  n: NamenodeState,
+  from: string,
+  { blocks, grown = {} }: Report,
+  wanted: number,
+  ctx: MapReduceContext,
+): boolean {
+  reconcileReplicas(n, from, blocks, grown)
+  const stale = findStaleReplicas(n, from, blocks, grown)
+  const onDisk = new Set(blocks.filter((block) => !stale.includes(block)))
+  recordReplicas(n, from, onDisk)
+  recordOpenFileReplicas(n, from, onDisk)
+  const used = new Set(Object.values(n.open).flatMap((open) => open.blocks))
+  const surplus = new Map<BlockId, SurplusReason>()
+  for (const [file, infos] of Object.entries(n.files)) {
+    const tooMany = infos.filter((info) => {
+      used.add(info.id)
+      if (!onDisk.has(info.id) || info.replicas.length <= wanted) return false
+      const live = liveReplicasOf(n, info)
+      if (live.length <= wanted || blockLeaseHolder(n, info.id) !== undefined) return false
+      const choices = chooseSurplusReplicas(n, live, wanted, (datanode) => datanodeFreeBytes(n, datanode))
+      const choice = choices.find(({ datanode }) => datanode === from)
+      if (choice !== undefined) surplus.set(info.id, choice.reason)
+      return choice !== undefined
+    })
+    if (tooMany.length === 0) continue
+    updateBlockInfos(n, file, ({ id, replicas }) =>
+      surplus.has(id) ? { replicas: replicas.filter((datanode) => datanode !== from) } : undefined,
+    )
+  }
+  const garbage = blocks.filter((block) => !used.has(block))
+  if (surplus.size + garbage.length + stale.length === 0) return false
+  const discarded = [...garbage, ...stale, ...surplus.keys()]
+  ctx.send(from, { kind: 'discard', blocks: discarded, ...blockStampsField(discarded, (id) => grown[id]?.stamp) })
+  if (garbage.length > 0) {
+    ctx.explain?.({
+      line: 'report.garbage',
+      value: garbage.join(', '),
+      says: say`The ${nodeSegment(ctx.self)} finds that ${formatTruncatedList(garbage)} on ${nodeSegment(from)} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
+    })
+  }
+  if (stale.length > 0) {
+    ctx.explain?.({
+      line: 'report.stale',
+      value: stale.join(', '),
+      says: say`The ${nodeSegment(ctx.self)} finds that ${nodeSegment(from)} has an outdated replica of ${formatTruncatedList(stale)}`,
+    })
+  }
+  for (const [block, reason] of surplus) {
+    const sameReason = [...surplus.keys()].filter((other) => surplus.get(other) === reason)
+    ctx.explain?.({
+      line: 'report.surplus',
+      value: block,
+      ...(block === sameReason[0] && {
+        says: say`The ${nodeSegment(ctx.self)} finds a surplus replica of ${formatTruncatedList(sameReason)} on ${nodeSegment(from)}, ${SURPLUS_REASON_TEXTS[reason]}`,
+      }),
+    })
+  }
+  ctx.explain?.({
+    sends: say`tells ${nodeSegment(from)} to ${changeSegment(`delete ${discarded.length === 1 ? 'that replica' : 'those replicas'}`)}`,
+  })
+  return true
+}
+
+/** Returns the reported replicas that the namenode no longer counts, because they missed appends or were moved. */
+function findStaleReplicas(
+  n: NamenodeState,
+  from: string,
+  blocks: readonly BlockId[],
+  grown: NonNullable<Report['grown']>,
+): BlockId[] {
+  if (n.leases === undefined && n.balancing === undefined) return []
+  const onDisk = new Set(blocks)
+  const isStale = ({ id, replicas, stamp = 0 }: BlockInfo) =>
+    onDisk.has(id) &&
+    !replicas.includes(from) &&
+    ((grown[id]?.stamp ?? 0) < stamp ||
+      n.balancing?.moves.some((move) => move.block === id && move.from === from && move.phase === 'done'))
+  return Object.values(n.files).flatMap((infos) => infos.filter(isStale).map(({ id }) => id))
+}
+
+/**
+ * Updates the lengths of blocks with appends, and removes the replicas that the datanode should have but did not
+ * report.
+ */
+function reconcileReplicas(
+  n: NamenodeState,
+  from: string,
+  blocks: readonly BlockId[],
+  grown: NonNullable<Report['grown']>,
+): void {
+  const onDisk = new Set(blocks)
+  // A new, leased block has no replicas until its first record is written, so they do not count as missing.
+  const isMissing = ({ id, replicas }: BlockInfo) =>
+    replicas.includes(from) && !onDisk.has(id) && blockLeaseHolder(n, id) === undefined
+  const lengthOf = ({ id, bytes, replicas }: BlockInfo) =>
+    replicas.includes(from) ? Math.max(bytes, grown[id]?.bytes ?? 0) : bytes
+  for (const [file, infos] of Object.entries(n.files)) {
+    if (!infos.some((info) => isMissing(info) || lengthOf(info) !== info.bytes)) continue
+    updateBlockInfos(n, file, (info) => {
+      if (isMissing(info)) return { replicas: info.replicas.filter((datanode) => datanode !== from) }
+      return lengthOf(info) === info.bytes ? undefined : { bytes: lengthOf(info) }
+    })
+    // Drop an empty last block to which nothing was ever appended.
+    const now = n.files[file] ?? []
+    const last = now.at(-1) as BlockInfo
+    if (isMissing(infos.at(-1) as BlockInfo) && last.bytes === 0 && liveReplicasOf(n, last).length === 0) {
+      n.files[file] = Object.freeze(now.slice(0, -1))
+    }
+  }
+}
+
+/** Whether the disk of a live datanode differs from the namenode's metadata, so that a block report is still needed. */
+export function hasUnreportedBlockChanges({
+  namenode: n,
+  workers,
+}: Pick<MapReduceCluster, 'namenode' | 'workers'>): boolean {
+  const infos = new Map(Object.values(n.files).flatMap((blocks) => blocks.map((info) => [info.id, info])))
+  const disks = new Map(workers.flatMap(({ name, state }) => (n.datanodes[name]?.alive ? [[name, state.blocks]] : [])))
+  const isUnknown = (name: string, blocks: MapReduceWorkerState['blocks']) =>
+    Object.keys(blocks).some((id) => infos.get(id)?.replicas.includes(name) !== true)
+  const isOutdated = (info: BlockInfo) =>
+    liveReplicasOf(n, info).some((name) => {
+      const stored = disks.get(name)?.[info.id]
+      return stored === undefined || (stored.stamp !== undefined && stored.data.length > info.bytes)
+    })
+  return [...disks].some(([name, blocks]) => isUnknown(name, blocks)) || [...infos.values()].some(isOutdated)
+}

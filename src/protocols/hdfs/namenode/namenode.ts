@@ -1,0 +1,343 @@
+import type { Address, Role } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../../mapreduce/messages.ts'
+import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
+import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
+import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
+import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
+import type { HdfsMessage } from '../messages.ts'
+import type { NamenodeState } from '../state.ts'
+import { formatBlockOrdinal } from '../text/blockOrdinal.ts'
+import { nodeAsObject } from '../text/nodePhrases.ts'
+import { formatPlacementReason } from '../text/reasonTexts.ts'
+import { grantPrimaryLease, leaseDurationInTicks, onFindPrimary, onLeaseReturned } from './appendLeases.ts'
+import { abortBalancer, expireBlockMoves, startBalancer } from './balancer.ts'
+import { freezeBlockInfo, liveReplicasOf } from './blockMetadata.ts'
+import { processBlockReport } from './blockReports.ts'
+import { chooseReplicaTargets } from './replicaPlacement.ts'
+import {
+  isBlockMaintenanceActive,
+  onReplicaReceived,
+  reReplicateBlocks,
+  targetReplicaCount,
+  updateUnderReplicatedBlocks,
+} from './reReplication.ts'
+import {
+  acknowledgedBlocks,
+  allocationRefusalReason,
+  deleteOpenFile,
+  expireWriteLeases,
+  findLeasedFile,
+  grantWriteLease,
+  isUserWriter,
+  leaseRevocationReason,
+  recordWritePipeline,
+} from './writeLeases.ts'
+
+type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
+
+/** The namenode. It manages file names, blocks and replica locations. File data never passes through it (H2). */
+export function namenodeRole(
+  settings: MapReduceSettings,
+): Role<NamenodeState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+  return {
+    onMessage(n, message, from, ctx) {
+      switch (message.kind) {
+        case 'allocate':
+          return allocate(n, message, from, settings, ctx)
+        case 'complete':
+          return complete(n, message, from, ctx)
+        case 'locate':
+          return locate(n, message, from, settings, ctx)
+        case 'listBlocks':
+          return listBlocks(n, message.files, from, ctx)
+        case 'heartbeat':
+          return onHeartbeat(n, message, from as string, settings, ctx)
+        case 'received':
+          return onReplicaReceived(n, message, from as string, settings, ctx)
+        case 'delete':
+          return deleteFile(n, message, from, ctx)
+        case 'findPrimary':
+          return onFindPrimary(n, message, from, settings, ctx)
+        case 'askLease':
+          return grantPrimaryLease(n, message, from as string, settings, ctx)
+        case 'returned':
+          return onLeaseReturned(n, message, from as string, ctx)
+      }
+    },
+    onTimer(n, _timer, ctx) {
+      checkDatanodes(n, settings, ctx)
+    },
+    onCommand(n, command, ctx) {
+      if (command.do === 'rebalance') startBalancer(n, ctx)
+      if (command.do === 'beat') startMaintenance(n, settings, ctx)
+    },
+    onRecover(n, ctx) {
+      n.ticking = false
+      abortBalancer(n, ctx)
+    },
+  }
+}
+
+function allocate(
+  n: NamenodeState,
+  message: Received<'allocate'>,
+  from: Address,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { blockBytes, isHdfsOnly } = settings
+  const { writer, file, index, excluded, bytes = blockBytes } = message
+  const refusal = isUserWriter(writer) ? allocationRefusalReason(n, message) : undefined
+  if (refusal !== undefined) return refuse(writer, refusal, 'allocate.refuse', from, ctx)
+  let open = n.open[writer]
+  const isCreated = open?.file !== file && isUserWriter(writer)
+  if (open?.file !== file) {
+    open = { file, blocks: [] }
+    n.open[writer] = open
+    if (isUserWriter(writer)) grantWriteLease(open, from, ctx)
+  }
+  if (settings.keepsBlocks || open.lease !== undefined)
+    open.until = n.tick + leaseDurationInTicks(settings, settings.replyTimeout(bytes, n.replication + 1))
+  // A repeated request gets the same block, but possibly different datanodes.
+  let block = open.blocks[index]
+  if (block === undefined) {
+    block = `blk_${n.nextBlock++}`
+    open.blocks[index] = block
+  }
+  const placements = chooseReplicaTargets(n, { source: from, has: [], count: n.replication, bytes, excluded })
+  const pipeline = placements.map(({ datanode }) => datanode)
+  if (open.lease !== undefined) recordWritePipeline(open.lease, index, bytes, pipeline)
+  // Omit the placement reasons in a job, where the narration focuses on other things.
+  const targets = isHdfsOnly
+    ? placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
+    : pipeline
+  const placement =
+    pipeline.length === 0
+      ? say`finds no datanode that can store ${block}`
+      : say`${changeSegment(`places ${block}`)} on ${formatTruncatedList(targets)}`
+  ctx.send(from, { kind: 'allocated', writer, file, index, block, pipeline })
+  ctx.explain?.({ line: 'allocate.choose', value: pipeline.join(', ') || 'none' })
+  ctx.explain?.({
+    line: 'allocate.return',
+    value: block,
+    // `grantWriteLease` has already made the namenode the subject of the sentence.
+    ...(isCreated
+      ? { sends: placement }
+      : { says: say`The ${nodeSegment(ctx.self)} ${placement}`, sends: say`replies to ${nodeAsObject(from)}` }),
+  })
+}
+
+function refuse(writer: string, why: HdfsFailure, line: string, to: Address, ctx: MapReduceContext): void {
+  ctx.send(to, { kind: 'refused', writer, why })
+  ctx.explain?.({
+    line,
+    outcome: true,
+    says: say`The ${nodeSegment(ctx.self)} refuses the write, because ${formatHdfsFailure(why)}`,
+    sends: say`returns an error to ${nodeAsObject(to)}`,
+  })
+}
+
+function complete(n: NamenodeState, message: Received<'complete'>, from: Address, ctx: MapReduceContext): void {
+  const { writer, file, blocks } = message
+  const revocation = leaseRevocationReason(n, writer, file)
+  if (revocation !== undefined) return refuse(writer, revocation, 'complete.refuse', from, ctx)
+  const allocated = n.open[writer]?.blocks ?? []
+  const isFirst = !Object.hasOwn(n.files, file)
+  if (isBlockMaintenanceActive(n) && isFirst && blocks.some(({ id }) => !allocated.includes(id))) {
+    ctx.send(from, { kind: 'completed', writer, file, late: true })
+    ctx.explain?.({
+      line: 'complete.keep',
+      says: say`The ${nodeSegment(ctx.self)} cannot close ${file}: the writer took too long, so its blocks were discarded`,
+      sends: say`returns an error to ${nodeAsObject(from)}`,
+    })
+    return
+  }
+  // If several reduce attempts write the same file, the first one wins. Only a user is told that the name is taken, and
+  // a repeated request for the same blocks is not a conflict.
+  const isTaken = isUserWriter(writer) && !isFirst && n.files[file]?.[0]?.id !== blocks[0]?.id
+  if (isFirst) n.files[file] = Object.freeze(blocks.map(freezeBlockInfo))
+  delete n.open[writer]
+  ctx.send(from, { kind: 'completed', writer, file, ...(isTaken ? { taken: true } : {}) })
+  ctx.explain?.({
+    line: 'complete.keep',
+    value: isFirst ? file : `${file} exists`,
+    says: isFirst
+      ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`closes ${file}`)} and records its blocks in the metadata`
+      : say`The ${nodeSegment(ctx.self)} has already closed ${file}, so it leaves the file unchanged`,
+    sends: say`replies to ${nodeAsObject(from)}`,
+  })
+}
+
+function locate(
+  n: NamenodeState,
+  message: Received<'locate'>,
+  from: Address,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { reader, file, index } = message
+  const isClosed = Object.hasOwn(n.files, file)
+  const open = isClosed ? undefined : findLeasedFile(n, file)
+  const info = (isClosed ? n.files[file] : open && acknowledgedBlocks(open))?.[index]
+  const block = info?.id ?? null
+  const isGone = !isClosed && open === undefined
+  const grows = info?.stamp !== undefined
+  const bytes = grows ? settings.blockBytes : (info?.bytes ?? 0)
+  const locations = info === undefined ? [] : liveReplicasOf(n, info)
+  const isNear = sameRackAs(n, from)
+  locations.sort((a, b) => Number(isNear(b)) - Number(isNear(a)))
+  const flags = {
+    ...(grows ? { grows } : {}),
+    ...(isGone ? { gone: true as const } : {}),
+    ...(open === undefined ? {} : { isOpen: true as const }),
+  }
+  ctx.send(from, { kind: 'located', reader, index, block, bytes, locations, ...flags })
+  ctx.explain?.({
+    line: 'locate.return',
+    value: block === null ? 'no such block' : `${block} on ${locations.join(', ') || 'none'}`,
+    says:
+      block === null
+        ? say`The ${nodeSegment(ctx.self)} finds no ${isGone ? 'file named' : `${formatBlockOrdinal(index)} in`} ${file}`
+        : say`The ${nodeSegment(ctx.self)} looks up the ${formatBlockOrdinal(index)} of ${file} in its metadata`,
+    sends:
+      block === null
+        ? say`tells ${nodeAsObject(from)} that the ${isGone ? 'file' : 'block'} does not exist`
+        : say`replies with the block ID and locations: ${callSegment(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
+  })
+}
+
+/** Returns a predicate for whether a datanode is in the same rack as `from`. */
+function sameRackAs(n: NamenodeState, from: Address): (datanode: string) => boolean {
+  const rack = n.datanodes[from]?.rack
+  return (datanode) => n.datanodes[datanode]?.rack === rack
+}
+
+function listBlocks(n: NamenodeState, files: readonly string[], from: Address, ctx: MapReduceContext): void {
+  const known = files.every((file) => Object.hasOwn(n.files, file))
+  const blocks = known
+    ? files.map((file) => ({
+        file,
+        blocks: (n.files[file] ?? []).map((info) => ({ bytes: info.bytes, hosts: liveReplicasOf(n, info) })),
+      }))
+    : null
+  ctx.send(from, { kind: 'blocks', files: blocks })
+  const count = blocks?.reduce((sum, file) => sum + file.blocks.length, 0) ?? 0
+  ctx.explain?.({
+    line: 'locate.return',
+    value: known ? `${count} blocks` : 'no such file',
+    says: say`The ${nodeSegment(ctx.self)} looks up the job’s input and finds ${count === 1 ? '1 block' : `${count} blocks`}`,
+    sends: say`sends the block locations to ${nodeAsObject(from)}`,
+  })
+}
+
+/** Removes the file name immediately. The blocks are garbage-collected when their datanodes report them. */
+function deleteFile(n: NamenodeState, message: Received<'delete'>, from: Address, ctx: MapReduceContext): void {
+  const { user, file } = message
+  const isKnown = deleteOpenFile(n, file) || Object.hasOwn(n.files, file)
+  delete n.files[file]
+  ctx.send(from, { kind: 'deleted', user, file })
+  ctx.explain?.({
+    line: 'delete.name',
+    value: isKnown ? file : 'no such file',
+    says: isKnown
+      ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`removes ${file} from the namespace`)}, but leaves its blocks for garbage collection`
+      : say`The ${nodeSegment(ctx.self)} cannot find ${file} in its namespace`,
+    sends: say`replies to ${nodeAsObject(from)}`,
+  })
+}
+
+function startClock(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  if (n.ticking) return
+  n.ticking = true
+  // The time during which the clock was stopped does not count as missed heartbeats.
+  for (const datanode of Object.values(n.datanodes)) datanode.heard = n.tick
+  ctx.setTimer({ kind: 'datanodeTick' }, settings.heartbeat_us, 'background')
+}
+
+/** Starts re-replication and lease recovery in a scenario with a job. See `startMaintenanceOnDemand`. */
+function startMaintenance(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  n.isOnDemand = true
+  n.lacking = []
+  // Heartbeats stop with the job, so the silence since then proves nothing.
+  for (const datanode of Object.values(n.datanodes)) if (datanode.alive) datanode.heard = n.tick
+  // Lease recovery needs block reports, which start only now.
+  for (const open of Object.values(n.open)) {
+    if (open.until !== undefined) open.until = Math.max(open.until, n.tick + leaseDurationInTicks(settings))
+  }
+  startClock(n, settings, ctx)
+  ctx.explain?.({
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
+  })
+}
+
+/** Handles a datanode's heartbeat, and starts the namenode's clock if it is stopped. */
+function onHeartbeat(
+  n: NamenodeState,
+  { blocks, grown }: Received<'heartbeat'>,
+  from: string,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const datanode = n.datanodes[from]
+  if (datanode === undefined) return
+  datanode.heard = n.tick
+  startClock(n, settings, ctx)
+  const isBack = !datanode.alive
+  datanode.alive = true
+  if (isBack) {
+    ctx.announce?.({
+      ...(isBlockMaintenanceActive(n) ? { milestone: mapReduceMilestones.markAlive(from) } : {}),
+      line: 'watch.back',
+      value: from,
+      says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks datanode ${from} alive`)} again`,
+    })
+  }
+  const hasDiscarded =
+    blocks !== undefined && processBlockReport(n, from, { blocks, grown }, targetReplicaCount(n), ctx)
+  if (isBack) return updateUnderReplicatedBlocks(n, settings)
+  if (hasDiscarded) return
+  ctx.announce?.({
+    routine: true,
+    says: say`The ${nodeSegment(ctx.self)} receives a heartbeat from datanode ${nodeSegment(from)}`,
+  })
+}
+
+/** Runs once per tick: marks silent datanodes dead, then re-replicates blocks and expires leases. */
+function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  n.tick++
+  const names = Object.keys(n.datanodes)
+  const missed = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) - 1
+  const hasRecentHeartbeat = names.some((name) => missed(name) < settings.patience)
+  if (!hasRecentHeartbeat) {
+    // If all datanodes are silent, nothing is pinging them anymore, so their silence does not indicate a failure.
+    n.ticking = false
+    ctx.announce?.({
+      routine: true,
+      says: say`The ${nodeSegment(ctx.self)} receives no heartbeats at all, so it stops checking the datanodes for now`,
+    })
+    return
+  }
+  ctx.setTimer({ kind: 'datanodeTick' }, settings.heartbeat_us, 'background')
+  const silent = names.filter((name) => n.datanodes[name]?.alive && missed(name) >= settings.patience)
+  for (const name of silent) (n.datanodes[name] as { alive: boolean }).alive = false
+  const orders = reReplicateBlocks(n, settings, ctx)
+  expireBlockMoves(n, settings, ctx)
+  const abandoned = isBlockMaintenanceActive(n) ? expireWriteLeases(n, ctx) : 0
+  if (silent.length === 0) {
+    if (orders > 0) ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} finds that replicas are missing` })
+    if (orders + abandoned > 0) return
+    ctx.announce?.({
+      routine: true,
+      says: say`The ${nodeSegment(ctx.self)} checks the heartbeats and detects no new failure`,
+    })
+    return
+  }
+  ctx.announce?.({
+    ...(isBlockMaintenanceActive(n) ? { milestone: mapReduceMilestones.markDead(...silent) } : {}),
+    line: 'watch.lost',
+    value: silent.join(', '),
+    outcome: true,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks ${formatTruncatedList(silent)} dead`)} after missed heartbeats`,
+  })
+}

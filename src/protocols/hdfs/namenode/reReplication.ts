@@ -1,0 +1,194 @@
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
+import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
+import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
+import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
+import type { HdfsMessage } from '../messages.ts'
+import type { BlockId, BlockInfo, NamenodeState, UnderReplicatedBlock } from '../state.ts'
+import { completeBlockMove } from './balancer.ts'
+import { blockLeaseHolder, liveReplicasOf, recordReplicas } from './blockMetadata.ts'
+import { hasUnreportedBlockChanges } from './blockReports.ts'
+import { chooseReplicaTargets, datanodeFreeBytes } from './replicaPlacement.ts'
+
+/**
+ * The maximum number of replicas that a datanode sends at once. The higher limit applies to blocks with only one
+ * replica left (`dfs.namenode.replication.*`).
+ */
+const MAX_STREAMS = 2
+const MAX_URGENT_STREAMS = 4
+
+/** Each round starts at most this many transfers per live datanode. */
+const MAX_TRANSFERS_PER_DATANODE = 2
+
+/** Returns the number of datanodes that should store each block. */
+export const targetReplicaCount = (n: NamenodeState) => Math.min(n.replication, Object.keys(n.datanodes).length)
+
+/** Whether the namenode re-creates lost replicas and expires leases. */
+export const isBlockMaintenanceActive = (n: NamenodeState): boolean => n.lacking !== undefined
+
+/** Whether a block has too few replicas on these datanodes, and one of them could copy it to another. */
+export function canAddReplica(n: NamenodeState, { replicas, bytes }: BlockInfo, datanodes: readonly string[]): boolean {
+  const count = replicas.filter((name) => datanodes.includes(name)).length
+  if (count === 0 || count >= n.replication) return false
+  return datanodes.some((name) => !replicas.includes(name) && datanodeFreeBytes(n, name) >= bytes)
+}
+
+/**
+ * Returns the priority queue of an under-replicated block, as in Hadoop's `LowRedundancyBlocks`. The blocks most at
+ * risk come first.
+ */
+export function reReplicationPriority(live: number, wanted: number): number {
+  if (live === 0) return 4
+  if (live >= wanted) return 3
+  if (live === 1) return 0
+  return 3 * live < wanted ? 1 : 2
+}
+
+/**
+ * Rebuilds the list of under-replicated blocks in priority order. Keeps the transfers in progress that can still
+ * succeed.
+ */
+export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduceSettings): void {
+  if (n.lacking === undefined) return
+  const copies = new Map(n.lacking.map(({ block, copy }) => [block, copy]))
+  const wanted = targetReplicaCount(n)
+  const racks = new Set(Object.values(n.datanodes).flatMap(({ alive, rack }) => (alive ? [rack] : [])))
+  const found: UnderReplicatedBlock[] = []
+  for (const [file, blocks] of Object.entries(n.files)) {
+    for (const [index, info] of blocks.entries()) {
+      const live = liveReplicasOf(n, info)
+      const isInOneRack = racks.size > 1 && new Set(live.map((name) => n.datanodes[name]?.rack)).size === 1
+      if (live.length >= wanted && !(wanted > 1 && isInOneRack)) continue
+      const copy = copies.get(info.id) ?? null
+      const timeoutTicks = Math.ceil(settings.replyTimeout(info.bytes) / settings.heartbeat_us)
+      const isInProgress =
+        copy !== null &&
+        n.tick - copy.tick <= timeoutTicks &&
+        live.includes(copy.from) &&
+        !live.includes(copy.to) &&
+        n.datanodes[copy.to]?.alive
+      const queue = reReplicationPriority(live.length, wanted)
+      found.push({
+        block: info.id,
+        file,
+        index,
+        live: live.length,
+        wanted,
+        queue,
+        copy: isInProgress ? copy : null,
+      })
+    }
+  }
+  if (n.lacking.length + found.length > 0) n.lacking = found.sort((a, b) => a.queue - b.queue)
+}
+
+/**
+ * Starts re-replicating under-replicated blocks, with one transfer per block at a time. Returns the number of transfers
+ * started plus leases revoked.
+ */
+export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): number {
+  updateUnderReplicatedBlocks(n, settings)
+  if (n.lacking === undefined || n.lacking.length === 0) return 0
+  const sending = (datanode: string) => n.lacking?.filter(({ copy }) => copy?.from === datanode).length ?? 0
+  const live = Object.values(n.datanodes).filter(({ alive }) => alive).length
+  let transfers = 0
+  let first: { lack: (typeof n.lacking)[number]; from: string; to: string } | undefined
+  const revoked: { block: BlockId; primary: string }[] = []
+  for (const [i, lack] of n.lacking.entries()) {
+    if (lack.copy !== null || lack.queue === 4 || transfers === MAX_TRANSFERS_PER_DATANODE * live) continue
+    const primary = blockLeaseHolder(n, lack.block)
+    if (primary !== undefined) {
+      // Revoke the lease first, because a new replica would miss concurrent appends.
+      if (n.datanodes[primary]?.alive) revoked.push({ block: lack.block, primary })
+      continue
+    }
+    const info = n.files[lack.file]?.[lack.index] as BlockInfo
+    const holders = liveReplicasOf(n, info)
+    const maxStreams = lack.queue === 0 ? MAX_URGENT_STREAMS : MAX_STREAMS
+    const from = holders.filter((datanode) => sending(datanode) < maxStreams).sort((a, b) => sending(a) - sending(b))[0]
+    if (from === undefined) continue
+    const request = { source: from, has: holders, count: holders.length + 1, bytes: info.bytes, excluded: [] }
+    const [choice] = chooseReplicaTargets(n, request)
+    if (choice === undefined) continue
+    const { datanode: to, reason } = choice
+    n.lacking[i] = { ...lack, copy: { from, to, reason, tick: n.tick } }
+    const stamp = info.stamp === undefined ? {} : { stamp: info.stamp }
+    ctx.send(from, { kind: 'copy', block: lack.block, to, ...stamp })
+    // Narrate only the first transfer in detail. The others appear in the list of under-replicated blocks.
+    if (transfers++ > 0) continue
+    ctx.explain?.({ line: 'repair.copy', value: `${lack.block} to ${to}` })
+    first = { lack, from, to }
+  }
+  if (first !== undefined) {
+    const { lack, from, to } = first
+    const block = `${lack.block} (${lack.live} of ${lack.wanted} replicas left)`
+    ctx.explain?.({
+      sends:
+        transfers === 1
+          ? say`re-replicates ${block} from ${nodeSegment(from)} to ${nodeSegment(to)}`
+          : say`re-replicates ${transfers} blocks, starting with ${block}`,
+    })
+  }
+  for (const { block, primary } of revoked) ctx.send(primary, { kind: 'revoke', block })
+  if (revoked.length > 0) {
+    const blocks = formatTruncatedList(revoked.map(({ block }) => block))
+    ctx.explain?.({
+      line: 'repair.lease',
+      value: blocks,
+      sends: say`revokes the lease on ${blocks}, so that no append is missed during re-replication`,
+    })
+  }
+  return transfers + revoked.length
+}
+
+/** Handles a datanode's report that it has stored a new replica. */
+export function onReplicaReceived(
+  n: NamenodeState,
+  { block, stamp = 0 }: Extract<HdfsMessage, { kind: 'received' }>,
+  from: string,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const info = Object.values(n.files)
+    .flat()
+    .find(({ id }) => id === block)
+  if (stamp < (info?.stamp ?? 0)) {
+    ctx.explain?.({
+      says: say`The ${nodeSegment(ctx.self)} ignores the new replica on ${nodeSegment(from)}, because a record was appended to ${block} during the transfer`,
+    })
+    return
+  }
+  recordReplicas(n, from, new Set([block]))
+  if (completeBlockMove(n, block, from, ctx)) return
+  updateUnderReplicatedBlocks(n, settings)
+  const lack = n.lacking?.find((item) => item.block === block)
+  const says = say`The ${nodeSegment(ctx.self)} records ${changeSegment(`the new replica of ${block} on ${from}`)}`
+  if (n.lacking?.length === 0)
+    ctx.announce?.({
+      line: 'received.note',
+      says: say`${says}. Every block is fully replicated again`,
+      milestone: mapReduceMilestones.fullyReplicated(),
+    })
+  else
+    ctx.explain?.({
+      line: 'received.note',
+      value: lack ? `${lack.live} of ${lack.wanted}` : 'complete',
+      says,
+    })
+}
+
+/** Whether the namenode has block maintenance left that needs further heartbeats. */
+export function hasPendingBlockWork({ namenode: n, workers }: MapReduceCluster): boolean {
+  if (n.lacking === undefined || !n.ticking) return false
+  const wanted = targetReplicaCount(n)
+  const live = Object.keys(n.datanodes).filter((name) => n.datanodes[name]?.alive)
+  return (
+    Object.values(n.open).some(({ until }) => until !== undefined) ||
+    n.balancing?.phase === 'running' ||
+    workers.some(({ name, isUp }) => !isUp && n.datanodes[name]?.alive) ||
+    hasUnreportedBlockChanges({ namenode: n, workers }) ||
+    Object.values(n.files).some((infos) =>
+      infos.some((info) => liveReplicasOf(n, info).length > wanted || canAddReplica(n, info, live)),
+    )
+  )
+}

@@ -1,0 +1,145 @@
+// A file exists from its first block request on, and its writer holds a lease on it (Shvachko et al., MSST 2010, section
+// III.A). Only users' writes have leases. A job writes temporary files, which get their names when they are complete.
+import { type Address, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
+import type { MapReduceContext } from '../../mapreduce/settings.ts'
+import { formatNounCount } from '../../mapreduce/text/phrases.ts'
+import type { HdfsFailure } from '../failures.ts'
+import type { HdfsMessage } from '../messages.ts'
+import type { BlockId, BlockInfo, NamenodeState, OpenHdfsFile, WriteLease } from '../state.ts'
+import { nodeAsObject } from '../text/nodePhrases.ts'
+import { freezeBlockInfo } from './blockMetadata.ts'
+
+type Allocate = Extract<HdfsMessage, { kind: 'allocate' }>
+type LeasedFile = OpenHdfsFile & { lease: WriteLease }
+
+/** Returns the writer id for a user's write operation. */
+export const userWriterId = (operation: number): string => `write ${operation}`
+
+export const isUserWriter = (writer: string): boolean => writer.startsWith('write ')
+
+/** The open file with this name, if a user holds its lease. */
+export function findLeasedFile(n: NamenodeState, file: string): LeasedFile | undefined {
+  return Object.values(n.open).find((open): open is LeasedFile => open.file === file && open.lease !== undefined)
+}
+
+/** The names of all files, including those that users are still writing. */
+export const allHdfsFileNames = (n: NamenodeState): string[] => [
+  ...Object.keys(n.files),
+  ...Object.values(n.open).flatMap(({ file, lease }) => (lease === undefined ? [] : [file])),
+]
+
+/** The reason why a writer may not continue, if its lease has expired or its file was deleted. */
+export function leaseRevocationReason(n: NamenodeState, writer: string, file: string): HdfsFailure | undefined {
+  const revoked = n.revokedLeases?.[writer]
+  if (revoked === undefined) return undefined
+  return revoked.cause === 'expired' ? { kind: 'leaseExpired' } : { kind: 'noSuchFile', file }
+}
+
+/** The reason why a user may not add a block to a file; undefined if the user holds the lease or can get it. */
+export function allocationRefusalReason(n: NamenodeState, { writer, file, index }: Allocate): HdfsFailure | undefined {
+  if (Object.hasOwn(n.open, writer)) return undefined
+  const revocation = leaseRevocationReason(n, writer, file)
+  if (revocation !== undefined) return revocation
+  if (Object.hasOwn(n.files, file)) return { kind: 'fileExists', file }
+  const other = findLeasedFile(n, file)
+  if (other !== undefined) return { kind: 'fileLeased', file, node: other.lease.holder }
+  // Only the request for the first block creates a file. This request is a late duplicate.
+  return index > 0 ? { kind: 'noSuchFile', file } : undefined
+}
+
+export function grantWriteLease(open: OpenHdfsFile, holder: Address, ctx: MapReduceContext): void {
+  open.lease = { holder, blocks: [] }
+  ctx.explain?.({
+    line: 'allocate.lease',
+    value: `${holder}`,
+    says: say`The ${nodeSegment(ctx.self)} creates ${open.file} and ${changeSegment('grants the writer a lease')}`,
+  })
+}
+
+/** Remembers the size and the pipeline of a block, because the writer may never report them. */
+export function recordWritePipeline(
+  lease: WriteLease,
+  index: number,
+  bytes: number,
+  pipeline: readonly string[],
+): void {
+  const { targets = [], reportedBy = [] } = lease.blocks[index] ?? {}
+  lease.blocks[index] = {
+    bytes,
+    targets: [...new Set([...targets, ...pipeline])],
+    reportedBy: [...reportedBy],
+  }
+}
+
+/** Records which blocks of open files a datanode has reported. */
+export function recordOpenFileReplicas(n: NamenodeState, datanode: string, onDisk: ReadonlySet<BlockId>): void {
+  for (const { blocks, lease } of Object.values(n.open)) {
+    lease?.blocks.forEach(({ reportedBy }, index) => {
+      if (onDisk.has(blocks[index] as BlockId) && !reportedBy.includes(datanode)) reportedBy.push(datanode)
+    })
+  }
+}
+
+/** The blocks that readers can see. A writer asks for a block only after the pipeline has acknowledged the previous block. */
+export function acknowledgedBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
+  return lease.blocks.slice(0, -1).map(({ bytes, targets }, index) => ({
+    id: blocks[index] as BlockId,
+    bytes,
+    replicas: [...targets],
+  }))
+}
+
+/** The acknowledged blocks, and the last block if a datanode has it: its acknowledgment may have reached the writer. */
+function recoverableBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
+  return lease.blocks.flatMap(({ bytes, targets, reportedBy }, index) => {
+    const isReported = reportedBy.length > 0
+    if (!isReported && index === lease.blocks.length - 1) return []
+    return [freezeBlockInfo({ id: blocks[index] as BlockId, bytes, replicas: isReported ? reportedBy : targets })]
+  })
+}
+
+/** Deleting an open file ends its lease, so that its writer cannot complete it. Returns whether the file was open. */
+export function deleteOpenFile(n: NamenodeState, file: string): boolean {
+  const writer = Object.keys(n.open).find((item) => isUserWriter(item) && n.open[item]?.file === file)
+  if (writer === undefined) return false
+  delete n.open[writer]
+  n.revokedLeases ??= {}
+  n.revokedLeases[writer] = { cause: 'deleted' }
+  return true
+}
+
+/** Closes the files whose leases have expired, and forgets abandoned temporary files. Returns their number. */
+export function expireWriteLeases(n: NamenodeState, ctx: MapReduceContext): number {
+  const expired = Object.entries(n.open).filter(([, { until = Number.POSITIVE_INFINITY }]) => n.tick >= until)
+  for (const [writer, { file, blocks, lease }] of expired) {
+    // A job may have completed a file of the same name meanwhile.
+    if (lease !== undefined && !Object.hasOwn(n.files, file)) recoverLease(n, writer, { file, blocks, lease }, ctx)
+    else {
+      ctx.announce?.({
+        line: 'expire.writer',
+        value: writer,
+        outcome: true,
+        says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`discards ${blocks.join(', ')}`)}, because the writer never closed ${file}`,
+      })
+    }
+    delete n.open[writer]
+  }
+  return expired.length
+}
+
+function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: MapReduceContext): void {
+  const blocks = recoverableBlocks(open)
+  const bytes = blocks.reduce((sum, block) => sum + block.bytes, 0)
+  n.files[open.file] = Object.freeze(blocks)
+  n.revokedLeases ??= {}
+  n.revokedLeases[writer] = { cause: 'expired', bytes }
+  const stored = formatNounCount(blocks.length, 'stored block')
+  ctx.explain?.({ line: 'expire.writer', value: open.file, outcome: true })
+  ctx.announce?.({
+    line: 'expire.close',
+    value: formatNounCount(blocks.length, 'block'),
+    says: say`The lease of ${nodeAsObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeSegment(ctx.self)} ${changeSegment(`closes the file with its ${stored}`)} (${formatNounCount(bytes, 'byte')})`,
+    milestone: mapReduceMilestones.leaseRecovered(open.file),
+  })
+}

@@ -1,0 +1,349 @@
+import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
+import type { HdfsFailure } from './failures.ts'
+
+/** `blk_1`, `blk_2`, … in the order in which the namenode allocated the blocks. */
+export type BlockId = string
+
+/**
+ * The namenode's metadata: file names, blocks and replica locations. It never holds file data (GFS, SOSP 2003, section
+ * 2.6).
+ */
+export interface NamenodeState {
+  role: 'namenode'
+  /** The replication factor: the number of datanodes that should store each block. */
+  readonly replication: number
+  /** The blocks of each complete file, in order. */
+  files: Record<string, readonly BlockInfo[]>
+  /**
+   * The files that are being written, keyed by writer: a user's `write 1`, a job's `client`, or the id of a reduce
+   * attempt.
+   */
+  open: Record<string, OpenHdfsFile>
+  datanodes: Record<string, TrackedDatanode>
+  /** The namenode's clock, in units of `heartbeat_s`. It runs only while heartbeats arrive. */
+  tick: number
+  ticking: boolean
+  /** The number for the next block id. */
+  nextBlock: number
+  /** The round-robin index of the datanode that gets the first replica of the next block. */
+  nextDatanode: number
+  /** The under-replicated blocks, in re-replication order. Absent until maintenance has started. */
+  lacking?: UnderReplicatedBlock[]
+  /** Whether maintenance was started on demand, in a scenario with a job. */
+  isOnDemand?: true
+  /** Write leases that ended before their files were complete, by writer. Absent until there is one. */
+  revokedLeases?: Record<string, RevokedLease>
+  /** The primary lease of each block. Absent until a user appends. */
+  leases?: Record<BlockId, PrimaryLease>
+  /** The latest run of the balancer. Absent until a user starts the balancer. */
+  balancing?: BalancerRun
+}
+
+/**
+ * The namenode's record of a lease. While it lasts, only the primary may choose the order of appends to the block (GFS,
+ * section 3.1).
+ */
+export interface PrimaryLease {
+  /** The datanode that holds the lease. */
+  readonly primary: string
+  /** The tick from which the namenode may grant the lease to another datanode. */
+  readonly until: number
+  /** The block's stamp when the lease was granted, or 0 if the primary has not requested the lease yet. */
+  readonly stamp: number
+  /** Whether no other datanode has ever held a lease on this block. */
+  readonly isFirst?: true
+}
+
+/**
+ * One run of the balancer, which moves blocks until each datanode's disk usage is close to the cluster's mean (Hadoop's
+ * `Balancer`).
+ */
+export interface BalancerRun {
+  readonly operation: OperationId
+  phase: 'running' | 'done'
+  /** The number of rounds so far, and the number of consecutive recent rounds that moved nothing. */
+  round: number
+  idle: number
+  /** The moves of all rounds, in the order in which they were planned. */
+  moves: BlockMove[]
+  /** Null while the balancer runs. */
+  outcome: BalancerOutcome | null
+}
+
+/** The reason why the balancer ended. `meanUse` is the used fraction of all live disks. */
+export type BalancerOutcome =
+  | { readonly kind: 'balanced' | 'alreadyBalanced'; readonly meanUse: number }
+  | { readonly kind: 'noMovableBlock' }
+  | { readonly kind: 'noProgress'; readonly rounds: number }
+  | { readonly kind: 'crashed'; readonly node: Address }
+
+/** The placement rule that chose a datanode. `fallback`: no datanode with free space satisfied the rule. */
+export type PlacementReason =
+  | { readonly kind: 'writer' | 'roundRobin' | 'otherRack' | 'fewestReplicas' | 'fallback' }
+  | { readonly kind: 'sameRack'; readonly node: Address }
+
+/** The rule that chose a surplus replica for deletion. */
+export type SurplusReason = 'overdue' | 'leastFreeSpace' | 'tie'
+
+/** The move of a block between two datanodes. The block is copied first, and then the source deletes its replica. */
+export interface BlockMove {
+  readonly block: BlockId
+  readonly file: string
+  readonly index: number
+  readonly bytes: number
+  readonly from: string
+  readonly to: string
+  /** The used fractions of the disks when the move was planned. */
+  readonly reason: {
+    readonly sourceUse: number
+    readonly targetUse: number
+    readonly meanUse: number
+    readonly isSameRack: boolean
+  }
+  readonly round: number
+  /** A move is `waiting` while its datanodes are busy with other moves. */
+  phase: 'waiting' | 'copying' | 'done' | 'failed'
+  /** The tick at which the move was requested. */
+  tick: number
+}
+
+/** A block with too few live replicas, or with all replicas in one rack. */
+export interface UnderReplicatedBlock {
+  readonly block: BlockId
+  readonly file: string
+  readonly index: number
+  readonly live: number
+  readonly wanted: number
+  /**
+   * The HDFS priority queue: 0 is the most urgent (one replica left), and 4 cannot be re-replicated (no replica left).
+   */
+  readonly queue: number
+  /** The re-replication in progress, or null while the block is waiting. */
+  readonly copy: {
+    readonly from: string
+    readonly to: string
+    readonly reason: PlacementReason
+    readonly tick: number
+  } | null
+}
+
+export interface BlockInfo {
+  readonly id: BlockId
+  readonly bytes: number
+  /**
+   * The datanodes that store the block. Dead datanodes are included, because they still have the block when they
+   * recover.
+   */
+  readonly replicas: readonly string[]
+  /**
+   * The generation stamp, which increases with each lease and each excluded replica. A replica with an older stamp is
+   * stale. Absent if the block has had no appends.
+   */
+  readonly stamp?: number
+}
+
+export interface OpenHdfsFile {
+  readonly file: string
+  /** The blocks allocated so far, by index. */
+  blocks: BlockId[]
+  /** The tick at which the writer is presumed dead. Absent for the temporary files of the MapReduce lab's job. */
+  until?: number
+  /** Absent for a job's temporary files, which readers cannot see. */
+  lease?: WriteLease
+}
+
+/** A user's exclusive right to write a file. Each block request renews it. */
+export interface WriteLease {
+  readonly holder: Address
+  /** By block index: the datanodes of the block's pipelines, and the datanodes that have reported the block. */
+  blocks: { readonly bytes: number; readonly targets: readonly string[]; reportedBy: string[] }[]
+}
+
+/** `bytes` is the length at which the namenode closed the file. */
+export type RevokedLease = { readonly cause: 'expired'; readonly bytes: number } | { readonly cause: 'deleted' }
+
+export interface TrackedDatanode {
+  readonly rack: string
+  /** The disk capacity in bytes. Absent if the scenario sets no limit. */
+  readonly disk?: number
+  alive: boolean
+  /** The tick of the datanode's last heartbeat. */
+  heard: number
+}
+
+/** A block on a datanode's disk. */
+export interface StoredBlock {
+  readonly file: string
+  readonly index: number
+  /** The contents, with one character per byte. */
+  readonly data: string
+  /**
+   * The appended records and padding, up to the end of `data`. Any bytes before them come from the original write.
+   * Absent if the block has had no appends.
+   */
+  readonly parts?: readonly BlockSegment[]
+  readonly stamp?: number
+}
+
+/** A range of a block that holds one record, or padding. */
+export interface BlockSegment {
+  /** The start offset within the block. */
+  readonly from: number
+  readonly bytes: number
+  /**
+   * The operation that appended the record, or null for padding. Two segments with the same operation are duplicates.
+   */
+  readonly record: OperationId | null
+}
+
+/** A datanode's state for record append. The fields are absent until an append occurs, and are lost in a crash. */
+export interface DatanodeAppendState {
+  /** The pushed records that are not on disk yet, by writer. */
+  buffers?: Record<string, string>
+  /** The leases of the blocks for which this datanode is the primary. */
+  primaryOf?: Record<BlockId, HeldPrimaryLease>
+  /** The appends that this primary is performing, by writer. Each remains until every replica has the record. */
+  ordered?: Record<string, PendingAppend>
+}
+
+/** The primary's record of its lease, which exists from the moment of the request. */
+export interface HeldPrimaryLease {
+  /** Fires when the lease expires. */
+  readonly timer: TimerId
+  /** The block's stamp, or null until the namenode has granted the lease. */
+  stamp: number | null
+  /** The other datanodes that have the block. */
+  secondaries: string[]
+  /** The length of the block when the lease began. */
+  base: number
+}
+
+/** A record that a primary was asked to append. */
+export interface PendingAppend {
+  readonly writer: string
+  readonly user: Address
+  readonly record: OperationId
+  readonly block: BlockId
+  /** The record's offset in the block, or null while the primary is waiting for its lease. */
+  offset: number | null
+  /** Whether the record did not fit and the block was padded instead. */
+  isFull: boolean
+  /** The secondaries that have not acknowledged yet. */
+  waitsFor: string[]
+  timer: TimerId | null
+}
+
+/** A forwarded block for which a datanode is awaiting the acknowledgment. */
+export interface PipelineRelay {
+  readonly writer: string
+  /** The writer's address, then the datanodes of the pipeline. */
+  readonly route: readonly Address[]
+  /** The index of this datanode in `route`. */
+  readonly at: number
+  readonly timer: TimerId
+}
+
+/**
+ * The state of users' HDFS operations on a node (the client or a worker). The fields are absent until the first
+ * request.
+ */
+export interface HdfsClientState {
+  /** The reads, keyed by `read 1`, `read 2`, … */
+  reads?: Record<string, FileRead>
+  /** The writes, keyed by `write 1`, … */
+  writes?: Record<string, FileWrite>
+  /** The deletions that the namenode has not confirmed yet, keyed by `delete 1`, … */
+  deletes?: Record<string, FileDeletion>
+  /** The appends, keyed by `append 1`, … */
+  appends?: Record<string, FileAppend>
+}
+
+/** The client-side state of a record append, which has at-least-once semantics (GFS, section 3.3). */
+export interface FileAppend {
+  readonly writer: string
+  readonly file: string
+  /** The id of the append operation, which identifies the record. */
+  readonly record: OperationId
+  readonly data: string
+  /**
+   * `locate`: finding the primary. `push`: sending the data to every replica. `append`: waiting for the primary to
+   * append it. `wait`: waiting for a dead primary's lease to expire.
+   */
+  phase: 'locate' | 'push' | 'append' | 'wait' | 'done' | 'failed'
+  /** The target block: the file's last block, according to the namenode. */
+  block: BlockId | null
+  index: number
+  stamp: number
+  /** Whether the record did not fit into `block` and must go to the next block. */
+  isFull: boolean
+  /** The datanodes that have the block, with the primary first. */
+  replicas: string[]
+  /** The replicas that have buffered the record. */
+  pushed: string[]
+  /** The record's offset within its block (`from`) and within the file (`offset`). Null until the append succeeds. */
+  from: number | null
+  offset: number | null
+  /** The datanode that caused the last attempt to fail, or null. */
+  failed: string | null
+  tries: number
+  timer: TimerId | null
+  /** The reason why the append failed, or null. */
+  why: HdfsFailure | null
+}
+
+export interface FileDeletion {
+  readonly file: string
+  tries: number
+  timer: TimerId
+}
+
+/** The client-side state of a file that is written block by block. */
+export interface FileWrite {
+  readonly writer: string
+  readonly file: string
+  readonly data: string
+  /**
+   * `allocate`: requesting a block. `send`: sending its data down the pipeline. `complete`: asking the namenode to
+   * close the file.
+   */
+  phase: 'allocate' | 'send' | 'complete' | 'done' | 'failed'
+  /** Index of the block that is being written. */
+  index: number
+  block: BlockId | null
+  pipeline: string[]
+  /** The datanodes to avoid because they timed out. */
+  excluded: string[]
+  /** The blocks stored so far. */
+  stored: BlockInfo[]
+  tries: number
+  timer: TimerId | null
+  /** The reason why the write failed, or null. */
+  why: HdfsFailure | null
+}
+
+/** The client-side state of a byte range that is read block by block. */
+export interface FileRead {
+  /** The id of the map attempt or user request that performs the read. */
+  readonly reader: string
+  readonly file: string
+  /** The offset of the first byte to read. */
+  readonly from: number
+  /** The offset after the last byte to read. A map task increases it to finish its last record. */
+  to: number
+  /** The bytes received so far, starting at `from`. */
+  data: string
+  /** `locate`: asking the namenode for a block's locations. `fetch`: asking a datanode for the block's bytes. */
+  phase: 'locate' | 'fetch' | 'done' | 'failed'
+  /** The index of the block that is being read, and its id once that is known. */
+  index: number
+  block: BlockId | null
+  blockBytes: number
+  /** The datanodes that have the block and have not failed yet. The request goes to the first of them. */
+  locations: string[]
+  /** Whether the read stopped at the last acknowledged block of a file that is still being written. */
+  isPartial?: true
+  tries: number
+  timer: TimerId | null
+  /** The reason why the read failed, or null. */
+  why: HdfsFailure | null
+}

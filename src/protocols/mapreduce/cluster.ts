@@ -1,0 +1,61 @@
+import type { Address } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import type { BlockInfo, NamenodeState } from '../hdfs/state.ts'
+import {
+  type ByteString,
+  MAPREDUCE_CLIENT,
+  MAPREDUCE_MASTER,
+  type MapReduceClientState,
+  type MapReduceMasterState,
+  type MapReduceState,
+  type MapReduceWorkerState,
+  NAMENODE,
+  outputFileName,
+} from './state.ts'
+
+/** The states of all nodes, grouped by role. */
+export interface MapReduceCluster {
+  readonly client: MapReduceClientState
+  readonly master: MapReduceMasterState
+  readonly namenode: NamenodeState
+  /** The workers in the scenario's order. */
+  readonly workers: readonly { readonly name: string; readonly isUp: boolean; readonly state: MapReduceWorkerState }[]
+}
+
+export function mapReduceClusterOf(world: World<MapReduceState>): MapReduceCluster {
+  const state = (address: Address) => world.state(address)
+  const workers = world.addresses.flatMap((address) => {
+    const found = state(address)
+    if (found?.role !== 'worker') return []
+    return [{ name: String(address), isUp: world.status(address) === 'up', state: found }]
+  })
+  return {
+    client: state(MAPREDUCE_CLIENT) as MapReduceClientState,
+    master: state(MAPREDUCE_MASTER) as MapReduceMasterState,
+    namenode: state(NAMENODE) as NamenodeState,
+    workers,
+  }
+}
+
+/** Whether the master has a job that has not ended. */
+export function isJobRunning({ master }: Pick<MapReduceCluster, 'master'>): boolean {
+  return master.job?.phase === 'splitting' || master.job?.phase === 'running'
+}
+
+/** Assembles a file from its blocks on the workers' disks. Returns undefined if a block has no replica. */
+export function readHdfsFileContent(
+  blocks: readonly BlockInfo[],
+  workers: MapReduceCluster['workers'],
+): ByteString | undefined {
+  const parts = blocks.map(({ id, replicas }) => {
+    const holder = workers.find(({ name, state }) => replicas.includes(name) && state.blocks[id] !== undefined)
+    return holder?.state.blocks[id]?.data
+  })
+  return parts.includes(undefined) ? undefined : parts.join('')
+}
+
+/** Returns the blocks of a reduce task's output file, or undefined until the file is complete. */
+export function outputFileBlocks({ files }: NamenodeState, reduce: number): readonly BlockInfo[] | undefined {
+  const name = outputFileName(reduce)
+  return Object.hasOwn(files, name) ? files[name] : undefined
+}

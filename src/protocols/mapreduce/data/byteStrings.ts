@@ -1,0 +1,53 @@
+import type { ByteString, PairValue } from '../state.ts'
+
+const encoder = new TextEncoder()
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
+
+/** A number of arguments that `String.fromCharCode` accepts in every browser. */
+const MAX_CALL_ARGUMENTS = 8192
+
+/** Whether every character is ASCII, so that text and its UTF-8 bytes are the same string. */
+function isAscii(text: string): boolean {
+  for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 127) return false
+  return true
+}
+
+/** Encodes text as a UTF-8 byte string. A lone surrogate becomes U+FFFD, as elsewhere in the browser. */
+export function encodeUtf8(text: string): ByteString {
+  return isAscii(text) ? text : bytesOf(encoder.encode(text))
+}
+
+/** Converts a buffer to a byte string. */
+function bytesOf(buffer: Uint8Array): ByteString {
+  const parts: string[] = []
+  for (let at = 0; at < buffer.length; at += MAX_CALL_ARGUMENTS) {
+    parts.push(String.fromCharCode(...buffer.subarray(at, at + MAX_CALL_ARGUMENTS)))
+  }
+  return parts.join('')
+}
+
+/** Decodes a UTF-8 byte string. Invalid bytes become U+FFFD. */
+export function decodeUtf8(bytes: ByteString): string {
+  return isAscii(bytes) ? bytes : decoder.decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)))
+}
+
+/**
+ * Pairs are transferred as lines of text, which have no types. This prefix distinguishes the string "3" from the number
+ * 3, and the string "[1]" from the list [1]. Values contain no other tabs. `VALUE_CONVERSION_SOURCE` adds and removes
+ * the prefix.
+ */
+export const STRING_MARK = '\t'
+
+export function withoutStringMark(value: ByteString): ByteString {
+  return value.startsWith(STRING_MARK) ? value.slice(STRING_MARK.length) : value
+}
+
+/** Decodes a string value and removes its `STRING_MARK`. Numbers are returned unchanged. */
+export function decodePairValue(value: PairValue): PairValue {
+  return typeof value === 'number' ? value : decodeUtf8(withoutStringMark(value))
+}
+
+/** Returns a value for figures and narration. Numbers are rounded to three decimals. */
+export function displayPairValue(value: PairValue): PairValue {
+  return typeof value === 'number' ? Math.round(value * 1000) / 1000 : decodePairValue(value)
+}

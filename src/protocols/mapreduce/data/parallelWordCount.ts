@@ -1,0 +1,248 @@
+import type { MapReduceConfig } from '../config.ts'
+import { CARRIAGE_RETURN, findLastLineEnding, findLineEnding, LINE_FEED, skipLineEnding } from './lineEndings.ts'
+import {
+  type InputSplitLayout,
+  isWordSeparator,
+  splitIndexOfLine,
+  type TextChunk,
+  WordCountTable,
+  type WordCountTableData,
+} from './wordCountTable.ts'
+
+/** A UTF-8 text that can be read in chunks. */
+export interface TextSource {
+  readonly size: number
+  /** Whether the whole source is already known to be valid text. */
+  readonly isText: boolean
+  /** Fills `target` with the bytes that start at `offset`. */
+  read(target: Uint8Array, offset: number): void | Promise<void>
+}
+
+/** The options for counting the words of a text. */
+export interface WordCountOptions extends InputSplitLayout {
+  /** How the text is divided into words. */
+  readonly words?: MapReduceConfig['words']
+}
+
+/** A chunk of text for a worker to process. Its buffer is transferred to the worker. */
+export interface ChunkTask {
+  readonly index: number
+  readonly piece: TextChunk
+}
+
+/** A worker's result. It returns the chunk's buffer for reuse. */
+export type ChunkResult<R> = ChunkTask & R
+
+/** Processes chunks one at a time, usually in a worker. */
+export type ChunkProcessor<R> = (task: ChunkTask) => Promise<ChunkResult<R>>
+
+/**
+ * Wraps a worker's messages in promises. `send` posts a task, and the replies must be passed to `onReply` in the same
+ * order.
+ */
+export class WorkerRequestQueue<T, R> {
+  readonly #send: (task: T) => void
+  readonly #waiting: { resolve(done: R): void; reject(error: unknown): void }[] = []
+
+  constructor(send: (task: T) => void) {
+    this.#send = send
+  }
+
+  readonly request = (task: T): Promise<R> =>
+    new Promise((resolve, reject) => {
+      this.#waiting.push({ resolve, reject })
+      this.#send(task)
+    })
+
+  readonly onReply = (done: R): void => this.#waiting.shift()?.resolve(done)
+
+  readonly onError = (error: unknown): void => {
+    for (const { reject } of this.#waiting.splice(0)) reject(error)
+  }
+}
+
+/** Returns the buffers to transfer to a worker together with a task. */
+export function transferablesOfCountTask({ piece, spent }: WordCountTask): ArrayBuffer[] {
+  return [piece.bytes.buffer, ...(spent ? [spent.records.buffer, spent.letters.buffer] : [])]
+}
+
+/** The size of a chunk. A chunk grows if a single word is longer. */
+export const TEXT_CHUNK_BYTES = 4 * 2 ** 20
+/** Each worker processes one chunk while its next chunk is being read. */
+const CHUNKS_PER_WORKER = 2
+
+/** Whether a chunk may end before `bytes[end]`: between words, and not after a CR that an LF may follow. */
+function canEndChunk(bytes: Uint8Array, end: number): boolean {
+  if (bytes[end - 1] === CARRIAGE_RETURN) return end < bytes.length && bytes[end] !== LINE_FEED
+  return isWordSeparator(bytes[end - 1])
+}
+
+/** Reads a text in chunks that end between words. */
+class ChunkReader {
+  readonly #source: TextSource
+  readonly #pieceBytes: number
+  #index = 0
+  #offset = 0
+  #line = 0
+
+  constructor(source: TextSource, pieceBytes: number) {
+    this.#source = source
+    this.#pieceBytes = pieceBytes
+  }
+
+  /** Returns the next chunk, or undefined at the end of the text. Reuses `memory` if it is large enough. */
+  async next(memory?: ArrayBuffer): Promise<ChunkTask | undefined> {
+    const [offset, line] = [this.#offset, this.#line]
+    const remaining = this.#source.size - offset
+    if (remaining <= 0) return undefined
+    let buffer = new Uint8Array(memory ?? new ArrayBuffer(this.#pieceBytes))
+    for (;;) {
+      const read = buffer.subarray(0, remaining)
+      await this.#source.read(read, offset)
+      let end = read.length
+      if (end < remaining) while (end > 0 && !canEndChunk(read, end)) end--
+      if (end > 0) {
+        const bytes = read.subarray(0, end)
+        this.#offset += end
+        const lastLine = findLastLineEnding(bytes)
+        if (lastLine >= 0) this.#line = offset + lastLine + 1
+        return { index: this.#index++, piece: { bytes, offset, line } }
+      }
+      buffer = new Uint8Array(buffer.length * 2)
+    }
+  }
+}
+
+/**
+ * Distributes all chunks of a text among workers. Memory use does not grow with the size of the text.
+ *
+ * @param add receives the results in text order. Returning false stops the work.
+ * @returns whether the whole text was processed.
+ */
+export async function processTextInChunks<R>(
+  source: TextSource,
+  processors: readonly ChunkProcessor<R>[],
+  add: (done: ChunkResult<R>, fractionDone: number) => boolean,
+  pieceBytes = TEXT_CHUNK_BYTES,
+): Promise<boolean> {
+  const reader = new ChunkReader(source, pieceBytes)
+  const early = new Map<number, { readonly done: ChunkResult<R>; goOn(): void }>()
+  let added = 0
+  let shouldContinue = true
+  // A worker that finishes early waits for the earlier chunks, so that results do not pile up behind the slowest
+  // worker.
+  const addInOrder = (done: ChunkResult<R>) =>
+    new Promise<void>((resume) => {
+      early.set(done.index, { done, goOn: resume })
+      for (let next = early.get(added); next !== undefined && shouldContinue; next = early.get(added)) {
+        early.delete(added++)
+        const { offset, bytes } = next.done.piece
+        shouldContinue = add(next.done, (offset + bytes.length) / source.size)
+        next.goOn()
+      }
+      if (!shouldContinue) for (const other of early.values()) other.goOn()
+    })
+  let reading: Promise<unknown> = Promise.resolve()
+  // Read the chunks sequentially, because each chunk begins where the previous chunk ends.
+  const next = (memory?: ArrayBuffer) => {
+    const read = reading.then(() => reader.next(memory))
+    reading = read
+    return read
+  }
+  const work = async (processor: ChunkProcessor<R>) => {
+    let task = await next()
+    while (task !== undefined && shouldContinue) {
+      const answer = await processor(task)
+      await addInOrder(answer)
+      task = shouldContinue ? await next(answer.piece.bytes.buffer) : undefined
+    }
+  }
+  await Promise.all(processors.flatMap((processor) => Array.from({ length: CHUNKS_PER_WORKER }, () => work(processor))))
+  return shouldContinue
+}
+
+/** Counts the words of one chunk at a time. */
+export class ChunkWordCounter {
+  readonly #rawWords = new WordCountTable()
+  readonly #plainWords = new WordCountTable()
+  #spent: WordCountTableData | undefined
+
+  /** @param spent the buffers of a table that is no longer needed, for reuse. */
+  count(piece: TextChunk, options: WordCountOptions, spent?: WordCountTableData): WordCountTableData {
+    if (options.words !== 'plain') {
+      this.#rawWords.count(piece, options)
+      return this.#rawWords.take(spent)
+    }
+    // All spellings of a word within one split form a single pair, so normalize and merge the words of each split
+    // separately.
+    for (const part of divideAtSplits(piece, options)) {
+      this.#rawWords.count(part, options)
+      this.#spent = this.#rawWords.take(this.#spent)
+      this.#plainWords.addPlain(this.#spent)
+    }
+    return this.#plainWords.take(spent)
+  }
+}
+
+/** Divides a chunk into parts that each belong to a single input split. */
+function* divideAtSplits({ bytes, offset, line }: TextChunk, options: InputSplitLayout): Generator<TextChunk> {
+  let from = 0
+  while (from < bytes.length) {
+    const start = from === 0 ? line : offset + from
+    const split = splitIndexOfLine(start, options)
+    const boundary = Math.max(from, (split + 1) * options.splitBytes - offset)
+    const lastBreak = split === options.splits - 1 ? -1 : findLineEnding(bytes, boundary)
+    const end = lastBreak < 0 ? bytes.length : skipLineEnding(bytes, lastBreak)
+    yield { bytes: bytes.subarray(from, end), offset: offset + from, line: start }
+    from = end
+  }
+}
+
+/** A chunk whose words are to be counted. */
+export interface WordCountTask extends ChunkTask {
+  /** The buffers of a table that is no longer needed. They are reused because allocation is slow. */
+  readonly spent?: WordCountTableData | undefined
+}
+
+/** A worker's word counts for one chunk. */
+export interface ChunkWordCounts {
+  readonly table: WordCountTableData
+  /** Whether the bytes are valid UTF-8 text. */
+  readonly isPlain: boolean
+}
+
+/**
+ * Counts the words of a text. Memory use grows with the number of distinct words, not with the size of the text.
+ *
+ * @returns undefined if a chunk is not valid UTF-8 and the source is not already known to be text.
+ */
+export async function countWordsInChunks(
+  source: TextSource,
+  processors: readonly ((task: WordCountTask) => Promise<ChunkResult<ChunkWordCounts>>)[],
+  progress: (fractionDone: number) => void = () => {},
+  pieceBytes = TEXT_CHUNK_BYTES,
+): Promise<WordCountTable | undefined> {
+  const all = new WordCountTable()
+  const spent: WordCountTableData[] = []
+  const add = ({ isPlain, table }: ChunkWordCounts, fractionDone: number) => {
+    if (!isPlain && !source.isText) return false
+    all.add(table)
+    spent.push(table)
+    progress(fractionDone)
+    return true
+  }
+  const counting = processors.map((processor) => (task: ChunkTask) => processor({ ...task, spent: spent.pop() }))
+  return (await processTextInChunks(source, counting, add, pieceBytes)) ? all : undefined
+}
+
+/** Returns a chunk processor that counts on the current thread, without a worker. */
+export function createInlineWordCounter(
+  options: WordCountOptions,
+): (task: WordCountTask) => Promise<ChunkResult<ChunkWordCounts>> {
+  const counter = new ChunkWordCounter()
+  return async ({ spent, ...task }) => ({
+    ...task,
+    table: counter.count(task.piece, options, spent),
+    isPlain: true,
+  })
+}

@@ -1,0 +1,75 @@
+import type { Partitioner } from '../config.ts'
+import type { ByteString } from '../state.ts'
+import { decodeUtf8 } from './byteStrings.ts'
+
+/**
+ * Returns the reducer that receives a key (OSDI 2004, section 4.1). Like Hadoop, masks the hash so that it is not
+ * negative.
+ */
+export function reducerForKey(key: ByteString, partitioner: Partitioner, reducers: number): number {
+  switch (partitioner) {
+    case 'hash':
+      return (javaStringHash(decodeUtf8(key)) & 0x7fffffff) % reducers
+    case 'text':
+      return (hadoopTextHash(key) & 0x7fffffff) % reducers
+    case 'firstLetter':
+      return reducerForFirstLetter(key, reducers)
+  }
+}
+
+/** Java's `String.hashCode`: a signed 32-bit hash of the UTF-16 code units. */
+export function javaStringHash(text: string): number {
+  let hash = 0
+  for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0
+  return hash
+}
+
+/** Hadoop's `Text.hashCode`: a hash of the signed UTF-8 bytes, starting from 1. */
+export function hadoopTextHash(bytes: ByteString): number {
+  let hash = 1
+  for (let i = 0; i < bytes.length; i++) {
+    const signed = (bytes.charCodeAt(i) << 24) >> 24
+    hash = (Math.imul(31, hash) + signed) | 0
+  }
+  return hash
+}
+
+const LETTERS = 26
+const CODE_OF_A = 97
+
+/**
+ * Returns the first letter of a reducer's range, with 0 for "a". Passing `reducers` as the reducer gives 26, the end of
+ * the alphabet.
+ */
+function rangeStart(reducer: number, reducers: number): number {
+  return Math.round((LETTERS * reducer) / reducers)
+}
+
+/**
+ * Divides the alphabet into ranges of about equal length, ignoring case. Keys that begin with any other character, such
+ * as a digit, a quotation mark or é, go to the first reducer.
+ */
+function reducerForFirstLetter(key: ByteString, reducers: number): number {
+  const letter = firstLetterIndex(key)
+  if (letter === undefined) return 0
+  // The last reducer whose range starts at or before the letter: `rangeStart` solved for the reducer.
+  return Math.ceil(((2 * letter + 1) * reducers) / (2 * LETTERS)) - 1
+}
+
+/** Returns the alphabet index of a key's first letter, with 0 for "a". Returns undefined for any other character. */
+export function firstLetterIndex(key: ByteString): number | undefined {
+  const letter = (key.charCodeAt(0) | 0x20) - CODE_OF_A
+  return letter >= 0 && letter < LETTERS ? letter : undefined
+}
+
+/**
+ * Returns the letters that the `firstLetter` partitioner assigns to a reducer, such as "a to i", or an empty string if
+ * there are none.
+ */
+export function formatReducerLetterRange(reducer: number, reducers: number, separator = ' to '): string {
+  const from = rangeStart(reducer, reducers)
+  const to = rangeStart(reducer + 1, reducers) - 1
+  const letter = (index: number) => String.fromCharCode(CODE_OF_A + index)
+  if (from > to) return ''
+  return from === to ? letter(from) : `${letter(from)}${separator}${letter(to)}`
+}

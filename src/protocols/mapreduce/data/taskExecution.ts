@@ -1,0 +1,176 @@
+import type { Partitioner } from '../config.ts'
+import type {
+  ByteString,
+  KeyValuePair,
+  MapInputMode,
+  MapOutputPartition,
+  MapReport,
+  PairValue,
+  ReduceReport,
+  UserJobFunctions,
+} from '../state.ts'
+import { applyUserMap, applyUserReduce } from '../user-functions/applyUserFunctions.ts'
+import { decodeUtf8, encodeUtf8 } from './byteStrings.ts'
+import { normalizeWords } from './normalizeWords.ts'
+import {
+  comparePairKeys,
+  comparePairValues,
+  EMPTY_IFILE_BYTES,
+  type KeyGroup,
+  pairIFileBytes,
+  pairPayloadBytes,
+  pairWritableBytes,
+  parsePair,
+  parsePairs,
+  serializePairs,
+} from './pairs.ts'
+import { reducerForKey } from './partitioners.ts'
+
+/** How a job maps, combines, partitions and reduces its pairs. */
+export interface JobPipeline {
+  readonly map: MapInputMode
+  /** User-defined functions that replace those of word count. */
+  readonly own?: UserJobFunctions
+  readonly combiner: boolean
+  /** Whether the combiner is mutated to average the values instead of adding them. */
+  readonly averages?: boolean
+  readonly partitioner: Partitioner
+  readonly reducers: number
+}
+
+/** Words are runs of bytes that are not space, tab, line feed, carriage return or form feed. */
+const WORD = /[^ \t\n\r\f]+/g
+
+/**
+ * `map(k1, v1) → [<k2, v2>]`: emits (word, 1) for each word of a line. In `pairs` mode, parses the line as one pair.
+ */
+export function wordCountMap(record: ByteString, mode: MapInputMode): KeyValuePair[] {
+  if (mode === 'pairs') return [parsePair(record)]
+  const words = record.match(WORD) ?? []
+  const keys = mode === 'words' ? words : words.flatMap((word) => normalizeWords(decodeUtf8(word)).map(encodeUtf8))
+  return keys.map((word) => [word, 1])
+}
+
+/** `reduce(k2, [v2])`: adds up the values. Also serves as the combiner. */
+export function wordCountReduce(values: readonly PairValue[]): number {
+  return values.reduce<number>((sum, value) => sum + Number(value), 0)
+}
+
+/** Applies `combine` or `reduce` to each group, which yields at most one pair per group. */
+function fold(
+  name: 'combine' | 'reduce',
+  groups: readonly KeyGroup[],
+  own: UserJobFunctions | undefined,
+): KeyValuePair[] {
+  if (own !== undefined) return applyUserReduce(own, name, groups)
+  return groups.map(([key, values]) => [key, wordCountReduce(values)])
+}
+
+/** Returns the pairs that map emits for each record. Throws a `UserFunctionError` if a user function fails. */
+export function mapEachRecord(
+  records: readonly ByteString[],
+  { own, map: mode }: Pick<JobPipeline, 'own' | 'map'>,
+  file = '',
+): readonly (readonly KeyValuePair[])[] {
+  return own === undefined
+    ? records.map((record) => wordCountMap(record, mode))
+    : applyUserMap(own, file, records, mode)
+}
+
+/**
+ * Computes the output of a map task: map, combine, partition and sort (OSDI 2004, sections 3.1, 4.1, 4.3). `file` is
+ * passed to a user-defined map function. Throws a `UserFunctionError` if a user function fails.
+ */
+export function executeMapTask(
+  records: readonly ByteString[],
+  shape: JobPipeline,
+  file = '',
+): { readonly output: MapOutputPartition[]; readonly report: MapReport } {
+  const { combiner, averages, own, partitioner, reducers } = shape
+  const valuesOf = new Map<ByteString, PairValue[]>()
+  let outputRecords = 0
+  let outputBytes = 0
+  let pairBytes = 0
+  const emit = (pair: KeyValuePair) => {
+    outputRecords++
+    outputBytes += pairWritableBytes(pair)
+    pairBytes += pairPayloadBytes(pair)
+    const values = valuesOf.get(pair[0])
+    if (values === undefined) valuesOf.set(pair[0], [pair[1]])
+    else values.push(pair[1])
+  }
+  // Process one record at a time, because a large text has too many pairs to keep in memory.
+  if (own !== undefined) for (const emitted of applyUserMap(own, file, records, shape.map)) emitted.forEach(emit)
+  else for (const record of records) wordCountMap(record, shape.map).forEach(emit)
+  const pairs: KeyValuePair[][] = Array.from({ length: reducers }, () => [])
+  const groups = [...valuesOf].sort(comparePairKeys)
+  const outputPairs = combiner
+    ? averages
+      ? groups.map(([key, values]): KeyValuePair => [key, wordCountReduce(values) / values.length])
+      : fold('combine', groups, own)
+    : groups.flatMap(([key, values]) => values.map((value): KeyValuePair => [key, value]))
+  for (const pair of outputPairs) pairs[reducerForKey(pair[0], partitioner, reducers)]?.push(pair)
+  const output = pairs.map(partitionFrom)
+  const report: MapReport = {
+    inputRecords: records.length,
+    outputRecords,
+    outputBytes,
+    pairBytes,
+    combineInputRecords: combiner ? outputRecords : 0,
+    combineOutputRecords: combiner ? outputPairs.length : 0,
+    partitions: output.map(({ records, bytes, fileBytes }) => ({ records, bytes, fileBytes })),
+  }
+  return { output, report }
+}
+
+function partitionFrom(pairs: readonly KeyValuePair[]): MapOutputPartition {
+  return {
+    records: pairs.length,
+    bytes: pairs.reduce((sum, pair) => sum + pairPayloadBytes(pair), 0),
+    fileBytes: pairs.reduce((sum, pair) => sum + pairIFileBytes(pair), EMPTY_IFILE_BYTES),
+    data: serializePairs(pairs),
+  }
+}
+
+/**
+ * Groups a reducer's input by key. Keys are sorted by their bytes, and values in ascending order, so that the result
+ * does not depend on the order of the fetches.
+ */
+export function sortAndGroupByKey(pieces: readonly Pick<MapOutputPartition, 'data'>[]): KeyGroup[] {
+  const valuesOf = new Map<ByteString, PairValue[]>()
+  for (const { data } of pieces) {
+    for (const [key, value] of parsePairs(data)) {
+      const values = valuesOf.get(key)
+      if (values === undefined) valuesOf.set(key, [value])
+      else values.push(value)
+    }
+  }
+  for (const values of valuesOf.values()) values.sort(comparePairValues)
+  return [...valuesOf].sort(comparePairKeys)
+}
+
+/**
+ * Computes the output of a reduce task: sorts the partitions, then reduces each group (OSDI 2004, section 3.1). `maps`
+ * is the total number of map tasks, because empty partitions may be omitted from `pieces`.
+ */
+export function executeReduceTask(
+  pieces: readonly MapOutputPartition[],
+  maps = pieces.length,
+  own?: UserJobFunctions,
+): {
+  readonly groups: readonly KeyGroup[]
+  readonly output: readonly KeyValuePair[]
+  readonly report: ReduceReport
+} {
+  const groups = sortAndGroupByKey(pieces)
+  const output = fold('reduce', groups, own)
+  const report: ReduceReport = {
+    inputGroups: groups.length,
+    inputRecords: pieces.reduce((sum, { records }) => sum + records, 0),
+    outputRecords: output.length,
+    // Hadoop fetches empty partitions, too.
+    shuffledBytes: pieces.reduce((sum, { fileBytes }) => sum + fileBytes, (maps - pieces.length) * EMPTY_IFILE_BYTES),
+    pairBytes: pieces.reduce((sum, { bytes }) => sum + bytes, 0),
+  }
+  return { groups, output, report }
+}

@@ -1,0 +1,103 @@
+import type { Address } from '../../engine/kernel/role.ts'
+import type { NamenodeState } from '../hdfs/state.ts'
+import { type MapReduceConfig, type MapReduceWorkerConfig, workerConfigsOf } from './config.ts'
+import { jobInputFiles } from './data/inputFiles.ts'
+import { mapInputModeOf } from './settings.ts'
+import {
+  MAPREDUCE_CLIENT,
+  MAPREDUCE_MASTER,
+  type MapReduceClientState,
+  type MapReduceMasterState,
+  type MapReduceState,
+  type MapReduceWorkerState,
+  NAMENODE,
+} from './state.ts'
+
+/**
+ * Returns the initial cluster (H4): the client, the master, the namenode, and the workers, which are already
+ * registered. HDFS is empty, and the client holds the input.
+ */
+export function mapReduceInitialNodes(
+  config: MapReduceConfig,
+  texts: Readonly<Record<string, string>> | undefined,
+): [Address, MapReduceState][] {
+  const workers = workerConfigsOf(config)
+  return [
+    [MAPREDUCE_CLIENT, clientState(config, texts)],
+    [MAPREDUCE_MASTER, masterState(workers)],
+    [NAMENODE, namenodeState(config, workers)],
+    ...workers.map((worker): [Address, MapReduceState] => [worker.name, workerState(worker)]),
+  ]
+}
+
+function clientState(
+  config: MapReduceConfig,
+  texts: Readonly<Record<string, string>> | undefined,
+): MapReduceClientState {
+  return {
+    role: 'client',
+    input: jobInputFiles(config, texts),
+    map: mapInputModeOf(config),
+    ...(config.job === 'wordcount' ? {} : { own: config.job }),
+    phase: 'idle',
+    written: 0,
+    write: null,
+    reads: {},
+    run: 1,
+    tries: 0,
+    timer: null,
+    why: null,
+  }
+}
+
+function masterState(workers: readonly MapReduceWorkerConfig[]): MapReduceMasterState {
+  return {
+    role: 'master',
+    workers: Object.fromEntries(
+      workers.map(({ name, rack, slots }) => [
+        name,
+        { rack, slots, alive: true, epoch: 0, heard: 0, maps: [], reduces: [] },
+      ]),
+    ),
+    job: null,
+  }
+}
+
+function namenodeState(
+  { replication, input }: MapReduceConfig,
+  workers: readonly MapReduceWorkerConfig[],
+): NamenodeState {
+  return {
+    role: 'namenode',
+    replication,
+    files: {},
+    open: {},
+    datanodes: Object.fromEntries(
+      workers.map(({ name, rack, disk_mb }) => {
+        const disk = disk_mb === undefined ? {} : { disk: disk_mb * 1e6 }
+        return [name, { rack, alive: true, heard: 0, ...disk }]
+      }),
+    ),
+    tick: 0,
+    ticking: false,
+    nextBlock: 1,
+    nextDatanode: 0,
+    ...(input === undefined ? { lacking: [] } : {}),
+  }
+}
+
+function workerState({ rack, speed }: MapReduceWorkerConfig): MapReduceWorkerState {
+  return {
+    role: 'worker',
+    rack,
+    speed,
+    slow: 1,
+    epoch: 0,
+    blocks: {},
+    relays: {},
+    maps: {},
+    reduces: {},
+    watchdog: null,
+    registrations: 0,
+  }
+}

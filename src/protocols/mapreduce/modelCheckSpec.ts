@@ -1,0 +1,146 @@
+import type { ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { NamenodeState } from '../hdfs/state.ts'
+import type { MapReduceConfig } from './config.ts'
+import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
+import { type MapReduceSettings, mapReduceSettingsOf } from './settings.ts'
+import type {
+  MapAttempt,
+  MapReduceMasterState,
+  MapReduceState,
+  MapReduceTask,
+  MapReduceWorkerState,
+  ReduceAttempt,
+  TrackedWorker,
+} from './state.ts'
+
+const TIMINGS: Partial<Record<MapReduceTimer['kind'], TimerCategory>> = {
+  mapped: 'never',
+  worked: 'work',
+  tick: 'watch',
+  datanodeTick: 'watch',
+  silence: 'never',
+}
+
+const LIVENESS_MESSAGES: ReadonlySet<MapReduceMessage['kind']> = new Set(['ping', 'pong', 'heartbeat'])
+
+/**
+ * Returns the model checker's settings for a job, or for HDFS alone. With backup tasks, the master's behavior depends
+ * on its clock. The state space is then infinite, and the search stops at its bounds.
+ */
+export function mapReduceModelCheckSpec({
+  config,
+}: Scenario): ModelCheckSpec<MapReduceState, MapReduceMessage, MapReduceTimer> {
+  const settings = mapReduceSettingsOf(config as MapReduceConfig)
+  return {
+    // Users' operations matter only in scenarios without a job.
+    ignoresOperations: !settings.isHdfsOnly,
+    classifyTimer: ({ kind }) => TIMINGS[kind] ?? 'timeout',
+    isHeartbeat: ({ kind }) => LIVENESS_MESSAGES.has(kind),
+    canonicalState: (state) => canonicalState(state, settings),
+    allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'worker',
+    rules: [
+      'The model checker crashes only workers. It does not limit the number of heartbeats.',
+      ...(settings.isHdfsOnly
+        ? []
+        : ['The model checker does not run re-replication, so it does not check that lost replicas are replaced.']),
+    ],
+  }
+}
+
+function canonicalState(state: MapReduceState, settings: MapReduceSettings): MapReduceState {
+  switch (state.role) {
+    case 'master':
+      return canonicalMaster(state, settings)
+    case 'namenode':
+      return canonicalNamenode(state, settings)
+    case 'worker':
+      return canonicalWorker(state)
+    case 'client':
+      return state
+  }
+}
+
+/** Replaces absolute ticks with ages, capped at the largest age that affects behavior. */
+function canonicalMaster(m: MapReduceMasterState, { patience, speculative }: MapReduceSettings): MapReduceMasterState {
+  const { job } = m
+  if (job === null) return m
+  const isOver = job.phase === 'done' || job.phase === 'failed'
+  const workers = Object.entries(m.workers).map(([name, w]): [string, TrackedWorker] => [
+    name,
+    { ...w, heard: w.alive && !isOver ? Math.max(w.heard - job.tick, -patience - 1) : 0 },
+  ])
+  const withoutPast = <T extends MapReduceTask>(task: T): T => ({
+    ...task,
+    attempts: isOver
+      ? []
+      : task.attempts.map((record) => ({
+          ...record,
+          startedTick: speculative ? record.startedTick - job.tick : 0,
+        })),
+  })
+  const ticks = speculative && !isOver ? {} : { mapTicks: NO_TICKS, reduceTicks: NO_TICKS }
+  return {
+    ...m,
+    workers: Object.fromEntries(workers),
+    job: {
+      ...job,
+      ...ticks,
+      tick: 0,
+      barriers: 0,
+      version: isOver ? 0 : job.version,
+      maps: isOver ? [] : job.maps.map(withoutPast),
+      reduces: job.reduces.map((task) => withoutPast(isOver ? { ...task, winner: null } : task)),
+    },
+  }
+}
+
+const NO_TICKS = { sum: 0, count: 0 }
+
+function canonicalNamenode(n: NamenodeState, { patience }: MapReduceSettings): NamenodeState {
+  const datanodes = Object.entries(n.datanodes).map(([name, d]) => [
+    name,
+    { ...d, heard: Math.max(d.heard - n.tick, -patience - 1) },
+  ])
+  return { ...n, tick: 0, datanodes: Object.fromEntries(datanodes) }
+}
+
+/** Drops the data that attempts no longer need in their current phase. */
+function canonicalWorker(w: MapReduceWorkerState): MapReduceWorkerState {
+  const each = <T>(attempts: Readonly<Record<string, T>>, canonicalize: (a: T) => T) =>
+    Object.fromEntries(Object.entries(attempts).map(([id, a]) => [id, canonicalize(a)]))
+  return {
+    ...w,
+    watchdog: null,
+    registrations: 0,
+    maps: each(w.maps, canonicalMapAttempt),
+    reduces: each(w.reduces, canonicalReduceAttempt),
+  }
+}
+
+function canonicalMapAttempt(a: MapAttempt): MapAttempt {
+  if (a.phase === 'reading' || a.phase === 'mapping') return a
+  return {
+    ...a,
+    read: { ...a.read, data: '', block: null, blockBytes: 0, locations: [], timer: null },
+    timers: [],
+  }
+}
+
+function canonicalReduceAttempt(a: ReduceAttempt): ReduceAttempt {
+  const copied = a.copied.toSorted((x, y) => x - y)
+  // The order and origin of the fetched partitions do not affect the result.
+  const pieces = a.pieces.map((piece) => ({ ...piece, attempt: 0, worker: '' })).sort((x, y) => x.map - y.map)
+  if (a.phase === 'copying') return { ...a, copied, pieces }
+  const past = {
+    copied,
+    sources: a.sources.map(() => null),
+    version: 0,
+    queue: [],
+    stalled: [],
+    fetching: null,
+  }
+  if (a.phase === 'sorting') return { ...a, ...past, pieces }
+  const written = { ...past, pieces: [], grouped: null, output: null, timer: null }
+  return { ...a, ...written, write: a.phase === 'writing' ? a.write : null }
+}

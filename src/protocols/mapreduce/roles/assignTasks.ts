@@ -1,0 +1,151 @@
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { MapReduceOperation } from '../messages.ts'
+import { mapReduceMilestones } from '../milestones.ts'
+import type { MapReduceContext } from '../settings.ts'
+import {
+  type AttemptRecord,
+  type DataLocality,
+  formatAttemptId,
+  type InputSplit,
+  type MapOutputLocation,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  type MapReduceTaskId,
+  type MapReduceTaskKind,
+  type MapTask,
+  parseAttemptId,
+  type ReduceTask,
+  type TaskAttemptId,
+} from '../state.ts'
+import { formatMapReduceTask } from '../text/taskNames.ts'
+
+export interface TaskAssignment {
+  readonly task: MapReduceTaskId
+  readonly worker: string
+}
+
+/** The master's decisions about a new task attempt. */
+interface AttemptPlan {
+  readonly task: number
+  readonly worker: string
+  /** How close the worker is to the input split. Null for a reduce task. */
+  readonly locality: DataLocality | null
+  /** Whether the attempt is a backup for a straggler. */
+  readonly backup: boolean
+}
+
+const LOCALITY_LABELS: Readonly<Record<DataLocality, string>> = {
+  node: 'data-local',
+  rack: 'same rack',
+  remote: 'other rack',
+}
+
+/** Assigns a map task to a worker. */
+export function assignMapTask(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  plan: AttemptPlan,
+  ctx: MapReduceContext,
+): TaskAssignment {
+  const { task, worker, locality } = plan
+  const found = job.maps[task] as MapTask
+  const attempt = recordAttempt(found, 'map', plan, job, ctx)
+  m.workers[worker]?.maps.push(formatAttemptId('map', task, attempt))
+  ctx.send(worker, { kind: 'assignMap', task, attempt, split: cloneSplit(found.split) })
+  if (locality !== null)
+    ctx.explain?.({ line: 'schedule.near', value: `${found.id}: ${worker}, ${LOCALITY_LABELS[locality]}` })
+  explainAssigned(found.id, attempt, plan, 'schedule.map', ctx)
+  return { task: found.id, worker }
+}
+
+/** Assigns a reduce task to a worker, and sends the locations of the map outputs with it. */
+export function assignReduceTask(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  plan: AttemptPlan,
+  ctx: MapReduceContext,
+): TaskAssignment {
+  const { task, worker } = plan
+  const found = job.reduces[task] as ReduceTask
+  const attempt = recordAttempt(found, 'reduce', plan, job, ctx)
+  m.workers[worker]?.reduces.push(formatAttemptId('reduce', task, attempt))
+  const { version } = job
+  ctx.send(worker, { kind: 'assignReduce', task, attempt, version, sources: mapOutputLocations(job, task) })
+  explainAssigned(found.id, attempt, plan, 'schedule.reduce', ctx)
+  return { task: found.id, worker }
+}
+
+function explainAssigned(
+  task: MapReduceTaskId,
+  attempt: number,
+  { worker, backup }: AttemptPlan,
+  line: string,
+  ctx: MapReduceContext,
+): void {
+  const milestone = backup
+    ? mapReduceMilestones.backupTask(task)
+    : attempt > 0
+      ? mapReduceMilestones.rerunTask(task)
+      : undefined
+  ctx.announce?.({ line: backup ? 'tick.backup' : line, value: `${task} on ${worker}`, milestone })
+}
+
+/** Resends an assignment that the worker never received. */
+export function resendAssignment(job: MapReduceJob, id: TaskAttemptId, worker: string, ctx: MapReduceContext): void {
+  const { kind, task, attempt } = parseAttemptId(id)
+  const split = job.maps[task]?.split
+  const { version } = job
+  if (kind === 'reduce') {
+    ctx.send(worker, { kind: 'assignReduce', task, attempt, version, sources: mapOutputLocations(job, task) })
+  } else if (split !== undefined) {
+    ctx.send(worker, { kind: 'assignMap', task, attempt, split: cloneSplit(split) })
+  }
+  ctx.explain?.({
+    says: say`The ${nodeSegment(ctx.self)} learns that worker ${nodeSegment(worker)} never received ${formatMapReduceTask(id)}`,
+    sends: say`${changeSegment('resends the task')}`,
+  })
+}
+
+/**
+ * Returns the location of each map task's output for one reducer, indexed by map task. An entry is null if that output
+ * is not available.
+ */
+export function mapOutputLocations(job: MapReduceJob, reduce: number): (MapOutputLocation | null)[] {
+  return job.maps.map(({ output, report }, map) =>
+    output === null || report === null ? null : { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 },
+  )
+}
+
+/** Records a new attempt at a task, and returns the attempt number. */
+function recordAttempt(
+  task: MapTask | ReduceTask,
+  kind: MapReduceTaskKind,
+  { task: index, worker, locality, backup }: AttemptPlan,
+  job: MapReduceJob,
+  ctx: MapReduceContext,
+): number {
+  const attempt = task.attempts.length
+  const started: AttemptRecord = {
+    attempt,
+    worker,
+    state: 'running',
+    locality,
+    backup,
+    operation: ctx.begin({
+      do: 'attempt',
+      attempt: formatAttemptId(kind, index, attempt),
+      worker,
+      backup,
+    } satisfies MapReduceOperation),
+    startedTick: job.tick,
+    copied: false,
+    why: null,
+  }
+  task.attempts.push(started)
+  task.state = 'running'
+  return attempt
+}
+
+function cloneSplit(split: InputSplit): InputSplit {
+  return { ...split, hosts: [...split.hosts] }
+}

@@ -1,0 +1,211 @@
+import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
+import {
+  onBlockAllocated,
+  onBlockStored,
+  onFileCompleted,
+  onFileWriteTimeout,
+  startFileWrite,
+  stopFileWrite,
+} from '../../hdfs/client/writer.ts'
+import type { FileWrite } from '../../hdfs/state.ts'
+import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
+import { mapReduceMilestones } from '../milestones.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
+import { type JobInputFile, MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceClientState } from '../state.ts'
+import { decodeFailure, encodeFailure, formatFailureCode } from '../text/failureCodes.ts'
+import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
+import { formatNounCount } from '../text/phrases.ts'
+
+/**
+ * The user program: writes the input to HDFS, submits the job and waits for the result. It also performs users' HDFS
+ * operations.
+ */
+export function mapReduceClientRole(
+  settings: MapReduceSettings,
+): Role<MapReduceClientState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+  const updateWrite = (c: MapReduceClientState, ctx: MapReduceContext, handle: (write: FileWrite) => void) => {
+    if (c.write === null) return
+    handle(c.write)
+    continueInputWrite(c, settings, ctx)
+  }
+  return {
+    onMessage(c, message, _from, ctx) {
+      if (handleHdfsClientEvent(c, message, {}, settings, ctx)) return
+      switch (message.kind) {
+        case 'allocated':
+          return updateWrite(c, ctx, (write) => onBlockAllocated(write, message, settings, ctx))
+        case 'stored':
+          return updateWrite(c, ctx, (write) => onBlockStored(write, message, settings, ctx))
+        case 'completed':
+          return updateWrite(c, ctx, (write) => onFileCompleted(write, message, ctx))
+        case 'submitted':
+          return onSubmitted(c, message.run, ctx)
+        case 'jobEnded':
+          return onJobEnded(c, message, ctx)
+      }
+    },
+
+    onTimer(c, timer, ctx) {
+      if (handleHdfsClientEvent(c, timer, {}, settings, ctx)) return
+      switch (timer.kind) {
+        case 'noWrite':
+          return updateWrite(c, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
+        case 'noAnswer':
+          return onSubmitTimeout(c, settings, ctx)
+      }
+    },
+
+    onCommand(c, command, ctx) {
+      if (command.do === 'submit') return run(c, settings, ctx)
+      if (command.do === 'resubmit') return resubmit(c, settings, ctx)
+      if ('file' in command) startHdfsOperation(c, command, settings, ctx)
+    },
+
+    onRecover(c, ctx) {
+      c.timer = null
+      abortHdfsOperations(c, ctx)
+      if (c.write !== null) fail(c, { kind: 'crashed', node: MAPREDUCE_CLIENT }, ctx)
+      // Submit again, so that the master repeats any reply that was lost while the client was down.
+      else if (c.phase === 'submitting' || c.phase === 'waiting') submit(c, settings, ctx)
+    },
+  }
+}
+
+function run(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  if (c.phase !== 'idle') {
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} has already submitted its job` })
+    return
+  }
+  ctx.explain?.({
+    line: 'submit.write',
+    value: formatNounCount(c.input.length, 'file'),
+    says: say`The ${nodeSegment(ctx.self)} starts to ${changeSegment('write the input to HDFS')}`,
+  })
+  c.phase = 'writing'
+  writeNext(c, settings, ctx)
+}
+
+/** Whether the job failed because its input was deleted: either the master or a map did not find it. */
+function isInputGone({ why }: MapReduceClientState): boolean {
+  const cause = why && rootCauseOfFailure(decodeFailure(why)).kind
+  return cause === 'inputMissing' || cause === 'noSuchFile'
+}
+
+/** "Clients can check for this condition and retry the MapReduce operation" (OSDI 2004, section 3.3). */
+function resubmit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  // The client was down when it should have submitted the job.
+  if (c.phase === 'idle') return run(c, settings, ctx)
+  c.tries = 0
+  if (c.phase === 'waiting') {
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} does not know whether its job has succeeded` })
+    return submit(c, settings, ctx)
+  }
+  if (c.phase !== 'failed') {
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} has no failed job to run again` })
+    return
+  }
+  c.run++
+  if (isInputGone(c)) c.written = 0
+  c.why = null
+  ctx.announce?.({
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('runs the failed job again')}`,
+    milestone: mapReduceMilestones.rerunJob(),
+  })
+  if (c.written === c.input.length) return submit(c, settings, ctx)
+  c.phase = 'writing'
+  writeNext(c, settings, ctx)
+}
+
+function writeNext(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  const { name, data } = c.input[c.written] as JobInputFile
+  c.write = startFileWrite(MAPREDUCE_CLIENT, name, data, settings, ctx)
+}
+
+/** Called after each event of the input write. Starts the next file, submits the job, or fails. */
+function continueInputWrite(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  const { write } = c
+  if (write === null) return
+  if (write.phase === 'failed') return fail(c, write.why as JobFailure, ctx)
+  if (write.phase !== 'done') return
+  c.written++
+  c.write = null
+  if (c.written < c.input.length) {
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} has ${changeSegment(`written file ${write.file}`)}` })
+    return writeNext(c, settings, ctx)
+  }
+  ctx.announce?.({
+    says: say`The ${nodeSegment(ctx.self)} has ${changeSegment('written all the input')} to HDFS`,
+    milestone: mapReduceMilestones.inputWritten(),
+  })
+  c.tries = 0
+  submit(c, settings, ctx)
+}
+
+/** Step (1) of the execution overview. */
+function submit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  c.phase = 'submitting'
+  ctx.send(MAPREDUCE_MASTER, { kind: 'submit', run: c.run, files: c.input.map(({ name }) => name) })
+  c.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
+  ctx.explain?.({
+    line: 'submit.job',
+    value: 'job',
+    sends: say`submits the job to the ${nodeSegment(MAPREDUCE_MASTER)}`,
+  })
+}
+
+function onSubmitted(c: MapReduceClientState, run: number, ctx: MapReduceContext): void {
+  if (c.phase !== 'submitting' || run !== c.run) return
+  stopWaiting(c, ctx)
+  c.phase = 'waiting'
+  ctx.explain?.({
+    line: 'submit.wait',
+    says: say`The ${nodeSegment(ctx.self)} learns that the master has accepted the job, and waits for the job to finish`,
+  })
+}
+
+function onSubmitTimeout(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  c.timer = null
+  c.tries++
+  if (c.phase !== 'submitting') return
+  ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(MAPREDUCE_MASTER)}` })
+  if (c.tries >= MAX_REQUEST_TRIES) return fail(c, { kind: 'noAnswer', node: MAPREDUCE_MASTER }, ctx)
+  submit(c, settings, ctx)
+}
+
+function onJobEnded(
+  c: MapReduceClientState,
+  { run, why }: Extract<MapReduceMessage, { kind: 'jobEnded' }>,
+  ctx: MapReduceContext,
+): void {
+  ctx.send(MAPREDUCE_MASTER, { kind: 'noted' })
+  if (run !== c.run || c.phase === 'done' || c.phase === 'failed') return
+  stopWaiting(c, ctx)
+  c.phase = why === null ? 'done' : 'failed'
+  c.why = why
+  ctx.explain?.({
+    line: 'submit.wait',
+    value: why === null ? 'done' : 'failed',
+    says:
+      why === null
+        ? say`The ${nodeSegment(ctx.self)} learns that ${changeSegment('the job is done')}. The output files are in HDFS`
+        : say`The ${nodeSegment(ctx.self)} learns that ${changeSegment('the job has failed')}: ${formatFailureCode(why)}`,
+  })
+}
+
+function fail(c: MapReduceClientState, failure: JobFailure, ctx: MapReduceContext): void {
+  stopWaiting(c, ctx)
+  if (c.write !== null) stopFileWrite(c.write, ctx)
+  c.write = null
+  c.phase = 'failed'
+  c.why = encodeFailure(failure)
+  ctx.announce?.({
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('aborts the job')}: ${formatJobFailure(failure)}`,
+    milestone: mapReduceMilestones.jobFailed(),
+  })
+}
+
+function stopWaiting(c: MapReduceClientState, ctx: MapReduceContext): void {
+  if (c.timer !== null) ctx.cancelTimer(c.timer)
+  c.timer = null
+}

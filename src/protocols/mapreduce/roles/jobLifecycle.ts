@@ -1,0 +1,189 @@
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { hadoopTaskCounters } from '../counters.ts'
+import { inputSplitRanges } from '../data/inputSplits.ts'
+import type { FileBlockLocations, JobMessage, MapReduceOperation } from '../messages.ts'
+import { mapReduceMilestones } from '../milestones.ts'
+import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import {
+  type InputSplit,
+  MAPREDUCE_CLIENT,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  type MapReduceTask,
+  type MapReduceTaskId,
+  type MapTask,
+  NAMENODE,
+  type ReduceTask,
+  type TrackedWorker,
+} from '../state.ts'
+import { encodeFailure, formatFailureCode } from '../text/failureCodes.ts'
+import type { JobFailure } from '../text/failures.ts'
+import { formatNounCount } from '../text/phrases.ts'
+
+/** Accepts a submitted job, and asks the namenode for the blocks of its input. */
+export function onJobSubmitted(
+  m: MapReduceMasterState,
+  { run, files }: Extract<JobMessage, { kind: 'submit' }>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  ctx.send(MAPREDUCE_CLIENT, { kind: 'submitted', run })
+  const previous = m.job
+  if (previous !== null && run <= previous.run) {
+    const isOver = previous.phase === 'done' || previous.phase === 'failed'
+    if (isOver) ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: previous.run, why: previous.why })
+    ctx.explain?.({
+      says: say`The ${nodeSegment(ctx.self)} has already accepted this job`,
+      sends: isOver
+        ? say`tells the ${nodeSegment(MAPREDUCE_CLIENT)} how the job ended`
+        : say`sends the ${nodeSegment(MAPREDUCE_CLIENT)} another confirmation`,
+    })
+    return
+  }
+  ctx.send(NAMENODE, { kind: 'listBlocks', files: [...files] })
+  m.job = {
+    phase: 'splitting',
+    why: null,
+    run,
+    files: [...files],
+    operation: ctx.begin({ do: 'job' } satisfies MapReduceOperation),
+    tick: 0,
+    // Workers remember the attempts of a failed run, so attempt numbers continue from there.
+    maps: previous?.maps ?? [],
+    reduces: previous?.reduces ?? [],
+    waitingMaps: [],
+    waitingReduces: [],
+    mapsDone: 0,
+    reducesDone: 0,
+    barriers: 0,
+    mapTicks: { sum: 0, count: 0 },
+    reduceTicks: { sum: 0, count: 0 },
+    version: 0,
+    tries: 0,
+    timer: ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground'),
+  }
+  ctx.explain?.({
+    line: 'run.splits',
+    value: formatNounCount(files.length, 'file'),
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('accepts the job')}`,
+    sends: say`asks the ${nodeSegment(NAMENODE)} where the input blocks are stored`,
+  })
+}
+
+/** Creates one map task per input split, and the reduce tasks, once the namenode has listed the input blocks. */
+export function createJobTasks(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  files: readonly FileBlockLocations[] | null,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  if (job.phase !== 'splitting') return
+  stopWaiting(job, ctx)
+  if (files === null) return endJob(m, job, { kind: 'inputMissing' }, settings, ctx)
+  const { reducers } = settings.shape
+  job.phase = 'running'
+  job.tries = 0
+  job.maps = splitsOf(files, settings).map((split, i): MapTask => {
+    const task = newTask(`m${i}`, job.maps[i])
+    return { ...task, split, output: null, report: null, fetchFailures: 0 }
+  })
+  job.reduces = Array.from(
+    { length: reducers },
+    (_, i): ReduceTask => ({ ...newTask(`r${i}`, job.reduces[i]), winner: null }),
+  )
+  job.waitingMaps = job.maps.map((_, i) => i)
+  job.waitingReduces = job.reduces.map((_, i) => i)
+  for (const w of Object.values(m.workers)) {
+    // A worker that was marked dead during an earlier run may be alive again. The pings will tell.
+    w.alive = true
+    w.heard = 0
+  }
+  ctx.setTimer({ kind: 'tick' }, settings.heartbeat_us, 'background')
+  ctx.explain?.({
+    line: 'run.tasks',
+    value: `M = ${job.maps.length}, R = ${reducers}`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`creates ${formatNounCount(job.maps.length, 'map task')}`)}, one per input split, and ${formatNounCount(reducers, 'reducer')}`,
+  })
+}
+
+/** @param previous the same task in an earlier, failed run of the job. */
+function newTask(id: MapReduceTaskId, previous: MapReduceTask | undefined): MapReduceTask {
+  const attempts = previous?.attempts ?? []
+  return { id, state: 'waiting', attempts, earlier: attempts.length }
+}
+
+function splitsOf(
+  files: readonly FileBlockLocations[],
+  { splitBytes, blockBytes }: Pick<MapReduceSettings, 'splitBytes' | 'blockBytes'>,
+): InputSplit[] {
+  return files.flatMap(({ file, blocks }) => {
+    const fileBytes = blocks.reduce((sum, { bytes }) => sum + bytes, 0)
+    return inputSplitRanges(fileBytes, splitBytes).map(({ offset, length }): InputSplit => {
+      const hosts = blocks[Math.floor(offset / blockBytes)]?.hosts ?? []
+      return { file, offset, length, fileBytes, hosts: [...hosts] }
+    })
+  })
+}
+
+/** Ends the job, kills the running attempts and notifies the client. `failure` is null if the job succeeded. */
+export function endJob(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  failure: JobFailure | null,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const why = failure && encodeFailure(failure)
+  stopWaiting(job, ctx)
+  job.phase = why === null ? 'done' : 'failed'
+  job.why = why
+  job.tries = 0
+  for (const { attempts } of [...job.maps, ...job.reduces]) {
+    for (const record of attempts) {
+      if (record.state !== 'running') continue
+      record.state = 'killed'
+      ctx.reply(record.operation, { state: 'killed' })
+    }
+  }
+  for (const name of Object.keys(m.workers)) {
+    const w = m.workers[name] as TrackedWorker
+    for (const attempt of [...w.maps, ...w.reduces]) ctx.send(name, { kind: 'kill', attempt })
+    w.maps = []
+    w.reduces = []
+  }
+  ctx.reply(job.operation, { state: job.phase })
+  ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why })
+  job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
+  ctx.announce?.({
+    line: 'done.end',
+    value: job.phase,
+    ...(why === null
+      ? {}
+      : { says: say`The ${nodeSegment(ctx.self)} ${changeSegment('aborts the job')}: ${formatFailureCode(why)}` }),
+    sends: say`tells the ${nodeSegment(MAPREDUCE_CLIENT)} that the job ${why === null ? 'is done' : 'has failed'}`,
+    milestone: failure === null ? mapReduceMilestones.jobDone() : mapReduceMilestones.jobFailed(),
+  })
+}
+
+/** Handles the client's acknowledgment of the result, which is the last message of a job. */
+export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): void {
+  const isLate = job.timer === null
+  stopWaiting(job, ctx)
+  const { REDUCE_OUTPUT_RECORDS, SHUFFLED_BYTES } = hadoopTaskCounters(
+    [],
+    job.reduces.flatMap(({ winner }) => winner?.report ?? []),
+  )
+  ctx.announce?.({
+    ...(isLate ? { routine: true } : {}),
+    says:
+      job.why === null
+        ? say`The ${nodeSegment(ctx.self)} has finished the job. The shuffle moved ${formatNounCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatNounCount(REDUCE_OUTPUT_RECORDS, 'key')}`
+        : say`The ${nodeSegment(ctx.self)} has ended the job, which failed: ${formatFailureCode(job.why)}`,
+  })
+}
+
+function stopWaiting(job: MapReduceJob, ctx: MapReduceContext): void {
+  if (job.timer !== null) ctx.cancelTimer(job.timer)
+  job.timer = null
+}

@@ -1,0 +1,206 @@
+import { changeSegment, nodeSegment, type Sentence, type StepExplanation, say } from '../../../engine/kernel/role.ts'
+import { extendFileRead, startFileRead, stopFileRead } from '../../hdfs/client/reader.ts'
+import { PREVIEW_LINES } from '../constants.ts'
+import { endsWithinRecord, readSplitRecords } from '../data/recordReader.ts'
+import { executeMapTask, mapEachRecord } from '../data/taskExecution.ts'
+import type { MapReduceMessage } from '../messages.ts'
+import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import {
+  formatAttemptId,
+  MAPREDUCE_MASTER,
+  type MapAttempt,
+  type MapReduceWorkerState,
+  type MapReport,
+} from '../state.ts'
+import { encodeFailure } from '../text/failureCodes.ts'
+import type { JobFailure } from '../text/failures.ts'
+import { formatEmittedPairs, formatNounCount } from '../text/phrases.ts'
+import { checkMapOutputSize } from '../user-functions/outputLimit.ts'
+import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
+import { reportAttemptFailure } from './reportAttemptFailure.ts'
+
+/** The number of bytes that a map task requests at a time to finish its last record: Hadoop's `io.file.buffer.size`. */
+const BUFFER_BYTES = 4096
+
+/** Starts a map task that the master has assigned to this worker: step (3), read the input split. */
+export function startMapAttempt(
+  w: MapReduceWorkerState,
+  message: Extract<MapReduceMessage, { kind: 'assignMap' }>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { task, attempt, split } = message
+  const id = formatAttemptId('map', task, attempt)
+  if (Object.hasOwn(w.maps, id)) {
+    ctx.announce?.({
+      routine: true,
+      says: say`Worker ${nodeSegment(ctx.self)} ignores the assignment, because it has already started map task ${task}`,
+    })
+    return
+  }
+  ctx.explain?.({
+    line: 'map.read',
+    value: `${split.length} B of ${split.file}`,
+    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`starts map task ${task}`)} on an input split of ${split.length} ${split.length === 1 ? 'byte' : 'bytes'}`,
+  })
+  const read = startFileRead(id, split.file, split.offset, split.offset + split.length, settings, ctx)
+  const started: MapAttempt = {
+    id,
+    task,
+    attempt,
+    split: { ...split, hosts: [...split.hosts] },
+    phase: 'reading',
+    read,
+    output: [],
+    report: null,
+    timers: [],
+    why: null,
+  }
+  w.maps[id] = started
+  continueMapAttempt(w, started, settings, ctx)
+}
+
+/**
+ * Called after each event of the attempt's read. Keeps reading to the end of the last record, then starts the map
+ * phase.
+ */
+export function continueMapAttempt(
+  w: MapReduceWorkerState,
+  a: MapAttempt,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  if (a.phase !== 'reading') return
+  if (a.read.phase === 'failed') return failMap(a, a.read.why as JobFailure, ctx)
+  if (a.read.phase !== 'done') return
+  const { split } = a
+  const end = split.offset + a.read.data.length
+  const needsMoreData = settings.lines.finishesRecords && endsWithinRecord(split, a.read.data, settings.shape.map)
+  if (needsMoreData) {
+    ctx.explain?.({
+      line: 'map.finish',
+      value: 'the line continues',
+      outcome: true,
+      says: say`The split’s last line continues in the next block`,
+    })
+    const blockEnd = (Math.floor(end / settings.blockBytes) + 1) * settings.blockBytes
+    extendFileRead(a.read, Math.min(end + BUFFER_BYTES, blockEnd, split.fileBytes), settings, ctx)
+    return
+  }
+  a.phase = 'mapping'
+  const duration_us = settings.mapTime(a.read.data.length, w.speed / w.slow)
+  a.timers = (['mapped', 'worked'] as const).map((kind) =>
+    ctx.setTimer({ kind, attempt: a.id }, duration_us, 'background'),
+  )
+  ctx.explain?.({ line: 'map.map', value: `${a.read.data.length} B`, sends: say`starts running map()` })
+}
+
+/**
+ * Narrates the pairs that map emits, before they are combined. The pairs are not stored, because they can be recomputed
+ * from the input. A large text therefore needs no extra memory.
+ */
+export function emitMapPairs(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  a.phase = 'writing'
+  ctx.explain?.(explainEmittedPairs(a, settings, ctx))
+}
+
+function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: MapReduceContext): StepExplanation {
+  const records = readSplitRecords(a.split, a.read.data, shape.map)
+  const pairs = catchUserFunctionError(() =>
+    mapEachRecord(records.slice(0, PREVIEW_LINES.counted), shape, a.split.file).flat(),
+  )
+  if (pairs instanceof UserFunctionError) {
+    return {
+      line: 'map.map',
+      says: say`Worker ${nodeSegment(ctx.self)} runs map task ${a.task}, but ${changeSegment('map() fails')}`,
+    }
+  }
+  if (records.length > PREVIEW_LINES.counted) {
+    const lines = formatNounCount(records.length, 'line')
+    const first = formatEmittedPairs(pairs.slice(0, 3))
+    return {
+      line: 'map.map',
+      value: lines,
+      says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`runs map() on ${lines}`)} for map task ${a.task} and emits ${first} …`,
+    }
+  }
+  const says =
+    pairs.length === 0
+      ? say`Worker ${nodeSegment(ctx.self)} runs map task ${a.task}, which ${changeSegment('emits no pairs')}${records.length === 0 ? ', because no line starts in its input split' : ''}`
+      : say`Map task ${a.task} on worker ${nodeSegment(ctx.self)} ${changeSegment(`emits ${formatNounCount(pairs.length, 'pair')}`)}: ${formatEmittedPairs(pairs)}`
+  return { line: 'map.map', value: formatNounCount(pairs.length, 'pair'), says }
+}
+
+/** Combines, partitions and sorts the pairs, and performs step (4), the local write. */
+export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  const records = readSplitRecords(a.split, a.read.data, settings.shape.map)
+  const done = catchUserFunctionError(() =>
+    checkMapOutputSize(executeMapTask(records, settings.shape, a.split.file), a.split, settings),
+  )
+  if (done instanceof UserFunctionError) return failMap(a, done.failure, ctx)
+  const { output, report } = done
+  a.phase = 'done'
+  a.output = output
+  a.report = report
+  const written = output.reduce((sum, partition) => sum + partition.records, 0)
+  if (settings.shape.combiner)
+    ctx.explain?.({ line: 'map.combine', value: `${report.outputRecords} → ${formatNounCount(written, 'pair')}` })
+  ctx.explain?.({
+    line: 'map.write',
+    value: formatNounCount(written, 'pair'),
+    says: describeLocalWrite(report.outputRecords, written, settings, ctx),
+  })
+  reportMapDone(a, ctx)
+}
+
+/** Returns a sentence such as "Worker w1 combines 8 pairs into 3 and writes the result to its local disk". */
+function describeLocalWrite(
+  emitted: number,
+  written: number,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): Sentence {
+  if (emitted === 0)
+    return say`Worker ${nodeSegment(ctx.self)} has no pairs, so it ${changeSegment('writes empty partitions')} to its local disk`
+  if (!settings.shape.combiner) {
+    return say`Worker ${nodeSegment(ctx.self)} partitions ${formatNounCount(written, 'pair')} by key and ${changeSegment('writes the partitions')} to its local disk`
+  }
+  if (written === emitted) {
+    return say`Worker ${nodeSegment(ctx.self)} has no repeated keys to combine and ${changeSegment(`writes ${formatNounCount(written, 'pair')}`)} to its local disk`
+  }
+  return say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`combines ${formatNounCount(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
+}
+
+/** Reports to the master that the map task is done. The report is repeated if a ping still lists the attempt. */
+export function reportMapDone(a: MapAttempt, ctx: MapReduceContext): void {
+  const { task, attempt } = a
+  ctx.send(MAPREDUCE_MASTER, { kind: 'mapDone', task, attempt, report: cloneReport(a.report as MapReport) })
+  ctx.explain?.({
+    line: 'map.done',
+    value: `m${task}`,
+    sends: say`tells the ${nodeSegment(MAPREDUCE_MASTER)} that map task ${task} is done`,
+  })
+}
+
+function failMap(a: MapAttempt, failure: JobFailure, ctx: MapReduceContext): void {
+  stopMap(a, ctx)
+  a.phase = 'failed'
+  a.why = encodeFailure(failure)
+  reportAttemptFailure(a.id, a.why, ctx)
+}
+
+/** Stops a running map attempt that the master no longer needs. */
+export function killMapAttempt(a: MapAttempt, ctx: MapReduceContext): void {
+  if (a.phase === 'failed' || a.phase === 'done') return
+  stopMap(a, ctx)
+  a.phase = 'killed'
+}
+
+function stopMap(a: MapAttempt, ctx: MapReduceContext): void {
+  stopFileRead(a.read, ctx)
+  for (const timer of a.timers) ctx.cancelTimer(timer)
+}
+
+function cloneReport(report: MapReport): MapReport {
+  return { ...report, partitions: report.partitions.map((partition) => ({ ...partition })) }
+}

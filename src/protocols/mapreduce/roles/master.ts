@@ -1,0 +1,232 @@
+import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import type { JobMessage, MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
+import { mapReduceMilestones } from '../milestones.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
+import {
+  MAPREDUCE_CLIENT,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  NAMENODE,
+  parseAttemptId,
+  type TaskAttemptId,
+  type TrackedWorker,
+} from '../state.ts'
+import { formatNounCount, formatTruncatedList } from '../text/phrases.ts'
+import { mapOutputLocations, resendAssignment } from './assignTasks.ts'
+import { createJobTasks, endJob, onJobEndAcknowledged, onJobSubmitted } from './jobLifecycle.ts'
+import { scheduleWaitingTasks, startBackupTasks } from './scheduler.ts'
+import {
+  handleWorkerFailure,
+  isShuffleComplete,
+  onAttemptFailed,
+  onFetchFailed,
+  onMapDone,
+  onReduceDone,
+} from './taskReports.ts'
+
+/**
+ * The master (OSDI 2004, sections 3.1 to 3.3 and 3.6; Hadoop's jobtracker). It divides a job into tasks, assigns them
+ * to workers near their data, detects failed workers and re-executes their tasks.
+ */
+export function mapReduceMasterRole(
+  settings: MapReduceSettings,
+): Role<MapReduceMasterState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+  return {
+    onMessage(m, message, from, ctx) {
+      if (message.kind === 'submit') return onJobSubmitted(m, message, settings, ctx)
+      if (message.kind === 'register') return onRegister(m, from as string, message.epoch, settings, ctx)
+      const { job } = m
+      if (job === null) return
+      switch (message.kind) {
+        case 'blocks':
+          createJobTasks(m, job, message.files, settings, ctx)
+          break
+        case 'pong':
+          onHeartbeat(m, job, from as string, message, settings, ctx)
+          break
+        case 'mapDone':
+          onMapDone(m, job, message, ctx)
+          break
+        case 'reduceDone':
+          onReduceDone(m, job, message, settings, ctx)
+          break
+        case 'copied':
+          onReducerCopied(job, message.attempt, ctx)
+          break
+        case 'attemptFailed':
+          onAttemptFailed(m, job, message, settings, ctx)
+          break
+        case 'fetchFailed':
+          onFetchFailed(m, job, message, settings, ctx)
+          break
+        case 'noted':
+          onJobEndAcknowledged(job, ctx)
+          return
+        default:
+          return
+      }
+      if (job.phase === 'running') scheduleWaitingTasks(m, job, settings, ctx)
+    },
+
+    onTimer(m, timer, ctx) {
+      const { job } = m
+      if (job === null) return
+      if (timer.kind === 'noAnswer') onRequestTimeout(m, job, settings, ctx)
+      else if (timer.kind === 'tick' && job.phase === 'running') checkWorkers(m, job, settings, ctx)
+      else
+        ctx.announce?.({
+          routine: true,
+          says: say`The ${nodeSegment(ctx.self)} stops pinging the workers, because the job is over`,
+        })
+    },
+
+    onCommand() {},
+
+    onRecover(m, ctx) {
+      const { job } = m
+      if (job === null) return
+      job.timer = null
+      // "Our current implementation aborts the MapReduce computation if the master fails" (section 3.3).
+      if (job.phase === 'splitting' || job.phase === 'running')
+        endJob(m, job, { kind: 'crashed', node: ctx.self }, settings, ctx)
+    },
+  }
+}
+
+/**
+ * Runs once per heartbeat interval: marks silent workers dead, starts backups for stragglers, and pings each live
+ * worker.
+ */
+function checkWorkers(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  job.tick++
+  const names = Object.keys(m.workers)
+  const silent = names.filter((name) => {
+    const { alive, heard } = m.workers[name] as TrackedWorker
+    return alive && job.tick - heard - 1 >= settings.patience
+  })
+  for (const name of silent) handleWorkerFailure(m, job, name, settings, ctx)
+  const live = names.filter((name) => m.workers[name]?.alive)
+  if (live.length === 0) return endJob(m, job, { kind: 'noWorkers' }, settings, ctx)
+  scheduleWaitingTasks(m, job, settings, ctx)
+  const backups = settings.speculative ? startBackupTasks(m, job, ctx) : 0
+  for (const name of live) {
+    const { maps, reduces } = m.workers[name] as TrackedWorker
+    ctx.send(name, { kind: 'ping', attempts: [...maps, ...reduces] })
+  }
+  ctx.setTimer({ kind: 'tick' }, settings.heartbeat_us, 'background')
+  if (silent.length + backups > 0) return
+  ctx.explain?.({ line: 'tick.lost', value: 'no timeout', outcome: false })
+  ctx.announce?.({
+    line: 'tick.ping',
+    routine: true,
+    says: say`The ${nodeSegment(ctx.self)} checks that its workers are alive`,
+    sends: say`pings ${formatNounCount(live.length, 'worker')}`,
+  })
+}
+
+/** Handles a worker's heartbeat. If the worker does not know an attempt, the assignment was lost and is sent again. */
+function onHeartbeat(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  from: string,
+  message: Extract<JobMessage, { kind: 'pong' }>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const w = m.workers[from]
+  if (w?.alive !== true) return
+  if (message.epoch > w.epoch) return onRegister(m, from, message.epoch, settings, ctx)
+  w.heard = job.tick
+  if (job.phase !== 'running') return
+  const lost = message.unknown.filter((id) => w.maps.includes(id) || w.reduces.includes(id))
+  for (const id of lost) resendAssignment(job, id, from, ctx)
+  for (const { attempt, version, copied } of message.versions) {
+    if (!w.reduces.includes(attempt)) continue
+    if (copied) onReducerCopied(job, attempt, ctx)
+    else if (version < job.version) resendOutputLocations(job, attempt, from, ctx)
+  }
+  ctx.announce?.({
+    line: 'tick.ping',
+    ...(lost.length > 0
+      ? {}
+      : {
+          routine: true,
+          says: say`The ${nodeSegment(ctx.self)} receives a heartbeat from worker ${nodeSegment(from)}`,
+        }),
+  })
+}
+
+/** Sends all map output locations to a reducer that has missed an update. */
+function resendOutputLocations(job: MapReduceJob, attempt: TaskAttemptId, worker: string, ctx: MapReduceContext): void {
+  const sources = mapOutputLocations(job, parseAttemptId(attempt).task).filter((source) => source !== null)
+  ctx.send(worker, { kind: 'outputs', attempt, version: job.version, complete: true, sources })
+  ctx.explain?.({ sends: say`resends the map output locations to worker ${nodeSegment(worker)}` })
+}
+
+/** Handles a worker that registers again. The tasks that ran there before are lost. */
+function onRegister(
+  m: MapReduceMasterState,
+  from: string,
+  epoch: number,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const w = m.workers[from]
+  if (w === undefined || epoch < w.epoch) return
+  const { job } = m
+  const forget = !w.alive && epoch === w.epoch
+  if (job?.phase === 'running' && w.alive && epoch > w.epoch) handleWorkerFailure(m, job, from, settings, ctx)
+  w.alive = true
+  w.epoch = epoch
+  w.heard = job?.tick ?? 0
+  ctx.send(from, { kind: 'registered', epoch, forget, pings: job?.phase === 'running' })
+  ctx.explain?.({
+    line: 'tick.ping',
+    value: from,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`registers worker ${from}`)} as alive`,
+    sends: say`confirms the registration`,
+  })
+  if (job?.phase === 'running') scheduleWaitingTasks(m, job, settings, ctx)
+}
+
+/** Records that a reducer has fetched all its input. Once all reducers have, the map outputs are no longer needed. */
+function onReducerCopied(job: MapReduceJob, id: string, ctx: MapReduceContext): void {
+  const { task, attempt } = parseAttemptId(id)
+  const record = job.reduces[task]?.attempts[attempt]
+  if (record === undefined || record.copied) return
+  record.copied = true
+  ctx.explain?.({
+    says: say`The ${nodeSegment(ctx.self)} learns that reducer ${task} has fetched all its input${isShuffleComplete(job) ? ', which ends the shuffle' : ''}`,
+  })
+  if (isShuffleComplete(job)) ctx.announce?.({ milestone: mapReduceMilestones.shuffleDone() })
+}
+
+/** Retries a request that the namenode or the client has not answered. */
+function onRequestTimeout(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  job.timer = null
+  job.tries++
+  const asked = job.phase === 'splitting' ? NAMENODE : MAPREDUCE_CLIENT
+  ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(asked)}` })
+  if (job.phase === 'splitting') {
+    if (job.tries >= MAX_REQUEST_TRIES) return endJob(m, job, { kind: 'noAnswer', node: NAMENODE }, settings, ctx)
+    ctx.send(NAMENODE, { kind: 'listBlocks', files: [...job.files] })
+    ctx.explain?.({
+      sends: say`asks the ${nodeSegment(NAMENODE)} again for the blocks of ${formatTruncatedList([...job.files])}`,
+    })
+  } else {
+    if (job.tries >= MAX_REQUEST_TRIES) return
+    ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
+    ctx.explain?.({ sends: say`tells the ${nodeSegment(MAPREDUCE_CLIENT)} again that the job has ended` })
+  }
+  job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
+}

@@ -1,0 +1,377 @@
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { startFileWrite, stopFileWrite } from '../../hdfs/client/writer.ts'
+import { formatOutputFile, numericStringLines } from '../data/outputFile.ts'
+import { serializeKeyGroups, serializePairs } from '../data/pairs.ts'
+import { executeReduceTask } from '../data/taskExecution.ts'
+import type { JobMessage } from '../messages.ts'
+import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import {
+  formatAttemptId,
+  MAPREDUCE_MASTER,
+  type MapAttempt,
+  type MapOutputLocation,
+  type MapOutputPartition,
+  type MapReduceWorkerState,
+  outputFileName,
+  type ReduceAttempt,
+  type ReduceReport,
+} from '../state.ts'
+import { encodeFailure } from '../text/failureCodes.ts'
+import type { JobFailure } from '../text/failures.ts'
+import { formatMapReduceTasks, formatNounCount, formatPartitionBriefly } from '../text/phrases.ts'
+import { checkReduceOutputSize } from '../user-functions/outputLimit.ts'
+import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
+import { reportAttemptFailure } from './reportAttemptFailure.ts'
+
+type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
+
+/** Starts a reduce task that the master has assigned to this worker. */
+export function startReduceAttempt(
+  w: MapReduceWorkerState,
+  message: Received<'assignReduce'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { task, attempt, version, sources } = message
+  const id = formatAttemptId('reduce', task, attempt)
+  if (Object.hasOwn(w.reduces, id)) {
+    ctx.announce?.({
+      routine: true,
+      says: say`Worker ${nodeSegment(ctx.self)} ignores the assignment, because it has already started reducer ${task}`,
+    })
+    return
+  }
+  ctx.explain?.({
+    line: 'reduce.for',
+    value: formatNounCount(sources.length, 'map task'),
+    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`starts reducer ${task}`)}`,
+  })
+  const started: ReduceAttempt = {
+    id,
+    task,
+    attempt,
+    phase: 'copying',
+    sources: sources.map(() => null),
+    version,
+    queue: [],
+    fetching: null,
+    stalled: [],
+    copied: [],
+    pieces: [],
+    grouped: null,
+    output: null,
+    write: null,
+    report: null,
+    timer: null,
+    why: null,
+  }
+  w.reduces[id] = started
+  for (const source of sources) if (source !== null) recordSource(started, source, ctx)
+  fetchNextPartition(w, started, settings, ctx)
+}
+
+/** Handles the master's update about map outputs that are available or lost. */
+export function onMapOutputLocations(
+  w: MapReduceWorkerState,
+  a: ReduceAttempt,
+  message: Received<'outputs'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  if (message.version <= a.version) {
+    // Ignore an outdated update. It could mark an available output as lost, and the master would never send that
+    // location again.
+    ctx.announce?.({
+      routine: true,
+      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} ignores these map output locations, because it already has newer ones`,
+    })
+    return
+  }
+  if (message.complete) a.version = message.version
+  else if (message.version === a.version + 1) a.version = message.version
+  if (a.phase !== 'copying') return
+  for (const source of message.sources) recordSource(a, source, ctx)
+  const lost = message.sources.filter(({ worker }) => worker === null).map(({ map }) => `m${map}`)
+  const available = message.sources.filter(({ worker }) => worker !== null).map(({ map }) => `m${map}`)
+  ctx.explain?.({
+    line: 'reduce.for',
+    value: message.sources
+      .map(({ map, worker }) => (worker === null ? `m${map} lost` : `m${map} on ${worker}`))
+      .join(', '),
+    says:
+      available.length > 0
+        ? say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns where to fetch the output of ${formatMapReduceTasks(available)}`
+        : say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns that the output of ${formatMapReduceTasks(lost)} is lost`,
+  })
+  fetchNextPartition(w, a, settings, ctx)
+}
+
+/** Records the location of a map output, and queues the fetch. */
+function recordSource(a: ReduceAttempt, source: MapOutputLocation, ctx: MapReduceContext): void {
+  const { map } = source
+  if (a.copied.includes(map)) return
+  a.sources[map] = { ...source }
+  a.queue = a.queue.filter((queued) => queued !== map)
+  a.stalled = a.stalled.filter((stalled) => stalled !== map)
+  if (a.fetching?.map === map) stopFetching(a, ctx)
+  if (source.worker === null) return
+  if (source.bytes === 0) a.copied.push(map)
+  else a.queue.push(map)
+}
+
+/**
+ * Fetches the next partition, or starts sorting once all partitions are present. Partitions on the local disk are read
+ * without a message.
+ */
+function fetchNextPartition(
+  w: MapReduceWorkerState,
+  a: ReduceAttempt,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const localPieces: MapOutputPartition[] = []
+  while (a.phase === 'copying' && a.fetching === null && a.queue.length > 0) {
+    const map = a.queue.shift() as number
+    const { attempt, worker, bytes } = a.sources[map] as MapOutputLocation
+    const piece = worker === ctx.self ? localMapOutput(w, map, attempt)?.output[a.task] : undefined
+    if (worker === null) continue
+    if (piece !== undefined) {
+      storePartition(a, map, attempt, worker, piece)
+      localPieces.push(piece)
+      ctx.explain?.({ line: 'reduce.fetch', value: formatPartitionBriefly(piece) })
+    } else if (worker === ctx.self) {
+      a.stalled.push(map)
+      reportFetchFailure(a, map, attempt, true, ctx)
+    } else {
+      const reducer = a.id
+      a.fetching = { map, attempt, worker }
+      ctx.send(worker, { kind: 'fetch', map, attempt, partition: a.task, reducer })
+      a.timer = ctx.setTimer({ kind: 'noPiece', attempt: reducer }, settings.replyTimeout(bytes), 'foreground')
+      ctx.explain?.({
+        line: 'reduce.fetch',
+        value: `m${map} on ${worker}`,
+        sends: say`asks ${nodeSegment(worker)} for partition ${a.task} of map task ${map}`,
+      })
+    }
+  }
+  const [first] = localPieces
+  if (first !== undefined)
+    ctx.explain?.({
+      says: say`It reads ${changeSegment(localPieces.length === 1 ? formatPartitionBriefly(first) : `${localPieces.length} map outputs`)} from its local disk`,
+    })
+  const needed = settings.lines.skipsBarrier ? 1 : a.sources.length
+  if (a.phase !== 'copying' || a.fetching !== null || a.copied.length < needed) return
+  a.phase = 'sorting'
+  const bytes = a.pieces.reduce((sum, piece) => sum + piece.bytes, 0)
+  const duration_us = settings.reduceTime(bytes, w.speed / w.slow)
+  a.timer = ctx.setTimer({ kind: 'worked', attempt: a.id }, duration_us, 'background')
+  ctx.send(MAPREDUCE_MASTER, { kind: 'copied', attempt: a.id })
+  ctx.explain?.({
+    line: 'reduce.sort',
+    value: formatNounCount(bytes, 'byte'),
+    says: say`It ${changeSegment('has all its input')} and starts to sort`,
+  })
+}
+
+function localMapOutput(w: MapReduceWorkerState, map: number, attempt: number): MapAttempt | undefined {
+  const id = formatAttemptId('map', map, attempt)
+  const own = Object.hasOwn(w.maps, id) ? w.maps[id] : undefined
+  return own?.phase === 'done' ? own : undefined
+}
+
+function storePartition(
+  a: ReduceAttempt,
+  map: number,
+  attempt: number,
+  worker: string,
+  piece: MapOutputPartition,
+): void {
+  a.copied.push(map)
+  a.pieces.push({ map, attempt, worker, ...piece })
+}
+
+/** Sends a reducer its partition of a map output: step (5), the remote read. */
+export function serveMapOutput(
+  w: MapReduceWorkerState,
+  message: Received<'fetch'>,
+  from: string,
+  ctx: MapReduceContext,
+): void {
+  const { map, attempt, partition, reducer } = message
+  const found = localMapOutput(w, map, attempt)?.output[partition]
+  const piece = found === undefined ? null : { ...found }
+  ctx.send(from, { kind: 'piece', map, attempt, reducer, piece })
+  ctx.explain?.({
+    line: 'fetch.return',
+    value: piece === null ? 'none' : formatNounCount(piece.records, 'pair'),
+    says:
+      piece === null
+        ? say`Worker ${nodeSegment(ctx.self)} no longer has the output of map task ${map}`
+        : say`Worker ${nodeSegment(ctx.self)} reads partition ${partition} of map task ${map}’s output from its local disk`,
+    sends:
+      piece === null
+        ? say`reports this to reducer ${partition} on ${nodeSegment(from)}`
+        : say`sends ${callSegment(formatPartitionBriefly(piece))} to reducer ${partition} on ${nodeSegment(from)}`,
+  })
+}
+
+export function onPartitionFetched(
+  w: MapReduceWorkerState,
+  a: ReduceAttempt,
+  message: Received<'piece'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { map, attempt, piece } = message
+  const { fetching } = a
+  if (fetching?.map !== map || fetching.attempt !== attempt) {
+    ctx.explain?.({
+      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} ignores the output of map task ${map}, because this reply arrived too late`,
+    })
+    return
+  }
+  const { worker } = fetching
+  stopFetching(a, ctx)
+  if (piece === null) {
+    a.stalled.push(map)
+    ctx.explain?.({
+      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns that worker ${nodeSegment(worker)} has lost its map output`,
+    })
+    reportFetchFailure(a, map, attempt, true, ctx)
+  } else {
+    storePartition(a, map, attempt, worker, piece)
+    ctx.explain?.({
+      line: 'reduce.fetch',
+      value: formatNounCount(piece.records, 'pair'),
+      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} receives ${changeSegment(formatPartitionBriefly(piece))} from map task ${map}`,
+    })
+  }
+  fetchNextPartition(w, a, settings, ctx)
+}
+
+/** Handles a fetch timeout: reports it to the master, and continues with the other partitions. */
+export function onFetchTimeout(
+  w: MapReduceWorkerState,
+  a: ReduceAttempt,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  if (a.fetching === null) return
+  const { map, attempt, worker } = a.fetching
+  a.fetching = null
+  a.timer = null
+  a.stalled.push(map)
+  ctx.explain?.({
+    says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} times out waiting for ${nodeSegment(worker)}`,
+  })
+  reportFetchFailure(a, map, attempt, false, ctx)
+  fetchNextPartition(w, a, settings, ctx)
+}
+
+/** Retries the failed fetches once nothing else is left to fetch. */
+export function retryFailedFetches(
+  w: MapReduceWorkerState,
+  a: ReduceAttempt,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  if (a.phase !== 'copying' || a.fetching !== null || a.stalled.length === 0) return
+  a.queue.push(...a.stalled)
+  a.stalled = []
+  fetchNextPartition(w, a, settings, ctx)
+}
+
+function reportFetchFailure(
+  a: ReduceAttempt,
+  map: number,
+  attempt: number,
+  gone: boolean,
+  ctx: MapReduceContext,
+): void {
+  ctx.send(MAPREDUCE_MASTER, { kind: 'fetchFailed', map, attempt, reducer: a.id, gone })
+  ctx.explain?.({
+    line: 'reduce.wait',
+    value: `m${map} failed`,
+    sends: say`reports to the ${nodeSegment(MAPREDUCE_MASTER)} that the fetch from map task ${map} failed`,
+  })
+}
+
+function stopFetching(a: ReduceAttempt, ctx: MapReduceContext): void {
+  a.fetching = null
+  if (a.timer !== null) ctx.cancelTimer(a.timer)
+  a.timer = null
+}
+
+/**
+ * Runs reduce on the fetched partitions. If sorting is disabled, each partition is reduced separately, so a key from
+ * two map tasks appears twice.
+ */
+function reducePieces({ pieces, sources }: ReduceAttempt, { shape, lines }: MapReduceSettings) {
+  const whole = executeReduceTask(pieces, sources.length, shape.own)
+  if (lines.sorts) return whole
+  const each = pieces.map((piece) => executeReduceTask([piece], 1, shape.own))
+  const output = each.flatMap((item) => item.output)
+  const groups = each.flatMap((item) => item.groups)
+  return { groups, output, report: { ...whole.report, outputRecords: output.length } }
+}
+
+/** Called when the computation time has elapsed. Sorts, reduces, and starts step (6), writing the output to HDFS. */
+export function sortAndReduce(a: ReduceAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  a.timer = null
+  const done = catchUserFunctionError(() => checkReduceOutputSize(reducePieces(a, settings), settings))
+  if (done instanceof UserFunctionError) return failReduce(a, done.failure, ctx)
+  const { groups, output, report } = done
+  a.phase = 'writing'
+  a.grouped = serializeKeyGroups(groups)
+  a.output = serializePairs(output)
+  a.report = { ...report, ...numericStringLines(output) }
+  ctx.explain?.({ line: 'reduce.sort', value: formatNounCount(groups.length, 'key') })
+  ctx.explain?.({
+    line: 'reduce.emit',
+    value: formatPartitionBriefly({ data: a.output, records: output.length }),
+    says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} groups ${formatNounCount(report.inputRecords, 'pair')} by key and ${changeSegment(`reduces them to ${formatNounCount(output.length, 'pair')}`)}`,
+  })
+  a.write = startFileWrite(a.id, outputFileName(a.task), formatOutputFile(output), settings, ctx)
+}
+
+/** Called after each event of the output write. Finishes or fails the attempt when the write ends. */
+export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): void {
+  if (a.phase !== 'writing' || a.write === null) return
+  if (a.write.phase === 'failed') return failReduce(a, a.write.why as JobFailure, ctx)
+  if (a.write.phase !== 'done') return
+  a.phase = 'done'
+  ctx.explain?.({
+    says: say`Worker ${nodeSegment(ctx.self)} has ${changeSegment(`written output file ${outputFileName(a.task)}`)} to HDFS`,
+  })
+  reportReduceDone(a, ctx)
+}
+
+/** Reports to the master that the reduce task is done. The report is repeated if a ping still lists the attempt. */
+export function reportReduceDone(a: ReduceAttempt, ctx: MapReduceContext): void {
+  const { task, attempt } = a
+  ctx.send(MAPREDUCE_MASTER, { kind: 'reduceDone', task, attempt, report: { ...(a.report as ReduceReport) } })
+  ctx.explain?.({
+    line: 'reduce.done',
+    value: `r${task}`,
+    sends: say`tells the ${nodeSegment(MAPREDUCE_MASTER)} that reducer ${task} is done`,
+  })
+}
+
+function failReduce(a: ReduceAttempt, failure: JobFailure, ctx: MapReduceContext): void {
+  stopReduce(a, ctx)
+  a.phase = 'failed'
+  a.why = encodeFailure(failure)
+  reportAttemptFailure(a.id, a.why, ctx)
+}
+
+/** Stops a running reduce attempt that the master no longer needs. */
+export function killReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): void {
+  if (a.phase === 'failed' || a.phase === 'done') return
+  stopReduce(a, ctx)
+  a.phase = 'killed'
+}
+
+function stopReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
+  stopFetching(a, ctx)
+  if (a.write !== null) stopFileWrite(a.write, ctx)
+}

@@ -1,0 +1,156 @@
+import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import {
+  type DataLocality,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  type MapReduceTaskKind,
+  parseAttemptId,
+} from '../state.ts'
+import { formatMapReduceTasks } from '../text/phrases.ts'
+import { assignMapTask, assignReduceTask, type TaskAssignment } from './assignTasks.ts'
+import {
+  attemptsOfTask,
+  chooseWorkerForMap,
+  chooseWorkerForReduce,
+  removeWorkerIfFull,
+  workersWithFreeSlot,
+} from './chooseWorker.ts'
+
+/** In order of preference, because MapReduce "moves processes to data" (R4). */
+const LOCALITIES: readonly DataLocality[] = ['node', 'rack', 'remote']
+
+/** An attempt is a straggler if it takes more than this multiple of the mean duration of the finished attempts. */
+const STRAGGLER_FACTOR = 1.5
+
+/** The maximum number of assignments that the narration lists. */
+const MAX_NAMED_ASSIGNMENTS = 4
+
+/**
+ * Step (2): assigns waiting tasks to free workers. Map tasks go near their data, and reduce tasks wait for the barrier
+ * (R5).
+ */
+export function scheduleWaitingTasks(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  if (!settings.placesTasks) return
+  const assigned = [...scheduleMaps(m, job, ctx), ...scheduleReduces(m, job, settings, ctx)]
+  if (assigned.length > 0) ctx.explain?.({ sends: say`assigns ${formatAssignments(assigned)}` })
+}
+
+function scheduleMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduceContext): TaskAssignment[] {
+  if (job.waitingMaps.length === 0) return []
+  const assigned: TaskAssignment[] = []
+  const free = workersWithFreeSlot(m, 'map')
+  for (const locality of LOCALITIES) {
+    if (job.waitingMaps.length === 0 || free.size === 0) break
+    const waiting = [...job.waitingMaps]
+    const left: number[] = []
+    for (const task of waiting) {
+      const worker = free.size === 0 ? undefined : chooseWorkerForMap(m, job, task, locality, free)
+      if (worker === undefined) {
+        left.push(task)
+        continue
+      }
+      assigned.push(assignMapTask(m, job, { task, worker, locality, backup: false }, ctx))
+      removeWorkerIfFull(m, worker, 'map', free)
+    }
+    if (left.length < waiting.length) job.waitingMaps = left
+  }
+  return assigned
+}
+
+export function canStartReducers(job: MapReduceJob, { slowstart, lines }: MapReduceSettings): boolean {
+  // Once some reducers have started, a re-executed map task does not block the remaining reducers.
+  const haveBegun = job.waitingReduces.length < job.reduces.length
+  return haveBegun || job.mapsDone >= (lines.skipsBarrier ? 1 : Math.ceil(slowstart * job.maps.length))
+}
+
+function scheduleReduces(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): TaskAssignment[] {
+  const assigned: TaskAssignment[] = []
+  if (!canStartReducers(job, settings) || job.waitingReduces.length === 0) return assigned
+  const free = workersWithFreeSlot(m, 'reduce')
+  while (job.waitingReduces.length > 0) {
+    const task = job.waitingReduces[0] as number
+    const worker = chooseWorkerForReduce(m, job, task, free)
+    if (worker === undefined) break
+    job.waitingReduces.shift()
+    assigned.push(assignReduceTask(m, job, { task, worker, locality: null, backup: false }, ctx))
+    removeWorkerIfFull(m, worker, 'reduce', free)
+  }
+  return assigned
+}
+
+/**
+ * Starts a backup attempt for each straggler if no tasks are waiting (OSDI 2004, section 3.6). Returns the number of
+ * backups started.
+ */
+export function startBackupTasks(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduceContext): number {
+  const assigned = (['map', 'reduce'] as const).flatMap((kind) =>
+    findStragglers(m, job, kind).flatMap((task) => startBackup(m, job, kind, task, ctx) ?? []),
+  )
+  if (assigned.length > 0) {
+    ctx.explain?.({
+      says: say`The ${nodeSegment(ctx.self)} detects ${changeSegment(assigned.length === 1 ? 'a straggler' : 'stragglers')}`,
+      sends: say`assigns ${assigned.length === 1 ? 'a backup' : 'backups'} of ${formatAssignments(assigned)}`,
+    })
+  }
+  return assigned.length
+}
+
+/** Returns the tasks whose only running attempt takes much longer than the finished tasks of the same kind. */
+function findStragglers(m: MapReduceMasterState, job: MapReduceJob, kind: MapReduceTaskKind): number[] {
+  const waiting = kind === 'map' ? job.waitingMaps : job.waitingReduces
+  const { sum, count } = kind === 'map' ? job.mapTicks : job.reduceTicks
+  if (waiting.length > 0 || count === 0) return []
+  const limit = STRAGGLER_FACTOR * Math.max(1, sum / count)
+  const running = Object.values(m.workers).flatMap(({ maps, reduces }) => (kind === 'map' ? maps : reduces))
+  return running.map(parseAttemptId).flatMap(({ task, attempt }) => {
+    const attempts = attemptsOfTask(job, kind, task)
+    const isAlone = attempts.filter(({ state }) => state === 'running').length === 1
+    const age = job.tick - (attempts[attempt]?.startedTick ?? job.tick)
+    return isAlone && age > limit ? [task] : []
+  })
+}
+
+function startBackup(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  kind: MapReduceTaskKind,
+  task: number,
+  ctx: MapReduceContext,
+): TaskAssignment | undefined {
+  const free = workersWithFreeSlot(m, kind)
+  if (kind === 'reduce') {
+    const worker = chooseWorkerForReduce(m, job, task, free)
+    if (worker === undefined) return undefined
+    return assignReduceTask(m, job, { task, worker, locality: null, backup: true }, ctx)
+  }
+  for (const locality of LOCALITIES) {
+    const worker = chooseWorkerForMap(m, job, task, locality, free)
+    if (worker !== undefined) return assignMapTask(m, job, { task, worker, locality, backup: true }, ctx)
+  }
+  return undefined
+}
+
+/** "map tasks 0 and 1 to workers w1 and w2", or only their number if there are many. */
+function formatAssignments(assigned: readonly TaskAssignment[]): Sentence {
+  if (assigned.length > MAX_NAMED_ASSIGNMENTS) return say`${assigned.length} tasks to idle workers`
+  const workers = assigned.flatMap(({ worker }, i) => {
+    const separator = i === 0 ? '' : i === assigned.length - 1 ? ' and ' : ', '
+    return say`${separator}${nodeSegment(worker)}`
+  })
+  const tasks = formatMapReduceTasks(
+    assigned.map(({ task }) => task),
+    MAX_NAMED_ASSIGNMENTS,
+  )
+  return say`${tasks} to ${assigned.length === 1 ? 'worker' : 'workers'} ${workers}`
+}

@@ -1,0 +1,316 @@
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { JobMessage } from '../messages.ts'
+import { mapReduceMilestones } from '../milestones.ts'
+import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import type {
+  AttemptRecord,
+  MapOutputLocation,
+  MapReduceJob,
+  MapReduceMasterState,
+  MapReduceTaskKind,
+  MapTask,
+  ReduceTask,
+  TaskAttemptId,
+  TrackedWorker,
+} from '../state.ts'
+import { formatAttemptId, parseAttemptId } from '../state.ts'
+import { decodeFailure, encodeFailure, formatFailureCode } from '../text/failureCodes.ts'
+import { formatMapReduceTasks } from '../text/phrases.ts'
+import { formatMapReduceTask } from '../text/taskNames.ts'
+import { endJob } from './jobLifecycle.ts'
+
+type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
+
+/** The job fails when this many attempts at one task have failed: Hadoop's `mapred.map.max.attempts`. */
+const MAX_FAILURES = 4
+
+/** A map task is re-executed after this many failed fetches of its output, counted over all reducers. */
+const MAX_FETCH_FAILURES = 2
+
+/** Handles a finished map attempt. The first attempt to finish wins, and its output stays on its worker's disk. */
+export function onMapDone(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  message: Received<'mapDone'>,
+  ctx: MapReduceContext,
+): void {
+  const { task, attempt, report } = message
+  const found = job.maps[task]
+  const record = found?.attempts[attempt]
+  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return ignoreReport(ctx)
+  found.state = 'done'
+  found.output = { worker: record.worker, attempt }
+  found.report = { ...report, partitions: report.partitions.map((partition) => ({ ...partition })) }
+  found.fetchFailures = 0
+  job.mapsDone++
+  job.mapTicks.sum += job.tick - record.startedTick
+  job.mapTicks.count++
+  endAttempt(m, record, formatAttemptId('map', task, attempt), 'done', ctx)
+  const isLast = job.mapsDone === job.maps.length
+  if (isLast) job.barriers++
+  ctx.explain?.({ line: 'done.first', value: `m${task}.${attempt}`, outcome: true })
+  ctx.announce?.({
+    line: 'done.keep',
+    value: `m${task} on ${record.worker}`,
+    says: isLast
+      ? say`The ${nodeSegment(ctx.self)} learns that map task ${task} is done, ${changeSegment('ending the map phase')}`
+      : say`The ${nodeSegment(ctx.self)} records that ${changeSegment(`map task ${task} is done`)} and that its output is on worker ${nodeSegment(record.worker)}`,
+    ...(isLast
+      ? { milestone: job.barriers > 1 ? mapReduceMilestones.mapsDoneAgain() : mapReduceMilestones.mapsDone() }
+      : {}),
+  })
+  killOtherAttempts(m, found, 'map', task, ctx)
+  notifyReducers(job, [task], ctx)
+}
+
+/** Handles a finished reduce attempt, whose output is now in HDFS. The first attempt to finish wins. */
+export function onReduceDone(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  message: Received<'reduceDone'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { task, attempt, report } = message
+  const found = job.reduces[task]
+  const record = found?.attempts[attempt]
+  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return ignoreReport(ctx)
+  found.state = 'done'
+  found.winner = { worker: record.worker, attempt, report: { ...report } }
+  job.reducesDone++
+  job.reduceTicks.sum += job.tick - record.startedTick
+  job.reduceTicks.count++
+  endAttempt(m, record, formatAttemptId('reduce', task, attempt), 'done', ctx)
+  const isLast = job.reducesDone === job.reduces.length
+  ctx.explain?.({ line: 'done.first', value: `r${task}.${attempt}`, outcome: true })
+  ctx.announce?.({
+    line: 'done.keep',
+    value: `r${task}`,
+    says: isLast
+      ? say`The ${nodeSegment(ctx.self)} learns that reducer ${task} is done, ${changeSegment('ending the reduce phase')}`
+      : say`The ${nodeSegment(ctx.self)} records that ${changeSegment(`reducer ${task} is done`)}`,
+    ...(isLast ? {} : { milestone: mapReduceMilestones.reduceDone(task) }),
+  })
+  killOtherAttempts(m, found, 'reduce', task, ctx)
+  if (isLast) endJob(m, job, null, settings, ctx)
+}
+
+/** Handles a failed attempt. The task is retried until it has failed `MAX_FAILURES` times. */
+export function onAttemptFailed(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  message: Received<'attemptFailed'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { kind, task, attempt } = parseAttemptId(message.attempt)
+  const found = kind === 'map' ? job.maps[task] : job.reduces[task]
+  const record = found?.attempts[attempt]
+  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return ignoreReport(ctx)
+  record.why = message.why
+  endAttempt(m, record, message.attempt, 'failed', ctx)
+  ctx.explain?.({
+    line: 'tick.rerun',
+    value: message.attempt,
+    says: say`The ${nodeSegment(ctx.self)} learns that ${changeSegment(`an attempt at ${formatMapReduceTask(message.attempt)} has failed`)}: ${formatFailureCode(message.why)}`,
+  })
+  if (countFailures(found) >= MAX_FAILURES) {
+    const cause = decodeFailure(message.why)
+    return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
+  }
+  requeueTask(job, kind, task)
+  if (kind === 'reduce') requeueLostMaps(m, job, ctx)
+}
+
+/** Handles a reducer's failed fetch. Re-executes the map task if its output is gone or fetches fail repeatedly. */
+export function onFetchFailed(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  message: Received<'fetchFailed'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const { map, attempt, gone } = message
+  const found = job.maps[map]
+  if (found === undefined || found.output?.attempt !== attempt || job.phase !== 'running') return ignoreReport(ctx)
+  found.fetchFailures++
+  ctx.explain?.({
+    says: say`The ${nodeSegment(ctx.self)} learns that the output of map task ${map} cannot be fetched from worker ${nodeSegment(found.output.worker)}`,
+  })
+  if (!gone && found.fetchFailures < MAX_FETCH_FAILURES) return
+  const record = found.attempts[attempt] as AttemptRecord
+  record.state = 'failed'
+  const cause = { kind: 'outputUnavailable' } as const
+  record.why = encodeFailure(cause)
+  if (countFailures(found) >= MAX_FAILURES) {
+    return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
+  }
+  loseOutput(job, map)
+  ctx.explain?.({ line: 'tick.rerun', value: `m${map}`, says: say`It must ${changeSegment('re-execute')} the task` })
+  notifyReducers(job, [map], ctx)
+}
+
+/**
+ * Marks a worker dead and requeues its running tasks. Also requeues its finished map tasks, because their output was on
+ * its local disk (OSDI 2004, section 3.3).
+ */
+export function handleWorkerFailure(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  name: string,
+  { lines, patience }: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const w = m.workers[name] as TrackedWorker
+  w.alive = false
+  const hasTimedOut = job.tick - w.heard - 1 >= patience
+  const requeued: string[] = []
+  for (const id of [...w.maps, ...w.reduces]) {
+    const { kind, task, attempt } = parseAttemptId(id)
+    const found = kind === 'map' ? job.maps[task] : job.reduces[task]
+    const record = found?.attempts[attempt]
+    if (found === undefined || record === undefined) continue
+    endAttempt(m, record, id, 'lost', ctx)
+    if (lines.reexecutesTasks && requeueTask(job, kind, task)) requeued.push(found.id)
+  }
+  ctx.announce?.({
+    line: 'tick.lost',
+    value: name,
+    outcome: true,
+    says: hasTimedOut
+      ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks worker ${name} dead`)} after missed heartbeats`
+      : say`The ${nodeSegment(ctx.self)} learns that ${changeSegment(`worker ${name} has restarted`)}`,
+    milestone: mapReduceMilestones.workerFailed(name),
+  })
+  if (lines.reexecutesTasks) requeued.push(...requeueLostMaps(m, job, ctx))
+  if (requeued.length === 0) return
+  ctx.explain?.({
+    line: 'tick.rerun',
+    value: requeued.join(', '),
+    says: say`It must ${changeSegment('re-execute')} ${formatMapReduceTasks(requeued)}`,
+  })
+}
+
+/** Whether every reducer is done or has fetched all its input, so that the map outputs are no longer needed. */
+export function isShuffleComplete(job: MapReduceJob): boolean {
+  return job.reduces.every(
+    ({ state, attempts }) => state === 'done' || attempts.some((record) => record.state === 'running' && record.copied),
+  )
+}
+
+/** Requeues the map tasks whose output is on a dead worker, unless the shuffle is complete. */
+function requeueLostMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduceContext): string[] {
+  if (isShuffleComplete(job)) return []
+  const lost: number[] = []
+  job.maps.forEach(({ output, attempts }, task) => {
+    if (output === null || m.workers[output.worker]?.alive) return
+    const record = attempts[output.attempt]
+    if (record !== undefined) record.state = 'lost'
+    lost.push(task)
+  })
+  for (const task of lost) loseOutput(job, task)
+  notifyReducers(job, lost, ctx)
+  return lost.map((task) => `m${task}`)
+}
+
+function loseOutput(job: MapReduceJob, task: number): void {
+  const found = job.maps[task] as MapTask
+  found.output = null
+  found.state = 'waiting'
+  found.fetchFailures = 0
+  job.mapsDone--
+  job.waitingMaps.unshift(task)
+}
+
+/** Puts a task back in the queue unless another attempt at it is running. Returns whether it was requeued. */
+function requeueTask(job: MapReduceJob, kind: MapReduceTaskKind, task: number): boolean {
+  const found = (kind === 'map' ? job.maps[task] : job.reduces[task]) as MapTask | ReduceTask
+  if (found.state !== 'running' || found.attempts.some(({ state }) => state === 'running')) return false
+  found.state = 'waiting'
+  if (kind === 'map') job.waitingMaps.unshift(task)
+  else job.waitingReduces.unshift(task)
+  return true
+}
+
+/** Sends the running reducers the new output locations of these map tasks, or reports that the outputs are lost. */
+function notifyReducers(job: MapReduceJob, maps: readonly number[], ctx: MapReduceContext): void {
+  if (maps.length === 0) return
+  job.version++
+  const { version } = job
+  const notified = job.reduces.flatMap(({ id, attempts }, reduce) => {
+    const copying = attempts.filter(({ state, copied }) => state === 'running' && !copied)
+    for (const record of copying) {
+      const attempt = formatAttemptId('reduce', reduce, record.attempt)
+      const sources = maps.map((map) => outputLocation(job, map, reduce))
+      ctx.send(record.worker, { kind: 'outputs', attempt, version, complete: false, sources })
+    }
+    return copying.length > 0 ? [id] : []
+  })
+  if (notified.length > 0) {
+    ctx.explain?.({
+      line: 'done.tell',
+      value: notified.join(', '),
+      sends: say`notifies ${formatMapReduceTasks(notified)}`,
+    })
+  }
+}
+
+/** Returns the current location of a reducer's partition of one map output. */
+function outputLocation(job: MapReduceJob, map: number, reduce: number): MapOutputLocation {
+  const { output, report, attempts } = job.maps[map] as MapTask
+  if (output === null || report === null) {
+    return { map, attempt: attempts.length - 1, worker: null, bytes: 0 }
+  }
+  return { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 }
+}
+
+/** Kills the remaining attempts at a task after one attempt has finished. */
+function killOtherAttempts(
+  m: MapReduceMasterState,
+  { attempts }: MapTask | ReduceTask,
+  kind: MapReduceTaskKind,
+  task: number,
+  ctx: MapReduceContext,
+): void {
+  for (const record of attempts) {
+    if (record.state !== 'running') continue
+    const attempt = formatAttemptId(kind, task, record.attempt)
+    endAttempt(m, record, attempt, 'killed', ctx)
+    ctx.send(record.worker, { kind: 'kill', attempt })
+    ctx.explain?.({
+      line: 'done.kill',
+      value: attempt,
+      sends: say`kills the attempt on ${nodeSegment(record.worker)}`,
+    })
+  }
+}
+
+/** Records the end of an attempt and frees its slot. */
+function endAttempt(
+  m: MapReduceMasterState,
+  record: AttemptRecord,
+  id: TaskAttemptId,
+  state: Exclude<AttemptRecord['state'], 'running'>,
+  ctx: MapReduceContext,
+): void {
+  record.state = state
+  ctx.reply(record.operation, { state })
+  const w = m.workers[record.worker] as TrackedWorker
+  w.maps = w.maps.filter((other) => other !== id)
+  w.reduces = w.reduces.filter((other) => other !== id)
+}
+
+function countFailures({ attempts, earlier }: MapTask | ReduceTask): number {
+  return attempts.slice(earlier).filter(({ state }) => state === 'failed').length
+}
+
+/** Ignores a duplicate or outdated task report. */
+function ignoreReport(ctx: MapReduceContext): void {
+  ctx.announce?.({
+    line: 'done.first',
+    outcome: false,
+    value: 'first',
+    routine: true,
+    says: say`The ${nodeSegment(ctx.self)} ignores this task report, because it is a duplicate or out of date`,
+  })
+}

@@ -1,0 +1,340 @@
+import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { onBlockData, onBlockLocated, onFileReadTimeout } from '../../hdfs/client/reader.ts'
+import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
+import { onBlockAllocated, onBlockStored, onFileCompleted, onFileWriteTimeout } from '../../hdfs/client/writer.ts'
+import {
+  discardReplicas,
+  onPipelineAck,
+  onPipelineTimeout,
+  sendDatanodeHeartbeat,
+  sendReplica,
+  serveBlockRead,
+  storeAndForwardBlock,
+  storeBlockReplica,
+} from '../../hdfs/datanode/datanode.ts'
+import {
+  applyAsSecondary,
+  bufferPushedRecord,
+  clearAppendState,
+  onLeaseGranted,
+  onPrimaryLeaseExpired,
+  onRecordAppendRequest,
+  onSecondaryReply,
+  onSecondaryTimeout,
+  returnPrimaryLease,
+} from '../../hdfs/datanode/recordAppend.ts'
+import type { FileRead, FileWrite } from '../../hdfs/state.ts'
+import type { JobMessage, MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
+import { mapReduceMilestones } from '../milestones.ts'
+import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import {
+  MAPREDUCE_MASTER,
+  type MapAttempt,
+  type MapReduceWorkerState,
+  NAMENODE,
+  type ReduceAttempt,
+  type TaskAttemptId,
+} from '../state.ts'
+import type { JobFailureCode } from '../text/failureCodes.ts'
+import { formatMapReduceTask } from '../text/taskNames.ts'
+import {
+  continueMapAttempt,
+  emitMapPairs,
+  finishMapAttempt,
+  killMapAttempt,
+  reportMapDone,
+  startMapAttempt,
+} from './mapTask.ts'
+import {
+  continueReduceAttempt,
+  killReduceAttempt,
+  onFetchTimeout,
+  onMapOutputLocations,
+  onPartitionFetched,
+  reportReduceDone,
+  retryFailedFetches,
+  serveMapOutput,
+  sortAndReduce,
+  startReduceAttempt,
+} from './reduceTask.ts'
+import { reportAttemptFailure } from './reportAttemptFailure.ts'
+
+/** A worker stops trying to register after this many unanswered attempts. */
+const MAX_REGISTRATIONS = 10
+
+/** A worker node (a "slave" on the slide of H4). It is both a tasktracker, which runs tasks, and a datanode. */
+export function mapReduceWorkerRole(
+  settings: MapReduceSettings,
+): Role<MapReduceWorkerState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+  return {
+    onMessage(w, message, from, ctx) {
+      if (handleHdfsClientEvent(w, message, w.blocks, settings, ctx)) return
+      switch (message.kind) {
+        case 'write':
+          return storeAndForwardBlock(w, message, settings, ctx)
+        case 'read':
+          return serveBlockRead(w, message, from, ctx)
+        case 'stored':
+          if (message.at > 0) return onPipelineAck(w, message, ctx)
+          return updateReduceWrite(w, message.writer, ctx, (write) => onBlockStored(write, message, settings, ctx))
+        case 'allocated':
+          return updateReduceWrite(w, message.writer, ctx, (write) => onBlockAllocated(write, message, settings, ctx))
+        case 'completed':
+          return updateReduceWrite(w, message.writer, ctx, (write) => onFileCompleted(write, message, ctx))
+        case 'located':
+          return updateMapRead(w, message.reader, settings, ctx, (read) =>
+            onBlockLocated(read, message, w.blocks, settings, ctx),
+          )
+        case 'data':
+          return updateMapRead(w, message.reader, settings, ctx, (read) => onBlockData(read, message, settings, ctx))
+        case 'copy':
+          return sendReplica(w, message, ctx)
+        case 'replica':
+          return storeBlockReplica(w, message, ctx)
+        case 'discard':
+          return discardReplicas(w, message, ctx)
+        case 'push':
+          return bufferPushedRecord(w, message, ctx)
+        case 'append':
+          return onRecordAppendRequest(w, message, from, settings, ctx)
+        case 'lease':
+          return onLeaseGranted(w, message, settings, ctx)
+        case 'revoke':
+          return returnPrimaryLease(w, message, ctx)
+        case 'apply':
+          return applyAsSecondary(w, message, from, settings, ctx)
+        case 'applied':
+          return onSecondaryReply(w, message, from as string, ctx)
+        case 'assignMap':
+          return startMapAttempt(w, message, settings, ctx)
+        case 'assignReduce':
+          return startReduceAttempt(w, message, settings, ctx)
+        case 'outputs':
+          return withReduceAttempt(w, message.attempt, (a) => onMapOutputLocations(w, a, message, settings, ctx))
+        case 'fetch':
+          return serveMapOutput(w, message, from as string, ctx)
+        case 'piece':
+          return withReduceAttempt(w, message.reducer, (a) => onPartitionFetched(w, a, message, settings, ctx))
+        case 'kill':
+          return kill(w, message.attempt, ctx)
+        case 'ping':
+          return answerPing(w, message, settings, ctx)
+        case 'registered':
+          return onRegistered(w, message, ctx)
+      }
+    },
+
+    onTimer(w, timer, ctx) {
+      if (handleHdfsClientEvent(w, timer, w.blocks, settings, ctx)) return
+      switch (timer.kind) {
+        case 'mapped':
+          return emitMapPairs(w.maps[timer.attempt] as MapAttempt, settings, ctx)
+        case 'worked':
+          return onWorkDone(w, timer.attempt, settings, ctx)
+        case 'noRead':
+          return updateMapRead(w, timer.reader, settings, ctx, (read) => onFileReadTimeout(read, settings, ctx))
+        case 'noWrite':
+          return updateReduceWrite(w, timer.writer, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
+        case 'noPiece':
+          return withReduceAttempt(w, timer.attempt, (a) => onFetchTimeout(w, a, settings, ctx))
+        case 'noRelay':
+          return onPipelineTimeout(w, timer.block, settings, ctx)
+        case 'noApply':
+          return onSecondaryTimeout(w, timer.writer, ctx)
+        case 'leaseEnds':
+          return onPrimaryLeaseExpired(w, timer.block, ctx)
+        case 'beat':
+          return sendDatanodeHeartbeat(w, false, settings, ctx)
+        case 'silence':
+          w.watchdog = null
+          ctx.explain?.({
+            says: say`Worker ${nodeSegment(ctx.self)} times out waiting for a ping from the ${nodeSegment(MAPREDUCE_MASTER)}`,
+          })
+          return register(w, settings, ctx)
+      }
+    },
+
+    onCommand(w, command, ctx) {
+      if (command.do === 'beat') {
+        if (!settings.keepsBlocks) w.reportsBlocks = true
+        return sendDatanodeHeartbeat(w, false, settings, ctx)
+      }
+      if ('file' in command) return startHdfsOperation(w, command, settings, ctx)
+      if (command.do !== 'slow') return
+      const before = w.slow
+      w.slow = command.factor
+      ctx.announce?.({
+        says:
+          w.slow === 1
+            ? say`Worker ${nodeSegment(ctx.self)} ${changeSegment('runs at normal speed')} from now on`
+            : say`Worker ${nodeSegment(ctx.self)} changes speed: any work that it starts from now on ${changeSegment(`takes ${w.slow} times as long`)} as normal`,
+        milestone:
+          w.slow > before
+            ? mapReduceMilestones.slowDown(String(ctx.self))
+            : mapReduceMilestones.speedUp(String(ctx.self)),
+      })
+    },
+
+    onRecover(w, ctx) {
+      w.epoch++
+      w.relays = {}
+      clearAppendState(w)
+      w.watchdog = null
+      w.registrations = 0
+      forgetTasks(w)
+      ctx.explain?.({
+        says: settings.isHdfsOnly
+          ? say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('recovers')}, and its blocks are still on its disk`
+          : say`Worker ${nodeSegment(ctx.self)} recovers with its HDFS blocks, but ${changeSegment('has lost its tasks and map output')}`,
+      })
+      abortHdfsOperations(w, ctx)
+      if (settings.keepsBlocks || w.reportsBlocks) sendDatanodeHeartbeat(w, true, settings, ctx)
+      else ctx.send(NAMENODE, { kind: 'heartbeat' })
+      if (!settings.isHdfsOnly) register(w, settings, ctx)
+    },
+  }
+}
+
+/**
+ * Discards all map outputs and unfinished reduce attempts. Finished reduce attempts are kept, because their output is
+ * in HDFS.
+ */
+function forgetTasks(w: MapReduceWorkerState): void {
+  w.maps = {}
+  for (const id of Object.keys(w.reduces)) if (w.reduces[id]?.phase !== 'done') delete w.reduces[id]
+}
+
+function register(w: MapReduceWorkerState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  if (w.registrations >= MAX_REGISTRATIONS) return
+  w.registrations++
+  resetWatchdog(w, settings, ctx)
+  ctx.send(MAPREDUCE_MASTER, { kind: 'register', epoch: w.epoch })
+  ctx.explain?.({ line: 'ping.register', sends: say`registers with the ${nodeSegment(MAPREDUCE_MASTER)}` })
+}
+
+/** Restarts the timer that waits for the master's next message. */
+function resetWatchdog(w: MapReduceWorkerState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  if (w.watchdog !== null) ctx.cancelTimer(w.watchdog)
+  const silence_us = settings.replyTimeout(0) + 2 * settings.heartbeat_us
+  w.watchdog = ctx.setTimer({ kind: 'silence' }, silence_us, 'background')
+}
+
+function onRegistered(
+  w: MapReduceWorkerState,
+  { epoch, forget, pings }: Extract<JobMessage, { kind: 'registered' }>,
+  ctx: MapReduceContext,
+): void {
+  if (epoch !== w.epoch) return
+  if (!pings && w.watchdog !== null) {
+    ctx.cancelTimer(w.watchdog)
+    w.watchdog = null
+  }
+  if (forget) {
+    for (const a of Object.values(w.maps)) killMapAttempt(a, ctx)
+    for (const a of Object.values(w.reduces)) killReduceAttempt(a, ctx)
+    forgetTasks(w)
+  }
+  ctx.explain?.({
+    says: forget
+      ? say`Worker ${nodeSegment(ctx.self)} learns that the master had marked it dead, so it ${changeSegment('discards its tasks')}`
+      : say`Worker ${nodeSegment(ctx.self)} learns that it is registered with the ${nodeSegment(MAPREDUCE_MASTER)} again`,
+  })
+}
+
+/** Answers a ping: reports the status of the attempts to the master, and sends the namenode a heartbeat. */
+function answerPing(
+  w: MapReduceWorkerState,
+  { attempts }: Extract<JobMessage, { kind: 'ping' }>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  w.registrations = 0
+  resetWatchdog(w, settings, ctx)
+  ctx.announce?.({
+    line: 'ping.answer',
+    routine: true,
+    says: say`Worker ${nodeSegment(ctx.self)} answers the master’s ping with a heartbeat`,
+  })
+  const unknown: TaskAttemptId[] = []
+  const versions: { attempt: TaskAttemptId; version: number; copied: boolean }[] = []
+  for (const id of attempts) {
+    const map = findMapAttempt(w, id)
+    const reduce = findReduceAttempt(w, id)
+    const phase = map?.phase ?? reduce?.phase
+    if (phase === undefined) unknown.push(id)
+    if (phase === 'failed') reportAttemptFailure(id, (map?.why ?? reduce?.why) as JobFailureCode, ctx)
+    if (map?.phase === 'done') reportMapDone(map, ctx)
+    if (reduce?.phase === 'done') reportReduceDone(reduce, ctx)
+    else if (reduce !== undefined && phase !== 'failed') {
+      versions.push({ attempt: id, version: reduce.version, copied: reduce.phase !== 'copying' })
+      retryFailedFetches(w, reduce, settings, ctx)
+    }
+  }
+  ctx.send(MAPREDUCE_MASTER, { kind: 'pong', epoch: w.epoch, unknown, versions })
+  ctx.send(NAMENODE, { kind: 'heartbeat' })
+}
+
+function kill(w: MapReduceWorkerState, id: TaskAttemptId, ctx: MapReduceContext): void {
+  const map = findMapAttempt(w, id)
+  const reduce = findReduceAttempt(w, id)
+  if (map !== undefined) killMapAttempt(map, ctx)
+  if (reduce !== undefined) killReduceAttempt(reduce, ctx)
+  ctx.explain?.({
+    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`stops running ${formatMapReduceTask(id)}`)}, because the master no longer needs this attempt`,
+  })
+}
+
+function onWorkDone(
+  w: MapReduceWorkerState,
+  id: TaskAttemptId,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const map = findMapAttempt(w, id)
+  if (map !== undefined) return finishMapAttempt(map, settings, ctx)
+  withReduceAttempt(w, id, (a) => {
+    sortAndReduce(a, settings, ctx)
+    continueReduceAttempt(a, ctx)
+  })
+}
+
+/** Passes an event to the read of a map attempt, then continues the attempt. */
+function updateMapRead(
+  w: MapReduceWorkerState,
+  reader: TaskAttemptId,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+  handle: (read: FileRead) => void,
+): void {
+  const a = findMapAttempt(w, reader)
+  if (a === undefined || a.phase !== 'reading') return
+  handle(a.read)
+  continueMapAttempt(w, a, settings, ctx)
+}
+
+/** Passes an event to the write of a reduce attempt, then continues the attempt. */
+function updateReduceWrite(
+  w: MapReduceWorkerState,
+  writer: TaskAttemptId,
+  ctx: MapReduceContext,
+  handle: (write: FileWrite) => void,
+): void {
+  withReduceAttempt(w, writer, (a) => {
+    if (a.write === null) return
+    handle(a.write)
+    continueReduceAttempt(a, ctx)
+  })
+}
+
+function withReduceAttempt(w: MapReduceWorkerState, id: TaskAttemptId, act: (a: ReduceAttempt) => void): void {
+  const a = findReduceAttempt(w, id)
+  if (a !== undefined) act(a)
+}
+
+function findMapAttempt(w: MapReduceWorkerState, id: TaskAttemptId): MapAttempt | undefined {
+  return Object.hasOwn(w.maps, id) ? w.maps[id] : undefined
+}
+
+function findReduceAttempt(w: MapReduceWorkerState, id: TaskAttemptId): ReduceAttempt | undefined {
+  return Object.hasOwn(w.reduces, id) ? w.reduces[id] : undefined
+}

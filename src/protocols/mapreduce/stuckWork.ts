@@ -1,0 +1,107 @@
+import type { Address } from '../../engine/kernel/role.ts'
+import { nodeSegment, say } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import { partitionSeparates } from '../../engine/network/partition.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { describeUnavailableBlocks } from '../hdfs/checks/unavailableBlocks.ts'
+import { isBlockMaintenanceActive } from '../hdfs/namenode/reReplication.ts'
+import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState } from './state.ts'
+import { decodeFailure, formatFailureCode } from './text/failureCodes.ts'
+import { rootCauseOfFailure } from './text/failures.ts'
+import { formatTruncatedList } from './text/phrases.ts'
+import { findCombinerMismatch } from './user-functions/combinerMismatch.ts'
+
+/** Returns the work that is unfinished when the run can make no more progress, with possible remedies. */
+export function mapReduceStuckWork(world: World<MapReduceState>, { actions, until_ms }: Scenario): StuckWork[] {
+  const cluster = mapReduceClusterOf(world)
+  const { client, master, namenode } = cluster
+  // A scenario with only HDFS has no job to wait for.
+  if (isBlockMaintenanceActive(namenode) && !namenode.isOnDemand) return describeUnavailableBlocks(cluster)
+  const isDown = (address: Address) => world.status(address) === 'crashed'
+  const userFailure = findUserFunctionFailure(world)
+  if (userFailure !== undefined) return [userFailure]
+  if (isJobRunning(cluster)) return isDown(MAPREDUCE_MASTER) ? [waitsForMaster] : []
+  const isReading = Object.values(client.reads).some(({ phase }) => phase === 'locate' || phase === 'fetch')
+  if (client.phase === 'idle' && actions.some((action) => action.do === 'submit')) {
+    // A run with a fixed end time may have ended before the submit action.
+    if (until_ms === undefined || isDown(MAPREDUCE_CLIENT)) return [neverSubmitted(isDown(MAPREDUCE_CLIENT))]
+  }
+  const isOver = client.phase === 'idle' || client.phase === 'done'
+  if (isOver && !isReading) {
+    const mismatch = findCombinerMismatch(cluster)
+    return mismatch === undefined ? describeUnavailableBlocks(cluster) : [{ says: say`${mismatch.change}` }]
+  }
+  if (isDown(MAPREDUCE_CLIENT)) return [waitsForClient]
+  if (client.phase === 'failed') return [failedJob(formatFailureCode(client.why ?? master.job?.why ?? null), world)]
+  if (client.phase !== 'waiting') return []
+  if (isDown(MAPREDUCE_MASTER)) return [waitsForMaster]
+  return [
+    {
+      says: say`The job has ended, but the ${nodeSegment(MAPREDUCE_CLIENT)} never received the master’s notification`,
+      remedy: { label: 'Ask the master again', actions: [...healActions(world), { do: 'resubmit' }] },
+    },
+  ]
+}
+
+/** Reports a job that failed in a user-defined function. Running the job again would not help. */
+export function findUserFunctionFailure(end: World<MapReduceState>): StuckWork | undefined {
+  const { job } = mapReduceClusterOf(end).master
+  if (job?.phase !== 'failed' || job.why === null) return undefined
+  const { kind } = rootCauseOfFailure(decodeFailure(job.why))
+  if (kind !== 'functionThrew' && kind !== 'functionStopped') return undefined
+  return { says: say`The job has failed: ${formatFailureCode(job.why)}` }
+}
+
+/** Describes a job that was submitted while the client was down. */
+const neverSubmitted = (isDown: boolean): StuckWork => ({
+  says: isDown
+    ? say`The job has not started, because the ${nodeSegment(MAPREDUCE_CLIENT)} is down`
+    : say`The job has not started, because the ${nodeSegment(MAPREDUCE_CLIENT)} was down when it should have submitted the job`,
+  remedy: {
+    label: isDown ? 'Recover the client and run the job' : 'Run the job',
+    actions: [...(isDown ? [{ do: 'recover', node: MAPREDUCE_CLIENT }] : []), { do: 'resubmit' }],
+  },
+})
+
+const waitsForClient: StuckWork = {
+  says: say`The job cannot finish, because the ${nodeSegment(MAPREDUCE_CLIENT)} is down`,
+  remedy: { label: 'Recover the client', actions: [{ do: 'recover', node: MAPREDUCE_CLIENT }] },
+}
+
+/** A recovered master aborts its job, so the job must be run again (Dean and Ghemawat, OSDI 2004). */
+const waitsForMaster: StuckWork = {
+  says: say`The job cannot finish, because the ${nodeSegment(MAPREDUCE_MASTER)} is down`,
+  remedy: {
+    label: 'Recover the master and rerun the job',
+    actions: [{ do: 'recover', node: MAPREDUCE_MASTER }, { do: 'resubmit' }],
+  },
+}
+
+/** Describes a failed job. The remedy heals the network, recovers all crashed nodes and resubmits the job. */
+function failedJob(why: string, world: World<MapReduceState>): StuckWork {
+  const down = world.addresses.filter((address) => world.status(address) === 'crashed').map(String)
+  const heal = healActions(world)
+  const steps = [
+    ...(heal.length > 0 ? ['heal the network'] : []),
+    ...(down.length > 0 ? [`recover ${formatTruncatedList(down)}`] : []),
+    'rerun the job',
+  ].join(', ')
+  const recover = down.map((address) => ({ do: 'recover', node: address }))
+  return {
+    says: say`The job has failed: ${why}`,
+    remedy: {
+      label: `${steps.charAt(0).toUpperCase()}${steps.slice(1)}`,
+      actions: [...heal, ...recover, { do: 'resubmit' }],
+    },
+  }
+}
+
+/** Returns a heal action if a network partition separates any node from the master. */
+function healActions(world: World<MapReduceState>): ScenarioAction[] {
+  const isPartitioned = world.addresses.some((address) =>
+    partitionSeparates(world.networkPartition, address, MAPREDUCE_MASTER),
+  )
+  return isPartitioned ? [{ do: 'heal' }] : []
+}

@@ -1,0 +1,62 @@
+import { formatHdfsFailure, type HdfsFailure } from '../../hdfs/failures.ts'
+import { formatMapReduceTask } from './taskNames.ts'
+
+/** The functions of a job, as named in its scenario. */
+export type JobFunctionName = 'map' | 'combine' | 'reduce'
+
+/** The sandbox stops a user's function when it exceeds one of these limits. */
+export type SandboxLimit = 'steps' | 'work' | 'memory' | 'stack' | 'nesting' | 'output' | 'time'
+
+/** A user's function threw an exception, or the sandbox stopped it. */
+export type UserFunctionFailure = { readonly name: JobFunctionName; readonly line: number | null } & (
+  | { readonly kind: 'functionThrew'; readonly message: string }
+  | { readonly kind: 'functionStopped'; readonly limit: SandboxLimit }
+)
+
+/** The reason why a task attempt or a job failed. */
+export type JobFailure =
+  | HdfsFailure
+  | UserFunctionFailure
+  | { readonly kind: 'inputMissing' | 'noWorkers' | 'outputUnavailable' }
+  | { readonly kind: 'taskFailed'; readonly task: string; readonly times: number; readonly cause: JobFailure }
+
+const LIMIT_TEXTS: Readonly<Record<SandboxLimit, string>> = {
+  steps: 'stopped after too many steps, probably in an infinite loop',
+  work: 'stopped, because the function does too much computation',
+  memory: 'stopped, because the function uses too much memory',
+  nesting: 'stopped, because a value is nested too deeply',
+  output: 'stopped, because the function returns too much data',
+  stack: 'stopped, because the function’s recursion is too deep',
+  time: 'stopped, because the function takes too long',
+}
+
+export function formatJobFailure(failure: JobFailure): string {
+  switch (failure.kind) {
+    case 'inputMissing':
+      return 'the input is not in HDFS'
+    case 'noWorkers':
+      return 'all workers are marked dead'
+    case 'outputUnavailable':
+      return 'the reducers cannot fetch the map task’s output'
+    case 'taskFailed':
+      return `${formatMapReduceTask(failure.task)} failed ${failure.times} times: ${formatJobFailure(failure.cause)}`
+    case 'functionThrew':
+      return `${formatLocation(failure)}: ${failure.message}`
+    case 'functionStopped':
+      return `${formatLocation(failure)}: ${LIMIT_TEXTS[failure.limit]}`
+    default:
+      return formatHdfsFailure(failure)
+  }
+}
+
+function formatLocation(failure: UserFunctionFailure): string {
+  const { name, line } = failure
+  if (line === null) return name
+  // An empty loop has no line of its own, so the interpreter reports the line before it.
+  const isLoop = failure.kind === 'functionStopped' && failure.limit === 'steps'
+  return isLoop ? `${name}, at or after line ${line}` : `${name}, line ${line}`
+}
+
+/** If a job failed because a task failed repeatedly, returns the failure of that task's last attempt. */
+export const rootCauseOfFailure = (failure: JobFailure): JobFailure =>
+  failure.kind === 'taskFailed' ? failure.cause : failure

@@ -1,0 +1,45 @@
+import { type MapReduceCluster, outputFileBlocks, readHdfsFileContent } from '../cluster.ts'
+import { decodeUtf8, displayPairValue } from '../data/byteStrings.ts'
+import { parsePairs } from '../data/pairs.ts'
+import { sequentialJobResult } from '../properties.ts'
+import type { KeyValuePair } from '../state.ts'
+
+/** Describes how a user-defined combiner changed the result of a job, and why that is wrong. */
+export interface CombinerMismatch {
+  readonly change: string
+  readonly reason: string
+}
+
+const REASON =
+  'A combiner must not change the result. For example, an average of averages is wrong when the groups have different sizes. To compute an average, emit the sum and the count instead.'
+
+/**
+ * Compares the job's output with a run without the combiner. Returns undefined if they match or the job is not done.
+ */
+export function findCombinerMismatch({
+  client,
+  master,
+  namenode,
+  workers,
+}: MapReduceCluster): CombinerMismatch | undefined {
+  const { job } = master
+  if (client.own === undefined || job?.phase !== 'done') return undefined
+  if (!job.maps.some(({ report }) => report !== null && report.combineInputRecords > 0)) return undefined
+  const { counts, hasFailed } = sequentialJobResult(client)
+  if (hasFailed) return undefined
+  const pairs = job.reduces.flatMap((_, reduce): KeyValuePair[] => {
+    const blocks = outputFileBlocks(namenode, reduce)
+    return parsePairs((blocks && readHdfsFileContent(blocks, workers)) ?? '')
+  })
+  const changed = pairs.filter(([key, value]) => counts.get(decodeUtf8(key)) !== value)
+  const [first] = changed
+  if (first === undefined) return undefined
+  const others = changed.length - 1
+  const key = decodeUtf8(first[0])
+  const more = others === 0 ? '' : `. The result also differs for ${others} other ${others === 1 ? 'key' : 'keys'}`
+  const expected = displayPairValue(counts.get(key) ?? 'nothing')
+  return {
+    change: `The combiner changes the result: key "${key}" gets ${displayPairValue(first[1])} with the combiner and ${expected} without it${more}`,
+    reason: REASON,
+  }
+}

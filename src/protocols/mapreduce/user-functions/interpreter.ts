@@ -1,0 +1,141 @@
+import variant from '@jitl/quickjs-wasmfile-release-sync'
+import loadModule from '@jitl/quickjs-wasmfile-release-sync/emscripten-module'
+import { newQuickJSWASMModuleFromVariant, type QuickJSContext } from 'quickjs-emscripten-core'
+import { readInterpreterFile } from '../../../sandbox/interpreterFile.ts'
+import { addWasmMeters, type WasmMeters } from '../../../sandbox/metering.ts'
+import type { SandboxLimit } from '../text/failures.ts'
+
+const PAGE_BYTES = 65_536
+/** The module declares 16 MB as its minimum. */
+const INITIAL_PAGES = 256
+const MAX_PAGES = 32_768
+/** QuickJS limits the recursion of JavaScript functions by the size of the C stack. */
+const MAX_STACK_BYTES = 256 * 1024
+/** Limits recursion in C, such as JSON.stringify of a nested list, before the stack of the host overflows. */
+const MAX_FRAMES = 2500
+/** The resources reserved for our own code, which starts the interpreter and reads stack traces. */
+const RESERVE = { fuel: 10_000_000n, pages: 16 } as const
+
+/** QuickJS with hard limits on work, memory and recursion. */
+export interface SandboxInterpreter {
+  /** Its handles are never disposed: `reset` discards them all. */
+  readonly context: QuickJSContext
+  /** Restores the snapshot taken after the prelude, and sets the fuel to 0. */
+  reset(memoryBytes: number): void
+  addFuel(amount: number): void
+  /** Returns the remaining fuel. */
+  fuel(): number
+  /** The limit that made a call into `context` throw this error; undefined if the error has another cause. */
+  exceededLimit(error: unknown): SandboxLimit | undefined
+  /** The JavaScript stack at the moment when a limit was exceeded; empty if it cannot be read. */
+  stackAtLimit(): string
+}
+
+/** Loads the interpreter and runs the prelude in it. */
+export async function loadInterpreter(prelude: string): Promise<SandboxInterpreter> {
+  const compiled = await WebAssembly.compile(addWasmMeters(await readInterpreterFile()))
+  const memory = new WebAssembly.Memory({ initial: INITIAL_PAGES, maximum: MAX_PAGES })
+  let exports: WebAssembly.Exports = {}
+  const module = await loadModule({
+    wasmMemory: memory,
+    async instantiateWasm(imports, onSuccess) {
+      const instance = await WebAssembly.instantiate(compiled, imports)
+      exports = instance.exports
+      refill(metersOf(exports), INITIAL_PAGES)
+      onSuccess(instance)
+      return exports
+    },
+  })
+  const meters = metersOf(exports)
+  const engine = await newQuickJSWASMModuleFromVariant({
+    ...variant,
+    importModuleLoader: async () => async () => module,
+  })
+  const runtime = engine.newRuntime()
+  runtime.setMaxStackSize(MAX_STACK_BYTES)
+  // Interrupts are switched on before the snapshot, and the handle of the global object is allocated before it.
+  runtime.setInterruptHandler(() => false)
+  const context = runtime.newContext()
+  context.getProp(context.global, 'globalThis')
+  context.unwrapResult(context.evalCode(prelude, 'prelude'))
+
+  const stackPointer = meters.stackPointer.value
+  const snapshot = usedPartOf(memory)
+  const restore = (pages: number) => {
+    module.HEAPU8.set(snapshot)
+    meters.stackPointer.value = stackPointer
+    refill(meters, pages)
+  }
+
+  // The allocator asks for more memory only when it has used up the pages that it sees.
+  let mayGrow = false
+  let isOutOfMemory = false
+  const grow = memory.grow.bind(memory)
+  memory.grow = (pages) => {
+    if (mayGrow) return grow(pages)
+    // Without fuel, the code cannot catch the failed allocation and continue.
+    isOutOfMemory = true
+    meters.fuel.value = 0n
+    throw new RangeError('memory')
+  }
+  /** Grows the memory through the allocator, so that Emscripten renews its views. Untouched pages cost nothing. */
+  const reserve = (pages: number) => {
+    const present = memory.buffer.byteLength / PAGE_BYTES
+    if (present >= pages) return
+    restore(present)
+    mayGrow = true
+    const address = module._malloc(pages * PAGE_BYTES)
+    mayGrow = false
+    if (address === 0) throw new Error('There is not enough memory for the JavaScript interpreter.')
+  }
+
+  return {
+    context,
+    reset(memoryBytes) {
+      const pages = Math.ceil((snapshot.length + memoryBytes) / PAGE_BYTES)
+      reserve(pages + RESERVE.pages)
+      restore(pages)
+      meters.fuel.value = 0n
+      isOutOfMemory = false
+    },
+    addFuel(amount) {
+      meters.fuel.value += BigInt(amount)
+    },
+    fuel: () => Number(meters.fuel.value),
+    exceededLimit(error) {
+      if (isOutOfMemory) return 'memory'
+      if (meters.fuel.value < 0n) return 'work'
+      return meters.frames.value < 0 || isHostStackOverflow(error) ? 'nesting' : undefined
+    },
+    stackAtLimit() {
+      // A trap leaves the frames of QuickJS in memory, so a new error still lists them.
+      refill(meters, meters.pages.value + RESERVE.pages)
+      runtime.setMaxStackSize(0)
+      try {
+        return context.getString(context.unwrapResult(context.evalCode('__stackTrace()', 'prelude')))
+      } catch {
+        return ''
+      }
+    },
+  }
+}
+
+const metersOf = (exports: WebAssembly.Exports) => exports as unknown as WasmMeters
+
+function refill(meters: WasmMeters, pages: number): void {
+  meters.fuel.value = RESERVE.fuel
+  meters.frames.value = MAX_FRAMES
+  meters.pages.value = pages
+}
+
+/** A copy of the memory up to its last word that is not zero. */
+function usedPartOf({ buffer }: WebAssembly.Memory): Uint8Array {
+  const words = new Uint32Array(buffer)
+  let length = words.length
+  while (words[length - 1] === 0) length--
+  return new Uint8Array(buffer.slice(0, length * words.BYTES_PER_ELEMENT))
+}
+
+/** For hosts whose stack is too small for `MAX_FRAMES`. Firefox throws an InternalError. */
+const isHostStackOverflow = (error: unknown) =>
+  error instanceof RangeError || (error instanceof Error && error.name === 'InternalError')

@@ -1,0 +1,37 @@
+// Each task may keep only its share of the job's output. Without this limit, 2,000 tasks that each stay within the limits
+// of the sandbox could exhaust the memory together.
+
+import { JOB_OUTPUT_LIMIT_BYTES } from '../../../sandbox/limits.ts'
+import { countInputSplits } from '../data/inputSplits.ts'
+import type { MapReduceSettings } from '../settings.ts'
+import type { InputSplit, KeyValuePair, MapOutputPartition, ReduceReport } from '../state.ts'
+import type { JobFunctionName } from '../text/failures.ts'
+import { UserFunctionError } from './sandbox.ts'
+
+function check(name: JobFunctionName, outputBytes: number, inputBytes: number, tasks: number): void {
+  if (outputBytes > JOB_OUTPUT_LIMIT_BYTES.base / tasks + JOB_OUTPUT_LIMIT_BYTES.perInputByte * inputBytes)
+    throw new UserFunctionError({ kind: 'functionStopped', name, line: null, limit: 'output' })
+}
+
+/** Returns the result of a map task, or throws a `UserFunctionError` if user functions made it too large. */
+export function checkMapOutputSize<T extends { readonly output: readonly MapOutputPartition[] }>(
+  result: T,
+  { length, fileBytes }: Pick<InputSplit, 'length' | 'fileBytes'>,
+  { shape, fileCount, splitBytes }: Pick<MapReduceSettings, 'shape' | 'fileCount' | 'splitBytes'>,
+): T {
+  if (shape.own === undefined) return result
+  const bytes = result.output.reduce((sum, { data }) => sum + data.length, 0)
+  check('map', bytes, length, fileCount * countInputSplits(fileBytes, splitBytes))
+  return result
+}
+
+/** Returns the result of a reduce task, or throws a `UserFunctionError` if user functions made it too large. */
+export function checkReduceOutputSize<
+  T extends { readonly output: readonly KeyValuePair[]; readonly report: ReduceReport },
+>(result: T, { shape }: Pick<MapReduceSettings, 'shape'>): T {
+  if (shape.own === undefined) return result
+  // Keys are copied from the input, so only values can grow.
+  const bytes = result.output.reduce((sum, [, value]) => sum + String(value).length, 0)
+  check('reduce', bytes, result.report.shuffledBytes, shape.reducers)
+  return result
+}

@@ -1,0 +1,68 @@
+import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
+import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { MAX_MAIN_THREAD_FUEL } from '../../../sandbox/limits.ts'
+import type { MapReduceConfig } from '../config.ts'
+import { PREVIEW_LINES } from '../constants.ts'
+import { jobInputFiles } from '../data/inputFiles.ts'
+import { inputSplitRanges } from '../data/inputSplits.ts'
+import { readSplitRecords } from '../data/recordReader.ts'
+import { executeMapTask, executeReduceTask, mapEachRecord } from '../data/taskExecution.ts'
+import { sequentialJobResult } from '../properties.ts'
+import { mapReduceSettingsOf } from '../settings.ts'
+import type { JobInputFile, MapOutputPartition } from '../state.ts'
+import { checkMapOutputSize, checkReduceOutputSize } from './outputLimit.ts'
+import { cachedFunctionOutcomes, isJobCached, markJobCached, type UserFunctionOutcomes } from './resultCache.ts'
+import { catchUserFunctionError, finishesWithinFuel, UserFunctionError } from './sandbox.ts'
+
+/** A job with more input always runs in a worker, without a trial on the main thread. */
+const MAX_QUICK_INPUT_BYTES = 50_000
+
+const configOf = (scenario: Scenario) => scenario.config as MapReduceConfig
+const filesOf = (scenario: Scenario) => jobInputFiles(configOf(scenario), scenario.files)
+const keyOf = ({ config, without, instead }: Scenario) => JSON.stringify([config, without, instead])
+
+/** Calls the job's functions with the inputs that a run, its narration and its invariants will pass to them. */
+function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void {
+  const settings = mapReduceSettingsOf(configOf(scenario), codeVariantOf(scenario))
+  const { shape, splitBytes } = settings
+  const outputs = input.flatMap(({ name, data }) =>
+    inputSplitRanges(data.length, splitBytes).map((range) => {
+      const split = { ...range, fileBytes: data.length }
+      const records = readSplitRecords(split, data.slice(range.offset), shape.map)
+      const output = catchUserFunctionError(
+        () => checkMapOutputSize(executeMapTask(records, shape, name), split, settings).output,
+      )
+      for (const count of Object.values(PREVIEW_LINES)) {
+        if (count < records.length) catchUserFunctionError(() => mapEachRecord(records.slice(0, count), shape, name))
+      }
+      return output
+    }),
+  )
+  if (outputs.every((output): output is MapOutputPartition[] => !(output instanceof UserFunctionError))) {
+    for (let reducer = 0; reducer < shape.reducers; reducer++) {
+      const pieces = outputs.flatMap((output) => output[reducer] ?? [])
+      catchUserFunctionError(() => checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), settings))
+    }
+  }
+  sequentialJobResult({ input, map: shape.map, own: shape.own })
+}
+
+/** Precomputes and caches the results of a scenario's map, combine and reduce functions. */
+export const mapReduceUserCode: UserCodeRunner = {
+  isReady(scenario) {
+    if (configOf(scenario).job === 'wordcount') return true
+    const key = keyOf(scenario)
+    if (isJobCached(key)) return true
+    const input = filesOf(scenario)
+    const isSmall = input.reduce((sum, { data }) => sum + data.length, 0) <= MAX_QUICK_INPUT_BYTES
+    const isQuick = isSmall && finishesWithinFuel(MAX_MAIN_THREAD_FUEL, () => callFunctions(scenario, input))
+    if (isQuick) markJobCached(key)
+    return isQuick
+  },
+  precompute(scenario) {
+    callFunctions(scenario, filesOf(scenario))
+    return cachedFunctionOutcomes()
+  },
+  adopt: (scenario, results) => markJobCached(keyOf(scenario), results as UserFunctionOutcomes | undefined),
+}

@@ -1,0 +1,60 @@
+// Retries, replays and the narration call a function with the same inputs again. They get the cached outcome.
+import type { JobFunctionName, UserFunctionFailure } from '../text/failures.ts'
+import { applyInSandbox, catchUserFunctionError, UserFunctionError } from './sandbox.ts'
+
+/** Results are kept as JSON, which takes a fraction of their memory and passes quickly between threads. */
+type Outcome = { readonly json: string } | { readonly failure: UserFunctionFailure }
+
+/** Outcomes by the function's name, source and inputs. */
+export type UserFunctionOutcomes = ReadonlyMap<string, Outcome>
+
+const MAX_CHARACTERS = 150_000_000
+
+const outcomes = new Map<string, Outcome>()
+/** The jobs whose outcomes are all in the cache. */
+const completeJobs = new Set<string>()
+let characters = 0
+
+function clearIfFull(): void {
+  if (characters <= MAX_CHARACTERS) return
+  outcomes.clear()
+  completeJobs.clear()
+  characters = 0
+}
+
+function store(key: string, outcome: Outcome): void {
+  if (outcomes.has(key)) return
+  outcomes.set(key, outcome)
+  characters += key.length + ('json' in outcome ? outcome.json.length : 0)
+}
+
+/** `applyInSandbox` with a cache. Throws a `UserFunctionError`. */
+export function applyInSandboxCached(name: JobFunctionName, source: string, inputs: readonly unknown[]): unknown[] {
+  const key = `${name}\n${source}\n${JSON.stringify(inputs)}`
+  const known = outcomes.get(key)
+  if (known !== undefined) {
+    if ('failure' in known) throw new UserFunctionError(known.failure)
+    return JSON.parse(known.json) as unknown[]
+  }
+  const results = catchUserFunctionError(() => applyInSandbox(name, source, inputs))
+  clearIfFull()
+  if (results instanceof UserFunctionError) {
+    store(key, { failure: results.failure })
+    throw results
+  }
+  store(key, { json: JSON.stringify(results) })
+  return results
+}
+
+export const cachedFunctionOutcomes = (): UserFunctionOutcomes => outcomes
+
+export const isJobCached = (jobKey: string): boolean => completeJobs.has(jobKey)
+
+/** Marks a job as complete, and adds the outcomes that another thread computed for it. */
+export function markJobCached(jobKey: string, computed: UserFunctionOutcomes = new Map()): void {
+  if (computed.size > 0) clearIfFull()
+  for (const [key, outcome] of computed) store(key, outcome)
+  if (completeJobs.has(jobKey)) return
+  completeJobs.add(jobKey)
+  characters += jobKey.length
+}

@@ -1,0 +1,217 @@
+import {
+  FUEL_PER_RESET,
+  limitForInputSize,
+  MAX_EXCEPTION_MESSAGE_LENGTH,
+  SANDBOX_FUEL_LIMIT,
+  SANDBOX_MEMORY_LIMIT_BYTES,
+  SANDBOX_OUTPUT_LIMIT,
+  SANDBOX_STEP_LIMIT,
+  SANDBOX_TIME_LIMIT_ms,
+  STEPS_PER_INTERRUPT,
+} from '../../../sandbox/limits.ts'
+import {
+  formatJobFailure,
+  type JobFunctionName,
+  type SandboxLimit,
+  type UserFunctionFailure,
+} from '../text/failures.ts'
+import { parseBatchResults, type SandboxInputBatch, toSandboxBatches } from './batches.ts'
+import type { SandboxInterpreter } from './interpreter.ts'
+import { NO_BIGINT_MESSAGE, SANDBOX_PRELUDE } from './prelude.ts'
+
+/** Thrown when a user-defined function throws or exceeds a sandbox limit. */
+export class UserFunctionError extends Error {
+  readonly failure: UserFunctionFailure
+
+  constructor(failure: UserFunctionFailure) {
+    super(formatJobFailure(failure))
+    this.failure = failure
+  }
+}
+
+/** Returns the result of `work`, or the `UserFunctionError` that it throws. */
+export function catchUserFunctionError<T>(work: () => T): T | UserFunctionError {
+  try {
+    return work()
+  } catch (error) {
+    if (error instanceof UserFunctionError) return error
+    throw error
+  }
+}
+
+let interpreter: SandboxInterpreter | undefined
+let loading: Promise<SandboxInterpreter> | undefined
+let clock: (() => number) | undefined
+/** The milliseconds that each function has left, by its source. */
+const timeLeft = new Map<string, number>()
+/** The fuel that is left for all calls within `finishesWithinFuel`; infinite outside it. */
+let trialFuel = Number.POSITIVE_INFINITY
+
+/**
+ * Loads the interpreter (about 0.5 MB). Handlers are synchronous, so this must finish before a run starts.
+ *
+ * @param now returns the time in milliseconds. Pass it to enforce the time limit.
+ */
+export async function loadSandbox(now?: () => number): Promise<void> {
+  clock = now ?? clock
+  loading ??= import('./interpreter.ts').then(({ loadInterpreter }) => loadInterpreter(SANDBOX_PRELUDE))
+  try {
+    interpreter = await loading
+  } catch (error) {
+    loading = undefined
+    throw error
+  }
+}
+
+class TrialExceeded extends Error {}
+
+/** Runs `work`, but abandons it as soon as its calls of user functions have used `fuel` in total. */
+export function finishesWithinFuel(fuel: number, work: () => void): boolean {
+  trialFuel = fuel
+  try {
+    work()
+    return true
+  } catch (error) {
+    if (error instanceof TrialExceeded) return false
+    throw error
+  } finally {
+    trialFuel = Number.POSITIVE_INFINITY
+  }
+}
+
+/**
+ * Applies a function to each of a task's inputs. The interpreter is reset first, so the results depend on the inputs
+ * alone. Throws a `UserFunctionError`.
+ */
+export function applyInSandbox(name: JobFunctionName, source: string, inputs: readonly unknown[]): unknown[] {
+  if (interpreter === undefined) throw new Error('The JavaScript interpreter is not loaded')
+  refuseBigInts(name, source)
+  const batches = toSandboxBatches(inputs)
+  const characters = batches.reduce((sum, { json }) => sum + json.length, 0)
+  const start = clock?.() ?? 0
+  const deadline =
+    start + (timeLeft.get(source) ?? SANDBOX_TIME_LIMIT_ms.base) + SANDBOX_TIME_LIMIT_ms.perCharacter * characters
+  try {
+    const isLate = () => (clock?.() ?? 0) > deadline
+    return runTask(interpreter, { name, source, batches, characters, isLate })
+  } finally {
+    timeLeft.set(source, deadline - (clock?.() ?? 0))
+  }
+}
+
+/** This message is part of the hash of a run. */
+const MALFORMED_RESULTS = 'its results cannot be read, because it changes a built-in prototype'
+
+/** A longer JavaScript stack means that the function recurses, for example through `Array.prototype.map`. */
+const MAX_FRAMES_WITHOUT_RECURSION = 100
+
+interface Task {
+  readonly name: JobFunctionName
+  readonly source: string
+  readonly batches: readonly SandboxInputBatch[]
+  /** The size of all batches. */
+  readonly characters: number
+  isLate(): boolean
+}
+
+function runTask(interpreter: SandboxInterpreter, { name, source, batches, characters, isLate }: Task): unknown[] {
+  const { context } = interpreter
+  const stopped = (limit: SandboxLimit, stack = '') =>
+    new UserFunctionError({ kind: 'functionStopped', name, line: lineIn(stack, name), limit })
+  const evaluate = (code: string, file: string) => {
+    const result = context.evalCode(code, file)
+    if (result.error === undefined) return result.value
+    const failure = failureOf(name, context.dump(result.error))
+    throw isLate() ? stopped('time') : new UserFunctionError(failure)
+  }
+  let fuelGranted = 0
+  const grantFuel = (amount: number) => {
+    const granted = Math.min(amount, trialFuel - fuelGranted)
+    fuelGranted += granted
+    interpreter.addFuel(granted)
+  }
+  let stepsLeft: number = SANDBOX_STEP_LIMIT.base
+  let outputLeft = limitForInputSize(SANDBOX_OUTPUT_LIMIT, characters)
+
+  if (isLate()) throw stopped('time')
+  interpreter.reset(limitForInputSize(SANDBOX_MEMORY_LIMIT_BYTES, characters))
+  grantFuel(SANDBOX_FUEL_LIMIT.base)
+  try {
+    context.runtime.setInterruptHandler(() => {
+      stepsLeft -= STEPS_PER_INTERRUPT
+      return stepsLeft < 0 || isLate()
+    })
+    // If the source is an expression, the script's value is the function. A declared function is looked up by name.
+    context.setProp(context.global, 'written', evaluate(source, name))
+    const call = `applyEach('${name}', typeof written === 'function' ? written : ${name}, given)`
+    return batches.flatMap(({ json, count }) => {
+      // The budget grows as the input is consumed, so an infinite loop on the first line of a long text is stopped
+      // early.
+      stepsLeft += SANDBOX_STEP_LIMIT.perCharacter * json.length
+      grantFuel(SANDBOX_FUEL_LIMIT.perCharacter * json.length)
+      context.newString(json).consume((given) => context.setProp(context.global, 'given', given))
+      const output = evaluate(call, 'prelude').consume(context.getString)
+      outputLeft -= output.length
+      if (outputLeft < 0) throw stopped('output')
+      if (isLate()) throw stopped('time')
+      const results = parseBatchResults(name, output, count)
+      if (results !== undefined) return results
+      throw new UserFunctionError({ kind: 'functionThrew', name, line: null, message: MALFORMED_RESULTS })
+    })
+  } catch (error) {
+    const limit = interpreter.exceededLimit(error)
+    if (limit === undefined) throw error
+    if (limit === 'work' && fuelGranted >= trialFuel) throw new TrialExceeded()
+    const stack = interpreter.stackAtLimit()
+    const isRecursion = limit === 'nesting' && stack.split('\n').length > MAX_FRAMES_WITHOUT_RECURSION
+    throw stopped(isRecursion ? 'stack' : limit, stack)
+  } finally {
+    trialFuel = Math.max(0, trialFuel - FUEL_PER_RESET - (fuelGranted - interpreter.fuel()))
+  }
+}
+
+/** Matches comments, strings and BigInt literals such as 2n. Only the literals are captured. */
+const TOKENS = /\/\/.*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|(?<![\w$.])(\d[\da-fox_]*n)\b/gi
+
+function refuseBigInts(name: JobFunctionName, source: string): void {
+  for (const { 1: number, index } of source.matchAll(TOKENS)) {
+    if (number === undefined) continue
+    const line = source.slice(0, index).split('\n').length
+    throw new UserFunctionError({
+      kind: 'functionThrew',
+      name,
+      line,
+      message: `${number} is not there: ${NO_BIGINT_MESSAGE}`,
+    })
+  }
+}
+
+/** The messages with which the interpreter stops a function. */
+const INTERPRETER_LIMITS: ReadonlyMap<string, SandboxLimit> = new Map([
+  ['interrupted', 'steps'],
+  ['out of memory', 'memory'],
+  ['stack overflow', 'stack'],
+])
+
+function failureOf(name: JobFunctionName, thrown: unknown): UserFunctionFailure {
+  const fields = Object(thrown) as { message?: unknown; stack?: unknown }
+  const message = textOf(fields.message ?? thrown).slice(0, MAX_EXCEPTION_MESSAGE_LENGTH)
+  const line = lineIn(textOf(fields.stack), name)
+  const limit = INTERPRETER_LIMITS.get(message)
+  return limit ? { kind: 'functionStopped', name, line, limit } : { kind: 'functionThrew', name, line, message }
+}
+
+/** `String` throws for an object whose `toString` is not a function. */
+function textOf(value: unknown): string {
+  try {
+    return String(value)
+  } catch {
+    return typeof value
+  }
+}
+
+/** The innermost line of the user's function in a stack trace. */
+function lineIn(stack: string, name: JobFunctionName): number | null {
+  const digits = new RegExp(`\\b${name}:(\\d{1,9})`).exec(stack)?.[1]
+  return digits === undefined ? null : Number(digits)
+}

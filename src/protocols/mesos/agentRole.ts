@@ -1,0 +1,297 @@
+import { callSegment, changeSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
+import {
+  formatMesosTask,
+  formatShortList,
+  formatTaskWithJob,
+  type MesosCommand,
+  type MesosContext,
+  type MesosMessage,
+  type MesosTimer,
+  type TaskStatusUpdate,
+} from './messages.ts'
+import { mesosMilestones } from './milestones.ts'
+import { copyResources, formatResources } from './resources.ts'
+import {
+  type AgentState,
+  type AgentTask,
+  isSameAttempt,
+  MAX_AGENT_SESSIONS,
+  MAX_MESOS_SEND_ATTEMPTS,
+  type MesosTaskAttempt,
+  type TaskLaunch,
+  type TerminalTaskState,
+} from './state.ts'
+
+/**
+ * A Mesos agent (called a slave in the lecture). It offers its resources through the master, starts executors for
+ * frameworks, runs their tasks, and reports the tasks' status (CS162 slides 58 to 60; NSDI 2011, section 3.1).
+ */
+export const mesosAgentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand> = {
+  onCommand(a, command, ctx) {
+    if (command.do === 'start') {
+      beginSession(a, ctx)
+    } else if (command.do === 'finish') {
+      const task = a.tasks.find((task) => task.framework === command.framework && task.task === command.task)
+      if (task !== undefined) finishTask(a, task, ctx)
+    }
+  },
+
+  onMessage(a, message, from, ctx) {
+    if (message.kind === 'newMaster') return followNewLeader(a, String(from), message.epoch, ctx)
+    if (from !== a.master) {
+      ctx.announce?.({
+        says: say`Agent ${nodeSegment(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${nodeSegment(a.master)}`,
+        routine: true,
+      })
+      return
+    }
+    switch (message.kind) {
+      case 'agentRegistered':
+        return onRegistered(a, message.session, ctx)
+      case 'runTask':
+        return runTask(a, message, ctx)
+      case 'acknowledge':
+        return onAcknowledged(a, message.update, message.session, ctx)
+      case 'shutdownFramework':
+        return shutdownFramework(a, message.framework, ctx)
+      case 'shutdownAgent':
+        return shutdown(a, message, ctx)
+    }
+  },
+
+  onTimer(a, timer, ctx) {
+    if (timer.kind === 'report') {
+      a.reporting = false
+      return a.registered ? sendReport(a, ctx) : register(a, ctx)
+    }
+    if (timer.kind !== 'taskEnds') return
+    const task = a.tasks.find((task) => isSameAttempt(task, timer))
+    if (task !== undefined) finishTask(a, task, ctx)
+  },
+
+  /** After a restart, the agent's tasks are gone. The master infers this from the new session number. */
+  onRecover(a, ctx) {
+    a.reporting = false
+    beginSession(a, ctx)
+  },
+}
+
+/** Starts a new session: drops all tasks and executors, then registers with the master. */
+function beginSession(a: AgentState, ctx: MesosContext, isRoutine = true): void {
+  for (const task of a.tasks) {
+    if (task.timer !== null) ctx.cancelTimer(task.timer)
+    ctx.reply(task.operation, { state: 'lost' })
+  }
+  a.session++
+  a.registered = false
+  a.tries = 0
+  a.executors = {}
+  a.tasks = []
+  a.updates = []
+  a.started = {}
+  register(a, ctx, isRoutine)
+}
+
+function register(a: AgentState, ctx: MesosContext, isRoutine = true): void {
+  a.tries++
+  if (a.tries < MAX_MESOS_SEND_ATTEMPTS) scheduleReport(a, ctx)
+  ctx.send(a.master, {
+    kind: 'registerAgent',
+    session: a.session,
+    total: { ...a.total },
+    rack: a.rack,
+    tasks: a.tasks.map((task) => launchOf(task, String(ctx.self))),
+    executors: Object.fromEntries(Object.entries(a.executors).map(([name, info]) => [name, { ...info }])),
+  })
+  ctx.announce?.({
+    line: 'register.send',
+    value: formatResources(a.total),
+    says: say`Agent ${nodeSegment(ctx.self)} has ${formatResources(a.total)} and is running ${formatTaskCount(a.tasks)}`,
+    sends: say`registers with the master`,
+    ...(isRoutine ? { routine: true as const } : {}),
+  })
+}
+
+/** Registers with a new or restarted leader, which learns the running tasks from the agents. */
+function followNewLeader(a: AgentState, master: string, epoch: number, ctx: MesosContext): void {
+  if (epoch < a.epoch || (epoch === a.epoch && a.registered)) return
+  a.master = master
+  a.epoch = epoch
+  a.registered = false
+  a.tries = 0
+  register(a, ctx)
+}
+
+function onRegistered(a: AgentState, session: number, ctx: MesosContext): void {
+  if (session === a.session) {
+    a.registered = true
+    scheduleReport(a, ctx)
+  }
+  ctx.announce?.({
+    says: say`Agent ${nodeSegment(ctx.self)} receives the master’s confirmation that it is registered`,
+    routine: true,
+  })
+}
+
+function scheduleReport(a: AgentState, ctx: MesosContext): void {
+  if (a.reporting) return
+  a.reporting = true
+  ctx.setTimer({ kind: 'report' }, a.report_us, 'background')
+}
+
+/** `agent.sendReport()`: sends the agent's periodic status report to the master (slide 60). */
+function sendReport(a: AgentState, ctx: MesosContext): void {
+  scheduleReport(a, ctx)
+  for (const update of a.updates) update.sent++
+  ctx.send(a.master, {
+    kind: 'report',
+    session: a.session,
+    tasks: a.tasks.map(attemptOf),
+    updates: a.updates.map(({ state, ...update }) => ({ ...attemptOf(update), state })),
+  })
+  ctx.announce?.({
+    line: 'report.send',
+    value: formatTaskCount(a.tasks),
+    says: say`Agent ${nodeSegment(ctx.self)} is running ${formatTaskCount(a.tasks)}`,
+    sends: say`sends its periodic report to the master`,
+    routine: true,
+  })
+}
+
+/**
+ * `agent.runTask(task)`: runs a task in its framework's executor. The framework's first task starts the executor (slide
+ * 49).
+ */
+function runTask(
+  a: AgentState,
+  { launch, session, info }: Extract<MesosMessage, { kind: 'runTask' }>,
+  ctx: MesosContext,
+): void {
+  const { framework, task, job, attempt, duration_us } = launch
+  if (session !== a.session || (a.started[framework]?.[task] ?? 0) >= attempt) {
+    ctx.explain?.({
+      says: say`Agent ${nodeSegment(ctx.self)} ignores a duplicate or outdated request to run ${nodeSegment(framework)}’s ${callSegment(task)}`,
+    })
+    return
+  }
+  const isFirst = a.executors[framework] === undefined
+  a.executors[framework] = { ...info }
+  a.started[framework] ??= {}
+  a.started[framework][task] = attempt
+  const operation = ctx.begin({
+    of: 'task',
+    agent: ctx.self,
+    session,
+    framework,
+    task,
+    attempt,
+    ...copyResources(launch),
+  })
+  const timer =
+    duration_us === null
+      ? null
+      : ctx.setTimer({ kind: 'taskEnds', framework, task, attempt }, duration_us, 'background')
+  a.tasks.push({ framework, task, job, attempt, ...copyResources(launch), duration_us, operation, timer })
+  sendStatusUpdate(a, { framework, task, attempt, state: 'running' }, ctx)
+  ctx.explain?.({
+    line: 'run.executor',
+    value: 'no executor',
+    outcome: isFirst,
+  })
+  ctx.explain?.({
+    line: 'run.start',
+    value: `${framework}, ${task}`,
+    says: isFirst
+      ? say`Agent ${nodeSegment(ctx.self)} starts an executor for ${nodeSegment(framework)}, which ${changeSegment(`runs ${formatTaskWithJob({ ...launch, task: formatMesosTask(task) })}`)} with ${formatResources(launch)}`
+      : say`Agent ${nodeSegment(ctx.self)} ${changeSegment(`runs ${formatTaskWithJob({ ...launch, task: formatMesosTask(task) })}`)} with ${formatResources(launch)} in ${nodeSegment(framework)}’s existing executor`,
+    sends: say`sends a status update to the master`,
+  })
+}
+
+/**
+ * Finishes a task. Its resources are free on the agent immediately, and at the master when the status update arrives.
+ */
+function finishTask(a: AgentState, task: AgentTask, ctx: MesosContext): void {
+  const name = `${task.framework}’s ${formatTaskWithJob(task)}`
+  endTask(a, task, 'finished', ctx)
+  ctx.announce?.({
+    line: 'ends.send',
+    value: `${task.task} finished`,
+    says: say`Agent ${nodeSegment(ctx.self)} ${changeSegment(`finishes ${name}`)}, which used ${formatResources(task)}`,
+    sends: say`sends a status update to the master`,
+    milestone: mesosMilestones.finishTask(task.framework, task.task),
+  })
+}
+
+function endTask(a: AgentState, task: AgentTask, state: TerminalTaskState, ctx: MesosContext): void {
+  if (task.timer !== null) ctx.cancelTimer(task.timer)
+  ctx.reply(task.operation, { state })
+  const attempt = attemptOf(task)
+  a.tasks = a.tasks.filter((task) => !isSameAttempt(task, attempt))
+  a.updates.push({ ...attempt, state, sent: 1 })
+  sendStatusUpdate(a, { ...attempt, state }, ctx)
+}
+
+function sendStatusUpdate(a: AgentState, update: TaskStatusUpdate, ctx: MesosContext): void {
+  ctx.send(a.master, { kind: 'statusUpdate', session: a.session, agent: String(ctx.self), update })
+}
+
+function onAcknowledged(a: AgentState, update: TaskStatusUpdate, session: number, ctx: MesosContext): void {
+  if (session === a.session) a.updates = a.updates.filter((candidate) => !isSameAttempt(candidate, update))
+  ctx.announce?.({
+    line: 'report.send',
+    says: say`Agent ${nodeSegment(ctx.self)} learns that ${nodeSegment(update.framework)} received the status update for ${formatMesosTask(update.task)} (${update.state}), so the agent need not resend it`,
+    routine: true,
+  })
+}
+
+/** Stops the executor of a removed framework and kills its tasks. */
+function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext): void {
+  const tasks = a.tasks.filter((task) => task.framework === framework)
+  delete a.executors[framework]
+  for (const task of tasks) endTask(a, task, 'killed', ctx)
+  ctx.announce?.({
+    line: 'shutdown.kill',
+    value: formatShortList(tasks.map(({ task }) => task)),
+    says: say`Agent ${nodeSegment(ctx.self)} stops ${nodeSegment(framework)}’s executor and ${changeSegment(`kills ${formatTaskCount(tasks)}`)}`,
+    ...(tasks.length === 0 ? { routine: true as const } : { sends: say`sends status updates to the master` }),
+  })
+}
+
+/**
+ * Kills all tasks, because the master has dropped this agent and no longer tracks them. The agent then registers again
+ * or stops.
+ */
+function shutdown(
+  a: AgentState,
+  { session, stop }: Extract<MesosMessage, { kind: 'shutdownAgent' }>,
+  ctx: MesosContext,
+): void {
+  if (session !== a.session) {
+    ctx.announce?.({
+      says: say`Agent ${nodeSegment(ctx.self)} ignores an outdated shutdown message, because it has registered again since then`,
+      routine: true,
+    })
+    return
+  }
+  ctx.explain?.({
+    line: 'shutdown.kill',
+    says: say`Agent ${nodeSegment(ctx.self)} was removed from the cluster by the master, so it ${changeSegment(`kills ${formatTaskCount(a.tasks)}`)}`,
+  })
+  if (!stop && a.session < MAX_AGENT_SESSIONS) return beginSession(a, ctx, false)
+  for (const task of a.tasks) ctx.reply(task.operation, { state: 'lost' })
+  a.tasks = []
+  a.executors = {}
+  a.updates = []
+  ctx.stop()
+}
+
+const formatTaskCount = ({ length }: readonly unknown[]) =>
+  length === 1 ? '1 task' : `${length === 0 ? 'no' : length} tasks`
+
+function launchOf(running: AgentTask, agent: string): TaskLaunch {
+  const { framework, task, job, attempt, duration_us } = running
+  return { framework, task, job, attempt, agent, ...copyResources(running), duration_us }
+}
+
+const attemptOf = ({ framework, task, attempt }: MesosTaskAttempt): MesosTaskAttempt => ({ framework, task, attempt })

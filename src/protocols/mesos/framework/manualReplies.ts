@@ -1,0 +1,85 @@
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatShortList, type ManualLaunch, type MesosCommand, type MesosContext } from '../messages.ts'
+import { mesosMilestones } from '../milestones.ts'
+import { type AgentResources, resourceDemandOf } from '../resources.ts'
+import { createFrameworkTask } from '../scenario/specs.ts'
+import type { FrameworkState } from '../state.ts'
+import { discardOffers } from './decisionTime.ts'
+import { explainLaunches, markTaskLaunched } from './queue.ts'
+import { sendOfferReply } from './replies.ts'
+
+/** Launches the tasks that the user chose on the open offers, and declines the remaining resources. */
+export function acceptOffersManually(
+  f: FrameworkState,
+  { launches, refuse_us }: Extract<MesosCommand, { do: 'accept' }>,
+  ctx: MesosContext,
+): void {
+  if (f.offers.length === 0) return explainNoOpenOffer(ctx)
+  const sent = launches.flatMap((launch) =>
+    prepareTask(f, launch) ? [markTaskLaunched(f, launch.task, launch.agent, offerOf(f, launch.agent), ctx)] : [],
+  )
+  const offers = f.offers.map(({ id }) => id)
+  sendOfferReply(f, { kind: 'accept', offers, launches: sent, refuse_us: refuse_us ?? f.refuse_us }, ctx)
+  discardOffers(f, () => true, ctx)
+  if (sent.length > 0) return explainLaunches(sent, false, ctx)
+  ctx.explain?.({
+    line: 'offer.reply',
+    says: say`You chose no tasks, so framework ${nodeSegment(ctx.self)} launches nothing`,
+    sends: say`declines the offer`,
+  })
+}
+
+/**
+ * Creates or updates the task for a manual launch. Returns false unless the task is waiting, or is new and has resource
+ * amounts.
+ */
+function prepareTask(f: FrameworkState, { task: name, duration_us, ...given }: ManualLaunch): boolean {
+  const known = f.tasks[name]
+  const needs = resourceDemandOf(given, known)
+  if (needs === undefined) return false
+  if (known !== undefined) {
+    if (known.state !== 'waiting') return false
+    f.tasks[name] = { ...known, prefers: [...known.prefers], ...needs }
+    return true
+  }
+  f.tasks[name] = createFrameworkTask({ name, job: null, ...needs, duration_us, prefers: [] })
+  return true
+}
+
+/**
+ * Returns the ID of the offer that includes the agent. Falls back to the first offer; the master will then reject the
+ * launch.
+ */
+function offerOf(f: FrameworkState, agent: string): number {
+  const found = f.offers.find(({ parts }) => parts.some((part) => part.agent === agent)) ?? f.offers[0]
+  return (found as { id: number }).id
+}
+
+/** Declines all open offers, or only their resources on the given agents. */
+export function declineOffersManually(
+  f: FrameworkState,
+  { agents, refuse_us }: Extract<MesosCommand, { do: 'decline' }>,
+  ctx: MesosContext,
+): void {
+  const refused = (part: AgentResources) => agents === null || agents.includes(part.agent)
+  const affected = f.offers.filter(({ parts }) => parts.some(refused))
+  if (affected.length === 0) return explainNoOpenOffer(ctx)
+  const offers = affected.map(({ id }) => id)
+  sendOfferReply(f, { kind: 'decline', offers, agents, refuse_us: refuse_us ?? f.refuse_us, again: false }, ctx)
+  discardOffers(f, ({ parts }) => parts.every(refused), ctx)
+  f.offers = f.offers.map((offer) => ({
+    ...offer,
+    parts: offer.parts.filter((part) => !refused(part)).map((part) => ({ ...part })),
+  }))
+  const what = agents === null ? 'decline' : `decline(${formatShortList(agents)})`
+  ctx.announce?.({
+    line: 'offer.reply',
+    says: say`Framework ${nodeSegment(ctx.self)} declines ${changeSegment(agents === null ? 'the offer' : `the resources on ${formatShortList(agents)}`)} at your request`,
+    sends: say`sends ${callSegment(what)} to the master`,
+    milestone: mesosMilestones.decline(ctx.self),
+  })
+}
+
+function explainNoOpenOffer(ctx: MesosContext): void {
+  ctx.explain?.({ says: say`Framework ${nodeSegment(ctx.self)} has no open offer to answer` })
+}

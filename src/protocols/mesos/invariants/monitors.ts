@@ -1,0 +1,79 @@
+import type { LiveWorld } from '../../../engine/kernel/world.ts'
+import type { InvariantMonitors } from '../../../engine/run/invariantMonitor.ts'
+import { leadingMasterState } from '../leader.ts'
+import { NO_RESOURCES, type Resources } from '../resources.ts'
+import type { AgentEntry, MesosMasterState, MesosState } from '../state.ts'
+import { checkAgentEntry, isAgentOverloaded, offeredResourcesByAgent } from './violations.ts'
+
+/**
+ * Creates invariant monitors that work on mutable states. `MesosViolationTracker` needs immutable states, and copying
+ * the master's state at every step takes several times as long as the run itself. These monitors keep shallow copies
+ * instead, which is safe because the master replaces resource amounts and never changes them in place.
+ */
+export function createMesosMonitors(world: LiveWorld<MesosState>): InvariantMonitors {
+  const lastEntries = new Map<string, AgentEntry & { readonly taskCount: number }>()
+  let lastOffers: readonly unknown[] = []
+  let offered: ReadonlyMap<string, Resources> = new Map()
+  let checkedStep = -1
+  let isUnbalanced = false
+  let isOfferedTwice = false
+
+  function checkAgent(name: string, entry: AgentEntry | undefined): void {
+    if (entry === undefined) return
+    lastEntries.set(name, { ...entry, taskCount: entry.tasks.length })
+    if (entry.state !== 'active') return
+    const { isBalanced, isOfferedOnce } = checkAgentEntry(entry, offered.get(name) ?? NO_RESOURCES, undefined)
+    isUnbalanced ||= !isBalanced
+    isOfferedTwice ||= !isOfferedOnce
+  }
+
+  function hasChanged(name: string, entry: AgentEntry): boolean {
+    const last = lastEntries.get(name)
+    return (
+      last?.free !== entry.free ||
+      last.offered !== entry.offered ||
+      last.allocated !== entry.allocated ||
+      last.total !== entry.total ||
+      last.state !== entry.state ||
+      last.tasks !== entry.tasks ||
+      last.taskCount !== entry.tasks.length
+    )
+  }
+
+  function checkAllocationState(master: MesosMasterState): void {
+    const offers = master.offers.map(({ parts }) => parts)
+    if (offers.length !== lastOffers.length || offers.some((parts, i) => parts !== lastOffers[i])) {
+      const before = offered
+      lastOffers = offers
+      offered = offeredResourcesByAgent(master)
+      for (const name of new Set([...before.keys(), ...offered.keys()])) checkAgent(name, master.agents[name])
+    }
+    for (const name in master.agents) {
+      const entry = master.agents[name] as AgentEntry
+      if (hasChanged(name, entry)) checkAgent(name, entry)
+    }
+  }
+
+  /** Checks the allocation state at most once per step, for both monitors. */
+  function update(state: MesosState | undefined): void {
+    if (state?.role !== 'master' || checkedStep === world.steps) return
+    checkedStep = world.steps
+    checkAllocationState(leadingMasterState(world))
+  }
+
+  return {
+    NoAgentOverCapacity: {
+      afterStep(node) {
+        const state = world.state(node)
+        update(state)
+        return isUnbalanced || (state?.role === 'agent' && world.status(node) === 'up' && isAgentOverloaded(state))
+      },
+    },
+    OneOfferAtATime: {
+      afterStep(node) {
+        update(world.state(node))
+        return isOfferedTwice
+      },
+    },
+  }
+}

@@ -1,0 +1,123 @@
+import type { LiveWorld } from '../../../engine/kernel/world.ts'
+import { leadingMasterState } from '../leader.ts'
+import { NO_RESOURCES, type Resources } from '../resources.ts'
+import type { FrameworkState, MesosMasterState, MesosState } from '../state.ts'
+import {
+  checkAgentEntry,
+  findMesosViolations,
+  hasEntries,
+  hasTaskNotRun,
+  isAgentOverloaded,
+  liveAgentState,
+  type MesosViolations,
+  offeredResourcesByAgent,
+} from './violations.ts'
+
+/**
+ * Tracks incrementally which nodes violate the invariants. After a step, it checks only the node that ran and the
+ * agents whose entries changed at the master. States must be immutable, because an object with the same identity is not
+ * checked again.
+ */
+export class MesosViolationTracker implements MesosViolations {
+  hasAgents: boolean
+  hasTasks: boolean
+  readonly overloaded: Set<string>
+  readonly unbalanced: Set<string>
+  readonly offeredTwice: Set<string>
+  readonly outOfSync: Set<string>
+  readonly waiting: Set<string>
+  readonly #world: LiveWorld<MesosState>
+  #steps: number
+  #master: MesosMasterState
+  #offered: ReadonlyMap<string, Resources>
+  /** For each framework, the task that was most recently found to have never run. */
+  readonly #unstartedTask = new Map<string, string>()
+
+  constructor(world: LiveWorld<MesosState>) {
+    this.#world = world
+    this.#steps = world.steps
+    this.#master = leadingMasterState(world)
+    this.#offered = offeredResourcesByAgent(this.#master)
+    const { hasAgents, hasTasks, overloaded, unbalanced, offeredTwice, outOfSync, waiting } = findMesosViolations(world)
+    this.hasAgents = hasAgents
+    this.hasTasks = hasTasks
+    this.overloaded = new Set(overloaded)
+    this.unbalanced = new Set(unbalanced)
+    this.offeredTwice = new Set(offeredTwice)
+    this.outOfSync = new Set(outOfSync)
+    this.waiting = new Set(waiting)
+  }
+
+  /** Checks the nodes that have changed since the last call. */
+  update(): void {
+    const touched = this.#world.touchedSince(this.#steps)
+    this.#steps = this.#world.steps
+    /** Agents whose checks against the master's allocation state may have a different result now. */
+    const agents = new Set<string>()
+    for (const address of touched) {
+      const name = String(address)
+      const state = this.#world.state(address)
+      const isLive = this.#world.status(address) === 'up'
+      if (state?.role === 'agent') {
+        agents.add(name)
+        setMembership(this.overloaded, name, isLive && isAgentOverloaded(state))
+      }
+      if (state?.role !== 'framework') continue
+      setMembership(this.waiting, name, isLive && this.#hasUnstartedTask(name, state.tasks))
+      this.hasTasks ||= hasEntries(state.tasks)
+    }
+    this.#collectChangedAgents(agents)
+    for (const name of agents) this.#checkAgent(name)
+  }
+
+  /** Adds to `agents` each agent whose entry at the master, or whose resources in open offers, may have changed. */
+  #collectChangedAgents(agents: Set<string>): void {
+    const before = this.#master
+    const now = leadingMasterState(this.#world)
+    if (now === before) return
+    this.#master = now
+    if (now.agents !== before.agents) {
+      this.hasAgents = hasEntries(now.agents)
+      for (const name of Object.keys(now.agents)) if (now.agents[name] !== before.agents[name]) agents.add(name)
+      // A new leader may not have entries for these agents yet.
+      if (now.epoch !== before.epoch) for (const name in before.agents) agents.add(name)
+    }
+    if (now.offers !== before.offers) {
+      for (const name of this.#offered.keys()) agents.add(name)
+      this.#offered = offeredResourcesByAgent(now)
+      for (const name of this.#offered.keys()) agents.add(name)
+    }
+  }
+
+  #checkAgent(name: string): void {
+    const entry = this.#master.agents[name]
+    const checks =
+      entry?.state === 'active'
+        ? checkAgentEntry(entry, this.#offered.get(name) ?? NO_RESOURCES, liveAgentState(this.#world, name, entry))
+        : undefined
+    setMembership(this.unbalanced, name, checks?.isBalanced === false)
+    setMembership(this.offeredTwice, name, checks?.isOfferedOnce === false)
+    setMembership(this.outOfSync, name, checks?.isInSync === false)
+  }
+
+  /**
+   * Returns whether a framework has a task that has never run. Searches again only after the task found last time has
+   * run.
+   */
+  #hasUnstartedTask(framework: string, tasks: FrameworkState['tasks']): boolean {
+    const known = this.#unstartedTask.get(framework)
+    if (known !== undefined && hasTaskNotRun(tasks[known]?.state)) return true
+    for (const name in tasks) {
+      if (!hasTaskNotRun(tasks[name]?.state)) continue
+      this.#unstartedTask.set(framework, name)
+      return true
+    }
+    this.#unstartedTask.delete(framework)
+    return false
+  }
+}
+
+function setMembership(names: Set<string>, name: string, belongs: boolean): void {
+  if (belongs) names.add(name)
+  else names.delete(name)
+}

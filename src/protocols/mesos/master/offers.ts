@@ -1,0 +1,69 @@
+import type { MesosContext } from '../messages.ts'
+import { type AgentResources, copyResources, isOfferable, resourcesFit } from '../resources.ts'
+import type { FrameworkEntry, MesosMasterState, MesosTaskPlacement } from '../state.ts'
+import { activeAgents, frameworksWantingOffers, markResourcesOffered } from './allocationState.ts'
+
+/**
+ * Offers resources to a framework. They stay locked until the framework answers, except with shared state.
+ *
+ * @param tasks The tasks to launch, if a global scheduler has already chosen them.
+ * @returns The ID of the offer.
+ */
+export function sendResourceOffer(
+  m: MesosMasterState,
+  framework: string,
+  parts: readonly AgentResources[],
+  ctx: MesosContext,
+  tasks?: readonly MesosTaskPlacement[],
+): number {
+  const id = m.nextId++
+  for (const part of parts) markResourcesOffered(m, framework, part)
+  const entry = m.frameworks[framework] as FrameworkEntry
+  entry.allocations += parts.length
+  const resources = Object.fromEntries(parts.map(({ agent, ...part }) => [agent, copyResources(part)]))
+  const operation = ctx.begin({ of: 'offer', offer: id, framework, resources })
+  const timer =
+    m.offerTimeout_us === null
+      ? null
+      : ctx.setTimer({ kind: 'offerTimeout', offer: id }, m.offerTimeout_us, 'background')
+  const copies = () => parts.map((part) => ({ ...part }))
+  const again = areOffersFutile(m)
+  m.offers.push({ id, framework, operation, parts: copies(), timer, tasks, again })
+  const placements = tasks?.map((task) => ({ ...task }))
+  ctx.send(framework, { kind: 'offer', offer: id, parts: copies(), tasks: placements, again })
+  return id
+}
+
+/**
+ * Returns whether so many offers or rounds have launched nothing that the run need not wait for another. A top-ranked
+ * framework that always declines can starve the others forever, so the run would otherwise never end.
+ */
+export function areOffersFutile(m: MesosMasterState): boolean {
+  const frameworkCount = frameworksWantingOffers(m).length
+  return frameworkCount > 0 && m.fruitless >= 3 * frameworkCount
+}
+
+/**
+ * Returns why a framework must not be offered these resources, or undefined if it may be. As in Mesos, a filter blocks
+ * only amounts up to the declined amount, so an agent with more free resources is offered again.
+ */
+export function offerSkipReason(
+  m: MesosMasterState,
+  framework: string,
+  part: AgentResources,
+): 'suppressed' | 'filtered' | undefined {
+  const entry = m.frameworks[framework]
+  if (entry === undefined || entry.suppressed || !entry.connected) return 'suppressed'
+  return entry.filters[part.agent]?.some((filter) => resourcesFit(part, filter)) === true ? 'filtered' : undefined
+}
+
+export const hasOfferFilters = (m: MesosMasterState): boolean =>
+  frameworksWantingOffers(m).some((name) => Object.keys(m.frameworks[name]?.filters ?? {}).length > 0)
+
+/** Returns the free resources of each agent, except those that this framework has declined. */
+export function offerableResourcesFor(m: MesosMasterState, framework: string): AgentResources[] {
+  return activeAgents(m).flatMap(([agent, { free }]) => {
+    const part = { agent, ...free }
+    return isOfferable(free) && offerSkipReason(m, framework, part) === undefined ? [part] : []
+  })
+}

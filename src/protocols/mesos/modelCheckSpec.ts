@@ -1,0 +1,122 @@
+import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { MesosMessage, MesosTimer } from './messages.ts'
+import type { AgentEntry, AgentState, FrameworkState, FrameworkTask, MesosMasterState, MesosState } from './state.ts'
+
+const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
+  taskEnds: 'work',
+  thought: 'work',
+  patience: 'work',
+  filterEnds: 'work',
+  decided: 'work',
+  allocateNow: 'work',
+  offerTimeout: 'work',
+  failoverEnds: 'work',
+  register: 'timeout',
+  allocate: 'periodic',
+  report: 'watch',
+  watch: 'watch',
+  session: 'watch',
+}
+
+const HEARTBEAT_KINDS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
+
+export function mesosModelCheckSpec(
+  _: Scenario,
+  __: string | undefined,
+  { losses, duplicates }: ModelCheckBounds,
+): ModelCheckSpec<MesosState, MesosMessage, MesosTimer> {
+  const isReliable = losses + duplicates === 0
+  return {
+    ignoresOperations: true,
+    classifyTimer: ({ kind }) => TIMINGS[kind],
+    isHeartbeat: ({ kind }) => HEARTBEAT_KINDS.has(kind),
+    canonicalState: (state) => canonicalState(state, isReliable),
+    arrivesImmediately: (message) => isReliable && isConfirmation(message),
+    allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'agent',
+    rules: [
+      'Only agents can crash; masters and frameworks cannot.',
+      'There is no limit on how often agents send reports or the master checks for failed agents. Acknowledgments and other confirmations are delivered immediately.',
+    ],
+  }
+}
+
+/** Returns whether a message only confirms an expected result, so its delivery time does not matter. */
+function isConfirmation(message: MesosMessage): boolean {
+  switch (message.kind) {
+    case 'agentRegistered':
+    case 'acknowledge':
+      return true
+    case 'frameworkRegistered':
+      return message.scheduler !== 'global'
+    case 'statusUpdate':
+      return message.update.state === 'running'
+    default:
+      return false
+  }
+}
+
+function canonicalState(state: MesosState, isReliable: boolean): MesosState {
+  switch (state.role) {
+    case 'master':
+      return canonicalMaster(state, isReliable)
+    case 'agent':
+      return canonicalAgent(state)
+    case 'framework':
+      return canonicalFramework(state, isReliable)
+  }
+}
+
+/** Clears the fields that the master keeps only for narration and for deciding when a run ends. */
+function canonicalMaster(m: MesosMasterState, isReliable: boolean): MesosMasterState {
+  const agents = Object.entries(m.agents).map(([name, entry], index): [string, AgentEntry] => [
+    name,
+    // The order of agent registration affects behavior, and no other field records it.
+    {
+      ...entry,
+      operation: index,
+      executors: entry.executors.toSorted(),
+      silent: entry.state === 'active' ? entry.silent : 0,
+    },
+  ])
+  const entries = Object.values(m.frameworks)
+  // Ties go to the framework with fewer allocations. Within a single role, only the differences between the counts
+  // matter.
+  const isOneRole = new Set(entries.map(({ group }) => group)).size === 1
+  const least = isOneRole ? Math.min(...entries.map(({ allocations }) => allocations)) : 0
+  const frameworks = Object.entries(m.frameworks).map(([name, entry]) => [
+    name,
+    {
+      ...entry,
+      allocations: entry.allocations - least,
+      silent: entry.state === 'active' && entry.connected ? entry.silent : 0,
+    },
+  ])
+  return {
+    ...m,
+    agents: Object.fromEntries(agents),
+    frameworks: Object.fromEntries(frameworks),
+    ledger: [],
+    fruitless: 0,
+    accepted: isReliable ? [] : m.accepted.toSorted((a, b) => a - b),
+  }
+}
+
+/** Resets the counters of how often unacknowledged messages were sent. */
+function canonicalAgent(a: AgentState): AgentState {
+  return { ...a, tries: 0, updates: a.updates.map((update) => ({ ...update, sent: 1 })) }
+}
+
+/** Clears the record of answered offers, which a framework needs only if messages can be lost or duplicated. */
+function canonicalFramework(f: FrameworkState, isReliable: boolean): FrameworkState {
+  const tasks = Object.entries(f.tasks).map(([name, task]): [string, FrameworkTask] => [
+    name,
+    task.state === 'staging' || task.state === 'running' ? task : { ...task, agent: null, offer: null },
+  ])
+  return {
+    ...f,
+    tries: 0,
+    tasks: Object.fromEntries(tasks),
+    ...(isReliable && f.offers.length === 0 ? { seen: [], answers: [] } : { seen: f.seen.toSorted((a, b) => a - b) }),
+  }
+}

@@ -1,0 +1,33 @@
+import type { CodeMutation, CodeVariant } from '../../engine/scenario/codeMutations.ts'
+
+/** The lines of the Mesos listing that a scenario can disable or replace. */
+export const mesosMutations: readonly CodeMutation[] = [
+  { line: 'register.agent', instead: { twice: 'master: count the resources twice' } },
+  { line: 'accept.book', canDisable: true },
+  { line: 'decline.back', canDisable: true },
+  { line: 'decline.filter', instead: { forever: 'never offer them to f again' } },
+  { line: 'status.free', canDisable: true },
+  { line: 'update.requeue', canDisable: true },
+  { line: 'rescind.back', canDisable: true },
+]
+
+/** The behavior that remains after a scenario's mutations, as flags that the roles read. */
+export interface MesosCodeFlags {
+  readonly countsTwice: boolean
+  readonly recordsAllocations: boolean
+  readonly freesDeclined: boolean
+  readonly endsFilters: boolean
+  readonly freesEndedTasks: boolean
+  readonly requeuesLostTasks: boolean
+  readonly rescindsOffers: boolean
+}
+
+export const mesosCodeFlagsOf = (code: CodeVariant): MesosCodeFlags => ({
+  countsTwice: code.formOf('register.agent') === 'twice',
+  recordsAllocations: code.has('accept.book'),
+  freesDeclined: code.has('decline.back'),
+  endsFilters: code.formOf('decline.filter') !== 'forever',
+  freesEndedTasks: code.has('status.free'),
+  requeuesLostTasks: code.has('update.requeue'),
+  rescindsOffers: code.has('rescind.back'),
+})

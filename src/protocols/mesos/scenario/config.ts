@@ -1,0 +1,374 @@
+import * as v from 'valibot'
+import {
+  commonActionSchemas,
+  defineActionSchema,
+  integerSchema,
+  numberSchema,
+} from '../../../engine/scenario/schema.ts'
+import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../../engine/scenario/schemaHelpers.ts'
+
+/** Size limits of a scenario, chosen so that the page can display the run and the recording fits in memory. */
+export const MESOS_LIMITS = {
+  /**
+   * Every step that changes the master's allocation state stores a list of all agents. With 2,000 tasks, a recording
+   * takes 0.4 GB for 1,000 agents and 1.1 GB for 2,000 agents.
+   */
+  agents: 1000,
+  /** The names of 50 frameworks would not fit on the stage. */
+  frameworks: 20,
+  tasks: 2000,
+  prefers: 20,
+  /** Maximum duration of a task, a filter or a wait, in seconds. */
+  seconds: 100_000,
+} as const
+
+/** Default number of seconds between two reports of an agent. */
+export const DEFAULT_REPORT_INTERVAL_s = 15
+
+/**
+ * Returns the schema of a name. Names are used as object keys, so properties of `Object.prototype` are rejected: they
+ * would look like existing entries.
+ */
+function name(what: string) {
+  const expected = `${what}: a letter, then up to 23 letters, digits, spaces, "_", "." or "-"`
+  return v.pipe(
+    v.string(expected),
+    v.regex(/^[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?$/, expected),
+    v.check((found) => !(found in Object.prototype), expected),
+  )
+}
+
+const nodeName = name('a name')
+const taskName = name('a task name')
+const isThousandths = (amount: number) => Math.abs(amount * 1000 - Math.round(amount * 1000)) < 1e-6
+
+/**
+ * Returns the schema of a positive resource amount with at most 3 decimal places. The description precedes the rounding
+ * step, which JSON Schema cannot represent.
+ */
+const amount = (meaning: string, max: number) => quantity(meaning, 0.001, max)
+
+function quantity(meaning: string, min: number, max: number) {
+  const expected = `a number from ${min} to ${max} with at most 3 decimal places`
+  return v.pipe(
+    v.number(expected),
+    v.minValue(min, expected),
+    v.maxValue(max, expected),
+    v.check(isThousandths, expected),
+    v.description(meaning),
+    v.transform((found) => Math.round(found * 1000) / 1000),
+  )
+}
+
+const cpus = amount('Number of CPUs. Fractions are allowed.', 10_000)
+const mem_gb = amount('Memory in GB.', 1_000_000)
+/** Resource kinds that most scenarios omit. */
+const optionalResources = {
+  gpus: v.optional(quantity('Number of GPUs.', 0, 10_000)),
+  net_mbps: v.optional(quantity('Network bandwidth in Mb/s.', 0, 10_000_000)),
+}
+const resources = { cpus, mem_gb, ...optionalResources }
+const weight = withDescription(
+  'Weight for fair sharing. A weight of 2 gives twice the share.',
+  numberSchema(0.001, 1000),
+)
+const seconds = (min: number) => numberSchema(min, MESOS_LIMITS.seconds)
+const EXPECTED_ROLE =
+  '"*" or a role name of at most 24 characters. A name starts with a letter and may contain letters, digits, spaces, "_", "." and "-". Use "/" to nest roles'
+const role = withDescription(
+  'The role: a group of frameworks that can be given a weight and a quota. "a/b" is a role nested in "a".',
+  v.pipe(
+    v.string(EXPECTED_ROLE),
+    v.regex(
+      /^(?:\*|[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?(?:\/[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?){0,4})$/,
+      EXPECTED_ROLE,
+    ),
+    v.check((found) => !(found in Object.prototype), EXPECTED_ROLE),
+  ),
+)
+const topRole = withDescription(
+  'A top-level role.',
+  v.pipe(
+    role,
+    v.check((found) => !found.includes('/'), 'a top-level role (without "/")'),
+  ),
+)
+
+const quotaFields = {
+  role: topRole,
+  cpus: v.optional(quantity('Number of CPUs guaranteed to the role.', 0, 10_000)),
+  mem_gb: v.optional(quantity('Memory in GB guaranteed to the role.', 0, 1_000_000)),
+  ...optionalResources,
+  limit: v.optional(
+    withDescription(
+      'The maximum resources that the role may hold. If omitted, there is no limit.',
+      strictObjectSchema({
+        cpus: v.optional(quantity('Number of CPUs.', 0, 10_000)),
+        mem_gb: v.optional(quantity('Memory in GB.', 0, 1_000_000)),
+        ...optionalResources,
+      }),
+    ),
+  ),
+}
+
+const agent = strictObjectSchema({
+  name: withDescription('The name of the agent.', nodeName),
+  ...resources,
+  rack: v.optional(withDescription('The rack that contains the agent.', nodeName)),
+})
+
+const agents = unionByShape(
+  [
+    withDescription(
+      'A list of agents.',
+      v.pipe(v.array(agent), v.maxLength(MESOS_LIMITS.agents, `at most ${MESOS_LIMITS.agents} agents`)),
+    ),
+    withDescription(
+      'Identical agents, named S1, S2, …',
+      strictObjectSchema({
+        count: withDescription('Number of agents.', integerSchema(0, MESOS_LIMITS.agents)),
+        ...resources,
+      }),
+    ),
+  ],
+  'a list of agents, or {"count", "cpus", "mem_gb"}',
+  (value) => (Array.isArray(value) ? 0 : isObject(value) ? 1 : undefined),
+)
+
+const prefers = v.pipe(v.array(nodeName), v.maxLength(MESOS_LIMITS.prefers, `at most ${MESOS_LIMITS.prefers} agents`))
+
+const task = strictObjectSchema({
+  name: v.optional(
+    withDescription('The name of the task. If omitted, a framework’s tasks are named task 1, task 2, …', taskName),
+  ),
+  job: v.optional(withDescription('The job that the task belongs to.', taskName)),
+  ...resources,
+  duration_s: v.optional(
+    withDescription(
+      'Running time in seconds. If omitted, the task runs until a finish action ends it.',
+      seconds(0.001),
+    ),
+  ),
+  prefers: v.optional(withDescription('The agents that store the task’s input.', prefers), []),
+  count: v.optional(
+    withDescription(
+      'Number of identical tasks to create. For example, a count of 3 with the name "task 1" creates task 1, task 2 and task 3.',
+      integerSchema(1, MESOS_LIMITS.tasks),
+    ),
+    1,
+  ),
+})
+
+const tasks = v.pipe(v.array(task), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} tasks`))
+const refuse_s = withDescription(
+  'After a framework declines resources, the master waits this many seconds before it offers them to that framework again.',
+  seconds(0),
+)
+
+/** A framework's own decision times override those of the cluster. */
+const decisionTimeFields = {
+  decision_s: v.optional(
+    withDescription('Seconds that the scheduler needs per job to decide where the tasks run.', seconds(0)),
+  ),
+  per_task_s: v.optional(withDescription('Additional decision time in seconds for each task of the job.', seconds(0))),
+}
+
+const framework = strictObjectSchema({
+  name: withDescription('The name of the framework.', nodeName),
+  role: v.optional(role, '*'),
+  weight: v.optional(weight, 1),
+  policy: v.optional(
+    withDescription(
+      'How the framework answers offers. "greedy": uses a preferred agent if one is offered, otherwise any agent. "delay": waits up to wait_s for a preferred agent. "manual": the user answers.',
+      v.picklist(['greedy', 'delay', 'manual']),
+    ),
+    'greedy',
+  ),
+  wait_s: v.optional(
+    withDescription('With the delay policy, the number of seconds that a job waits for a preferred agent.', seconds(0)),
+    5,
+  ),
+  refuse_s: v.optional(refuse_s, 5),
+  suppresses: v.optional(
+    withDescription(
+      'If true, the framework asks the master to stop sending offers while it has no waiting tasks. If false, it keeps receiving and declining offers.',
+      v.boolean('true or false'),
+    ),
+    true,
+  ),
+  tasksPerOffer: v.optional(
+    withDescription(
+      'Maximum number of tasks that the framework launches per offer. It declines the rest of the offer, and the master may offer those resources to it again at once.',
+      integerSchema(1, MESOS_LIMITS.tasks),
+    ),
+  ),
+  failover_timeout_s: v.optional(
+    withDescription(
+      'Seconds that the framework’s tasks keep running after its scheduler disconnects. If omitted, they are never killed.',
+      seconds(0),
+    ),
+  ),
+  tasks: v.optional(withDescription('The framework’s tasks, in queue order.', tasks), []),
+  ...decisionTimeFields,
+})
+
+export const mesosConfigSchema = strictObjectSchema({
+  agents: withDescription('The machines of the cluster.', agents),
+  frameworks: withDescription(
+    'The frameworks that share the cluster.',
+    v.pipe(v.array(framework), v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} frameworks`)),
+  ),
+  allocator: v.optional(
+    withDescription(
+      'The allocation module, which picks the framework that gets the next offer. "drf": lowest dominant share. "fair": lowest CPU share. "priority": first in the list of frameworks.',
+      v.picklist(['drf', 'fair', 'priority']),
+    ),
+    'drf',
+  ),
+  allocation_interval_s: v.optional(
+    withDescription(
+      'Seconds between allocation rounds, in which the master offers free resources. An extra round runs when a framework registers or asks for offers again.',
+      seconds(0.1),
+    ),
+    1,
+  ),
+  offer_timeout_s: v.optional(
+    withDescription(
+      'Seconds after which the master withdraws an offer that the framework has not answered.',
+      seconds(0.001),
+    ),
+  ),
+  report_interval_s: v.optional(
+    withDescription(
+      'Seconds between an agent’s reports. The master marks an agent dead after five missed reports.',
+      seconds(0.1),
+    ),
+    DEFAULT_REPORT_INTERVAL_s,
+  ),
+  quota: v.optional(
+    withDescription(
+      'Quotas: resources that are reserved for a role (a group of frameworks), even if other roles want them.',
+      v.pipe(
+        v.array(strictObjectSchema(quotaFields)),
+        v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} roles`),
+      ),
+    ),
+  ),
+  masters: v.optional(
+    withDescription('Number of masters. The first is the leader, and the others are standbys.', integerSchema(1, 5)),
+    1,
+  ),
+  scheduler: v.optional(
+    withDescription(
+      'The scheduler architecture. "mesos": the master offers resources, and the frameworks place their tasks. "static": each framework has its own partition of the agents. "global": the master knows all tasks in advance and places them. "sharedState": all frameworks see all free resources, and the first framework to claim a resource gets it.',
+      v.picklist(['mesos', 'static', 'global', 'sharedState']),
+    ),
+    'mesos',
+  ),
+  ...decisionTimeFields,
+})
+
+const frameworkName = withDescription('The name of the framework.', nodeName)
+const refuse = v.optional(refuse_s)
+
+const launch = strictObjectSchema({
+  task: withDescription('The name of a waiting task or of a new task.', taskName),
+  agent: withDescription('An agent that is included in the offer.', nodeName),
+  cpus: v.optional(cpus),
+  mem_gb: v.optional(mem_gb),
+  ...optionalResources,
+  duration_s: v.optional(
+    withDescription(
+      'Running time of a new task in seconds. If omitted, the task runs until a finish action ends it.',
+      seconds(0.001),
+    ),
+  ),
+})
+
+const ownActions = [
+  defineActionSchema('addAgent', 'Adds an agent to the cluster.', { agent: withDescription('The new agent.', agent) }),
+  defineActionSchema('removeAgent', 'Removes an agent from the cluster. Its tasks are lost.', {
+    agent: withDescription('The name of the agent.', nodeName),
+  }),
+  defineActionSchema('addFramework', 'Adds a framework to the cluster.', {
+    framework: withDescription('The new framework.', framework),
+  }),
+  defineActionSchema('removeFramework', 'Removes a framework from the cluster. Its tasks are killed.', {
+    framework: frameworkName,
+  }),
+  defineActionSchema('submit', 'Submits new tasks to a framework.', {
+    framework: frameworkName,
+    task: withDescription('The task to submit.', task),
+  }),
+  defineActionSchema(
+    'accept',
+    'Accepts the offers that a framework has not answered yet. The framework launches the given tasks and declines the remaining resources.',
+    {
+      framework: frameworkName,
+      launches: withDescription(
+        'The tasks to launch, each with its agent.',
+        v.pipe(v.array(launch), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} launches`)),
+      ),
+      refuse_s: refuse,
+    },
+  ),
+  defineActionSchema(
+    'decline',
+    'Declines the offers that a framework has not answered yet, either completely or only for some agents.',
+    {
+      framework: frameworkName,
+      agents: v.optional(
+        withDescription(
+          'The agents whose resources are declined. If omitted, all offered resources are declined.',
+          v.pipe(
+            v.array(nodeName),
+            v.minLength(1, 'at least one agent'),
+            v.maxLength(MESOS_LIMITS.agents, `at most ${MESOS_LIMITS.agents} agents`),
+          ),
+        ),
+      ),
+      refuse_s: refuse,
+    },
+  ),
+  defineActionSchema(
+    'revive',
+    'Makes the master send offers to a framework again, including resources that the framework declined earlier.',
+    { framework: frameworkName },
+  ),
+  defineActionSchema(
+    'suppress',
+    'Makes the master stop sending offers to a framework until the framework asks for them again.',
+    {
+      framework: frameworkName,
+    },
+  ),
+  defineActionSchema('configure', 'Changes how a framework answers future offers.', {
+    framework: frameworkName,
+    refuse_s: refuse,
+    suppresses: v.optional(
+      withDescription(
+        'If true, the framework asks the master to stop sending offers while it has no waiting tasks.',
+        v.boolean('true or false'),
+      ),
+    ),
+  }),
+  defineActionSchema('finish', 'Finishes a running task immediately.', {
+    framework: frameworkName,
+    task: withDescription('The name of the task.', taskName),
+  }),
+  defineActionSchema('setWeight', 'Changes the weight of a role.', { role, weight }),
+  defineActionSchema('setQuota', 'Sets the guaranteed resources of a role and, optionally, its limit.', quotaFields),
+  defineActionSchema('failMaster', 'Crashes the leading master.', {}),
+  defineActionSchema('allocate', 'Makes the master run an allocation round immediately.', {}),
+] as const
+
+export const mesosActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(nodeName)])
+
+export type MesosConfig = v.InferOutput<typeof mesosConfigSchema>
+export type MesosAction = v.InferOutput<(typeof ownActions)[number]>
+export type AllocatorName = MesosConfig['allocator']
+export type SchedulerArchitecture = MesosConfig['scheduler']
+export type QuotaConfig = NonNullable<MesosConfig['quota']>[number]
+export type MesosAgentConfig = v.InferOutput<typeof agent>
+export type FrameworkConfig = v.InferOutput<typeof framework>
+export type MesosTaskConfig = v.InferOutput<typeof task>

@@ -1,0 +1,121 @@
+import type { ScenarioFormat } from '../../../engine/scenario/parse.ts'
+import { scenarioSchema } from '../../../engine/scenario/schema.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { mesosProperties } from '../invariants/properties.ts'
+import { mesosMutations } from '../mutations.ts'
+import { MESOS_LIMITS, mesosActionSchema, mesosConfigSchema } from './config.ts'
+import { validateReportInterval } from './reportInterval.ts'
+import {
+  ClusterRoster,
+  type MesosFieldPath,
+  type MesosPathValidity,
+  objectListAt,
+  type RawScenarioObject,
+} from './roster.ts'
+import { validateMesosActions } from './validateActions.ts'
+
+/** The format of Mesos scenarios: the schema and the checks that involve several fields. */
+export const mesosFormat: ScenarioFormat = {
+  schema: scenarioSchema('mesos', mesosConfigSchema, mesosActionSchema),
+  properties: mesosProperties.properties.map((property) => property.name),
+  mutations: mesosMutations,
+  check(document, isValidAt) {
+    if (typeof document.config !== 'object' || document.config === null) return []
+    const config = document.config as RawScenarioObject
+    const roster = new ClusterRoster(isValidAt(['config', 'masters']) ? Number(config.masters ?? 1) : 1)
+    const errors = [
+      ...validateAgents(config, roster, isValidAt),
+      ...validateFrameworks(config, roster, isValidAt),
+      ...validateQuotas(document, isValidAt),
+    ]
+    const actionErrors = validateMesosActions(document, roster, isValidAt)
+    return [
+      ...errors,
+      ...actionErrors,
+      ...validatePreferredAgents(config, roster, isValidAt),
+      ...validateTotals(roster),
+      ...(errors.length + actionErrors.length === 0 ? validateReportInterval(document, isValidAt) : []),
+    ]
+  },
+}
+
+function validateAgents(
+  config: RawScenarioObject,
+  roster: ClusterRoster,
+  isValidAt: MesosPathValidity,
+): ValidationError[] {
+  if (!isValidAt(['config', 'agents'])) roster.isIncomplete = true
+  const { agents } = config
+  if (!Array.isArray(agents)) {
+    if (!isValidAt(['config', 'agents']) || agents === undefined) return []
+    const { count } = agents as { count: number }
+    for (let i = 1; i <= count; i++) roster.addNode(`S${i}`, 'agent', ['config', 'agents'])
+    return []
+  }
+  return agents.flatMap((agent: RawScenarioObject, i) => {
+    const path = ['config', 'agents', i, 'name']
+    return isValidAt(path) && isValidAt(path.slice(0, 3)) ? roster.addNode(agent.name, 'agent', path) : []
+  })
+}
+
+function validateFrameworks(
+  config: RawScenarioObject,
+  roster: ClusterRoster,
+  isValidAt: MesosPathValidity,
+): ValidationError[] {
+  if (!isValidAt(['config', 'frameworks'])) roster.isIncomplete = true
+  return objectListAt(config, 'frameworks').flatMap((framework, i) => {
+    const path = ['config', 'frameworks', i]
+    if (!isValidAt(path)) return []
+    return [...roster.addNode(framework.name, 'framework', [...path, 'name']), ...roster.addTasks(framework, path)]
+  })
+}
+
+/** Checks that each role has at most one initial quota, and that no guarantee exceeds its limit. */
+function validateQuotas(document: RawScenarioObject, isValidAt: MesosPathValidity): ValidationError[] {
+  const validQuotas = (quotas: RawScenarioObject[], path: MesosFieldPath) =>
+    quotas.map((quota, i) => ({ quota, path: [...path, i] })).filter((item) => isValidAt(item.path))
+  const given = validQuotas(objectListAt(document.config as RawScenarioObject, 'quota'), ['config', 'quota'])
+  const set = validQuotas(objectListAt(document, 'actions'), ['actions']).filter(({ quota }) => quota.do === 'setQuota')
+  const roles = given.map(({ quota }) => quota.role)
+  const repeated = given.flatMap(({ quota: { role }, path }, i) =>
+    roles.indexOf(role) < i
+      ? [validationError(formatDocumentPath([...path, 'role']), 'a role that does not already have a quota', role)]
+      : [],
+  )
+  return [...repeated, ...[...given, ...set].flatMap(({ quota, path }) => validateGuarantee(quota, path))]
+}
+
+function validateGuarantee(quota: RawScenarioObject, path: MesosFieldPath): ValidationError[] {
+  const limit = (quota.limit ?? {}) as Readonly<Record<string, number>>
+  return Object.entries(limit).flatMap(([kind, max]) =>
+    Number(quota[kind] ?? 0) > max
+      ? [validationError(formatDocumentPath([...path, kind]), `at most ${max}, the role’s limit`, quota[kind])]
+      : [],
+  )
+}
+
+/** Checks that every preferred agent of a task exists at the start or is added later. */
+function validatePreferredAgents(
+  config: RawScenarioObject,
+  roster: ClusterRoster,
+  isValidAt: MesosPathValidity,
+): ValidationError[] {
+  return objectListAt(config, 'frameworks').flatMap((framework, f) =>
+    objectListAt(framework, 'tasks').flatMap((task, t) => {
+      const path = ['config', 'frameworks', f, 'tasks', t, 'prefers']
+      return isValidAt(path) && isValidAt(path.slice(0, 5)) ? roster.validateAgentNames(task.prefers, path) : []
+    }),
+  )
+}
+
+function validateTotals(roster: ClusterRoster): ValidationError[] {
+  const errors: ValidationError[] = []
+  const limit = (path: string, what: string, max: number, found: number) => {
+    if (found > max) errors.push(validationError(path, `at most ${max} ${what} in total`, found))
+  }
+  limit('config.agents', 'agents', MESOS_LIMITS.agents, roster.count('agent'))
+  limit('config.frameworks', 'frameworks', MESOS_LIMITS.frameworks, roster.count('framework'))
+  limit('config.frameworks', 'tasks', MESOS_LIMITS.tasks, roster.tasks)
+  return errors
+}

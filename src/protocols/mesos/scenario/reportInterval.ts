@@ -1,0 +1,72 @@
+import { type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { RESOURCE_KINDS, type Resources, resourceAmount, sumResources } from '../resources.ts'
+import { DEFAULT_REPORT_INTERVAL_s, type MesosConfig, type MesosTaskConfig } from './config.ts'
+import { type MesosPathValidity, objectListAt, type RawScenarioObject } from './roster.ts'
+import { toAgentSpecs } from './specs.ts'
+
+type TaskInFile = Partial<Pick<MesosTaskConfig, 'count' | 'duration_s'>> & Resources
+
+/**
+ * Maximum number of agent reports in a run. Reports are most of the steps of a long run, and the page records every
+ * step.
+ */
+const MAX_REPORTS = 500_000
+
+/**
+ * Rejects a scenario that would produce too many agent reports. Agents report throughout a run, so a long run with many
+ * agents and a short interval would consist almost entirely of reports. The error names the shortest allowed interval.
+ * The check is skipped unless the schema has accepted the config, the actions and `until_ms`.
+ */
+export function validateReportInterval(document: RawScenarioObject, isValidAt: MesosPathValidity): ValidationError[] {
+  if (!isValidAt(['config']) || !isValidAt(['actions']) || !isValidAt(['until_ms'])) return []
+  const config = document.config as RawScenarioObject
+  const agents = toAgentSpecs(config.agents as MesosConfig['agents'])
+  const tasks = [...objectListAt(config, 'frameworks').flatMap(tasksOf), ...tasksOfScript(document)]
+  const seconds = scriptedSeconds(document) + estimateWorkSeconds(tasks, sumResources(agents))
+  const minInterval_s = Math.ceil((seconds * agents.length * 10) / MAX_REPORTS) / 10
+  const interval_s = (config.report_interval_s as number | undefined) ?? DEFAULT_REPORT_INTERVAL_s
+  if (interval_s >= minInterval_s) return []
+  return [
+    validationError(
+      'config.report_interval_s',
+      `at least ${minInterval_s} for this number of agents and this run length`,
+      interval_s,
+    ),
+  ]
+}
+
+/** Returns how many seconds the scenario's actions and `until_ms` make the run wait. */
+function scriptedSeconds(document: RawScenarioObject): number {
+  const ends_ms = [document, ...objectListAt(document, 'actions')].map(({ until_ms, at_ms }) =>
+    Number(until_ms ?? at_ms ?? 0),
+  )
+  const waits_s = objectListAt(document, 'actions').map(({ seconds }) => Number(seconds ?? 0))
+  return Math.max(...ends_ms) / 1000 + waits_s.reduce((all, one) => all + one, 0)
+}
+
+/** Returns a framework's tasks as written in the file, before defaults are applied. */
+function tasksOf(framework: RawScenarioObject): TaskInFile[] {
+  return objectListAt(framework, 'tasks') as unknown as TaskInFile[]
+}
+
+function tasksOfScript(document: RawScenarioObject): TaskInFile[] {
+  return objectListAt(document, 'actions').flatMap(({ do: verb, task, framework }) => {
+    if (verb === 'submit') return [task as TaskInFile]
+    return verb === 'addFramework' ? tasksOf(framework as RawScenarioObject) : []
+  })
+}
+
+/**
+ * Estimates how long the tasks take: the duration of the longest task, plus the time for all tasks if they are packed
+ * perfectly into the cluster.
+ */
+function estimateWorkSeconds(tasks: readonly TaskInFile[], total: Resources): number {
+  const packed = tasks.map((task) => {
+    const shares = RESOURCE_KINDS.map((kind) => {
+      const [needed, available] = [resourceAmount(task, kind), resourceAmount(total, kind)]
+      return needed === 0 ? 0 : available === 0 ? 1 : Math.min(1, needed / available)
+    })
+    return (task.duration_s ?? 0) * (task.count ?? 1) * Math.max(...shares)
+  })
+  return Math.max(0, ...tasks.map(({ duration_s }) => duration_s ?? 0)) + packed.reduce((all, one) => all + one, 0)
+}

@@ -1,0 +1,104 @@
+import { formatDocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { mesosMasterNames } from '../state.ts'
+import { expandTaskNames } from './specs.ts'
+
+export type RawScenarioObject = Record<string, unknown>
+export type MesosFieldPath = readonly (string | number)[]
+/** Returns whether the schema accepted the value at a path. */
+export type MesosPathValidity = (path: MesosFieldPath) => boolean
+
+/** Returns the list of objects in the field `name`, or an empty list if that field is not an array. */
+export function objectListAt(fields: RawScenarioObject, name: string): RawScenarioObject[] {
+  const found = fields?.[name]
+  return Array.isArray(found) ? found : []
+}
+
+/** The participants found so far while a scenario is validated: node names, their roles, and each framework's tasks. */
+export class ClusterRoster {
+  /** Whether some names could not be parsed. If so, an unknown name is not necessarily an error. */
+  isIncomplete = false
+  /** Total number of tasks. */
+  tasks = 0
+  /** The names of the masters. */
+  readonly masters: readonly string[]
+  readonly #roles = new Map<unknown, 'agent' | 'framework'>()
+  readonly #removed = new Set<unknown>()
+  readonly #tasksOf = new Map<unknown, Set<string>>()
+
+  constructor(masters: number) {
+    this.masters = mesosMasterNames(masters)
+  }
+
+  /** Adds an agent or a framework. Returns a validation error if the name is already in use. */
+  addNode(name: unknown, role: 'agent' | 'framework', path: MesosFieldPath): ValidationError[] {
+    if (this.#roles.has(name) || this.masters.includes(name as string)) {
+      return [validationError(formatDocumentPath(path), 'a name that is not already in use', name)]
+    }
+    this.#roles.set(name, role)
+    return []
+  }
+
+  removeNode(name: unknown): void {
+    this.#removed.add(name)
+  }
+
+  roleOf(name: unknown): 'agent' | 'framework' | undefined {
+    return this.#roles.get(name)
+  }
+
+  /** Returns whether the node has been added and not removed. */
+  isPresent(name: unknown): boolean {
+    return this.#roles.has(name) && !this.#removed.has(name)
+  }
+
+  /**
+   * Returns the names of all agents, all frameworks or all nodes. The list is built only when the result is iterated.
+   */
+  namesOf(role: 'agent' | 'framework' | 'node'): Iterable<unknown> {
+    const list = () =>
+      role === 'node'
+        ? [...this.masters, ...this.#roles.keys()]
+        : [...this.#roles.keys()].filter((name) => this.#roles.get(name) === role)
+    return { [Symbol.iterator]: () => list().values() }
+  }
+
+  count(role: 'agent' | 'framework'): number {
+    return [...this.#roles.values()].filter((item) => item === role).length
+  }
+
+  /** Adds the tasks of a framework. Returns validation errors for duplicate task names. */
+  addTasks(framework: RawScenarioObject, path: MesosFieldPath): ValidationError[] {
+    return objectListAt(framework, 'tasks').flatMap((task, i) =>
+      this.addTask(framework.name, task, [...path, 'tasks', i]),
+    )
+  }
+
+  addTask(framework: unknown, task: RawScenarioObject, path: MesosFieldPath): ValidationError[] {
+    const count = (task.count as number | undefined) ?? 1
+    const known = this.#tasksOf.get(framework) ?? new Set<string>()
+    this.#tasksOf.set(framework, known)
+    this.tasks += count
+    const names = expandTaskNames(task.name as string | undefined, count, known.size)
+    const duplicate = names.find((name) => known.has(name))
+    for (const name of names) known.add(name)
+    return duplicate === undefined
+      ? []
+      : [
+          validationError(
+            formatDocumentPath([...path, 'name']),
+            'a task name that is unique within the framework',
+            duplicate,
+          ),
+        ]
+  }
+
+  /** Returns a validation error for each name that is not an agent at any time in the scenario. */
+  validateAgentNames(names: unknown, path: MesosFieldPath): ValidationError[] {
+    if (this.isIncomplete || !Array.isArray(names)) return []
+    return names.flatMap((name, i) =>
+      this.#roles.get(name) === 'agent'
+        ? []
+        : [validationError(formatDocumentPath([...path, i]), 'the name of an agent', name, this.namesOf('agent'))],
+    )
+  }
+}

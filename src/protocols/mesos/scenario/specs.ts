@@ -1,0 +1,185 @@
+import { fromSeconds, type Microseconds } from '../../../engine/kernel/time.ts'
+import type { RoleQuota } from '../allocator/quota.ts'
+import { copyResources, RESOURCE_KINDS, type Resources } from '../resources.ts'
+import type { SchedulerDecisionTime } from '../schedulers/state.ts'
+import {
+  type AgentState,
+  FIRST_MESOS_MASTER,
+  type FrameworkPolicy,
+  type FrameworkState,
+  type FrameworkTask,
+} from '../state.ts'
+import type { FrameworkConfig, MesosAgentConfig, MesosConfig, MesosTaskConfig, QuotaConfig } from './config.ts'
+
+// Converts a scenario's config into full node descriptions, with numbered names and times in microseconds.
+
+/** The description of a machine that joins the cluster. */
+export interface AgentSpec extends Resources {
+  readonly name: string
+  readonly rack: string | null
+}
+
+/** The description of one task of a framework. */
+export interface MesosTaskSpec extends Resources {
+  readonly name: string
+  readonly job: string | null
+  readonly duration_us: Microseconds | null
+  readonly prefers: readonly string[]
+}
+
+/** The settings and initial tasks of a framework. */
+export interface FrameworkSpec {
+  readonly name: string
+  readonly group: string
+  readonly weight: number
+  readonly policy: FrameworkPolicy
+  readonly wait_us: Microseconds
+  readonly refuse_us: Microseconds
+  readonly suppresses: boolean
+  readonly tasksPerOffer: number | null
+  readonly failover_us: Microseconds | null
+  readonly tasks: readonly MesosTaskSpec[]
+  readonly thinking: SchedulerDecisionTime | undefined
+}
+
+/** Returns the agents that a scenario starts with. */
+export function toAgentSpecs(agents: MesosConfig['agents']): AgentSpec[] {
+  if (Array.isArray(agents)) return (agents as readonly MesosAgentConfig[]).map(toAgentSpec)
+  const { count, ...each } = agents as { count: number } & Resources
+  return Array.from({ length: count }, (_, i) => ({ name: `S${i + 1}`, ...copyResources(each), rack: null }))
+}
+
+export function toAgentSpec({ name, rack, ...total }: MesosAgentConfig): AgentSpec {
+  return { name, ...copyResources(total), rack: rack ?? null }
+}
+
+/** Converts a quota from the config. Resource kinds that it omits are neither guaranteed nor limited. */
+export function toRoleQuota({ limit = {}, ...guarantee }: QuotaConfig): RoleQuota {
+  return { guarantee: specifiedAmounts(guarantee), limit: specifiedAmounts(limit) }
+}
+
+function specifiedAmounts(some: Partial<Resources>): Partial<Resources> {
+  return Object.fromEntries(RESOURCE_KINDS.flatMap((kind) => (some[kind] === undefined ? [] : [[kind, some[kind]]])))
+}
+
+/** @param cluster Provides the default decision times for a framework that sets none. */
+export function toFrameworkSpec(config: FrameworkConfig, cluster: MesosConfig): FrameworkSpec {
+  return {
+    name: config.name,
+    group: config.role,
+    weight: config.weight,
+    policy: config.policy,
+    wait_us: fromSeconds(config.wait_s),
+    refuse_us: fromSeconds(config.refuse_s),
+    suppresses: config.suppresses,
+    tasksPerOffer: config.tasksPerOffer ?? null,
+    failover_us: config.failover_timeout_s === undefined ? null : fromSeconds(config.failover_timeout_s),
+    tasks: toMesosTaskSpecs(config.tasks),
+    thinking: decisionTimeOf({
+      decision_s: config.decision_s ?? cluster.decision_s,
+      per_task_s: config.per_task_s ?? cluster.per_task_s,
+      scheduler: cluster.scheduler,
+    }),
+  }
+}
+
+/**
+ * Returns the scheduler's decision times, or undefined if decisions are instant. With static partitioning, each job is
+ * planned only once.
+ */
+export function decisionTimeOf({
+  decision_s = 0,
+  per_task_s = 0,
+  scheduler,
+}: Pick<MesosConfig, 'decision_s' | 'per_task_s' | 'scheduler'>): SchedulerDecisionTime | undefined {
+  if (decision_s === 0 && per_task_s === 0) return undefined
+  const times = { decision_us: fromSeconds(decision_s), perTask_us: fromSeconds(per_task_s) }
+  return { ...times, planned: scheduler === 'static' ? [] : undefined }
+}
+
+/** Expands a task list into single tasks. `before` is the number of tasks that the framework already has. */
+export function toMesosTaskSpecs(tasks: readonly MesosTaskConfig[], before = 0): MesosTaskSpec[] {
+  const specs: MesosTaskSpec[] = []
+  for (const { name, job, duration_s, prefers, count, ...needs } of tasks) {
+    for (const numbered of expandTaskNames(name, count, before + specs.length)) {
+      const duration_us = duration_s === undefined ? null : fromSeconds(duration_s)
+      specs.push({ name: numbered, job: job ?? null, ...copyResources(needs), duration_us, prefers: [...prefers] })
+    }
+  }
+  return specs
+}
+
+/**
+ * Returns `count` consecutive names. "task 4" continues with "task 5", and a repeated name without a number is numbered
+ * from 1. Without a name, the names start at "task N", where N is `before` + 1.
+ */
+export function expandTaskNames(name: string | undefined, count: number, before: number): string[] {
+  if (name !== undefined && count === 1) return [name]
+  const [, stem, first] = /^(.*?)(\d{1,6})?$/.exec(name ?? `task ${before + 1}`) as RegExpExecArray
+  const spaced = first === undefined ? `${stem} ` : (stem as string)
+  return Array.from({ length: count }, (_, i) => `${spaced}${Number(first ?? 1) + i}`)
+}
+
+/** Returns the state of an agent that has not registered yet. */
+export function createAgentState({ rack, ...total }: AgentSpec, report_us: Microseconds): AgentState {
+  return {
+    role: 'agent',
+    total: copyResources(total),
+    rack,
+    report_us,
+    master: FIRST_MESOS_MASTER,
+    epoch: 1,
+    session: 0,
+    registered: false,
+    tries: 0,
+    reporting: false,
+    executors: {},
+    tasks: [],
+    updates: [],
+    started: {},
+  }
+}
+
+/** Returns the state of a framework that has not registered yet. */
+export function createFrameworkState(spec: FrameworkSpec): FrameworkState {
+  return {
+    role: 'framework',
+    group: spec.group,
+    weight: spec.weight,
+    policy: spec.policy,
+    wait_us: spec.wait_us,
+    refuse_us: spec.refuse_us,
+    suppresses: spec.suppresses,
+    tasksPerOffer: spec.tasksPerOffer,
+    failover_us: spec.failover_us,
+    master: FIRST_MESOS_MASTER,
+    epoch: 1,
+    registered: false,
+    tries: 0,
+    retry: null,
+    suppressed: spec.policy !== 'manual' && spec.suppresses && spec.tasks.length === 0,
+    instructed: false,
+    wishes: 0,
+    tasks: Object.fromEntries(spec.tasks.map((task) => [task.name, createFrameworkTask(task)])),
+    queue: spec.tasks.map(({ name }) => name),
+    waits: {},
+    offers: [],
+    seen: [],
+    answers: [],
+    thinking: spec.thinking && { ...spec.thinking },
+    scheduler: undefined,
+  }
+}
+
+export function createFrameworkTask({ job, duration_us, prefers, ...needs }: MesosTaskSpec): FrameworkTask {
+  return {
+    job,
+    ...copyResources(needs),
+    duration_us,
+    prefers: [...prefers],
+    state: 'waiting',
+    agent: null,
+    attempt: 0,
+    offer: null,
+  }
+}

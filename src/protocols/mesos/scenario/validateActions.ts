@@ -1,0 +1,125 @@
+import { formatDocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { DownNodeTracker } from '../../downNodes.ts'
+import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
+import {
+  type ClusterRoster,
+  type MesosFieldPath,
+  type MesosPathValidity,
+  objectListAt,
+  type RawScenarioObject,
+} from './roster.ts'
+
+/**
+ * Validates the actions in order and tracks which nodes are in the cluster after each one. Interventions (`at_step`)
+ * happen at an unknown point in that order, so only their names are checked, and the nodes that they add count as
+ * present.
+ */
+export function validateMesosActions(
+  document: RawScenarioObject,
+  roster: ClusterRoster,
+  isValidAt: MesosPathValidity,
+): ValidationError[] {
+  if (!Array.isArray(document.actions)) return []
+  const actions = document.actions as RawScenarioObject[]
+  const errors: ValidationError[] = []
+  const down = new DownNodeTracker(
+    actions.filter((action, i) => isValidAt(['actions', i]) && action.at_step !== undefined).map(({ node }) => node),
+  )
+  const interventions: [RawScenarioObject, MesosFieldPath][] = []
+  actions.forEach((action, i) => {
+    const path = ['actions', i]
+    if (!isValidAt(path)) {
+      roster.isIncomplete = true
+      return
+    }
+    if (action.at_step !== undefined) interventions.push([action, path])
+    else errors.push(...validateAndApplyAction(action, path, roster, down))
+  })
+  for (const [action, path] of interventions) errors.push(...registerAdditions(action, path, roster))
+  for (const [action, path] of interventions)
+    errors.push(...validateNames(action, path, roster, (name) => roster.roleOf(name)))
+  return errors
+}
+
+/** Validates an action against the current cluster membership, then applies the action's changes to that membership. */
+function validateAndApplyAction(
+  action: RawScenarioObject,
+  path: MesosFieldPath,
+  roster: ClusterRoster,
+  down: DownNodeTracker,
+): ValidationError[] {
+  const currentRoleOf = (name: unknown) => (roster.isPresent(name) ? roster.roleOf(name) : undefined)
+  const errors = [...registerAdditions(action, path, roster), ...validateNames(action, path, roster, currentRoleOf)]
+  const { do: verb, node } = action
+  if (verb === 'crash' || verb === 'fail') down.crash(node)
+  // Which master is the leader at that time is known only during the run.
+  else if (verb === 'failMaster') down.crashSomeOf(roster.masters)
+  else if (verb === 'recover' && errors.length === 0) errors.push(...down.recover(node, [...path, 'node']))
+  else if (verb === 'removeAgent' || verb === 'removeFramework') roster.removeNode(action.agent ?? action.framework)
+  return errors
+}
+
+/** Records the agent, framework or tasks that an action adds. Returns errors for duplicate names. */
+function registerAdditions(action: RawScenarioObject, path: MesosFieldPath, roster: ClusterRoster): ValidationError[] {
+  if (action.do === 'addAgent') {
+    return roster.addNode((action.agent as RawScenarioObject).name, 'agent', [...path, 'agent', 'name'])
+  }
+  if (action.do === 'addFramework') {
+    const framework = action.framework as RawScenarioObject
+    return [
+      ...roster.addNode(framework.name, 'framework', [...path, 'framework', 'name']),
+      ...roster.addTasks(framework, [...path, 'framework']),
+    ]
+  }
+  return action.do === 'submit'
+    ? roster.addTask(action.framework, action.task as RawScenarioObject, [...path, 'task'])
+    : []
+}
+
+type RoleOf = (name: unknown) => 'agent' | 'framework' | undefined
+
+/** Checks that every name in an action refers to a node of the right kind. */
+function validateNames(
+  action: RawScenarioObject,
+  path: MesosFieldPath,
+  roster: ClusterRoster,
+  roleOf: RoleOf,
+): ValidationError[] {
+  if (roster.isIncomplete) return []
+  const describeExpected = (name: unknown, role: 'agent' | 'framework' | 'node'): string | undefined => {
+    const found = roleOf(name)
+    const isNode = found !== undefined || roster.masters.includes(name as string)
+    if (role === 'node' ? isNode : found === role) return undefined
+    const descriptions = { agent: 'the name of an agent', framework: 'the name of a framework' }
+    return `${role === 'node' ? 'the name of a master, agent or framework' : descriptions[role]} that exists at that time`
+  }
+  const requireRole = (
+    name: unknown,
+    role: 'agent' | 'framework' | 'node',
+    where: MesosFieldPath,
+  ): ValidationError[] => {
+    const expected = typeof name === 'string' ? describeExpected(name, role) : undefined
+    return expected === undefined
+      ? []
+      : [validationError(formatDocumentPath([...path, ...where]), expected, name, roster.namesOf(role))]
+  }
+  const agents = Array.isArray(action.agents) ? action.agents : []
+  const groups = Array.isArray(action.groups) ? action.groups : []
+  const task = (action.do === 'submit' ? action.task : undefined) as RawScenarioObject | undefined
+  return [
+    ...requireRole(action.node, 'node', ['node']),
+    ...requireRole(action.agent, 'agent', ['agent']),
+    ...requireRole(action.framework, 'framework', ['framework']),
+    ...objectListAt(action, 'launches').flatMap(({ agent }, i) =>
+      requireRole(agent, 'agent', ['launches', i, 'agent']),
+    ),
+    ...agents.flatMap((agent, i) => requireRole(agent, 'agent', ['agents', i])),
+    ...validatePartitionGroups(
+      groups,
+      [...path, 'groups'],
+      (name) => describeExpected(name, 'node'),
+      roster.namesOf('node'),
+    ),
+    ...(task === undefined ? [] : roster.validateAgentNames(task.prefers, [...path, 'task', 'prefers'])),
+  ]
+}

@@ -1,0 +1,129 @@
+import { RandomStream } from '../../../engine/kernel/random.ts'
+import { fromMilliseconds, type Microseconds } from '../../../engine/kernel/time.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { addResources, copyResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
+import type { FrameworkConfig, MesosConfig, MesosTaskConfig } from '../scenario/config.ts'
+import { type MesosTaskSpec, toAgentSpecs, toMesosTaskSpecs } from '../scenario/specs.ts'
+import { frameworkTaskKey } from './assign.ts'
+
+/** A task that the global scheduler knows in advance, with its arrival time. */
+export interface PlannedTask extends Resources {
+  readonly key: string
+  readonly arrives_us: Microseconds
+  readonly duration_us: Microseconds
+}
+
+/** Maximum number of attempts to improve a plan. Each attempt simulates the whole plan. */
+const MAX_SEARCH_ITERATIONS = 400
+/** Maximum number of task-agent comparisons for the search. Larger workloads get fewer attempts or none. */
+const MAX_SEARCH_WORK = 4_000_000
+
+/** Cached per scenario, because a run, its forks and all its masters need the same plan. */
+const planCache = new WeakMap<Scenario, readonly string[]>()
+
+/**
+ * Returns the start order for all tasks of a scenario, including tasks that its actions submit later (CS162 slides 54
+ * to 56).
+ */
+export function globalPlanFor(scenario: Scenario): readonly string[] {
+  const known = planCache.get(scenario)
+  if (known !== undefined) return known
+  const plan = optimizeTaskOrder(collectPlannedTasks(scenario), toAgentSpecs((scenario.config as MesosConfig).agents))
+  planCache.set(scenario, plan)
+  return plan
+}
+
+function collectPlannedTasks({ config, actions }: Scenario): PlannedTask[] {
+  const counts = new Map<string, number>()
+  const addTasks = (framework: string, tasks: readonly MesosTaskConfig[], at_ms: number): PlannedTask[] => {
+    const before = counts.get(framework) ?? 0
+    const specs = toMesosTaskSpecs(tasks, before)
+    counts.set(framework, before + specs.length)
+    return specs.map((task) => toPlannedTask(framework, task, fromMilliseconds(at_ms)))
+  }
+  return [
+    ...(config as MesosConfig).frameworks.flatMap(({ name, tasks }) => addTasks(name, tasks, 0)),
+    ...actions.flatMap((action) => {
+      const at_ms = action.at_ms ?? 0
+      if (action.do === 'submit') return addTasks(action.framework as string, [action.task as MesosTaskConfig], at_ms)
+      const added = action.do === 'addFramework' ? (action.framework as FrameworkConfig) : undefined
+      return added === undefined ? [] : addTasks(added.name, added.tasks, at_ms)
+    }),
+  ]
+}
+
+function toPlannedTask(
+  framework: string,
+  { name, duration_us, ...task }: MesosTaskSpec,
+  arrives_us: number,
+): PlannedTask {
+  // A task without a duration holds its resources forever.
+  const length_us = duration_us ?? Number.MAX_SAFE_INTEGER / 4
+  return { key: frameworkTaskKey(framework, name), ...copyResources(task), arrives_us, duration_us: length_us }
+}
+
+/**
+ * Returns a start order with a short makespan. It begins with the longest task first and improves that order by moving
+ * single tasks. Finding the optimum would take too long, but the result is never worse than longest first.
+ */
+export function optimizeTaskOrder(tasks: readonly PlannedTask[], agents: readonly Resources[]): string[] {
+  let best = [...tasks].sort((a, b) => b.duration_us - a.duration_us)
+  const keys = (order: readonly PlannedTask[]) => order.map(({ key }) => key)
+  const tries = Math.min(
+    MAX_SEARCH_ITERATIONS,
+    Math.floor(MAX_SEARCH_WORK / Math.max(1, tasks.length ** 2 * agents.length)),
+  )
+  if (tasks.length < 2 || tries < 1) return keys(best)
+  const stream = new RandomStream(1, 'workload')
+  let length = simulateTaskOrder(best, agents)
+  for (let i = 0; i < tries; i++) {
+    const order = [...best]
+    const [moved] = order.splice(stream.below(order.length), 1)
+    order.splice(stream.below(order.length + 1), 0, moved as PlannedTask)
+    const found = simulateTaskOrder(order, agents)
+    if (found.makespan_us > length.makespan_us) continue
+    if (found.makespan_us === length.makespan_us && found.waits_us > length.waits_us) continue
+    best = order
+    length = found
+  }
+  return keys(best)
+}
+
+export interface TaskOrderCost {
+  readonly makespan_us: Microseconds
+  readonly waits_us: Microseconds
+}
+
+/**
+ * Returns the makespan and the total waiting time of an order. Tasks start in that order as soon as they have arrived
+ * and fit on an agent.
+ */
+export function simulateTaskOrder(order: readonly PlannedTask[], agents: readonly Resources[]): TaskOrderCost {
+  const free: Resources[] = agents.map(copyResources)
+  const running: { end_us: Microseconds; agent: number; task: PlannedTask }[] = []
+  let left = order.filter((task) => agents.some((agent) => resourcesFit(task, agent)))
+  let [now_us, makespan_us, waits_us] = [0, 0, 0]
+  while (left.length > 0) {
+    left = left.filter((task) => {
+      const agent = task.arrives_us <= now_us ? free.findIndex((item) => resourcesFit(task, item)) : -1
+      if (agent < 0) return true
+      free[agent] = subtractResources(free[agent] as Resources, task)
+      const end_us = now_us + task.duration_us
+      running.push({ end_us, agent, task })
+      waits_us += now_us - task.arrives_us
+      makespan_us = Math.max(makespan_us, end_us)
+      return false
+    })
+    const arrivals = left.map(({ arrives_us }) => arrives_us).filter((at_us) => at_us > now_us)
+    const next_us = Math.min(...arrivals, ...running.map(({ end_us }) => end_us))
+    if (next_us === Number.POSITIVE_INFINITY) break
+    now_us = next_us
+    for (let i = running.length - 1; i >= 0; i--) {
+      const { end_us, agent, task } = running[i] as (typeof running)[number]
+      if (end_us > now_us) continue
+      free[agent] = addResources(free[agent] as Resources, task)
+      running.splice(i, 1)
+    }
+  }
+  return { makespan_us, waits_us }
+}

@@ -1,0 +1,41 @@
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { MesosConfig } from '../scenario/config.ts'
+import { decisionTimeOf, toAgentSpecs } from '../scenario/specs.ts'
+import { globalPlanFor } from './globalPlan.ts'
+import type { SchedulerState } from './state.ts'
+import { partitionAgents } from './staticPartition.ts'
+
+/** Returns the initial state of the scenario's scheduler architecture, or undefined for Mesos. */
+export function createSchedulerState(scenario: Scenario): SchedulerState | undefined {
+  const config = scenario.config as MesosConfig
+  switch (config.scheduler) {
+    case 'mesos':
+      return undefined
+    case 'static': {
+      const names = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name)
+      return {
+        kind: 'static',
+        owners: partitionAgents(names(toAgentSpecs(config.agents)), names(config.frameworks)),
+      }
+    }
+    case 'global':
+      return {
+        kind: 'global',
+        order: globalPlanFor(scenario),
+        thinking: decisionTimeOf(config),
+        waiting: [],
+        busy: false,
+      }
+    case 'sharedState':
+      return { kind: 'sharedState' }
+  }
+}
+
+/**
+ * Clears the global scheduler's queue, because a new leader does not have the tasks that were sent to the previous one.
+ */
+export function resetSchedulerQueue(scheduler: SchedulerState | undefined): void {
+  if (scheduler?.kind !== 'global') return
+  scheduler.waiting = []
+  scheduler.busy = false
+}

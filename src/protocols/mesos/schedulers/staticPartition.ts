@@ -1,0 +1,58 @@
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { frameworksWantingOffers } from '../master/allocationState.ts'
+import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
+import { masterAsSubject } from '../masterSubject.ts'
+import type { MesosContext } from '../messages.ts'
+import { mesosMilestones } from '../milestones.ts'
+import { formatResources, sumResources } from '../resources.ts'
+import type { MesosMasterState } from '../state.ts'
+import type { StaticPartitionState } from './state.ts'
+
+/** Splits the agents evenly among the frameworks, giving each framework a contiguous range. */
+export function partitionAgents(
+  agents: readonly string[],
+  frameworks: readonly string[],
+): StaticPartitionState['owners'] {
+  const ownerOf = (index: number) => frameworks[Math.floor((index * frameworks.length) / agents.length)]
+  return Object.fromEntries(agents.flatMap((agent, i) => (ownerOf(i) ? [[agent, ownerOf(i) as string]] : [])))
+}
+
+/**
+ * Returns the framework that owns an agent. An agent that joined later is assigned to the framework with the fewest
+ * agents.
+ */
+function ownerOf(m: MesosMasterState, { owners }: StaticPartitionState, agent: string): string | undefined {
+  const known = owners[agent]
+  if (known !== undefined) return known
+  const all = Object.values(owners)
+  const count = (framework: string) => all.filter((owner) => owner === framework).length
+  const [first, ...others] = m.order.filter((framework) => m.frameworks[framework]?.state === 'active')
+  if (first === undefined) return undefined
+  const owner = others.reduce((least, one) => (count(one) < count(least) ? one : least), first)
+  owners[agent] = owner
+  return owner
+}
+
+/** Offers each framework the free resources of its own agents, even if the agents of other frameworks are idle. */
+export function offerStaticPartitions(
+  m: MesosMasterState,
+  partition: StaticPartitionState,
+  ctx: MesosContext,
+): boolean {
+  let hasOffered = false
+  for (const framework of frameworksWantingOffers(m)) {
+    const parts = offerableResourcesFor(m, framework).filter(({ agent }) => ownerOf(m, partition, agent) === framework)
+    if (parts.length === 0) continue
+    sendResourceOffer(m, framework, parts, ctx)
+    ctx.explain?.({ line: 'allocate.pick', value: framework })
+    ctx.explain?.({ line: 'allocate.offer', value: formatResources(sumResources(parts)) })
+    ctx.announce?.({
+      line: 'allocate.send',
+      value: `to ${framework}`,
+      says: say`${masterAsSubject(ctx.self)} gives ${nodeSegment(framework)} ${changeSegment(formatResources(sumResources(parts)))} from ${framework}’s own partition`,
+      milestone: mesosMilestones.offerPartition(framework),
+    })
+    hasOffered = true
+  }
+  return hasOffered
+}

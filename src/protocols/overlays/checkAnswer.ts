@@ -1,0 +1,36 @@
+import { errorSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { LiveWorld, UserOperation } from '../../engine/kernel/world.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import type { DhtLookupResult, DhtLookupVerdict, DhtOperation } from '../dht/lookupResults.ts'
+import { getOverlayGlobalView } from './globalView.ts'
+import type { OverlayPeer } from './peer.ts'
+
+export interface OverlayAnswerVerdict extends DhtLookupVerdict {
+  /**
+   * The node that is really responsible for the key, computed from all live members. Null if no node is responsible.
+   */
+  readonly responsible: DhtId | null
+}
+
+export function checkOverlayAnswer(
+  { description, result }: UserOperation,
+  world: LiveWorld<OverlayPeer>,
+): OverlayAnswerVerdict {
+  const { owner, value } = result as DhtLookupResult
+  const { groundTruth, overlay } = getOverlayGlobalView(world)
+  const responsible = groundTruth.ownerOf((description as DhtOperation).key) ?? null
+  return {
+    ok: owner !== null && (owner === responsible || (value !== null && overlay.readsAnyReplica)),
+    responsible,
+  }
+}
+
+/** Whether an answer names the wrong node. A failed lookup names no node, so it does not count as wrong. */
+export const isWrongOverlayAnswer = ({ result, judgement }: UserOperation): boolean =>
+  (judgement as DhtLookupVerdict | undefined)?.ok === false && (result as DhtLookupResult).owner !== null
+
+export function explainWrongOverlayAnswer(operation: UserOperation): Sentence | undefined {
+  if (!isWrongOverlayAnswer(operation)) return undefined
+  const { responsible } = operation.judgement as OverlayAnswerVerdict
+  return say`, which is ${errorSegment('wrong')}: ${responsible === null ? 'no live node' : say`node ${nodeSegment(responsible)}`} is responsible`
+}

@@ -1,0 +1,143 @@
+import type { LiveWorld, World } from '../../engine/kernel/world.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import type { OverlayAlgorithm, OverlayGroundTruth, RoutingTableProperty } from './overlay.ts'
+import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
+import { getPeerKeys, type OverlayPeer, type OverlayStoredValue } from './peer.ts'
+import type { OverlaySettings } from './settings.ts'
+
+export type OverlayNodeProperty = RoutingTableProperty | 'NoDeadEntries'
+
+interface KeyStatus {
+  /** Whether any member stores a key. */
+  readonly hasKeys: boolean
+  /** The members that store a key whose owner has no pointer to it and has either no value or an older value. */
+  readonly misplacedKeyHolders: readonly DhtId[]
+  /** The members that should hold a replica of a key, but lack its latest value. */
+  readonly missingReplicas: readonly DhtId[]
+  /** The crashed or non-member nodes that hold a key that no live member has. */
+  readonly lostKeyHolders: readonly DhtId[]
+}
+
+/** A global view of all live members, for checking invariants. It updates incrementally as a run proceeds. */
+export class OverlayGlobalView {
+  readonly overlay: OverlayAlgorithm<OverlayPeer>
+  readonly world: World<OverlayPeer>
+  readonly #rules: OverlaySettings
+  /** Shallow copies of the node states, because the simulation mutates states in place. */
+  readonly #members = new Map<DhtId, OverlayPeer>()
+  #groundTruth: OverlayGroundTruth<OverlayPeer> | undefined
+  readonly #violators = new Map<OverlayNodeProperty, Set<DhtId>>()
+  #unchecked: Set<DhtId> | 'all' = 'all'
+  #keyStatus: KeyStatus | undefined
+  #steps: number
+
+  /** @param steps The number of steps that the world has already run. Only needed if `catchUp` will be called. */
+  constructor(world: World<OverlayPeer>, steps = 0) {
+    this.world = world
+    this.#steps = steps
+    this.#rules = (world.state(world.addresses[0] as DhtId) as OverlayPeer).rules
+    this.overlay = OVERLAYS_BY_NAME[this.#rules.overlay]
+    for (const id of world.addresses) this.#refreshNode(id as DhtId)
+  }
+
+  /** Refreshes the nodes that have acted since the last update. */
+  catchUp(world: LiveWorld<OverlayPeer>): this {
+    for (const id of world.touchedSince(this.#steps)) this.#refreshNode(id as DhtId)
+    this.#steps = world.steps
+    return this
+  }
+
+  #refreshNode(id: DhtId): void {
+    const { overlay } = this
+    const before = this.#members.get(id)
+    const state = this.world.state(id)
+    const now = this.world.status(id) === 'up' && state?.isMember ? state : undefined
+    if (now !== undefined) this.#members.set(id, { ...now })
+    else if (!this.#members.delete(id)) return
+    if (
+      now === undefined ||
+      before === undefined ||
+      overlay.groundTruthInput?.(before) !== overlay.groundTruthInput?.(now)
+    ) {
+      this.#groundTruth = undefined
+      this.#keyStatus = undefined
+      this.#unchecked = 'all'
+      return
+    }
+    if (this.#unchecked !== 'all') this.#unchecked.add(id)
+    if (before.keys !== now.keys || overlay.pointers?.(before) !== overlay.pointers?.(now)) this.#keyStatus = undefined
+  }
+
+  get members(): ReadonlyMap<DhtId, OverlayPeer> {
+    return this.#members
+  }
+
+  get groundTruth(): OverlayGroundTruth<OverlayPeer> {
+    this.#groundTruth ??= this.overlay.groundTruth(this.#members, this.#rules)
+    return this.#groundTruth
+  }
+
+  /** Returns the members that violate a property. */
+  violatorsOf(property: OverlayNodeProperty): ReadonlySet<DhtId> {
+    if (this.#unchecked === 'all') this.#violators.clear()
+    for (const id of this.#unchecked === 'all' ? this.#members.keys() : this.#unchecked) {
+      const n = this.#members.get(id) as OverlayPeer
+      const hasDeadContact = this.overlay.contacts(n).some((other) => !this.#members.has(other))
+      for (const nodes of this.#violators.values()) nodes.delete(id)
+      for (const found of [...this.groundTruth.violationsAt(n, id), hasDeadContact && ('NoDeadEntries' as const)]) {
+        if (found !== false) this.#violators.set(found, (this.#violators.get(found) ?? new Set<DhtId>()).add(id))
+      }
+    }
+    this.#unchecked = new Set()
+    return this.#violators.get(property) ?? new Set()
+  }
+
+  get keyStatus(): KeyStatus {
+    if (this.#keyStatus !== undefined) return this.#keyStatus
+    const holders = [...this.#members].filter(([, n]) => getPeerKeys(n).length > 0)
+    const misplacedKeyHolders = holders.flatMap(([id, n]) =>
+      getPeerKeys(n).every((key) => this.#isKnownToOwner(key, n, id)) ? [] : [id],
+    )
+    const held = new Set(holders.flatMap(([, n]) => getPeerKeys(n)))
+    const lostKeyHolders = (this.world.addresses as readonly DhtId[]).filter(
+      (id) => !this.#members.has(id) && getPeerKeys(this.world.state(id) as OverlayPeer).some((key) => !held.has(key)),
+    )
+    this.#keyStatus = {
+      hasKeys: holders.length > 0,
+      misplacedKeyHolders,
+      missingReplicas: this.#findMissingReplicas(),
+      lostKeyHolders,
+    }
+    return this.#keyStatus
+  }
+
+  #findMissingReplicas(): DhtId[] {
+    const { holdersOf } = this.groundTruth
+    if (holdersOf === undefined) return []
+    const latestVersions = new Map<DhtId, number>()
+    for (const n of this.#members.values())
+      for (const key of getPeerKeys(n))
+        latestVersions.set(key, Math.max(latestVersions.get(key) ?? 0, (n.keys[key] as OverlayStoredValue).version))
+    return [...latestVersions].flatMap(([key, version]) =>
+      holdersOf(key).filter((id) => this.#members.get(id)?.keys[key]?.version !== version),
+    )
+  }
+
+  #isKnownToOwner(key: DhtId, n: OverlayPeer, holder: DhtId): boolean {
+    const owner = this.#members.get(this.groundTruth.ownerOf(key) ?? -1)
+    if (owner === undefined) return false
+    return (
+      (owner.keys[key]?.version ?? -1) >= (n.keys[key] as OverlayStoredValue).version ||
+      this.overlay.pointers?.(owner)[key]?.includes(holder) === true
+    )
+  }
+}
+
+const viewsByWorld = new WeakMap<LiveWorld<OverlayPeer>, OverlayGlobalView>()
+
+/** Returns the up-to-date global view of a running world. The view is cached per world. */
+export function getOverlayGlobalView(world: LiveWorld<OverlayPeer>): OverlayGlobalView {
+  const view = viewsByWorld.get(world)?.catchUp(world) ?? new OverlayGlobalView(world, world.steps)
+  viewsByWorld.set(world, view)
+  return view
+}

@@ -1,0 +1,271 @@
+import {
+  callSegment,
+  changeSegment,
+  errorSegment,
+  keySegment,
+  nodeSegment,
+  type Sentence,
+  say,
+} from '../../../engine/kernel/role.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../../dht/lookupResults.ts'
+import { ownDhtId } from '../../dht/pendingRequests.ts'
+import { getOverlayAnswerMilestone } from '../answerMilestone.ts'
+import { formatOverlayTask, type OverlayContext, type OverlayMessageOf } from '../messages.ts'
+import { formatShortNodeList, mentionOverlayNodes, mentionSelf } from '../narrationText.ts'
+import {
+  awaitOverlayReply,
+  EMPTY_LIST,
+  type OverlayStoredValue,
+  type OverlayTask,
+  releaseOverlayKey,
+  storeOverlayKey,
+} from '../peer.ts'
+import {
+  closestByXor,
+  findClosestContacts,
+  type KademliaCandidate,
+  type KademliaLookup,
+  type KademliaMaintenanceTask,
+  type KademliaState,
+  xorDistance,
+} from './buckets.ts'
+
+/** Returns the k closest candidates of a lookup that have not timed out. */
+export const getClosestCandidates = ({ candidates }: KademliaLookup, k: number): KademliaCandidate[] =>
+  candidates.filter(({ status }) => status !== 'silent').slice(0, k)
+
+/** Whether a lookup is background maintenance, which the user does not need to watch. */
+export const isMaintenanceLookup = ({ errand }: KademliaLookup): boolean =>
+  errand.do === 'refresh' || errand.do === 'republish'
+
+export const findKademliaLookup = (n: KademliaState, number: number): KademliaLookup | undefined =>
+  n.underWay?.find((item) => item.number === number)
+
+const idsOf = (candidates: readonly KademliaCandidate[]): DhtId[] => candidates.map(({ id }) => id)
+
+/**
+ * Starts `n.lookup(key)`. This function and the other lookup steps return the lookup if it has finished, and otherwise
+ * undefined.
+ */
+export function startKademliaLookup(
+  n: KademliaState,
+  task: OverlayTask,
+  chore: KademliaMaintenanceTask | undefined,
+  ctx: OverlayContext,
+): KademliaLookup | undefined {
+  const self = ownDhtId(ctx)
+  // A node that looks for contacts is not a candidate itself. A node that looks for a key may be among the closest
+  // nodes.
+  const seeksOthers = task.do === 'join' || task.do === 'refresh'
+  const candidates: KademliaCandidate[] = seeksOthers ? [] : [{ id: self, via: self, status: 'answered' }]
+  // A lookup is identified by the number of its first request.
+  const lookup = addCandidates(
+    { number: (n.requests ?? 0) + 1, errand: task, chore, candidates },
+    findClosestContacts(n, self, task.key),
+    self,
+  )
+  const own = task.do === 'get' ? n.keys[task.key] : undefined
+  if (own !== undefined) return finishLookup(n, lookup, self, own.value, ctx)
+  ctx.explain?.({ line: 'lookup.best', value: formatShortNodeList(idsOf(getClosestCandidates(lookup, n.rules.k))) })
+  return advance(n, lookup, ctx)
+}
+
+function addCandidates(lookup: KademliaLookup, ids: readonly DhtId[], via: DhtId): KademliaLookup {
+  const { candidates, errand } = lookup
+  const fresh = ids
+    .filter((id) => !candidates.some((candidate) => candidate.id === id))
+    .map((id): KademliaCandidate => ({ id, via, status: 'heard' }))
+  if (fresh.length === 0) return lookup
+  return {
+    ...lookup,
+    candidates: [...candidates, ...fresh].sort((a, b) => xorDistance(a.id, errand.key) - xorDistance(b.id, errand.key)),
+  }
+}
+
+function withCandidateStatus(
+  lookup: KademliaLookup,
+  ids: readonly DhtId[],
+  status: KademliaCandidate['status'],
+): KademliaLookup {
+  return {
+    ...lookup,
+    candidates: lookup.candidates.map((candidate) =>
+      ids.includes(candidate.id) ? { ...candidate, status } : candidate,
+    ),
+  }
+}
+
+function replaceLookup(n: KademliaState, number: number, ...lookup: KademliaLookup[]): undefined {
+  n.underWay = Object.freeze([...(n.underWay ?? EMPTY_LIST).filter((item) => item.number !== number), ...lookup])
+}
+
+function advance(n: KademliaState, lookup: KademliaLookup, ctx: OverlayContext): KademliaLookup | undefined {
+  const { errand, number, candidates } = lookup
+  const best = getClosestCandidates(lookup, n.rules.k)
+  if (best.every(({ status }) => status === 'answered')) {
+    return errand.item === undefined
+      ? finishLookup(n, lookup, best[0]?.id, null, ctx)
+      : storeAt(n, lookup, idsOf(best), errand.item, ctx)
+  }
+  const free = n.rules.alpha - candidates.filter(({ status }) => status === 'asked').length
+  const next = idsOf(best.filter(({ status }) => status === 'heard').slice(0, free))
+  const kind = errand.do === 'get' ? 'find_value' : 'find_node'
+  for (const id of next)
+    ctx.send(id, {
+      kind,
+      key: errand.key,
+      isUpkeep: isMaintenanceLookup(lookup),
+      request: awaitOverlayReply(n, id, { for: 'find', search: number }, ctx),
+    })
+  if (next.length === 0) ctx.explain?.({ line: 'lookup.while', value: 'waiting' })
+  else
+    ctx.explain?.({
+      line: 'lookup.ask',
+      value: formatShortNodeList(next),
+      sends: say`sends ${callSegment(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${mentionOverlayNodes(next)}`,
+    })
+  return replaceLookup(n, number, withCandidateStatus(lookup, next, 'asked'))
+}
+
+export function handleKademliaFindReply(
+  n: KademliaState,
+  lookup: KademliaLookup,
+  message: OverlayMessageOf<'nodes' | 'value'>,
+  from: DhtId,
+  ctx: OverlayContext,
+): KademliaLookup | undefined {
+  if (message.kind === 'value') {
+    const read = message.value
+    n.waiting = Object.freeze(
+      n.waiting?.map((item) => (item.for === 'find' && item.search === lookup.number ? { ...item, read } : item)),
+    )
+    return finishLookup(n, lookup, from, read, ctx)
+  }
+  const merged = addCandidates(withCandidateStatus(lookup, [from], 'answered'), message.nodes, from)
+  if (ctx.explain !== undefined) {
+    const best = getClosestCandidates(merged, n.rules.k)
+    const nearer = idsOf(best.filter(({ via }) => via === from))
+    ctx.explain({
+      line: 'lookup.merge',
+      value: formatShortNodeList(idsOf(best)),
+      says:
+        nearer.length === 0
+          ? say`${mentionSelf(ctx)} finds no closer nodes in the reply from node ${nodeSegment(from)}`
+          : say`${mentionSelf(ctx)} learns about ${mentionOverlayNodes(nearer)} from node ${nodeSegment(from)}`,
+    })
+  }
+  return advance(n, merged, ctx)
+}
+
+/** Marks a candidate as unresponsive. Contacts that were not among the k closest can take its place. */
+export function handleKademliaFindTimeout(
+  n: KademliaState,
+  lookup: KademliaLookup,
+  unresponsiveId: DhtId,
+  ctx: OverlayContext,
+): KademliaLookup | undefined {
+  const without = withCandidateStatus(lookup, [unresponsiveId], 'silent')
+  return advance(
+    n,
+    addCandidates(
+      without,
+      findClosestContacts(n, ownDhtId(ctx), lookup.errand.key, getUnresponsiveIds(without)),
+      ownDhtId(ctx),
+    ),
+    ctx,
+  )
+}
+
+const getUnresponsiveIds = ({ candidates }: KademliaLookup): DhtId[] =>
+  idsOf(candidates.filter(({ status }) => status === 'silent'))
+
+function storeAt(
+  n: KademliaState,
+  lookup: KademliaLookup,
+  nearest: readonly DhtId[],
+  item: OverlayStoredValue,
+  ctx: OverlayContext,
+): KademliaLookup | undefined {
+  const { errand, number } = lookup
+  const others = nearest.filter((id) => id !== ctx.self)
+  const isReplicaHolder = others.length < nearest.length
+  if ((isReplicaHolder || errand.key in n.keys) && storeOverlayKey(n, errand.key, item))
+    ctx.explain?.({ says: say`${mentionSelf(ctx)} ${changeSegment('stores')} a replica of ${keySegment(errand.key)}` })
+  for (const id of others)
+    ctx.send(id, {
+      kind: 'store',
+      key: errand.key,
+      item,
+      request: awaitOverlayReply(n, id, { for: 'store', search: number }, ctx),
+    })
+  if (others.length > 0)
+    ctx.explain?.({
+      line: 'put.send',
+      value: formatShortNodeList(nearest),
+      sends: say`sends ${callSegment(`STORE(${errand.key})`)} to ${mentionOverlayNodes(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
+    })
+  return handleKademliaStoreResult(n, lookup, isReplicaHolder ? [ownDhtId(ctx)] : EMPTY_LIST, ctx)
+}
+
+/** Handles the end of a STORE request. `holders` are the nodes that confirmed it, and is empty after a timeout. */
+export function handleKademliaStoreResult(
+  n: KademliaState,
+  lookup: KademliaLookup,
+  holders: readonly DhtId[],
+  ctx: OverlayContext,
+): KademliaLookup | undefined {
+  const { errand, number } = lookup
+  const stored = [...(lookup.stored ?? EMPTY_LIST), ...holders]
+  if (n.waiting?.some((item) => item.for === 'store' && item.search === number))
+    return replaceLookup(n, number, { ...lookup, stored })
+  // Delete the local replica once k closer nodes have the key. In the paper, such a replica expires instead.
+  const isSurplus = stored.length === n.rules.k && !stored.includes(ownDhtId(ctx))
+  if (isSurplus && releaseOverlayKey(n, errand))
+    ctx.explain?.({ says: say`It ${changeSegment('deletes its own replica')}` })
+  return finishLookup(n, lookup, closestByXor(stored, errand.key, 1)[0], null, ctx)
+}
+
+function finishLookup(
+  n: KademliaState,
+  lookup: KademliaLookup,
+  owner: DhtId | undefined,
+  value: string | null,
+  ctx: OverlayContext,
+): KademliaLookup {
+  const { errand, number } = lookup
+  replaceLookup(n, number)
+  if (errand.operation === undefined) return lookup
+  const answer: DhtLookupResult =
+    owner === undefined
+      ? FAILED_DHT_LOOKUP
+      : {
+          owner,
+          value,
+          path: getReferralPath(owner, lookup, ownDhtId(ctx)),
+          timeouts: getUnresponsiveIds(lookup).length,
+        }
+  ctx.reply(errand.operation, answer)
+  ctx.announce?.({
+    line: 'lookup.return',
+    value: value ?? `${owner ?? 'nobody'}`,
+    says: describeOutcome(errand, answer, ctx),
+    milestone: getOverlayAnswerMilestone(errand, answer),
+  })
+  return lookup
+}
+
+function describeOutcome(task: OverlayTask, { owner, value }: DhtLookupResult, ctx: OverlayContext): Sentence {
+  if (owner === null)
+    return say`${mentionSelf(ctx)} reports that ${callSegment(formatOverlayTask(task))} ${errorSegment('failed')}`
+  if (value !== null)
+    return say`${mentionSelf(ctx)} receives the value ${value} for ${keySegment(task.key)} from node ${nodeSegment(owner)}`
+  return say`${task.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${nodeSegment(owner)} is closest to ${keySegment(task.key)}`
+}
+
+/** Returns the chain of referrals from the searching node to a candidate. Each hop in it is one round trip. */
+function getReferralPath(id: DhtId, lookup: KademliaLookup, self: DhtId): DhtId[] {
+  if (id === self) return [self]
+  const { via } = lookup.candidates.find((candidate) => candidate.id === id) as KademliaCandidate
+  return [...getReferralPath(via, lookup, self), id]
+}

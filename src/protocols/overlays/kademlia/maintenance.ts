@@ -1,0 +1,114 @@
+import { callSegment, keySegment, say } from '../../../engine/kernel/role.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { ownDhtId } from '../../dht/pendingRequests.ts'
+import { isInIdRange } from '../idRanges.ts'
+import type { OverlayContext } from '../messages.ts'
+import { overlayMilestones } from '../milestones.ts'
+import { mentionOverlayNodes, mentionSelf, withoutNarration } from '../narrationText.ts'
+import { awaitOverlayReply, EMPTY_LIST, getPeerKeys, hasPendingRequestFor, type OverlayTask } from '../peer.ts'
+import { isOverlayLineEnabled } from '../settings.ts'
+import {
+  getBucketIndex,
+  getBucketRange,
+  type KademliaLookup,
+  type KademliaMaintenanceTask,
+  type KademliaState,
+  recordKademliaContact,
+  relaxedBucketCount,
+} from './buckets.ts'
+import { startKademliaLookup } from './lookup.ts'
+
+export function startKademliaJoin(n: KademliaState, via: DhtId, ctx: OverlayContext): void {
+  recordKademliaContact(n, ownDhtId(ctx), via)
+  ctx.announce?.({
+    line: 'join.ask',
+    value: `w = ${via}`,
+    says: say`${mentionSelf(ctx)} joins by looking up its own ID`,
+    milestone: overlayMilestones.sendJoin(ownDhtId(ctx), via),
+  })
+  n.upkeep = Object.freeze([{ do: 'findSelf' }])
+  runKademliaMaintenance(n, ctx)
+}
+
+export function startKademliaRepair(n: KademliaState, extraContacts: readonly DhtId[], ctx: OverlayContext): void {
+  const contacts = [...new Set([...n.buckets.flat(), ...extraContacts])]
+  n.upkeep = Object.freeze([
+    { do: 'findSelf' },
+    ...getPeerKeys(n).map((item): KademliaMaintenanceTask => ({ do: 'republish', key: item })),
+  ])
+  ctx.explain?.({
+    line: 'repair.probe',
+    says: say`${mentionSelf(ctx)} runs repair() to check that its contacts are alive`,
+  })
+  pingKademliaContacts(n, contacts, ctx)
+  runKademliaMaintenance(n, ctx)
+}
+
+export function pingKademliaContacts(n: KademliaState, ids: readonly DhtId[], ctx: OverlayContext): void {
+  for (const id of ids) ctx.send(id, { kind: 'ping', request: awaitOverlayReply(n, id, { for: 'probe' }, ctx) })
+  if (ids.length > 0) ctx.explain?.({ sends: say`sends ${callSegment('PING')} to ${mentionOverlayNodes(ids)}` })
+}
+
+/**
+ * If a maintenance lookup has just finished, starts the next maintenance task. `lookup` is undefined if no lookup has
+ * finished.
+ */
+export function afterKademliaLookup(n: KademliaState, lookup: KademliaLookup | undefined, ctx: OverlayContext): void {
+  if (lookup?.chore === undefined) return
+  n.upkeep = Object.freeze([...getFollowUpTasks(n, lookup, ownDhtId(ctx)), ...(n.upkeep ?? EMPTY_LIST)])
+  runKademliaMaintenance(n, ctx)
+}
+
+/** Runs the maintenance lookups one at a time, after all pings have been answered or have timed out. */
+export function runKademliaMaintenance(n: KademliaState, ctx: OverlayContext): void {
+  if (hasPendingRequestFor(n, 'probe')) return
+  const [chore, ...later] = n.upkeep ?? EMPTY_LIST
+  if (chore === undefined || n.buckets.every((bucket) => bucket.length === 0)) {
+    delete n.upkeep
+    return
+  }
+  n.upkeep = Object.freeze(later)
+  const task = createLookupTask(n, chore, ctx)
+  afterKademliaLookup(n, startKademliaLookup(n, task, chore, task.do === 'join' ? ctx : withoutNarration(ctx)), ctx)
+}
+
+function createLookupTask(n: KademliaState, chore: KademliaMaintenanceTask, ctx: OverlayContext): OverlayTask {
+  switch (chore.do) {
+    case 'findSelf':
+      if (n.isMember) ctx.explain?.({ line: 'repair.refresh', sends: say`looks up its own ID` })
+      return { do: n.isMember ? 'refresh' : 'join', key: ownDhtId(ctx) }
+    case 'refresh': {
+      const id = chore.range.low + ctx.choose(chore.range.size)
+      ctx.explain?.({
+        line: 'join.refresh',
+        value: `${id}`,
+        sends: say`looks up ID ${id} to refresh bucket ${getBucketIndex(ownDhtId(ctx), id)}`,
+      })
+      return { do: 'refresh', key: id }
+    }
+    case 'republish':
+      ctx.explain?.({ line: 'repair.keys', value: `${chore.key}`, sends: say`republishes ${keySegment(chore.key)}` })
+      return { do: 'republish', key: chore.key, item: n.keys[chore.key] }
+  }
+}
+
+/**
+ * Refreshes the bucket of the nearest neighbor and all buckets farther away. The node must meet every node of its nearest
+ * subtree. One lookup finds only k nodes, so a range there that may have more is split and refreshed again (section 2.4).
+ */
+function getFollowUpTasks(n: KademliaState, lookup: KademliaLookup, self: DhtId): KademliaMaintenanceTask[] {
+  const { k, bits } = n.rules
+  const { chore } = lookup
+  if (chore?.do === 'findSelf' && isOverlayLineEnabled(n.rules, 'join.refresh')) {
+    const first = n.buckets.findIndex((bucket) => bucket.length > 0)
+    return Array.from({ length: first < 0 ? 0 : bits - first }, (_, i) => ({
+      do: 'refresh',
+      range: getBucketRange(self, first + i),
+    }))
+  }
+  if (chore?.do !== 'refresh') return []
+  const { low, size } = chore.range
+  if (getBucketIndex(self, low) >= relaxedBucketCount(n)) return []
+  const mayHaveMore = size > k && lookup.candidates.filter(({ id }) => isInIdRange(id, chore.range)).length >= k
+  return mayHaveMore ? [low, low + size / 2].map((half) => ({ ...chore, range: { low: half, size: size / 2 } })) : []
+}

@@ -1,0 +1,51 @@
+import type { Microseconds } from '../../engine/kernel/time.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
+import type { OverlayConfig } from './config.ts'
+
+/** The settings that all nodes of an overlay share. */
+export interface OverlaySettings
+  extends Pick<OverlayConfig, 'overlay' | 'bits' | 'dimensions' | 'digitBits' | 'leaves' | 'backups' | 'k' | 'alpha'> {
+  readonly timeout_us: Microseconds
+  /** The lines of the listing that the user has disabled. */
+  readonly without: readonly string[]
+}
+
+export function getOverlaySettings({
+  config,
+  network,
+  without = [],
+}: Pick<Scenario, 'config' | 'network' | 'without'>): OverlaySettings {
+  const { overlay, bits, dimensions, digitBits, leaves, backups, k, alpha } = config as OverlayConfig
+  const timeout_us = dhtRequestTimeoutFor(network.latency_ms)
+  return Object.freeze({
+    overlay,
+    bits,
+    dimensions,
+    digitBits,
+    leaves,
+    backups,
+    k,
+    alpha,
+    timeout_us,
+    without,
+  })
+}
+
+/** The lines of the listing that the user can disable. */
+export const OVERLAY_OPTIONAL_LINES = [
+  'route.retry',
+  'repair.forget',
+  'split.update',
+  'repair.takeover',
+  'join.announce',
+  'publish.pointer',
+  'insert.multicast',
+  'join.refresh',
+  'seen.relax',
+] as const
+
+export const isOverlayLineEnabled = (
+  { without }: OverlaySettings,
+  line: (typeof OVERLAY_OPTIONAL_LINES)[number],
+): boolean => !without.includes(line)

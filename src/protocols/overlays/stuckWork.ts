@@ -1,0 +1,99 @@
+import { callSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
+import { liveDhtNodes } from '../dht/liveNodes.ts'
+import { toCheckedDhtLookup } from '../dht/lookupResults.ts'
+import { OverlayGlobalView } from './globalView.ts'
+import { mentionOverlayNodes } from './narrationText.ts'
+import type { OverlayPeer } from './peer.ts'
+
+type TrialRun = (actions: readonly ScenarioAction[]) => World<OverlayPeer> | undefined
+
+/**
+ * In a larger overlay, repair is suggested without simulating it first, because that would block the page for too long.
+ */
+const MAX_TRIAL_NODES = 32
+const MAX_REPAIR_ROUNDS = 4
+
+/** Returns the work that is unfinished at the end of a run, with suggested remedies. */
+export function findOverlayStuckWork(world: World<OverlayPeer>, trial: TrialRun): StuckWork[] {
+  const view = new OverlayGlobalView(world)
+  const [member] = sortIdsAscending(view.members.keys())
+  if (member === undefined)
+    return [
+      {
+        says: say`All member nodes have crashed`,
+        remedy: { label: 'Recover all', actions: [{ do: 'recover', node: 'all' }] },
+      },
+    ]
+  const nonMembers = liveDhtNodes(world).filter((id) => !view.members.has(id))
+  const outdated = findOutdatedNodes(view)
+  const found: StuckWork[] = [
+    ...(outdated.length === 0 ? [] : [suggestRepair(view, outdated, member, trial)]),
+    ...nonMembers.map((id) => ({
+      says: say`Node ${nodeSegment(id)} has not joined`,
+      remedy: { label: `Retry the join of node ${id}`, actions: [{ do: 'join', node: id, via: member }] },
+    })),
+    ...findUnansweredRequests(view, member),
+  ]
+  if (found.length === 0 || world.networkPartition === undefined) return found
+  return [
+    {
+      says: say`The network is partitioned`,
+      remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] },
+    },
+  ]
+}
+
+function findOutdatedNodes(view: OverlayGlobalView): DhtId[] {
+  const properties = [...view.overlay.properties, 'NoDeadEntries' as const]
+  return sortIdsAscending(
+    new Set([
+      ...properties.flatMap((name) => [...view.violatorsOf(name)]),
+      ...view.keyStatus.misplacedKeyHolders,
+      ...view.keyStatus.missingReplicas,
+    ]),
+  )
+}
+
+function suggestRepair(view: OverlayGlobalView, outdated: readonly DhtId[], via: DhtId, trial: TrialRun): StuckWork {
+  const says = say`Routing tables or keys are out of date at ${mentionOverlayNodes(outdated)}`
+  const repair: ScenarioAction = { do: 'repair', node: 'all' }
+  if (view.members.size > MAX_TRIAL_NODES) return { says, remedy: { label: 'Repair all', actions: [repair] } }
+  for (const [label, action] of [
+    ['Repair all', repair],
+    [`Repair all via node ${via}`, { ...repair, via }],
+  ] as const) {
+    for (
+      let actions: ScenarioAction[] = [action];
+      actions.length <= MAX_REPAIR_ROUNDS;
+      actions = [...actions, action]
+    ) {
+      const after = trial(actions)
+      if (after !== undefined && findOutdatedNodes(new OverlayGlobalView(after)).length === 0)
+        return { says, remedy: { label, actions } }
+    }
+  }
+  return { says }
+}
+
+/** Returns the requests that got no answer, except those that were repeated later. */
+function findUnansweredRequests({ world, members }: OverlayGlobalView, member: DhtId): StuckWork[] {
+  const latest = new Map(world.operations.map(toCheckedDhtLookup).map((item) => [`${item.do}(${item.key})`, item]))
+  return [...latest].flatMap(([requestText, { do: verb, key: asked, from, owner }]) => {
+    if (owner !== null) return []
+    const says = say`${callSegment(requestText)} from node ${nodeSegment(from)} got no reply`
+    // Offer no retry for a put, because the user must enter the value again.
+    return verb === 'put'
+      ? { says }
+      : {
+          says,
+          remedy: {
+            label: 'Retry',
+            actions: [{ do: verb, key: asked, from: members.has(from) ? from : member }],
+          },
+        }
+  })
+}

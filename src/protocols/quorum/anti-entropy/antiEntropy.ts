@@ -1,0 +1,265 @@
+import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
+import { quorumMilestones } from '../milestones.ts'
+import { formatQuorumCount } from '../narrationText.ts'
+import type { QuorumSettings } from '../settings.ts'
+import {
+  cloneReplicaValue,
+  hasNewerVersion,
+  haveSameVersions,
+  mergeNewestVersions,
+  type ReplicaValue,
+} from '../versions.ts'
+import {
+  type AntiEntropyContext,
+  type AntiEntropySession,
+  acceptComparisonMessage,
+  beginMerkleComparison,
+  belongsToComparison,
+  countAntiEntropyMessage,
+  getSharedKeyValues,
+  isLaterComparison,
+  recordHashResults,
+} from './comparison.ts'
+import { getMerkleChildren, getMerkleLeaf, getMerkleLevel, MERKLE_ROOT_PATH } from './merkle.ts'
+import type { AntiEntropyMessage, MerkleComparison } from './messages.ts'
+
+type HashesMessage = Extract<AntiEntropyMessage, { kind: 'tree' }>
+type ValuesMessage = Extract<AntiEntropyMessage, { kind: 'copies' }>
+
+/**
+ * `n.antiEntropy(m)` (Dynamo 2007, section 4.7): starts a comparison by sending the root hash over the keys that both
+ * replicas store.
+ */
+export function startAntiEntropy(
+  n: QuorumReplicaState,
+  other: QuorumNodeName,
+  periodic: boolean,
+  quorum: QuorumSettings,
+  ctx: AntiEntropyContext,
+): void {
+  n.rounds++
+  const session = { by: ctx.self as QuorumNodeName, round: n.rounds, periodic }
+  const comparison = beginMerkleComparison(n, other, session, { messages: 0, hashes: 0, copies: 0 }, quorum, ctx)
+  sendHashes(comparison, [MERKLE_ROOT_PATH], session, ctx)
+  ctx.announce?.({
+    line: 'sync.start',
+    value: comparison.tree[MERKLE_ROOT_PATH] as string,
+    says: say`Replica ${nodeSegment(ctx.self)} starts anti-entropy with ${nodeSegment(other)} for ${formatQuorumCount(comparison.keys, 'key')}`,
+    sends: say`sends the ${callSegment('root hash')} of its Merkle tree`,
+    ...(periodic ? {} : { milestone: quorumMilestones.startSync(ctx.self, other) }),
+  })
+}
+
+/**
+ * Compares received hashes with the local tree. For a hash that differs, replies with the hashes of its children or, at
+ * a leaf, with the leaf's values.
+ */
+export function handleMerkleHashes(
+  n: QuorumReplicaState,
+  message: HashesMessage,
+  from: QuorumNodeName,
+  quorum: QuorumSettings,
+  ctx: AntiEntropyContext,
+): void {
+  // Do not restart a comparison that is already known, or that a later one between the same two replicas has replaced.
+  const isKnown = n.comparisons.some(
+    (comparison) => belongsToComparison(comparison, message, from) || isLaterComparison(comparison, message, from),
+  )
+  if (message.level === 0 && !isKnown) beginMerkleComparison(n, from, message, message.spent, quorum, ctx)
+  const comparison = acceptComparisonMessage(n, message, from, ctx)
+  if (comparison === undefined) return
+  const paths = Object.keys(message.hashes)
+  recordHashResults(
+    comparison,
+    paths.map((path) => path.slice(0, -1)),
+  )
+  const different = paths.filter((path) => message.hashes[path] !== comparison.tree[path])
+  for (const path of paths) comparison.compared[path] = different.includes(path) ? 'different' : 'same'
+  ctx.explain?.({
+    line: 'sync.if',
+    value: hashText(paths, message, comparison),
+    outcome: different.length > 0,
+  })
+  if (different.length === 0) return replyInSync(comparison, message, from, ctx)
+  const where = message.level === 0 ? 'the root hash' : `${different.length} of ${paths.length} hashes`
+  const says = say`Replica ${nodeSegment(ctx.self)} compares Merkle trees with ${nodeSegment(from)} and finds that ${changeSegment(`${where} ${different.length === 1 ? 'differs' : 'differ'}`)}`
+  if (message.level < comparison.depth) {
+    const children = different.flatMap(getMerkleChildren)
+    sendHashes(comparison, children, message, ctx)
+    ctx.explain?.({
+      line: 'sync.down',
+      value: `${children.length} hashes`,
+      says,
+      sends: say`sends the ${callSegment(`${children.length} hashes`)} of the next tree level`,
+    })
+    return
+  }
+  const copies = getValuesInLeaves(n, different, from, quorum, ctx)
+  sendValues(comparison, different, copies, false, message, ctx)
+  const leaves = different.length === 1 ? 'that leaf' : 'those leaves'
+  ctx.explain?.({
+    line: 'sync.leaf',
+    value: formatQuorumCount(copies.length, 'key'),
+    says,
+    sends:
+      copies.length === 0
+        ? say`replies that it has ${callSegment('no values')} in ${leaves}`
+        : say`sends its ${formatQuorumCount(copies.length, 'value')} in ${leaves}`,
+  })
+}
+
+/** Shows both hashes if only one tree node is compared, and otherwise the number of hashes. */
+function hashText(paths: readonly string[], { hashes }: HashesMessage, { tree }: MerkleComparison): string {
+  const [path] = paths
+  return paths.length === 1 && path !== undefined ? `${hashes[path]} ≠ ${tree[path]}` : `${paths.length} hashes`
+}
+
+function replyInSync(
+  comparison: MerkleComparison,
+  { by, round, periodic }: AntiEntropySession,
+  to: QuorumNodeName,
+  ctx: AntiEntropyContext,
+): void {
+  comparison.done = true
+  ctx.send(to, { kind: 'inSync', by, round, periodic, spent: countAntiEntropyMessage(comparison, 0, 0) })
+  ctx.announce?.({
+    line: 'sync.same',
+    says: say`Replica ${nodeSegment(ctx.self)} finds that its hash matches the hash from ${nodeSegment(to)}, so their data is the same`,
+    sends: say`replies ${callSegment('“in sync”')}`,
+    ...(periodic ? { routine: true as const } : { milestone: quorumMilestones.inSync(ctx.self, to) }),
+  })
+}
+
+/**
+ * Handles the reply that the other replica had nothing newer. Either replica may have received new writes since the
+ * comparison.
+ */
+export function handleInSyncReply(
+  n: QuorumReplicaState,
+  message: Extract<AntiEntropyMessage, { kind: 'inSync' }>,
+  from: QuorumNodeName,
+  ctx: AntiEntropyContext,
+): void {
+  const comparison = acceptComparisonMessage(n, message, from, ctx)
+  if (comparison === undefined) return
+  const isRoot = comparison.asked.length > 0
+  recordHashResults(comparison, [])
+  comparison.done = true
+  ctx.announce?.({
+    line: 'sync.same',
+    says: say`Replica ${nodeSegment(ctx.self)} learns that ${nodeSegment(from)} has ${isRoot ? 'the same data' : 'nothing newer'}. ${describeTraffic(comparison)}`,
+    ...(message.periodic ? { routine: true as const } : {}),
+  })
+}
+
+/**
+ * Handles the values of the leaves that differ: stores the newer values and sends back the values that the other
+ * replica lacks.
+ */
+export function handleAntiEntropyValues(
+  n: QuorumReplicaState,
+  message: ValuesMessage,
+  from: QuorumNodeName,
+  quorum: QuorumSettings,
+  ctx: AntiEntropyContext,
+): void {
+  const comparison = acceptComparisonMessage(n, message, from, ctx)
+  if (comparison === undefined) return
+  recordHashResults(comparison, message.leaves)
+  const changes: string[] = []
+  for (const { key, copy } of message.copies) {
+    const old = n.copies[key]
+    if (!hasNewerVersion(copy, old)) continue
+    const next = mergeNewestVersions([old, copy]) as ReplicaValue
+    n.copies[key] = next
+    comparison.repaired.push(key)
+    changes.push(`key ${key} from ${formatReplicaValue(old)} to ${formatReplicaValue(next)}`)
+  }
+  comparison.keys = Math.max(comparison.keys, getSharedKeyValues(n, ctx.self as QuorumNodeName, from, quorum).length)
+  comparison.done = true
+  const says = describeUpdates(ctx.self as QuorumNodeName, changes)
+  if (message.reply) {
+    ctx.announce?.({
+      line: 'sync.merge',
+      value: formatQuorumCount(changes.length, 'key'),
+      says: say`${says}. ${describeTraffic(comparison)}`,
+      milestone: quorumMilestones.syncDone(ctx.self, from),
+    })
+    return
+  }
+  const theirs = new Map(message.copies.map(({ key, copy }) => [key, copy]))
+  const missing = getValuesInLeaves(n, message.leaves, from, quorum, ctx).filter(
+    ({ key, copy }) => !haveSameVersions(theirs.get(key), copy),
+  )
+  const { by, round, periodic } = message
+  if (missing.length > 0) sendValues(comparison, message.leaves, missing, true, message, ctx)
+  else ctx.send(from, { kind: 'inSync', by, round, periodic, spent: countAntiEntropyMessage(comparison, 0, 0) })
+  ctx.explain?.({
+    line: 'sync.merge',
+    value: formatQuorumCount(changes.length, 'key'),
+    says,
+    sends:
+      missing.length > 0
+        ? say`sends ${callSegment(formatQuorumCount(missing.length, 'newer value'))} back to ${nodeSegment(from)}`
+        : say`has no newer values for ${nodeSegment(from)}, so it replies ${callSegment('“in sync”')}`,
+  })
+}
+
+function describeUpdates(self: QuorumNodeName, changes: readonly string[]): Sentence {
+  if (changes.length === 0) return say`Replica ${nodeSegment(self)} finds no newer values to store`
+  if (changes.length === 1) return say`Replica ${nodeSegment(self)} updates ${changeSegment(changes[0] as string)}`
+  return say`Replica ${nodeSegment(self)} updates ${changeSegment(`${changes.length} keys`)}`
+}
+
+function getValuesInLeaves(
+  n: QuorumReplicaState,
+  leaves: readonly string[],
+  other: QuorumNodeName,
+  quorum: QuorumSettings,
+  ctx: AntiEntropyContext,
+): { key: string; copy: ReplicaValue }[] {
+  return getSharedKeyValues(n, ctx.self as QuorumNodeName, other, quorum)
+    .filter(([key]) => leaves.includes(getMerkleLeaf(key, quorum.merkleDepth)))
+    .map(([key, copy]) => ({ key, copy: cloneReplicaValue(copy) }))
+}
+
+function sendHashes(
+  comparison: MerkleComparison,
+  paths: readonly string[],
+  { by, round, periodic }: AntiEntropySession,
+  ctx: AntiEntropyContext,
+): void {
+  comparison.asked = [...paths]
+  const hashes = Object.fromEntries(paths.map((path) => [path, comparison.tree[path] as string]))
+  const level = getMerkleLevel(paths[0] as string)
+  const spent = countAntiEntropyMessage(comparison, paths.length, 0)
+  ctx.send(comparison.with, { kind: 'tree', by, round, periodic, level, hashes, spent })
+}
+
+function sendValues(
+  comparison: MerkleComparison,
+  leaves: readonly string[],
+  copies: { key: string; copy: ReplicaValue }[],
+  reply: boolean,
+  { by, round, periodic }: AntiEntropySession,
+  ctx: AntiEntropyContext,
+): void {
+  const spent = countAntiEntropyMessage(comparison, 0, copies.length)
+  ctx.send(comparison.with, {
+    kind: 'copies',
+    by,
+    round,
+    periodic,
+    leaves: [...leaves],
+    copies,
+    reply,
+    spent,
+  })
+}
+
+/** Compares the data that anti-entropy sent with the data that a full transfer would send. */
+function describeTraffic({ spent, keys }: MerkleComparison): string {
+  const hashes = `${spent.hashes} ${spent.hashes === 1 ? 'hash' : 'hashes'}`
+  return `Anti-entropy sent ${hashes} and ${formatQuorumCount(spent.copies, 'value')}; a full transfer would send ${formatQuorumCount(keys, 'value')}`
+}

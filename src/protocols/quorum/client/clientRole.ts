@@ -1,0 +1,113 @@
+import {
+  callSegment,
+  changeSegment,
+  type HandlerContext,
+  nodeSegment,
+  type Role,
+  say,
+} from '../../../engine/kernel/role.ts'
+import {
+  formatQuorumMessage,
+  type QuorumClientState,
+  type QuorumCommand,
+  type QuorumMessage,
+  type QuorumNodeName,
+  type QuorumTimer,
+} from '../messages.ts'
+import { quorumMilestones } from '../milestones.ts'
+import { formatQuorumCount, mentionClient, mentionClientAtStart } from '../narrationText.ts'
+import { createLeaderClientHandlers, startLeaderOperation } from '../scheme/leaderClient.ts'
+import type { QuorumSettings } from '../settings.ts'
+import {
+  handleGetAck,
+  handleGetRefusal,
+  handleGetTimeout,
+  handleReadResponse,
+  sendGetToFallbacks,
+  startQuorumGet,
+} from './getCoordinator.ts'
+import { findClientOperation } from './operations.ts'
+import {
+  handlePutAck,
+  handlePutRefusal,
+  handlePutTimeout,
+  sendPutToFallbacks,
+  startQuorumPut,
+} from './putCoordinator.ts'
+import { explainHintStored, sendStrictQuorumHints } from './strictQuorumHints.ts'
+
+type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
+
+/**
+ * Returns the client role. The client library coordinates its own operations (Dynamo 2007, section 6.4), so it talks to
+ * the replicas directly, as in CS162 slides 4 and 5.
+ */
+export function createQuorumClientRole(
+  quorum: QuorumSettings,
+): Role<QuorumClientState, QuorumMessage, QuorumTimer, QuorumCommand> {
+  const leaderHandlers = quorum.scheme === 'leader' ? createLeaderClientHandlers(quorum) : undefined
+  return {
+    onCommand(client, command, ctx) {
+      const isRequest = command.do === 'put' || command.do === 'get'
+      if (leaderHandlers !== undefined && isRequest) startLeaderOperation(client, command, quorum, ctx)
+      else if (command.do === 'put') startQuorumPut(client, command, quorum, ctx)
+      else if (command.do === 'get') startQuorumGet(client, command, quorum, ctx)
+      else if (command.do === 'skew') setClock(client, command.skew_us, ctx)
+    },
+
+    onMessage(client, message, from, ctx) {
+      if (leaderHandlers !== undefined) return leaderHandlers.onMessage(client, message, from, ctx)
+      if (message.kind !== 'ack' && message.kind !== 'refused' && message.kind !== 'answer') return
+      const op = findClientOperation(client, message.operation)
+      if (op === undefined) {
+        ctx.explain?.({
+          says: say`${mentionClientAtStart(ctx.self)} ignores the message ${callSegment(formatQuorumMessage(message))} from ${nodeSegment(from)}, because it no longer tracks that operation`,
+        })
+      } else if (op.do === 'put') {
+        if (message.kind === 'ack' && message.hintFor !== undefined)
+          explainHintStored(op, from as QuorumNodeName, message.hintFor, ctx)
+        else if (message.kind === 'ack')
+          handlePutAck(client, op, from as QuorumNodeName, message.hasNewer === true, ctx)
+        else if (message.kind === 'refused') handlePutRefusal(client, op, from as QuorumNodeName, quorum, ctx)
+      } else if (message.kind === 'answer')
+        handleReadResponse(client, op, from as QuorumNodeName, message.copy, quorum, ctx)
+      else if (message.kind === 'ack') handleGetAck(client, op, from as QuorumNodeName, message.hasNewer === true, ctx)
+      else handleGetRefusal(client, op, from as QuorumNodeName, ctx)
+    },
+
+    onTimer(client, timer, ctx) {
+      if (leaderHandlers !== undefined) return leaderHandlers.onTimer(client, timer, ctx)
+      const op = timer.operation === undefined ? undefined : findClientOperation(client, timer.operation)
+      if (timer.do === 'hint') {
+        if (op?.do === 'put') sendStrictQuorumHints(op, ctx)
+        return
+      }
+      if (op?.status !== 'pending') return
+      if (timer.do === 'standIn') {
+        if (op.do === 'put') sendPutToFallbacks(op, quorum, ctx)
+        else sendGetToFallbacks(op, quorum, ctx)
+      } else if (op.do === 'put') handlePutTimeout(client, op, quorum, ctx)
+      else handleGetTimeout(client, op, quorum, ctx)
+    },
+
+    onRecover(client, ctx) {
+      const pending = client.operations.filter(({ status }) => status === 'pending').length
+      client.operations = []
+      client.returned = []
+      if (pending === 0) return
+      ctx.explain?.({
+        says: say`${mentionClientAtStart(ctx.self)} recovers, but it ${changeSegment(`has lost track of ${formatQuorumCount(pending, 'pending operation')}`)}`,
+      })
+    },
+  }
+}
+
+function setClock(client: QuorumClientState, skew_us: number, ctx: ClientContext): void {
+  client.skew_us = skew_us
+  const skew_ms = Math.abs(skew_us) / 1000
+  const skewText = skew_us === 0 ? 'correct again' : `${skew_ms} ms ${skew_us > 0 ? 'ahead' : 'behind'}`
+  ctx.announce?.({
+    says: say`The clock of ${mentionClient(ctx.self)} is now ${changeSegment(skewText)}. The timestamps of its writes come from this clock`,
+    milestone: quorumMilestones.clockSkew(ctx.self, skew_us === 0 ? 'none' : skew_us > 0 ? 'ahead' : 'behind'),
+  })
+}

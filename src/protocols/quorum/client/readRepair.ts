@@ -1,0 +1,152 @@
+import { callSegment, changeSegment, type HandlerContext, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { QuorumGetState, QuorumMessage, QuorumNodeName, QuorumTimer, ReadRepairState } from '../messages.ts'
+import { formatReplicaValue } from '../messages.ts'
+import { formatQuorumCount, formatReplyProgress, mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
+import {
+  cloneReplicaValue,
+  hasNewerVersion,
+  haveSameVersions,
+  mergeNewestVersions,
+  type ReplicaValue,
+} from '../versions.ts'
+
+type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
+
+const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => callSegment(`get(${key})`)
+
+/**
+ * Sends the newest value in the background to the replicas that responded with an older one (Dynamo 2007, section 5).
+ * Runs after the get returns and after each late response, so the value may be newer than the get's result. Fallback
+ * nodes are skipped, because they are not replicas of the key.
+ */
+export function runAsyncReadRepair(op: QuorumGetState, ctx: ClientContext): void {
+  const best = mergeNewestVersions(op.answers.map(({ copy }) => copy))
+  if (best === null) return
+  const last = op.repair
+  const isNewValue = last === null || !haveSameVersions(last.copy, best)
+  const sent = isNewValue ? [] : last.to
+  const stale = op.answers
+    .filter(({ from, copy }) => op.replicas.includes(from) && !sent.includes(from) && hasNewerVersion(best, copy))
+    .map(({ from }) => from)
+  if (isNewValue) {
+    const isRevised = last !== null && last.to.length > 0
+    op.repair = { copy: best, to: stale, acks: [], refused: [], need: 0, ...(isRevised ? { isRevised } : {}) }
+  } else last.to.push(...stale)
+  if (stale.length === 0) return
+  sendRepair(op, best, stale, ctx)
+  ctx.explain?.({
+    line: 'get.repair',
+    value: stale.join(', '),
+    sends: say`sends ${callSegment(formatReplicaValue(best))} to ${mentionReplicas(stale)} as a read repair`,
+  })
+}
+
+/**
+ * Writes the newest value to W replicas before the get returns. With `isWriteBack`, the value goes to all N replicas
+ * and only acks count (Attiya, Bar-Noy and Dolev 1995). Otherwise, replicas that responded with the value already count
+ * and are not sent it.
+ */
+export function startBlockingReadRepair(
+  op: QuorumGetState,
+  copy: ReplicaValue,
+  need: number,
+  isWriteBack: boolean,
+  ctx: ClientContext,
+): ReadRepairState {
+  const have = op.answers.filter((reply) => !hasNewerVersion(copy, reply.copy)).map(({ from }) => from)
+  const to = isWriteBack ? [...op.replicas] : op.replicas.filter((name) => !have.includes(name))
+  const acks = isWriteBack ? [] : have.slice()
+  op.repair = { copy: cloneReplicaValue(copy), to, acks, refused: [], need }
+  sendRepair(op, copy, to, ctx)
+  const waits =
+    acks.length < need
+      ? ` and waits until ${formatQuorumCount(need, 'replica')} ${need === 1 ? 'has' : 'have'} the value`
+      : ''
+  ctx.explain?.({
+    line: 'get.repair',
+    value: formatReplicaValue(copy),
+    sends: isWriteBack
+      ? say`writes ${callSegment(formatReplicaValue(copy))} back to ${mentionReplicas(to)}${waits}`
+      : say`sends ${callSegment(formatReplicaValue(copy))} to ${mentionReplicas(to)}${waits}`,
+  })
+  return op.repair
+}
+
+function sendRepair(
+  { id, key }: Pick<QuorumGetState, 'id' | 'key'>,
+  copy: ReplicaValue,
+  to: readonly QuorumNodeName[],
+  ctx: ClientContext,
+) {
+  for (const name of to) ctx.send(name, { kind: 'repair', operation: id, key, copy: cloneReplicaValue(copy) })
+}
+
+/** Describes the value on the replicas that acked a repair, as far as the client knows. */
+export const formatRepairValue = ({ copy, isSuperseded }: ReadRepairState) =>
+  `the value ${formatReplicaValue(copy)}${isSuperseded ? ' or a newer one' : ''}`
+
+/** If the repair was sent twice, the ack may belong to the first value, so the text names no value. */
+function repairedText({ copy, isRevised }: ReadRepairState, hasNewer: boolean): string {
+  if (hasNewer) return 'a newer version'
+  return isRevised ? 'stored a repaired value' : `stored the value ${formatReplicaValue(copy)}`
+}
+
+/** The state of a get after an ack or a refusal of its repair. */
+export type ReadRepairOutcome = 'waits' | 'done' | 'failed'
+
+/** Records that a replica has the repaired value or a newer one. */
+export function recordReadRepairAck(
+  op: QuorumGetState,
+  from: QuorumNodeName,
+  hasNewer: boolean,
+  ctx: ClientContext,
+): ReadRepairOutcome {
+  const { repair } = op
+  if (repair === null) return 'waits'
+  if (hasNewer) repair.isSuperseded = true
+  const isKnown = repair.acks.includes(from)
+  if (!isKnown) repair.acks.push(from)
+  repair.refused = repair.refused.filter((name) => name !== from)
+  if (op.status !== 'pending' || isKnown) {
+    ctx.explain?.({
+      line: repair.need === 0 ? 'get.repair' : 'get.acks',
+      value: 'late ack',
+      says: isKnown
+        ? say`${mentionClientAtStart(ctx.self)} ignores this acknowledgment, because it already knows that replica ${nodeSegment(from)} has ${formatRepairValue(repair)}`
+        : say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} has ${repairedText(repair, hasNewer)}. The read ${formatCall(op)} has already returned`,
+    })
+    return 'waits'
+  }
+  const isDone = repair.acks.length >= repair.need
+  const have = formatReplyProgress(repair.acks.length, repair.need, 'replica')
+  ctx.explain?.({ line: 'get.acks', value: have, outcome: isDone })
+  if (isDone) return 'done'
+  ctx.explain?.({
+    says: say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} has ${formatRepairValue(repair)}. Only ${changeSegment(have)} ${repair.acks.length === 1 ? 'has' : 'have'} confirmed it, so ${formatCall(op)} keeps waiting`,
+  })
+  return 'waits'
+}
+
+/** Records that a replica could not store the repair. After more than N − W refusals, the get fails. */
+export function recordReadRepairRefusal(
+  op: QuorumGetState,
+  from: QuorumNodeName,
+  ctx: ClientContext,
+): ReadRepairOutcome {
+  const { repair } = op
+  if (repair === null || op.status !== 'pending' || repair.acks.includes(from)) {
+    ctx.explain?.({
+      says: say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} refused the repair. The result of ${formatCall(op)} does not depend on that repair`,
+    })
+    return 'waits'
+  }
+  if (!repair.refused.includes(from)) repair.refused.push(from)
+  const hasFailed = repair.refused.length > op.replicas.length - repair.need
+  if (hasFailed) return 'failed'
+  ctx.explain?.({
+    line: 'get.acks',
+    value: formatReplyProgress(repair.acks.length, repair.need, 'replica'),
+    says: say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} refused the value ${formatReplicaValue(repair.copy)}. It keeps waiting for the other replicas`,
+  })
+  return 'waits'
+}

@@ -1,0 +1,63 @@
+import { callSegment, type HandlerContext, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { QuorumMessage, QuorumNodeName, QuorumPutState, QuorumTimer } from '../messages.ts'
+import { quorumMilestones } from '../milestones.ts'
+import { formatReplyProgress, mentionClientAtStart } from '../narrationText.ts'
+import type { QuorumSettings } from '../settings.ts'
+import { cloneReplicaValue } from '../versions.ts'
+import { describeMissingReplies } from './fallbackNodes.ts'
+
+type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
+
+/**
+ * Starts the timer for hinted handoff in a strict quorum, as in Cassandra. When it fires, a replica that has acked
+ * stores a hint for each replica that has not. A hint does not count as an ack, and may be stored after the put has
+ * returned.
+ */
+export function startHintTimer(op: QuorumPutState, { sloppy, standIn_us }: QuorumSettings, ctx: ClientContext): void {
+  if (sloppy || standIn_us === undefined) return
+  op.hintTimer = ctx.setTimer({ operation: op.id, do: 'hint' }, standIn_us, 'foreground')
+}
+
+const getUnresponsiveReplicas = ({ replicas, acks }: QuorumPutState) => replicas.filter((name) => !acks.includes(name))
+
+export function cancelHintTimerIfAllAcked(op: QuorumPutState, ctx: ClientContext): void {
+  if (op.hintTimer === undefined || getUnresponsiveReplicas(op).length > 0) return
+  ctx.cancelTimer(op.hintTimer)
+  delete op.hintTimer
+}
+
+export function sendStrictQuorumHints(op: QuorumPutState, ctx: ClientContext): void {
+  delete op.hintTimer
+  const unresponsive = getUnresponsiveReplicas(op)
+  const [hintHolder] = op.acks
+  if (hintHolder === undefined) {
+    ctx.explain?.({
+      line: 'put.hint',
+      says: say`${describeMissingReplies(ctx.self as QuorumNodeName, unresponsive)}, so no replica can store a hint`,
+    })
+    return
+  }
+  const { id: operation, key, value, version } = op
+  for (const home of unresponsive)
+    ctx.send(hintHolder, { kind: 'write', operation, key, copy: cloneReplicaValue({ value, version }), home })
+  ctx.announce?.({
+    line: 'put.hint',
+    value: `${hintHolder} for ${unresponsive.join(', ')}`,
+    says: describeMissingReplies(ctx.self as QuorumNodeName, unresponsive),
+    sends: say`asks replica ${nodeSegment(hintHolder)} to store the value ${callSegment(value)} as a hint`,
+    milestone: quorumMilestones.putHint(),
+  })
+}
+
+export function explainHintStored(
+  op: QuorumPutState,
+  from: QuorumNodeName,
+  home: QuorumNodeName,
+  ctx: ClientContext,
+): void {
+  ctx.explain?.({
+    line: 'put.hint',
+    value: formatReplyProgress(op.acks.length, op.need, 'ack'),
+    says: say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} stores a hint for ${nodeSegment(home)}. The quorum is not sloppy, so a hint does not count toward W`,
+  })
+}

@@ -1,0 +1,150 @@
+import type { UserOperation, World } from '../../../engine/kernel/world.ts'
+import type { QuorumGetResult, QuorumPutResult, QuorumRequest } from '../messages.ts'
+import {
+  compareVersions,
+  coversVersion,
+  isSamePut,
+  listVersions,
+  type ReplicaValue,
+  versionSupersedes,
+  type WriteVersion,
+} from '../versions.ts'
+
+/** The facts that are recorded when an operation returns. */
+export interface QuorumOperationVerdict {
+  /**
+   * The number of operations that had been invoked at the return. Operations with a higher id started later, even if
+   * the timestamps are equal.
+   */
+  readonly invoked: number
+  /** Present only for a get that returned ok. */
+  readonly get?: QuorumReadVerdict
+}
+
+/** The checks on a get's result, evaluated when it returns. */
+export interface QuorumReadVerdict {
+  /**
+   * The newest version among the puts that the get missed. If it missed none, the newest version among the puts that
+   * returned ok before the get started. Null if there is no such put.
+   */
+  readonly newest: WriteVersion | null
+  /** Whether the result is up to date: no later put returned ok before the get started. */
+  readonly fresh: boolean
+  /** Whether one of the responding replicas had acknowledged the put of `newest`. True if there is no such put. */
+  readonly overlaps: boolean
+  /** Whether the value was written by a put that had already started. Always true for NIL. */
+  readonly known: boolean
+}
+
+export function checkQuorumOperation(operation: UserOperation, world: World<unknown>): QuorumOperationVerdict {
+  const { do: verb } = operation.description as QuorumRequest
+  const isGet = verb === 'get' && hasReturnedOk(operation)
+  const invoked = world.operations.length
+  return isGet ? { invoked, get: checkGet(operation, world.operations) } : { invoked }
+}
+
+/** Checks the result of a get against the puts to its key. */
+function checkGet(operation: UserOperation, operations: readonly UserOperation[]): QuorumReadVerdict {
+  const { key } = operation.description as QuorumRequest
+  const { answers, copy } = operation.result as QuorumGetResult
+  const puts = operations.filter(({ description }) => {
+    const request = description as QuorumRequest
+    return request.do === 'put' && request.key === key
+  })
+  const completed = puts.filter((put) => hasReturnedOk(put) && isBefore(put, operation))
+  const before = findLatestPuts(completed)
+  const byClock = completed.some((put) => getPutVersion(put).clock !== undefined)
+  const missed = byClock
+    ? before.filter((put) => !coversVersion(copy, getPutVersion(put)))
+    : findMissedPuts(completed, puts, copy)
+  const last = findNewestPut(missed) ?? findNewestPut(before)
+  const acks = (last?.result as QuorumPutResult | undefined)?.acks
+  return {
+    newest: last === undefined ? null : getPutVersion(last),
+    fresh: missed.length === 0,
+    overlaps: acks === undefined || answers.some(({ from }) => acks.includes(from)),
+    known: listVersions(copy).every(({ version }) => puts.some((put) => isSamePut(getPutVersion(put), version))),
+  }
+}
+
+/**
+ * Returns the completed puts that started after the put of the get's result had returned. Compares real time, because
+ * clock skew can make versions wrong. Of two concurrent puts, either may count as the last (regular register, Lamport
+ * 1986).
+ */
+function findMissedPuts(
+  completed: readonly UserOperation[],
+  puts: readonly UserOperation[],
+  copy: ReplicaValue | null,
+): UserOperation[] {
+  if (copy === null) return [...completed]
+  const source = puts.find((put) => isSamePut(getPutVersion(put), copy.version))
+  if (source === undefined) return [...completed]
+  // A put that did not return ok may take effect at any later time.
+  return hasReturnedOk(source) ? completed.filter((put) => isBefore(source, put)) : []
+}
+
+/**
+ * Returns a get's result as the single value of a register. Of several siblings, returns the one that was put last in
+ * real time. Null means NIL.
+ */
+export function getRegisterValue(copy: ReplicaValue | null, operations: readonly UserOperation[]): string | null {
+  const versions = listVersions(copy)
+  if (versions.length <= 1) return copy?.value ?? null
+  const last = operations.findLast(
+    (operation) =>
+      (operation.description as QuorumRequest).do === 'put' &&
+      versions.some(({ version }) => isSamePut(version, getPutVersion(operation))),
+  )
+  return (last?.description as Extract<QuorumRequest, { do: 'put' }> | undefined)?.value ?? null
+}
+
+/**
+ * Returns the puts that no other put supersedes. There are several only if vector clocks show them to be concurrent.
+ */
+export function findLatestPuts(puts: readonly UserOperation[]): UserOperation[] {
+  const latest: UserOperation[] = []
+  for (const put of puts) {
+    const version = getPutVersion(put)
+    if (latest.some((other) => versionSupersedes(getPutVersion(other), version))) continue
+    const left = latest.filter((other) => !versionSupersedes(version, getPutVersion(other)))
+    latest.splice(0, latest.length, ...left, put)
+  }
+  return latest
+}
+
+export function hasReturnedOk({ result }: Pick<UserOperation, 'result'>): boolean {
+  return (result as QuorumPutResult | QuorumGetResult | undefined)?.status === 'ok'
+}
+
+/** Whether `a` had returned when `b` was invoked. */
+function isBefore(a: UserOperation, b: UserOperation): boolean {
+  const judgement = a.judgement as QuorumOperationVerdict | undefined
+  return judgement !== undefined && judgement.invoked < b.id
+}
+
+/** Returns the version that the leader assigned to a put, or else the version that its client assigned. */
+export const getPutVersion = (put: UserOperation): WriteVersion =>
+  (put.result as QuorumPutResult | undefined)?.version ?? (put.description as QuorumRequest & { do: 'put' }).version
+
+/** Returns the request of the put that created a version. */
+export function findPutByVersion(
+  version: WriteVersion | null,
+  operations: readonly UserOperation[],
+): (QuorumRequest & { do: 'put' }) | undefined {
+  const put = operations.find(
+    (operation) =>
+      version !== null &&
+      (operation.description as QuorumRequest).do === 'put' &&
+      isSamePut(getPutVersion(operation), version),
+  )
+  return put?.description as (QuorumRequest & { do: 'put' }) | undefined
+}
+
+/** Returns the put with the newest version. */
+export function findNewestPut(puts: readonly UserOperation[]): UserOperation | undefined {
+  return puts.reduce<UserOperation | undefined>(
+    (best, put) => (best === undefined || compareVersions(getPutVersion(put), getPutVersion(best)) > 0 ? put : best),
+    undefined,
+  )
+}

@@ -1,0 +1,146 @@
+import type { UserOperation, World } from '../../../engine/kernel/world.ts'
+import { checkLinearizability, type HistoryEntry } from '../../../engine/linearizability/checkLinearizability.ts'
+import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
+import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
+import { getRegisterValue, hasReturnedOk, type QuorumOperationVerdict } from './checkOperation.ts'
+
+/** The result of the linearizability check for a whole run. Becomes the `linearizable` field of the run's result. */
+export interface QuorumHistoryVerdict {
+  /** Null if the search reached its bound without a decision. */
+  readonly verdict: boolean | null
+  /**
+   * For a linearizable history, a valid order of the operations for each key. Otherwise, the smallest set of operations
+   * that has no valid order.
+   */
+  readonly witness: readonly WitnessOperation[]
+}
+
+export interface WitnessOperation {
+  readonly operation: UserOperation
+  /** The operation's linearization point, in microseconds. Absent if the history is not linearizable. */
+  readonly at_us?: number
+}
+
+/**
+ * Converts an operation for the linearizability checker. A put that did not return ok may still have taken effect, and
+ * a get without a result is omitted. Times are positions in the order of all invocations, so that equal timestamps do
+ * not hide which event came first.
+ */
+function toHistoryEntry(operation: UserOperation, operations: readonly UserOperation[]): HistoryEntry | undefined {
+  const { id, description, result, judgement } = operation
+  const request = description as QuorumRequest
+  const isOk = hasReturnedOk(operation)
+  const end = isOk ? (judgement as QuorumOperationVerdict).invoked + 0.5 : null
+  if (request.do === 'put') return { do: 'put', key: request.key, value: request.value, call: id, return: end }
+  if (end === null) return undefined
+  const value = getRegisterValue((result as QuorumGetResult).copy, operations)
+  return { do: 'get', key: request.key, value, call: id, return: end }
+}
+
+/** Checks whether the operations are linearizable, treating each key as a register. */
+export function checkQuorumHistory(operations: readonly UserOperation[], bound?: number): QuorumHistoryVerdict {
+  const checked = operations.flatMap((operation) => {
+    const entry = toHistoryEntry(operation, operations)
+    return entry === undefined ? [] : [{ operation, entry }]
+  })
+  const { verdict, witness } = checkLinearizability(
+    checked.map(({ entry }) => entry),
+    bound,
+  )
+  const found = witness.map((index) => (checked[index] as (typeof checked)[number]).operation)
+  if (verdict !== true) return { verdict, witness: found.map((operation) => ({ operation })) }
+  const points = new Map<number, number>()
+  for (const ofKey of groupByKey(found).values()) {
+    const at = linearizationPoints(
+      ofKey.map((item) => ({
+        call: item.invoked_us,
+        return: hasReturnedOk(item) ? (item.returned_us as number) : null,
+      })),
+    )
+    ofKey.forEach(({ id }, i) => {
+      // Rounding down stays inside the interval, because both of its ends are whole microseconds.
+      points.set(id, Math.floor(at[i] as number))
+    })
+  }
+  return { verdict, witness: found.map((operation) => ({ operation, at_us: points.get(operation.id) })) }
+}
+
+function groupByKey(operations: readonly UserOperation[]): Map<string, UserOperation[]> {
+  const groups = new Map<string, UserOperation[]>()
+  for (const operation of operations) {
+    const { key } = operation.description as QuorumRequest
+    const group = groups.get(key)
+    if (group === undefined) groups.set(key, [operation])
+    else group.push(operation)
+  }
+  return groups
+}
+
+/** The cached result of the check for one key, with the clients whose operations cannot be linearized. */
+interface KeyVerdict {
+  /** The number of operations that had returned at the time of the check. */
+  readonly returned: number
+  readonly violators: readonly string[]
+  /** Whether the search reached its bound without a decision. */
+  readonly isUndecided: boolean
+}
+
+/** The combined result of the linearizability check for all keys. */
+export interface LinearizabilityViolators {
+  /** The clients involved in the smallest violation of each key. */
+  readonly clients: readonly string[]
+  /** Whether there may be more violations, because the search reached its bound for some key. */
+  readonly isUndecided: boolean
+}
+
+/**
+ * The maximum number of search states per key for the check after each return. The check for the final result uses a
+ * higher bound.
+ */
+export const MAX_LIVE_SEARCH_STATES = 2_000
+
+const verdicts = new WeakMap<World<unknown>, Map<string, KeyVerdict>>()
+
+/**
+ * Returns the clients involved in a linearizability violation at this point of a run. The verdict for a key is cached
+ * until another operation on that key returns. A violation is cached permanently, because later operations cannot undo
+ * it.
+ */
+export function findLinearizabilityViolators(world: World<unknown>): LinearizabilityViolators {
+  // A run at full speed is checked only once, at its end, so the first check uses the same bound as the final result.
+  const bound = verdicts.has(world) ? MAX_LIVE_SEARCH_STATES : undefined
+  const known = verdicts.get(world) ?? new Map<string, KeyVerdict>()
+  verdicts.set(world, known)
+  const clients = new Set<string>()
+  let isUndecided = false
+  for (const [key, operations] of groupByKey(world.operations)) {
+    const returned = operations.filter((operation) => operation.returned_us !== undefined).length
+    const before = known.get(key)
+    // A put that has just started cannot explain an earlier read, so only a return can change the verdict.
+    const needsCheck = before === undefined || (before.violators.length === 0 && before.returned !== returned)
+    const checked = needsCheck ? checkKey(operations, returned, bound) : before
+    if (needsCheck) known.set(key, checked)
+    for (const client of checked.violators) clients.add(client)
+    isUndecided ||= checked.isUndecided
+  }
+  return { clients: [...clients], isUndecided }
+}
+
+/**
+ * Whether the most recent return on a key made its history non-linearizable. Valid only in a run that is checked at
+ * every step, after `findLinearizabilityViolators`.
+ */
+export function lastReturnBrokeLinearizability(world: World<unknown>, key: string): boolean {
+  const checked = verdicts.get(world)?.get(key)
+  if (checked === undefined || checked.violators.length === 0) return false
+  const returned = groupByKey(world.operations)
+    .get(key)
+    ?.filter((item) => item.returned_us !== undefined)
+  return returned?.length === checked.returned
+}
+
+function checkKey(operations: readonly UserOperation[], returned: number, bound: number | undefined): KeyVerdict {
+  const { verdict, witness } = checkQuorumHistory(operations, bound)
+  const clients = verdict === false ? witness.map(({ operation }) => String(operation.node)) : []
+  return { returned, violators: [...new Set(clients)], isUndecided: verdict === null }
+}

@@ -1,0 +1,42 @@
+import type { UserOperation, World } from '../../../engine/kernel/world.ts'
+import type { InvariantMonitors } from '../../../engine/run/invariantMonitor.ts'
+import type { QuorumRequest, QuorumState } from '../messages.ts'
+import { findLatestPuts, hasReturnedOk } from './checkOperation.ts'
+import { isOnWReplicas } from './properties.ts'
+
+export function createQuorumMonitors(world: World<QuorumState>): InvariantMonitors {
+  /** For each key, the acknowledged puts that no other put supersedes. */
+  const latestByKey = new Map<string, UserOperation[]>()
+
+  function lacksReplicas(key: string): boolean {
+    const latest = latestByKey.get(key) ?? []
+    const replicas = (latest[0]?.description as QuorumRequest | undefined)?.replicas ?? []
+    const copies = replicas.map((name) => {
+      const state = world.state(name)
+      return {
+        name,
+        up: world.status(name) === 'up',
+        copy: state?.role === 'replica' ? state.copies[key] : undefined,
+      }
+    })
+    return !isOnWReplicas({ latest, copies })
+  }
+
+  return {
+    EveryPutOnWReplicas: {
+      afterReturn(operation) {
+        const { do: verb, key } = operation.description as QuorumRequest
+        if (verb !== 'put' || !hasReturnedOk(operation)) return false
+        const puts = [...(latestByKey.get(key) ?? []), operation].sort((a, b) => a.id - b.id)
+        latestByKey.set(key, findLatestPuts(puts))
+        return lacksReplicas(key)
+      },
+      afterStep(node, input) {
+        if (world.state(node)?.role !== 'replica') return false
+        // A message that names a key changes no other key.
+        const { key } = Object(input) as { key?: string }
+        return key === undefined ? [...latestByKey.keys()].some(lacksReplicas) : lacksReplicas(key)
+      },
+    },
+  }
+}

@@ -1,0 +1,91 @@
+import type { ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
+import type { OperationId } from '../../engine/kernel/role.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { QuorumConfig } from './config.ts'
+import type {
+  QuorumClientState,
+  QuorumGetResult,
+  QuorumGetState,
+  QuorumMessage,
+  QuorumPutResult,
+  QuorumRequest,
+  QuorumState,
+  QuorumTimer,
+} from './messages.ts'
+import { includesAllVersions } from './versions.ts'
+
+type QuorumModelCheckSpec = ModelCheckSpec<QuorumState, QuorumMessage, QuorumTimer>
+
+/**
+ * Defines what the model checker may ignore: finished operations, messages to finished operations, and the identity of
+ * interchangeable replicas.
+ */
+export function createQuorumModelCheckSpec(
+  { config, actions, instead }: Scenario,
+  property: string | undefined,
+): QuorumModelCheckSpec {
+  const { nodes, n, read, scheme, placement } = config as QuorumConfig
+  // Apply no reduction when arrival order matters: a late response may trigger a repair, a leader orders the writes, or
+  // the get returns the first response.
+  const isOrderRelevant = read === 'asyncRepair' || scheme !== 'quorum' || instead?.['get.return'] !== undefined
+  if (isOrderRelevant) return {}
+  const named = JSON.stringify([actions, placement])
+  const isNamed = nodes.some((name) => named.includes(JSON.stringify(name)))
+  return {
+    // Replicas are interchangeable if each stores every key and no action or placement names one.
+    symmetricNodes: nodes.length === n && !isNamed ? nodes : [],
+    relevantResult: ({ description, result, judgement }) => {
+      const { status } = result as QuorumPutResult | QuorumGetResult
+      if (property !== 'Linearizable') return [result, judgement]
+      return (description as QuorumRequest).do === 'put' ? status : [status, (result as QuorumGetResult).copy]
+    },
+    isMessageRelevant: isRelevant,
+    canonicalState: (state) => (state.role === 'client' ? withoutReturned(state) : state),
+  }
+}
+
+function withoutReturned(client: QuorumClientState): QuorumClientState {
+  const pending = client.operations.filter(({ status }) => status === 'pending')
+  return { ...client, operations: pending.map((op) => (op.do === 'put' ? op : withSortedAnswers(op))), returned: [] }
+}
+
+/**
+ * The newest response does not depend on arrival order. A get that is already repairing needs only its first R
+ * responses.
+ */
+function withSortedAnswers(op: QuorumGetState): QuorumGetState {
+  const answers = op.repair === null ? op.answers : op.answers.slice(0, op.need)
+  return { ...op, answers: answers.toSorted((a, b) => (a.from < b.from ? -1 : 1)) }
+}
+
+/** Whether an operation is waiting for the message, or the message can change a replica's state. */
+function isRelevant(
+  message: QuorumMessage,
+  sender: QuorumState,
+  receiver: QuorumState,
+  isDone: (operation: OperationId) => boolean,
+): boolean {
+  switch (message.kind) {
+    case 'read':
+      return needsMoreResponses(sender, message.operation)
+    case 'answer':
+      return needsMoreResponses(receiver, message.operation)
+    case 'ack':
+    case 'refused':
+      return !isDone(message.operation)
+    case 'write':
+    case 'repair': {
+      const isHint = message.kind === 'write' && message.home !== undefined
+      if (receiver.role !== 'replica' || isHint || receiver.refusing > 0) return true
+      return !isDone(message.operation) || !includesAllVersions(receiver.copies[message.key], message.copy)
+    }
+    default:
+      return true
+  }
+}
+
+/** Whether a client is still waiting for responses to a get. */
+function needsMoreResponses(client: QuorumState, operation: OperationId): boolean {
+  const op = client.role === 'client' ? client.operations.find(({ id }) => id === operation) : undefined
+  return op?.do === 'get' && op.status === 'pending' && op.repair === null
+}

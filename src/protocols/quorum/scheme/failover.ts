@@ -1,0 +1,177 @@
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatReplicaValue, type QuorumMessage, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
+import { quorumMilestones } from '../milestones.ts'
+import { formatQuorumCount, mentionClient, mentionReplicas } from '../narrationText.ts'
+import type { QuorumSettings } from '../settings.ts'
+import { mergeNewestVersions, type ReplicaValue } from '../versions.ts'
+import {
+  adoptLeaderTerm,
+  forwardToFollowers,
+  getKeyFollowers,
+  getKeyLeaderState,
+  type LeaderReplicaContext,
+} from './leaderState.ts'
+import type { KeyLeaderState, LeaderSchemeEntry, LeaderSchemeRequest } from './messages.ts'
+import { getTermLeader } from './terms.ts'
+
+/**
+ * The number of replicas, including itself, whose values a new leader needs, so that every acknowledged put is on at
+ * least one of them. With `ackAfter` 0 it would need all replicas, but the old leader is down, so it settles for the
+ * others.
+ */
+const getFailoverQuorum = ({ n, ackAfter }: QuorumSettings): number => Math.max(1, n - Math.max(1, ackAfter))
+
+/**
+ * Handles a request for a term that has no active leader yet. The term's designated leader queues the request and asks
+ * the other replicas for their values. Returns whether it can lead immediately.
+ */
+export function startLeaderFailover(
+  n: QuorumReplicaState,
+  order: KeyLeaderState,
+  request: LeaderSchemeRequest,
+  from: QuorumNodeName,
+  quorum: QuorumSettings,
+  ctx: LeaderReplicaContext,
+): boolean {
+  const { key: k, term, operation, put } = request
+  const self = ctx.self as QuorumNodeName
+  const isNew = term > order.term || order.heard === null
+  adoptLeaderTerm(order, k, term, self, quorum)
+  // Ignore a request that was meant for another replica.
+  if (getTermLeader(k, order.term, quorum) !== self) return false
+  const isKnown = order.waiting.some((item) => item.request.operation === operation)
+  const own = put === undefined ? {} : { put: { value: put.value, version: { ...put.version } } }
+  if (!isKnown) order.waiting.push({ from, request: { operation, key: k, term, ...own } })
+  if (!isNew) {
+    ctx.explain?.({
+      line: 'take.adopt',
+      says: say`Replica ${nodeSegment(ctx.self)} queues the request from ${mentionClient(from)} until the failover is complete`,
+    })
+    resendFailoverMessages(order, k, quorum, ctx)
+    return false
+  }
+  order.heard = []
+  const others = getKeyFollowers(k, self, quorum)
+  for (const name of others) ctx.send(name, { kind: 'collect', key: k, term })
+  ctx.announce?.({
+    line: 'take.collect',
+    value: `term ${term}`,
+    says: say`Replica ${nodeSegment(ctx.self)} ${changeSegment(`starts the failover`)} to become the leader of term ${term}`,
+    ...(others.length > 0 ? { sends: say`asks ${mentionReplicas(others)} for the latest value` } : {}),
+    milestone: quorumMilestones.startFailover(self),
+  })
+  return advanceFailover(n, order, k, quorum, ctx)
+}
+
+/**
+ * Resends failover messages that may have been lost, for example in a partition, so that the term eventually gets a
+ * leader.
+ */
+function resendFailoverMessages(
+  order: KeyLeaderState,
+  k: string,
+  quorum: QuorumSettings,
+  ctx: LeaderReplicaContext,
+): void {
+  const others = getKeyFollowers(k, ctx.self as QuorumNodeName, quorum)
+  const [found] = order.entries
+  if (found !== undefined) {
+    const behind = others.filter((name) => !found.acks.includes(name))
+    forwardToFollowers(order, found, k, behind, ctx)
+    return
+  }
+  const unresponsive = others.filter((name) => order.heard?.includes(name) !== true)
+  for (const name of unresponsive) ctx.send(name, { kind: 'collect', key: k, term: order.term })
+  ctx.explain?.({
+    line: 'take.collect',
+    value: `term ${order.term}`,
+    sends: say`asks ${mentionReplicas(unresponsive)} for the latest value again`,
+  })
+}
+
+/** Sends the new leader this replica's newest value, including unacknowledged puts, and adopts the new term. */
+export function handleFailoverCollect(
+  n: QuorumReplicaState,
+  { key: k, term }: Extract<QuorumMessage, { kind: 'collect' }>,
+  from: QuorumNodeName,
+  quorum: QuorumSettings,
+  ctx: LeaderReplicaContext,
+): void {
+  const order = getKeyLeaderState(n, k, ctx.self as QuorumNodeName, quorum)
+  if (term < order.term) {
+    ctx.send(from, { kind: 'deposed', key: k, term: order.term })
+    ctx.explain?.({
+      line: 'follow.if',
+      says: say`Replica ${nodeSegment(ctx.self)} rejects the request from ${nodeSegment(from)}, because term ${term} is over`,
+      sends: say`replies that the current term is ${order.term}`,
+    })
+    return
+  }
+  const copy = mergeNewestVersions([n.copies[k], ...order.entries.map((entry) => entry.copy)])
+  adoptLeaderTerm(order, k, term, ctx.self as QuorumNodeName, quorum)
+  ctx.send(from, { kind: 'collected', key: k, term, copy })
+  ctx.explain?.({
+    line: 'take.collect',
+    value: formatReplicaValue(copy),
+    says: say`Replica ${nodeSegment(ctx.self)} accepts ${nodeSegment(from)} as the leader of term ${term}`,
+    sends: say`replies with its latest value, ${callSegment(formatReplicaValue(copy))}`,
+  })
+}
+
+/**
+ * Handles another replica's value during a failover. Returns the key's leader state if this replica is now ready to
+ * lead.
+ */
+export function handleFailoverReply(
+  n: QuorumReplicaState,
+  { key: k, term, copy }: Extract<QuorumMessage, { kind: 'collected' }>,
+  from: QuorumNodeName,
+  quorum: QuorumSettings,
+  ctx: LeaderReplicaContext,
+): KeyLeaderState | undefined {
+  const order = getKeyLeaderState(n, k, ctx.self as QuorumNodeName, quorum)
+  if (order.heard === null || term !== order.term || order.heard.includes(from)) {
+    ctx.explain?.({
+      says: say`Replica ${nodeSegment(ctx.self)} ignores the value from ${nodeSegment(from)}, because the failover no longer needs that value`,
+    })
+    return undefined
+  }
+  order.heard.push(from)
+  const best = mergeNewestVersions([n.copies[k], copy])
+  if (best !== null) n.copies[k] = best
+  ctx.explain?.({
+    line: 'take.adopt',
+    value: `${order.heard.length + 1} of ${formatQuorumCount(getFailoverQuorum(quorum), 'replica')}`,
+    says: say`Replica ${nodeSegment(ctx.self)} receives the value ${formatReplicaValue(copy)} from ${nodeSegment(from)} and keeps the newest, ${formatReplicaValue(best)}`,
+  })
+  return advanceFailover(n, order, k, quorum, ctx) ? order : undefined
+}
+
+/**
+ * Returns whether the new leader has enough values to start leading. If `ackAfter` is above 0, it first replicates the
+ * newest value to that many followers and returns false.
+ */
+function advanceFailover(
+  n: QuorumReplicaState,
+  order: KeyLeaderState,
+  k: string,
+  quorum: QuorumSettings,
+  ctx: LeaderReplicaContext,
+): boolean {
+  if (order.heard === null || order.heard.length + 1 < getFailoverQuorum(quorum) || order.entries.length > 0)
+    return false
+  const found: ReplicaValue | null = mergeNewestVersions([n.copies[k]])
+  if (found === null || quorum.ackAfter === 0) return true
+  const self = ctx.self as QuorumNodeName
+  const entry: LeaderSchemeEntry = {
+    operation: null,
+    client: self,
+    copy: found,
+    acks: [self],
+    forwarded: false,
+    answered: false,
+  }
+  forwardToFollowers(order, entry, k, getKeyFollowers(k, self, quorum), ctx)
+  order.entries.push(entry)
+  return false
+}

@@ -1,0 +1,78 @@
+import { callSegment, type HandlerContext, say } from '../../../engine/kernel/role.ts'
+import {
+  formatReplicaValue,
+  type QuorumMessage,
+  type QuorumNodeName,
+  type QuorumReplicaState,
+  type QuorumTimer,
+} from '../messages.ts'
+import { mentionReplicas } from '../narrationText.ts'
+import type { QuorumSettings } from '../settings.ts'
+import { cloneReplicaValue } from '../versions.ts'
+import type { KeyLeaderState, LeaderSchemeEntry } from './messages.ts'
+import { getTermLeader } from './terms.ts'
+
+export type LeaderReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
+
+/** Returns a replica's leader state for a key, creating it on first use. The key's first replica leads term 1. */
+export function getKeyLeaderState(
+  n: QuorumReplicaState,
+  k: string,
+  self: QuorumNodeName,
+  quorum: QuorumSettings,
+): KeyLeaderState {
+  n.orders[k] ??= {
+    term: 1,
+    leads: getTermLeader(k, 1, quorum) === self,
+    index: 0,
+    seen: [],
+    entries: [],
+    waiting: [],
+    heard: null,
+  }
+  return n.orders[k]
+}
+
+/**
+ * Moves a replica to a later term. The replica stops leading. Even if the new term is its own, it must first complete a
+ * failover.
+ */
+export function adoptLeaderTerm(
+  order: KeyLeaderState,
+  k: string,
+  term: number,
+  self: QuorumNodeName,
+  quorum: QuorumSettings,
+): void {
+  if (term <= order.term) return
+  order.term = term
+  order.leads = false
+  order.heard = null
+  order.entries = []
+  if (getTermLeader(k, term, quorum) !== self) order.waiting = []
+}
+
+/** Returns the other replicas of a key. */
+export function getKeyFollowers(k: string, self: QuorumNodeName, { replicasOf }: QuorumSettings): QuorumNodeName[] {
+  return replicasOf(k).filter((name) => name !== self)
+}
+
+export function forwardToFollowers(
+  order: KeyLeaderState,
+  entry: LeaderSchemeEntry,
+  k: string,
+  followers: readonly QuorumNodeName[],
+  ctx: LeaderReplicaContext,
+): void {
+  entry.forwarded = true
+  for (const name of followers) {
+    const copy = cloneReplicaValue(entry.copy)
+    const operation = entry.operation ?? undefined
+    ctx.send(name, { kind: 'forward', operation, key: k, term: order.term, copy })
+  }
+  ctx.explain?.({
+    line: 'lead.forward',
+    value: formatReplicaValue(entry.copy),
+    sends: say`forwards the value ${callSegment(formatReplicaValue(entry.copy))} to ${mentionReplicas(followers)}`,
+  })
+}

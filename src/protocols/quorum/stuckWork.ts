@@ -1,0 +1,215 @@
+import { type Address, callSegment, keySegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import { partitionSeparates } from '../../engine/network/partition.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { QuorumConfig } from './config.ts'
+import { hasReturnedOk } from './invariants/checkOperation.ts'
+import type {
+  HandoffHint,
+  QuorumGetResult,
+  QuorumNodeName,
+  QuorumPutResult,
+  QuorumReplicaState,
+  QuorumRequest,
+  QuorumState,
+} from './messages.ts'
+import { formatReplicaValue } from './messages.ts'
+import { mentionClient, mentionReplicas } from './narrationText.ts'
+import { coversVersion, haveSameVersions, listVersions, mergeNewestVersions, type ReplicaValue } from './versions.ts'
+
+type QuorumWorld = World<QuorumState>
+
+/** A reason why work cannot finish, and the action that removes it. */
+interface Obstacle {
+  readonly why: Sentence
+  readonly label: string
+  readonly action: ScenarioAction
+}
+
+/**
+ * Returns the work that is unfinished at the end of a run: unsuccessful operations, undelivered hints and diverged
+ * replicas.
+ */
+export function findQuorumStuckWork(world: QuorumWorld, { config, actions }: Scenario): StuckWork[] {
+  const quorum = config as QuorumConfig
+  const compares = quorum.antiEntropy_s !== undefined || actions.some((action) => action.do === 'antiEntropy')
+  const repairs = quorum.scheme === 'quorum' && (quorum.read !== 'none' || compares)
+  return [
+    ...findUnsuccessfulOperations(world).map((item) => suggestRetry(item, world, quorum)),
+    ...findUndeliveredHints(world).map((item) => suggestHintDelivery(item, world, quorum)),
+    ...(repairs ? findDivergedReplicas(world) : []),
+  ]
+}
+
+/**
+ * Returns the operations that did not return ok and were not repeated later. A repeat is the same kind of request for
+ * the same key by the same client, or a successful put to that key by any client.
+ */
+function findUnsuccessfulOperations({ operations }: QuorumWorld): UserOperation[] {
+  return operations.filter((one, i) => {
+    const request = one.description as QuorumRequest
+    return (
+      !hasReturnedOk(one) &&
+      !operations.slice(i + 1).some((later) => {
+        const { do: verb, key } = later.description as QuorumRequest
+        const isSame = verb === request.do && key === request.key
+        return isSame && (later.node === one.node || (verb === 'put' && hasReturnedOk(later)))
+      })
+    )
+  })
+}
+
+function suggestRetry(operation: UserOperation, world: QuorumWorld, { read }: QuorumConfig): StuckWork {
+  const { node: client, result } = operation
+  const request = operation.description as QuorumRequest
+  // A get also writes if it repairs replicas before it returns.
+  const isWriting = request.do === 'put' || read === 'blockingRepair' || read === 'writeBack'
+  const findObstacles = isWriting ? obstaclesToWrites : obstaclesBetween
+  const clientObstacles = world.status(client) === 'up' ? [] : [crashObstacle(client)]
+  const obstacles = [...clientObstacles, ...request.replicas.flatMap((home) => findObstacles(client, home, world))]
+  const text = callSegment(request.do === 'put' ? `put(${request.key}, ${request.value})` : `get(${request.key})`)
+  // A replica that replied and went down later is not the cause.
+  const unresponsive = request.replicas.filter((home) => !hasReplied(operation, home, isWriting))
+  const [first] = [...clientObstacles, ...unresponsive.flatMap((home) => findObstacles(client, home, world))]
+  const why = first?.why ?? (unresponsive.length > 0 ? say`${mentionReplicas(unresponsive)} did not reply` : TOO_FEW)
+  const says = say`The call ${text} by ${mentionClient(client)} ${result === undefined ? 'never returns' : 'did not succeed'}, because ${why}`
+  const retry: ScenarioAction =
+    request.do === 'put'
+      ? { do: 'put', client, key: request.key, value: request.value }
+      : { do: 'get', client, key: request.key }
+  return {
+    says,
+    remedy: createRemedy(obstacles, request.do === 'put' ? 'retry the write' : 'retry the read', [retry]),
+  }
+}
+
+const TOO_FEW = say`too few replicas replied`
+
+/**
+ * Whether the operation's result includes a successful reply from this replica. For an operation that writes, including
+ * a get that repairs, only an ack counts.
+ */
+function hasReplied({ result }: UserOperation, home: QuorumNodeName, isWriting: boolean): boolean {
+  const { acks = [], answers = [] } = (result ?? {}) as Partial<QuorumPutResult & QuorumGetResult>
+  return acks.includes(home) || (!isWriting && answers.some(({ from }) => from === home))
+}
+
+interface HeldHint {
+  readonly holder: QuorumNodeName
+  readonly hint: HandoffHint
+}
+
+/** Returns the hints whose intended replicas still lack the value. */
+function findUndeliveredHints(world: QuorumWorld): HeldHint[] {
+  return world.addresses.flatMap((holder) => {
+    const state = world.state(holder)
+    if (state?.role !== 'replica') return []
+    return state.hints
+      .filter(({ home, key, copy }) =>
+        listVersions(copy).some(({ version }) => !coversVersion(copyOf(world, home, key), version)),
+      )
+      .map((hint) => ({ holder: holder as QuorumNodeName, hint }))
+  })
+}
+
+function suggestHintDelivery(
+  { holder, hint }: HeldHint,
+  world: QuorumWorld,
+  { hintedHandoff }: QuorumConfig,
+): StuckWork {
+  const { home, key, copy } = hint
+  const obstacles = obstaclesToWrites(holder, home, world)
+  const [first] = obstacles
+  const why = !hintedHandoff ? say`hinted handoff is off` : (first?.why ?? say`all delivery attempts failed`)
+  const says = say`Node ${nodeSegment(holder)} still holds the value ${callSegment(formatReplicaValue(copy))} as a hint for replica ${nodeSegment(home)}, because ${why}`
+  if (hintedHandoff && first !== undefined) return { says, remedy: createRemedy(obstacles, '', []) }
+  // If no handoff will deliver the value, suggest that its original writers put it again.
+  const lacking = listVersions(copy).filter(({ version }) => !coversVersion(copyOf(world, home, key), version))
+  const writers = lacking.flatMap(({ version: { writer } }) => [
+    ...(world.status(writer) === 'up' ? [] : [crashObstacle(writer)]),
+    ...obstaclesToWrites(writer, home, world),
+  ])
+  const puts = lacking.map(
+    ({ value, version: { writer } }): ScenarioAction => ({ do: 'put', client: writer, key, value }),
+  )
+  return { says, remedy: createRemedy([...obstacles, ...writers], 'repeat the write', puts) }
+}
+
+/**
+ * Reports live replicas that lack a value that other replicas have. Only used if read repair or anti-entropy should
+ * have fixed that.
+ */
+function findDivergedReplicas(world: QuorumWorld): StuckWork[] {
+  const placed = new Map(
+    world.operations.map(({ description }) => {
+      const { key, replicas } = description as QuorumRequest
+      return [key, replicas] as const
+    }),
+  )
+  return [...placed].flatMap(([key, replicas]) => {
+    const live = replicas.filter((name) => world.status(name) === 'up')
+    const best = mergeNewestVersions(live.map((name) => copyOf(world, name, key)))
+    const outdated = live.filter((name) => !haveSameVersions(copyOf(world, name, key), best))
+    // If no replica has all siblings, the first live replica collects them.
+    const source = live.find((name) => !outdated.includes(name)) ?? live[0]
+    if (outdated.length === 0 || source === undefined) return []
+    const others = outdated.filter((name) => name !== source)
+    const has = outdated.length === 1 ? 'has' : 'have'
+    const says = say`${mentionReplicas(outdated)} ${has} not yet received the latest value of ${keySegment(key)}, ${callSegment(formatReplicaValue(best))}`
+    const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))
+    const comparisons = others.map((name): ScenarioAction => ({ do: 'antiEntropy', node: source, with: name }))
+    return [{ says, remedy: createRemedy(obstacles, `run anti-entropy with ${source}`, comparisons) }]
+  })
+}
+
+const copyOf = (world: QuorumWorld, name: QuorumNodeName, key: string): ReplicaValue | undefined =>
+  (world.state(name) as QuorumReplicaState | undefined)?.copies[key]
+
+const crashObstacle = (name: Address): Obstacle => ({
+  why: say`${nodeSegment(name)} is down`,
+  label: `recover ${name}`,
+  action: { do: 'recover', node: name },
+})
+
+/** Returns the obstacles that keep a node from reaching a replica. */
+function obstaclesBetween(from: Address, home: QuorumNodeName, world: QuorumWorld): Obstacle[] {
+  return [
+    ...[from, home].filter((name) => world.status(name) === 'crashed').map((name) => crashObstacle(name)),
+    ...(partitionSeparates(world.networkPartition, from, home)
+      ? [{ why: say`the network is partitioned`, label: 'heal the network', action: { do: 'heal' } }]
+      : []),
+  ]
+}
+
+/** Returns the obstacles that keep a node from writing to a replica. */
+function obstaclesToWrites(from: Address, home: QuorumNodeName, world: QuorumWorld): Obstacle[] {
+  const before = obstaclesBetween(from, home, world)
+  if (((world.state(home) as QuorumReplicaState | undefined)?.refusing ?? 0) === 0) return before
+  const accept: Obstacle = {
+    why: say`${nodeSegment(home)} refuses writes`,
+    label: `let ${home} accept writes`,
+    action: { do: 'refuse', node: home, count: 0 },
+  }
+  return [...before, accept]
+}
+
+/** The number of obstacles that a long button label names before it is abbreviated. */
+const MAX_LABEL_STEPS = 2
+
+function createRemedy(
+  obstacles: readonly Obstacle[],
+  finalLabel: string,
+  last: readonly ScenarioAction[],
+): StuckWork['remedy'] {
+  const uniqueObstacles = [
+    ...new Map(obstacles.map((obstacle) => [JSON.stringify(obstacle.action), obstacle])).values(),
+  ]
+  const labels = [...uniqueObstacles.map(({ label }) => label), ...(finalLabel === '' ? [] : [finalLabel])]
+  const shown = labels.length > MAX_LABEL_STEPS + 1 ? [...labels.slice(0, MAX_LABEL_STEPS), '…', finalLabel] : labels
+  const text = shown.filter((word) => word !== '').join(', ')
+  return {
+    label: text.charAt(0).toUpperCase() + text.slice(1),
+    actions: [...uniqueObstacles.map(({ action }) => action), ...last],
+  }
+}

@@ -1,0 +1,144 @@
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { DownNodeTracker } from '../../downNodes.ts'
+import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
+import { QUORUM_LIMITS, type QuorumConfig } from '../config.ts'
+import type { QuorumNodeName } from '../messages.ts'
+import { createReplicaPlacement } from '../placement.ts'
+import { getClientOfAction } from '../population.ts'
+
+type IsValidAt = (path: readonly (string | number)[]) => boolean
+
+/** Returns an error for each action that names an unknown node or a node that is down at that point. */
+export function validateQuorumActions(
+  actions: readonly ScenarioAction[],
+  config: QuorumConfig,
+  isConfigValid: boolean,
+  isValidAt: IsValidAt,
+): ValidationError[] {
+  const parsed = actions.map((action, i) => (isValidAt(['actions', i]) ? action : undefined))
+  const validActions = parsed.filter((action) => action !== undefined)
+  // Include the clients of manual actions, because a later partition may name them.
+  const clients = new Set(validActions.flatMap(getClientOfAction))
+  const replicas = new Set<unknown>(config.nodes)
+  const replicasOf = isConfigValid ? createReplicaPlacement(config) : undefined
+  const down = new DownNodeTracker(
+    validActions.filter((action) => action.at_step !== undefined).map(({ node }) => node),
+  )
+  const errors = validateClientCount(validActions)
+  parsed.forEach((action, i) => {
+    if (action === undefined) return
+    const found = [
+      ...validateNames(action, i, replicas, clients),
+      ...(replicasOf === undefined ? [] : validateReadTargets(action, i, replicasOf)),
+      ...(isConfigValid ? validateScheme(action, i, config) : []),
+    ]
+    const isPlanned = action.at_step === undefined && found.length === 0
+    errors.push(...found, ...(isPlanned ? validateCrashOrder(action, i, down) : []))
+  })
+  return errors
+}
+
+function validateClientCount(actions: readonly ScenarioAction[]): ValidationError[] {
+  const count = new Set(actions.flatMap(getClientOfAction)).size
+  if (count <= QUORUM_LIMITS.clients) return []
+  return [validationError('actions', `at most ${QUORUM_LIMITS.clients} clients`, count)]
+}
+
+function validateNames(
+  action: ScenarioAction,
+  index: number,
+  replicas: ReadonlySet<unknown>,
+  clients: ReadonlySet<QuorumNodeName>,
+): ValidationError[] {
+  const at = (...path: (string | number)[]) => formatDocumentPath(['actions', index, ...path])
+  const isKnown = (name: unknown) => replicas.has(name) || clients.has(name as QuorumNodeName)
+  const client = getClientOfAction(action)[0]
+  if (client !== undefined) {
+    const field = action.do === 'clockSkew' ? 'node' : 'client'
+    const { beside } = action
+    return [
+      ...(replicas.has(client)
+        ? [validationError(at(field), 'a client name that is not the name of a replica', client)]
+        : []),
+      ...(beside === undefined || replicas.has(beside)
+        ? []
+        : [validationError(at('beside'), 'the name of a replica', beside, replicas)]),
+    ]
+  }
+  if (action.do === 'refuse' || action.do === 'wipe' || action.do === 'antiEntropy') {
+    const replicaFields = action.do === 'antiEntropy' ? (['node', 'with'] as const) : (['node'] as const)
+    const errors = replicaFields.flatMap((field) =>
+      replicas.has(action[field]) ? [] : [validationError(at(field), 'the name of a replica', action[field], replicas)],
+    )
+    if (errors.length > 0 || action.with !== action.node) return errors
+    return [validationError(at('with'), 'a different replica from the one in the field "node"', action.with)]
+  }
+  if (action.do === 'partition') {
+    return validatePartitionGroups(
+      action.groups as readonly (readonly QuorumNodeName[])[],
+      ['actions', index, 'groups'],
+      (name) => (isKnown(name) ? undefined : 'the name of a replica, or of a client that appears in another action'),
+      [...replicas, ...clients],
+    )
+  }
+  // A manual action may create a client and crash it between the planned actions.
+  if (action.node === undefined || isKnown(action.node) || action.at_step !== undefined) return []
+  return [
+    validationError(at('node'), 'the name of a replica, or of a client that appears in another action', action.node, [
+      ...replicas,
+      ...clients,
+    ]),
+  ]
+}
+
+function validateReadTargets(
+  action: ScenarioAction,
+  index: number,
+  replicasOf: (key: string) => readonly QuorumNodeName[],
+): ValidationError[] {
+  if (action.do !== 'get' || action.from === undefined) return []
+  const from = action.from as readonly QuorumNodeName[]
+  const replicas = replicasOf(action.key as string)
+  return from.flatMap((name, i) => {
+    const path = formatDocumentPath(['actions', index, 'from', i])
+    if (!replicas.includes(name))
+      return [
+        validationError(
+          path,
+          `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`,
+          name,
+          replicas,
+        ),
+      ]
+    return from.indexOf(name) < i ? [validationError(path, 'a replica that is not already in the list', name)] : []
+  })
+}
+
+/** Rejects actions that the configured scheme does not support. */
+function validateScheme(action: ScenarioAction, index: number, { scheme }: QuorumConfig): ValidationError[] {
+  const restriction = `only with the scheme "quorum", not with "${scheme}"`
+  if (scheme !== 'quorum' && action.do === 'antiEntropy')
+    return [{ path: formatDocumentPath(['actions', index, 'do']), text: `antiEntropy is allowed ${restriction}` }]
+  if (scheme === 'leader' && action.do === 'get' && action.from !== undefined)
+    return [
+      {
+        path: formatDocumentPath(['actions', index, 'from']),
+        text: `is not allowed with the scheme "leader", because every read goes to the leader`,
+      },
+    ]
+  return []
+}
+
+/** Tracks which nodes are down from action to action, and rejects an action on a crashed node. */
+function validateCrashOrder(action: ScenarioAction, index: number, down: DownNodeTracker): ValidationError[] {
+  const field = action.do === 'put' || action.do === 'get' ? 'client' : 'node'
+  const name = action[field]
+  if (name === undefined) return []
+  const path = ['actions', index, field]
+  if (action.do === 'recover') return down.recover(name, path)
+  if (down.isDown(name))
+    return [validationError(formatDocumentPath(path), 'a node that has not crashed before this action', name)]
+  if (action.do === 'crash' || action.do === 'fail') down.crash(name)
+  return []
+}

@@ -1,0 +1,27 @@
+import { safeParse } from 'valibot'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { errorsFromSchemaIssues, type ValidationError } from '../../../engine/scenario/validationError.ts'
+import { type QuorumConfig, quorumActionSchema } from '../config.ts'
+import type { QuorumNodeName } from '../messages.ts'
+import { createReplicaPlacement } from '../placement.ts'
+
+/** Validates a put or a get that the user entered. Error paths refer to fields of the form, not of a scenario. */
+export function validateQuorumRequest(action: ScenarioAction, config: QuorumConfig): ValidationError[] {
+  const parsed = safeParse(quorumActionSchema, action)
+  if (!parsed.success) return errorsFromSchemaIssues(parsed.issues)
+  const errors: ValidationError[] = []
+  const client = action.client as QuorumNodeName
+  if (config.nodes.includes(client))
+    errors.push({ path: 'client', text: `cannot be named ${client}, because a replica has that name` })
+  const key = action.key as string
+  const replicas = createReplicaPlacement(config)(key)
+  const nonReplicas = ((action.from ?? []) as readonly QuorumNodeName[]).filter((name) => !replicas.includes(name))
+  if (nonReplicas.length > 0) {
+    const verb = nonReplicas.length === 1 ? 'does' : 'do'
+    errors.push({
+      path: '',
+      text: `${nonReplicas.join(', ')} ${verb} not store key ${key}. Its replica set is ${replicas.join(', ')}.`,
+    })
+  }
+  return errors
+}

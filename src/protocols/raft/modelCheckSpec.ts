@@ -1,0 +1,85 @@
+import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { raftServersOf } from './cluster.ts'
+import type { RaftConfig } from './config.ts'
+import type { RaftMessage, RaftState, RaftTimer } from './state.ts'
+
+/** Figure 8 of the paper needs four successive leaders. */
+const DEFAULT_TERMS = 4
+
+/**
+ * Choosing which servers receive each RequestVote multiplies the states, so fewer terms are checked. Without
+ * `append.older`, three terms are needed: a deposed leader overwrites an entry that its successor has committed, and a
+ * third leader lacks that entry.
+ */
+const TERMS_WITH_PARTIAL_DELIVERY = 3
+
+/**
+ * Returns the model checker's settings. Figure 8 is about 60 events deep, so the checker freezes the timers and takes
+ * larger moves: a whole election, or one entry replicated to one follower. A server that gets no move is equivalent to
+ * a crashed server.
+ */
+export function raftModelCheckSpec(
+  { config, actions, without = [] }: Scenario,
+  property: string | undefined,
+  { rounds }: ModelCheckBounds,
+): ModelCheckSpec<RaftState, RaftMessage, RaftTimer> {
+  const { servers, members, leader } = config as RaftConfig
+  const changesMembers = members !== undefined || actions.some((action) => action.do === 'change')
+  const checksClients = property === 'Linearizable'
+  const forgetsVotes = without.includes('restart.vote')
+  // If every server receives each RequestVote, a term never has a second candidate, and no old leader remains.
+  const hasPartialDelivery =
+    property === 'ElectionSafety' ||
+    checksClients ||
+    forgetsVotes ||
+    without.some((line) => line === 'vote.once' || line === 'append.older')
+  const terms = (hasPartialDelivery ? TERMS_WITH_PARTIAL_DELIVERY : DEFAULT_TERMS) + rounds
+  let lastTerm: number | undefined
+  return {
+    first: { do: 'hold' },
+    settles: true,
+    move: 'move',
+    may: servers.flatMap((node): ScenarioAction[] => {
+      const others = servers.filter((name) => name !== node)
+      const audiences = hasPartialDelivery
+        ? [undefined, ...consecutiveGroups(others, Math.floor(servers.length / 2))]
+        : [undefined]
+      return [
+        ...audiences.map((reaches) => ({ do: 'timeout', node, noop: true, ...(reaches && { reaches }) })),
+        ...others.map((to) => ({ do: 'replicate', node, to })),
+        ...(forgetsVotes ? ['crash', 'recover'].map((verb) => ({ do: verb, node })) : []),
+      ]
+    }),
+    mayDescription: `a server starts an election and appends a no-op entry if it wins; a leader sends one entry to one follower${forgetsVotes ? '; a server crashes or recovers' : ''}`,
+    isOrderingOnly: (action) =>
+      !(action.do === 'change' || (checksClients && (action.do === 'put' || action.do === 'get'))),
+    allows({ do: verb, node }, world) {
+      // The first call receives the initial state of the search.
+      lastTerm ??= Math.max(...raftServersOf(world).map(([, s]) => s.currentTerm)) + terms
+      const s = world.state(node as string)
+      if (s === undefined || s.role === 'client') return verb !== 'crash'
+      return verb === 'timeout'
+        ? s.role !== 'leader' && s.currentTerm < lastTerm
+        : verb !== 'replicate' || s.role === 'leader'
+    },
+    canonicalState: (s) => (s.role === 'leader' ? { ...s, votes: [], campaign: {} } : s),
+    symmetricNodes:
+      hasPartialDelivery || changesMembers ? [] : servers.filter((name) => name !== (leader ?? servers[0])),
+    ownBounds: [{ name: 'terms', value: terms, unit: 'new term' }],
+    restrictions: checksClients ? [] : ['no client reads or writes'],
+    rules: [
+      'Before the search starts, all timers are frozen and all messages in flight are delivered.',
+      'The search runs one election at a time, so it cannot find violations that need two elections at once.',
+      `The search starts at most ${terms} new terms.`,
+      hasPartialDelivery
+        ? 'A candidate’s RequestVote reaches either all servers or the smallest possible majority. The search tries only majorities of servers that are next to each other in the server list.'
+        : 'A candidate’s RequestVote reaches every server that is running and reachable.',
+      `Of the scenario’s remaining actions, only ${checksClients ? 'client requests' : 'membership changes'} are tried.`,
+    ],
+  }
+}
+
+/** Returns every group of `size` consecutive names, wrapping around at the end. */
+const consecutiveGroups = (names: readonly string[], size: number): string[][] =>
+  names.map((_, first) => [...names, ...names].slice(first, first + size))

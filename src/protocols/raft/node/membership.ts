@@ -1,0 +1,63 @@
+import { changeSegment, say } from '../../../engine/kernel/role.ts'
+import { encodeRaftCommand } from '../labels.ts'
+import { appendLogEntry, latestConfiguration, logTermAt } from '../log.ts'
+import { raftMilestones } from '../milestones.ts'
+import type { RaftConfiguration, RaftStepContext } from '../state.ts'
+import { broadcastAppendEntries } from './replication.ts'
+import { isRequestApplied, replyToRaftClient } from './stateMachine.ts'
+import { becomeFollower } from './termsAndTimers.ts'
+
+const without = (some: readonly string[], others: readonly string[]) => some.filter((name) => !others.includes(name))
+const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.length && without(a, b).length === 0
+
+/**
+ * Takes the next step of a membership change once the previous step is committed: by joint consensus (§6), or one
+ * server at a time (Ongaro's dissertation, §4.1). Returns whether it appended an entry.
+ */
+export function advanceMembershipChange(turn: RaftStepContext): boolean {
+  const { s, self, ctx, settings } = turn
+  const { members, old, index } = latestConfiguration(s, settings.servers)
+  if (index > s.commitIndex) return false
+  // Until the leader commits an entry of its own term, an earlier leader's change could still take effect.
+  if (settings.code.has('change.ownTerm') && logTermAt(s, s.commitIndex) !== s.currentTerm) {
+    if (s.goal) ctx.explain?.({ line: 'change.ownTerm', value: `no commit in term ${s.currentTerm}` })
+    return false
+  }
+  if (old) return configure(turn, { members }, 'change.finish')
+  if (s.goal && isSame(members, s.goal.members)) {
+    if (!isRequestApplied(s.machine, s.goal.serial)) replyToRaftClient(turn, s.goal.serial, null)
+    s.goal = null
+  }
+  if (!members.includes(self)) {
+    ctx.explain?.({ line: 'change.leave', sends: say`${changeSegment('steps down')}` })
+    becomeFollower(turn)
+  }
+  if (s.goal === null) return false
+  const wanted = s.goal.members
+  const joining = without(wanted, members)
+  if (joining.some((name) => (s.matchIndex[name] ?? 0) < s.commitIndex)) return false
+  if (settings.membership !== 'single')
+    return configure(turn, { members: wanted, ...(settings.membership === 'joint' && { old: members }) }, 'change.next')
+  // The leader removes itself last.
+  const leaving = without(members, [...wanted, self])[0] ?? self
+  return configure(
+    turn,
+    { members: joining.length > 0 ? [...members, ...joining.slice(0, 1)] : without(members, [leaving]) },
+    'change.next',
+  )
+}
+
+function configure(turn: RaftStepContext, configuration: RaftConfiguration, line: string): true {
+  const { s, ctx } = turn
+  const { goal } = s
+  const command = { do: 'configure', ...configuration } as const
+  const isLast = goal && !configuration.old && isSame(configuration.members, goal.members)
+  appendLogEntry(s, { command, ...(isLast && { serial: goal.serial }) })
+  ctx.announce?.({
+    line,
+    sends: say`${changeSegment(`appends ${encodeRaftCommand(command)}`)}`,
+    milestone: configuration.old ? raftMilestones.appendJointConfig() : raftMilestones.appendNewConfig(),
+  })
+  broadcastAppendEntries(turn, line)
+  return true
+}

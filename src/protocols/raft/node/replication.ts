@@ -1,0 +1,73 @@
+import { callSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { raftMessageLabel } from '../labels.ts'
+import { configurationVoters, latestConfiguration, logEntriesBetween, logTermAt } from '../log.ts'
+import type { RaftMessage, RaftStepContext } from '../state.ts'
+import { resetRaftServerTimer } from './termsAndTimers.ts'
+
+/**
+ * Returns the servers that a leader replicates to: the voters, the servers whose removal is not committed yet, and the
+ * servers that are about to join.
+ */
+function followersOf({ s, self, settings: { servers } }: RaftStepContext): string[] {
+  const latest = latestConfiguration(s, servers)
+  const leaving =
+    latest.index > s.commitIndex ? configurationVoters(latestConfiguration(s, servers, s.commitIndex)) : []
+  const wanted = [...configurationVoters(latest), ...leaving, ...(s.goal?.members ?? [])]
+  return servers.filter((name) => name !== self && wanted.includes(name))
+}
+
+function sendEntries(
+  { s, ctx, settings }: RaftStepContext,
+  follower: string,
+  isBeat = false,
+  maxEntries = s.isHeld ? 1 : settings.batch,
+): RaftMessage {
+  const prevLogIndex = (s.nextIndex[follower] as number) - 1
+  const head = { term: s.currentTerm, isBeat, round: s.round }
+  const message: RaftMessage =
+    prevLogIndex < s.snapshot.lastIncludedIndex
+      ? { kind: 'installSnapshot', ...head, snapshot: s.snapshot }
+      : {
+          kind: 'appendEntries',
+          ...head,
+          prevLogIndex,
+          prevLogTerm: logTermAt(s, prevLogIndex) ?? 0,
+          entries: logEntriesBetween(s, prevLogIndex, prevLogIndex + maxEntries),
+          leaderCommit: s.commitIndex,
+        }
+  ctx.send(follower, message)
+  return message
+}
+
+const withArticle = (name: string) => say`${name === 'heartbeat' ? 'a ' : ''}${callSegment(name)}`
+
+/** Sends a follower the entries from its `nextIndex`, or the snapshot if those entries were discarded. */
+export function replicateToFollower(turn: RaftStepContext, follower: string, maxEntries?: number): RaftMessage {
+  const message = sendEntries(turn, follower, false, maxEntries)
+  turn.ctx.explain?.({ sends: say`sends ${withArticle(raftMessageLabel(message))} to ${nodeSegment(follower)}` })
+  return message
+}
+
+export function broadcastAppendEntries(turn: RaftStepContext, line: string): void {
+  if (turn.s.isHeld) return
+  const sent = followersOf(turn).map((name) => sendEntries(turn, name))
+  if (turn.ctx.explain === undefined || sent.length === 0) return
+  const [firstLabel, ...others] = new Set(sent.map(raftMessageLabel))
+  turn.ctx.explain({
+    line,
+    sends:
+      others.length === 0
+        ? say`sends ${withArticle(firstLabel as string)} to its followers`
+        : say`sends AppendEntries to its followers`,
+  })
+}
+
+export function sendLeaderHeartbeats(turn: RaftStepContext): void {
+  for (const name of followersOf(turn)) sendEntries(turn, name, true)
+  resetRaftServerTimer(turn)
+  turn.ctx.announce?.({
+    routine: true,
+    line: 'send.entries',
+    says: say`Leader ${nodeSegment(turn.self)} sends its periodic heartbeats, so that the followers do not start an election`,
+  })
+}

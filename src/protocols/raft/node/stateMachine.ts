@@ -1,0 +1,71 @@
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatLogEntryRange, raftMessageLabel } from '../labels.ts'
+import { latestConfiguration, logEntriesBetween, logTermAt } from '../log.ts'
+import type { RaftLogEntry, RaftRequestId, RaftStateMachine, RaftStepContext } from '../state.ts'
+
+export const readStateMachine = ({ values }: RaftStateMachine, key: string): string | null =>
+  values.find(([one]) => one === key)?.[1] ?? null
+
+export const isRequestApplied = ({ sessions }: RaftStateMachine, { client, seq }: RaftRequestId): boolean =>
+  seq <= (sessions[client]?.seq ?? 0)
+
+export function replyToRaftClient(
+  { ctx }: RaftStepContext,
+  { client, seq }: RaftRequestId,
+  value: string | null,
+): void {
+  const message = { kind: 'reply', seq, value } as const
+  ctx.send(client, message)
+  ctx.explain?.({ sends: say`sends ${callSegment(raftMessageLabel(message))} to ${nodeSegment(client)}` })
+}
+
+/** Sends the saved reply to a request, unless its client has already moved on to a later request. */
+export function sendSavedReply(turn: RaftStepContext, serial: RaftRequestId): void {
+  const session = turn.s.machine.sessions[serial.client]
+  if (session?.seq === serial.seq) replyToRaftClient(turn, serial, session.value)
+}
+
+/**
+ * Applies the entries up to `index`. A retried request may be in the log twice, but its sequence number ensures that it
+ * is applied only once (§8).
+ */
+export function commitAndApplyUpTo(turn: RaftStepContext, index: number): void {
+  const { s, settings } = turn
+  for (const entry of logEntriesBetween(s, s.commitIndex, index)) {
+    const { serial } = entry
+    if (!(serial && isRequestApplied(s.machine, serial) && settings.code.has('commit.once')))
+      s.machine = applyEntry(s.machine, entry)
+    if (serial && s.role === 'leader') sendSavedReply(turn, serial)
+  }
+  s.commitIndex = index
+}
+
+function applyEntry(machine: RaftStateMachine, { command, serial }: RaftLogEntry): RaftStateMachine {
+  const { values, sessions } = machine
+  const value = command.do === 'get' ? readStateMachine(machine, command.key) : null
+  return Object.freeze({
+    values:
+      command.do === 'put'
+        ? [...values.filter(([key]) => key !== command.key), [command.key, command.value] as const]
+        : values,
+    sessions: serial ? { ...sessions, [serial.client]: { seq: serial.seq, value } } : sessions,
+  })
+}
+
+/** Replaces the applied entries with a snapshot (§7). Each server does this independently. */
+export function takeRaftSnapshot({ s, ctx, settings }: RaftStepContext): void {
+  const { commitIndex, snapshot } = s
+  const lastIncludedTerm = logTermAt(s, commitIndex)
+  if (lastIncludedTerm === undefined || commitIndex === snapshot.lastIncludedIndex) return
+  const { index, ...configuration } = latestConfiguration(s, settings.servers, commitIndex)
+  const covers = [...snapshot.covers, ...logEntriesBetween(s, 0, commitIndex)]
+  s.log = logEntriesBetween(s, commitIndex)
+  s.snapshot = Object.freeze({
+    lastIncludedIndex: commitIndex,
+    lastIncludedTerm,
+    machine: s.machine,
+    configuration: index > 0 ? configuration : snapshot.configuration,
+    covers,
+  })
+  ctx.explain?.({ sends: say`${changeSegment(`takes a snapshot of ${formatLogEntryRange(1, commitIndex)}`)}` })
+}

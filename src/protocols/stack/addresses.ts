@@ -1,0 +1,65 @@
+import type { ProtocolPart } from '../../engine/compose/protocolPart.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+
+/** The Mesos framework through which MapReduce requests resources. */
+export const HADOOP_FRAMEWORK = 'Hadoop'
+export const STORE_CLIENT = 'store'
+
+export const isStackMachineName = (name: unknown): boolean => /^w\d$/.test(String(name))
+
+/**
+ * Defines a part's addresses in the kernel. Nodes on machines get a prefix, as in `agent w1`, and `others` maps the
+ * remaining nodes to their addresses.
+ */
+function definePart(name: string, nodePrefix: string, others: Readonly<Record<string, string>>): ProtocolPart {
+  const inners = new Map<Address, string>(Object.entries(others).map(([local, outer]) => [outer, local]))
+  const prefix = `${nodePrefix} `
+  return {
+    name,
+    toGlobal: (local) => (Object.hasOwn(others, local) ? (others[local] as string) : prefix + local),
+    labelOf: (local) => (Object.hasOwn(others, local) ? (others[local] as string) : String(local)),
+    toLocal: (address) =>
+      String(address).startsWith(prefix) ? String(address).slice(prefix.length) : inners.get(address),
+  }
+}
+
+export const MAPREDUCE_PART = definePart('mapreduce', 'worker', {
+  master: 'jobtracker',
+  client: 'client',
+  namenode: 'namenode',
+})
+export const QUORUM_PART = definePart('quorum', 'replica', { [STORE_CLIENT]: STORE_CLIENT })
+
+/** Chord IDs need no prefix, because no other part uses numeric addresses. */
+export const CHORD_PART: ProtocolPart = {
+  name: 'chord',
+  toGlobal: (id) => id,
+  toLocal: (address) => (typeof address === 'number' ? address : undefined),
+}
+
+const AGENTS = definePart('mesos', 'agent', { master: 'Mesos' })
+
+/**
+ * Returns whether a framework may use this name. Frameworks get no prefix, so the name must not collide with any other
+ * address.
+ */
+export const isValidFrameworkName = (name: Address): boolean =>
+  name !== 'master' &&
+  !isStackMachineName(name) &&
+  [MAPREDUCE_PART, QUORUM_PART, CHORD_PART, AGENTS].every((part) => part.toLocal(name) === undefined)
+
+export const MESOS_PART: ProtocolPart = {
+  name: 'mesos',
+  toGlobal: (local) => (local === 'master' || isStackMachineName(local) ? AGENTS.toGlobal(local) : local),
+  labelOf: (local) => (local === 'master' ? 'Mesos master' : String(local)),
+  toLocal: (address) => AGENTS.toLocal(address) ?? (isValidFrameworkName(address) ? address : undefined),
+}
+
+export const STACK_PARTS = {
+  mapreduce: MAPREDUCE_PART,
+  mesos: MESOS_PART,
+  chord: CHORD_PART,
+  quorum: QUORUM_PART,
+} as const
+export type StackPartName = keyof typeof STACK_PARTS
+export const STACK_PART_NAMES = Object.keys(STACK_PARTS) as readonly StackPartName[]

@@ -1,0 +1,128 @@
+import type { PartContext, ProtocolPart } from '../../engine/compose/protocolPart.ts'
+import type { Address, Role, StepNote } from '../../engine/kernel/role.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { formatShortList } from '../mesos/messages.ts'
+import type { MesosTaskSpec } from '../mesos/scenario/specs.ts'
+import type { ReplicaValue } from '../quorum/versions.ts'
+
+/** The predecessor and the successor list of a Chord node. */
+export interface RingNeighbors {
+  readonly predecessor: DhtId | null
+  readonly successors: readonly DhtId[]
+}
+
+/**
+ * A request from one layer of the stack to another. `submit`, `finish` and `lookup` are existing commands of the
+ * receiving labs.
+ */
+export type LayerRequest =
+  // `submit`: from the jobtracker to Hadoop's scheduler. `finish`: from the jobtracker to a Mesos agent.
+  | { readonly do: 'submit'; readonly tasks: readonly MesosTaskSpec[] }
+  | { readonly do: 'finish'; readonly framework: string; readonly task: string }
+  // To the jobtracker, from a Mesos agent (`launched`) or from Hadoop's scheduler (`lost`).
+  | { readonly do: 'launched' | 'lost'; readonly slot: string; readonly machine: string }
+  // A reducer sends `results` to the store client, which sends `lookup` to the ring. The ring sends `introduce` to the
+  // key's owner, which answers the client with `placed`.
+  | {
+      readonly do: 'results'
+      readonly reduce: number
+      readonly pairs: readonly (readonly [string, string])[]
+    }
+  | { readonly do: 'lookup' | 'introduce'; readonly key: DhtId }
+  | { readonly do: 'placed'; readonly key: DhtId; readonly nodes: readonly DhtId[] }
+  // From a restarted machine to the store client.
+  | { readonly do: 'back' }
+  // `neighbours`: from a Chord node to the replica on the same machine. `share`: from one replica to another.
+  | ({ readonly do: 'neighbours' } & RingNeighbors)
+  | {
+      readonly do: 'share'
+      readonly from: string
+      readonly after: DhtId | null
+      readonly copies: readonly (readonly [string, ReplicaValue])[]
+    }
+
+export function formatLayerRequest(request: LayerRequest): string {
+  switch (request.do) {
+    case 'submit':
+      return `request resources for ${formatShortList(request.tasks.map(({ name }) => name))}`
+    case 'finish':
+      return `release ${request.task}`
+    case 'launched':
+    case 'lost':
+      return `${request.slot} ${request.do}`
+    case 'results':
+      return `output of reducer ${request.reduce}`
+    case 'lookup':
+      return `lookup(${request.key})`
+    case 'introduce':
+      return `replicas of key ${request.key}?`
+    case 'placed':
+      return `${request.key}: ${request.nodes.join(', ')}`
+    case 'neighbours':
+      return 'new neighbors'
+    case 'back':
+      return 'replica recovered'
+    case 'share':
+      return 'sync keys'
+  }
+}
+
+export type AnyRole<S = unknown> = Role<S, unknown, unknown, unknown>
+
+export interface StackContext extends PartContext<unknown, unknown> {
+  handOver(part: ProtocolPart, to: Address, request: LayerRequest): void
+}
+
+/** An input to a node, together with a function that runs the original lab's handler for that input. */
+export interface LayerEvent {
+  readonly kind: 'message' | 'timer' | 'command' | 'recover'
+  readonly input: unknown
+  /** Undefined if the input is not a command. */
+  readonly request: LayerRequest | undefined
+  runOriginal(ctx: StackContext): void
+}
+
+/**
+ * Wraps a lab's role so that every input goes to `step`, which decides whether and when to run the original handler.
+ */
+export function wrapLayerRole<S>(
+  lab: unknown,
+  step: (state: S, event: LayerEvent, ctx: StackContext) => void,
+): AnyRole {
+  const role = lab as AnyRole
+  const run = (
+    state: unknown,
+    kind: LayerEvent['kind'],
+    input: unknown,
+    ctx: unknown,
+    runOriginal: LayerEvent['runOriginal'],
+  ) =>
+    step(
+      state as S,
+      { kind, input, request: kind === 'command' ? (input as LayerRequest) : undefined, runOriginal },
+      ctx as StackContext,
+    )
+  return {
+    onMessage: (state, message, from, ctx) =>
+      run(state, 'message', message, ctx, (innerContext) => role.onMessage(state, message, from, innerContext)),
+    onTimer: (state, timer, ctx) =>
+      run(state, 'timer', timer, ctx, (innerContext) => role.onTimer(state, timer, innerContext)),
+    onCommand: (state, command, ctx) =>
+      run(state, 'command', command, ctx, (innerContext) => role.onCommand(state, command, innerContext)),
+    onRecover: (state, ctx) =>
+      run(state, 'recover', null, ctx, (innerContext) => role.onRecover?.(state, innerContext)),
+  }
+}
+
+/**
+ * Drops a layer's milestones, except the kinds in `kept`, because showing all of them would crowd the stack's timeline.
+ */
+export function withoutMilestones(ctx: StackContext, kept: readonly string[] = []): StackContext {
+  const { announce } = ctx
+  if (announce === undefined) return ctx
+  return {
+    ...ctx,
+    announce: ({ milestone, ...note }: StepNote) =>
+      announce(milestone !== undefined && kept.includes(milestone.kind) ? { ...note, milestone } : note),
+  }
+}

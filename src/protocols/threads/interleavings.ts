@@ -1,0 +1,19 @@
+import { createModelCheckQuery } from '../../engine/checker/createQuery.ts'
+import { InterleavingCounter } from '../../engine/checker/interleavings.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { threadsProtocol } from './protocol.ts'
+import { ThreadsSnapshot } from './snapshot.ts'
+import type { ThreadsCommand, ThreadsMessage, ThreadsNodeState, ThreadsTimer } from './state.ts'
+
+/** Returns all interleavings of a scenario's threads from the initial state, ignoring the scenario's own schedule. */
+export function threadInterleavingsOf(
+  scenario: Scenario,
+): InterleavingCounter<ThreadsNodeState, ThreadsMessage, ThreadsTimer, ThreadsCommand> {
+  const question = createModelCheckQuery(threadsProtocol, { ...scenario, actions: [], may: [] }, 0, { settles: true })
+  return new InterleavingCounter(question, (world) => {
+    const { code, isWrong } = new ThreadsSnapshot(world).outcome as NonNullable<ThreadsSnapshot['outcome']>
+    // Results are grouped and sorted by this text, so it holds the outcome code. Display it with
+    // `formatThreadsOutcome`.
+    return { words: code, isWrong }
+  })
+}

@@ -1,0 +1,23 @@
+import { formatDocumentPath, type ValidationError, validationError } from '../engine/scenario/validationError.ts'
+
+/**
+ * Validates the groups of a network partition action. For a name that is not a node, `expected` returns a description
+ * of the valid names.
+ */
+export function validatePartitionGroups<Name>(
+  groups: readonly (readonly Name[])[],
+  path: readonly (string | number)[],
+  expected: (name: Name) => string | undefined,
+  known?: Iterable<unknown>,
+): ValidationError[] {
+  return groups.flatMap((group, g) => {
+    const seen = new Set<Name>()
+    return group.flatMap((name, i) => {
+      const expectation = expected(name) ?? (seen.has(name) ? 'each node at most once per group' : undefined)
+      seen.add(name)
+      return expectation === undefined
+        ? []
+        : [validationError(formatDocumentPath([...path, g, i]), expectation, name, known)]
+    })
+  })
+}

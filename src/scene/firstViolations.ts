@@ -1,0 +1,20 @@
+import type { Property } from '../engine/checker/property.ts'
+import type { Recording } from '../engine/record/recording.ts'
+import { findPropertyChanges } from './timeline/propertyHistory.ts'
+
+export interface FirstViolation {
+  readonly property: Property
+  readonly step: number
+}
+
+/** Returns the first violation of each safety (`always`) property, ordered by step. */
+export const findFirstViolations = (recording: Recording<unknown>, properties: readonly Property[]): FirstViolation[] =>
+  properties
+    .flatMap((property, i) => {
+      if (property.kind !== 'always') return []
+      const change = findPropertyChanges(recording, property, i).find(
+        ({ holds, isUndecided }) => !holds && !isUndecided,
+      )
+      return change ? { property, step: change.step } : []
+    })
+    .sort((a, b) => a.step - b.step)

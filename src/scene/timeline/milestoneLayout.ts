@@ -1,0 +1,117 @@
+import { numberMilestones } from '../../engine/record/milestoneNames.ts'
+import type { RecordedMilestone } from '../../engine/record/recording.ts'
+import { type StepAxis, sliceByKeyRange } from './stepAxis.ts'
+
+/** A milestone with its position on the timeline track. */
+export interface PlacedMilestone {
+  readonly step: number
+  readonly text: string
+  readonly x: number
+  /** The left edge of the label, or undefined if the label does not fit. */
+  readonly labelX: number | undefined
+  readonly labelWidth: number
+}
+
+/** The space available for milestone labels, in pixels. */
+export interface MilestoneLabelSpace {
+  readonly left: number
+  readonly right: number
+  /** The minimum distance between two labels. */
+  readonly gap: number
+  /** The minimum distance between two dots. */
+  readonly dotGap: number
+  /** Measures the text of a label. */
+  readonly width: (text: string) => number
+}
+
+/** A label extends at least this many pixels to each side of its dot, so that it visibly belongs to the dot. */
+const OVERHANG = 2
+
+/**
+ * Returns the milestones in a window of the trace, numbered so that their names are unique. `milestones` must be
+ * ordered by step.
+ */
+export function milestonesInWindow(
+  milestones: readonly RecordedMilestone[],
+  { first, last }: { readonly first: number; readonly last: number },
+): readonly RecordedMilestone[] {
+  return sliceByKeyRange(numberMilestones(milestones), first, last, (milestone) => milestone.step)
+}
+
+/**
+ * Places milestones on an axis. Keeps as many labels as fit, starting from the right, because a run leads up to its
+ * last milestone. Each label is centered under its dot as far as its neighbors allow. Omits labels that would overlap
+ * or overflow, and dots that would cover another dot.
+ */
+export function placeMilestones(
+  milestones: readonly Pick<RecordedMilestone, 'step' | 'label'>[],
+  axis: StepAxis,
+  space: MilestoneLabelSpace,
+): PlacedMilestone[] {
+  const candidates = milestones.map(({ step, label }) => toCandidate(step, label, axis.x(step), space))
+  const kept = keepFitting(candidates, space.gap)
+  centerLabels(kept, space.gap)
+  const labelled = new Set(kept.map(({ step }) => step))
+  return thinDots(candidates, labelled, space.dotGap).map(({ step, text, x, start, width }) => ({
+    step,
+    text,
+    x,
+    labelX: labelled.has(step) ? start : undefined,
+    labelWidth: width,
+  }))
+}
+
+interface Candidate {
+  readonly step: number
+  readonly text: string
+  readonly x: number
+  readonly width: number
+  /** The range allowed for the left edge of the label. */
+  readonly low: number
+  readonly high: number
+  /** The chosen left edge of the label. */
+  start: number
+}
+
+function toCandidate(step: number, text: string, x: number, space: MilestoneLabelSpace): Candidate {
+  const width = space.width(text)
+  const low = Math.max(space.left, x - width + Math.min(OVERHANG, width / 2))
+  const high = Math.min(space.right - width, x - Math.min(OVERHANG, width / 2))
+  return { step, text, x, width, low, high, start: low }
+}
+
+/** Places each label as far right as possible, which fits the largest number of labels. */
+function keepFitting(candidates: readonly Candidate[], gap: number): Candidate[] {
+  const kept: Candidate[] = []
+  let free = Number.POSITIVE_INFINITY
+  for (const label of candidates.toReversed()) {
+    const start = Math.min(label.high, free - label.width)
+    if (!(start >= label.low)) continue
+    label.start = start
+    free = start - gap
+    kept.push(label)
+  }
+  return kept.reverse()
+}
+
+/** Going from left to right, centers each label under its dot as far as the previous label allows. */
+function centerLabels(kept: readonly Candidate[], gap: number): void {
+  let free = Number.NEGATIVE_INFINITY
+  for (const label of kept) {
+    const wanted = Math.min(Math.max(label.x - label.width / 2, label.low), label.high)
+    label.start = Math.min(label.start, Math.max(wanted, free))
+    free = label.start + label.width + gap
+  }
+}
+
+function thinDots(candidates: readonly Candidate[], labelled: ReadonlySet<number>, dotGap: number): Candidate[] {
+  const kept: Candidate[] = []
+  for (const dot of candidates) {
+    const before = kept.at(-1)
+    if (before === undefined || dot.x - before.x >= dotGap) kept.push(dot)
+    // A labeled dot takes priority over an unlabeled dot.
+    else if (labelled.has(dot.step) && !labelled.has(before.step)) kept[kept.length - 1] = dot
+    else if (labelled.has(dot.step)) kept.push(dot)
+  }
+  return kept
+}

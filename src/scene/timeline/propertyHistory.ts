@@ -1,0 +1,47 @@
+import {
+  outcomeOfVerdict,
+  type Property,
+  VERDICT_DURING_CRASHES,
+  VERDICT_HOLDS,
+} from '../../engine/checker/property.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+
+/** A step at which a property became false, became true again, or could no longer be checked. */
+export interface PropertyStatusChange {
+  readonly step: number
+  readonly holds: boolean
+  /** Set if the property cannot be checked from this step on. */
+  readonly isUndecided?: true
+}
+
+/** Returns all verdict changes of property number `index` in a recording, in order. */
+export function findPropertyChanges(
+  recording: Recording<unknown>,
+  { kind }: Property,
+  index: number,
+): PropertyStatusChange[] {
+  const changes: PropertyStatusChange[] = []
+  let outcome = outcomeOfVerdict(recording.initialVerdicts[index] ?? VERDICT_HOLDS)
+  for (const step of recording.verdictChanges) {
+    // When several nodes crash at once, properties are checked only after the last crash.
+    if (step.verdicts[index] === VERDICT_DURING_CRASHES) continue
+    const now = outcomeOfVerdict(step.verdicts[index] ?? VERDICT_HOLDS)
+    if (now === outcome) continue
+    // The first verdict does not count as a change if the property holds, or if it only has to hold eventually.
+    const isExpected = now === 'holds' || kind === 'eventually'
+    const isFirst = outcome === 'undecided' && isExpected && changes.length === 0
+    outcome = now
+    if (isFirst) continue
+    const change = { step: step.index, holds: outcome === 'holds' }
+    changes.push(outcome === 'undecided' ? { ...change, isUndecided: true } : change)
+  }
+  return changes
+}
+
+/** Returns the change that a property's badge jumps to: the next change after `cursor`, or else the first. */
+export function nextPropertyChange(
+  changes: readonly PropertyStatusChange[],
+  cursor: number,
+): PropertyStatusChange | undefined {
+  return changes.find((change) => change.step > cursor) ?? changes[0]
+}

@@ -1,0 +1,35 @@
+import { isPropertyViolated, type Property, type PropertyVerdict } from '../../engine/checker/property.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import type { StepWindow } from './stepAxis.ts'
+
+/** A range of consecutive steps in which a safety property is violated. */
+export interface ViolationRange {
+  readonly from: number
+  readonly to: number
+}
+
+/**
+ * Returns the violations in a window. Only safety properties count, because a property that holds eventually may be
+ * false for a while.
+ *
+ * @param hidden the names of the properties that do not apply to this run.
+ */
+export function findViolationRanges(
+  recording: Recording<unknown>,
+  properties: readonly Property[],
+  { first, last }: StepWindow,
+  config: unknown,
+  hidden: readonly string[] = [],
+): ViolationRange[] {
+  const breaks = (property: Property, verdict: PropertyVerdict) =>
+    !hidden.includes(property.name) && isPropertyViolated(property, verdict, config)
+  const found: { from: number; to: number }[] = []
+  for (let step = first; step <= Math.min(last, recording.length); step++) {
+    const verdicts = step === 0 ? recording.initialVerdicts : recording.step(step)?.verdicts
+    if (!verdicts?.some((verdict, i) => breaks(properties[i] as Property, verdict))) continue
+    const before = found.at(-1)
+    if (before?.to === step - 1) before.to = step
+    else found.push({ from: step, to: step })
+  }
+  return found
+}

@@ -1,0 +1,56 @@
+import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { readScenario } from '../../protocols/readScenario.ts'
+import { readResponseText } from './readResponseText.ts'
+import { attachScenarioFiles } from './scenarioFiles.ts'
+
+export type ScenarioLoadResult =
+  | { readonly ok: true; readonly scenario: Scenario }
+  | { readonly ok: false; readonly lines: readonly string[] }
+
+const loaded = new Map<string, Scenario>()
+
+/** Loads a built-in scenario by name. The URL is relative to the page, so the app can be served from any path. */
+export async function loadBuiltInScenario(name: string): Promise<ScenarioLoadResult> {
+  const known = loaded.get(name)
+  if (known !== undefined) return { ok: true, scenario: known }
+  const result = await load(new URL(`scenarios/${encodeURIComponent(name)}.json`, document.baseURI))
+  if (result.ok) loaded.set(name, result.scenario)
+  return result
+}
+
+/** Returns a built-in scenario if it is already loaded. Used to find the original (`basedOn`) of an edited scenario. */
+export const getCachedBuiltIn = (name: string | undefined): Scenario | undefined =>
+  name === undefined ? undefined : loaded.get(name)
+
+/** Whether a scenario has the key steps of the built-in scenario that it was edited from. */
+export const inheritsKeySteps = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>
+  JSON.stringify(beats) === JSON.stringify(getCachedBuiltIn(basedOn)?.beats)
+
+/** The names of the built-in scenarios for which some edits generate new key steps. */
+export const scenariosWithGeneratedKeySteps = new Set<string | undefined>()
+
+async function load(url: URL): Promise<ScenarioLoadResult> {
+  let text: string | undefined
+  try {
+    const response = await fetch(url)
+    if (!response.ok) {
+      return failure(`The server returned status ${response.status} for ${url.pathname}.`, 'Reload the page.')
+    }
+    text = await readResponseText(response, MAX_SCENARIO_CHARACTERS)
+  } catch {
+    return failure('The server is not responding.', 'Check your connection, then try again.')
+  }
+  if (text === undefined) return failure(`${url.pathname} is too large to load.`)
+  try {
+    const parsed = await readScenario(text)
+    return parsed.ok ? await attachScenarioFiles(parsed.scenario) : failure(...formatErrorLines(parsed.faults))
+  } catch {
+    return failure('Could not load the lab for this scenario.', 'Check your connection, then try again.')
+  }
+}
+
+function failure(...lines: readonly string[]): ScenarioLoadResult {
+  return { ok: false, lines }
+}

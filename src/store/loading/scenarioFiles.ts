@@ -1,0 +1,45 @@
+import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { prepareScenario } from '../../protocols/prepareScenario.ts'
+import { precomputeUserFunctions } from '../user-code/precompute.ts'
+import { readResponseText } from './readResponseText.ts'
+
+export type AttachFilesResult =
+  | { readonly ok: true; readonly scenario: Scenario }
+  | { readonly ok: false; readonly lines: readonly string[] }
+
+const texts = new Map<string, string>()
+
+/** Loads the files that a scenario refers to, and precomputes the results of its user functions. */
+export async function attachScenarioFiles(scenario: Scenario): Promise<AttachFilesResult> {
+  try {
+    const prepared = await prepareScenario(scenario, { readFile: fetchTextFile, now: () => performance.now() })
+    const controller = new AbortController()
+    await precomputeUserFunctions(prepared, controller)
+    if (controller.signal.aborted)
+      return { ok: false, lines: ['You canceled the job before its map and reduce functions finished.'] }
+    return { ok: true, scenario: prepared }
+  } catch (error) {
+    return { ok: false, lines: [error instanceof Error ? error.message : String(error)] }
+  }
+}
+
+/**
+ * Fetches and caches a text file, given its path relative to the page. Throws an error with a user-facing message on
+ * failure.
+ */
+export async function fetchTextFile(name: string): Promise<string> {
+  const known = texts.get(name)
+  if (known !== undefined) return known
+  let response: Response
+  try {
+    response = await fetch(new URL(name, document.baseURI))
+  } catch {
+    throw new Error(`Could not load ${name}. Check your connection, then try again.`)
+  }
+  if (!response.ok) throw new Error(`The server returned status ${response.status} for ${name}.`)
+  const text = await readResponseText(response, MAX_SCENARIO_CHARACTERS)
+  if (text === undefined) throw new Error(`${name} is too large to load.`)
+  texts.set(name, text)
+  return text
+}

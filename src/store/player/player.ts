@@ -1,0 +1,286 @@
+import { create } from 'zustand'
+import { visibleChanges } from '../../scene/frameFocus.ts'
+import { nextArrivingMessage } from '../../scene/visibleMessages.ts'
+import { getVisibleRun } from '../activeLayer.ts'
+import { isEmbedded } from '../embedded.ts'
+import type { OpenRun } from '../session/openRun.ts'
+import { useSession } from '../session/session.ts'
+import { useView } from '../view.ts'
+import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
+import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './stepAnimation.ts'
+import { firstPlaybackStop, keyStepStops, nextPlaybackStop, type SteppingMode } from './stops.ts'
+
+/**
+ * The durations of a step's three phases at speed 1: a message arrives, the node's state changes, and new messages
+ * leave.
+ */
+const ARRIVAL_ms = 350
+const CHANGING_ms = 400
+const DEPARTURE_ms = 350
+/** The pause after each step during playback, to give time to read the narration. */
+const READING_ms = 700
+/** The same pause on a key step, whose headline is longer. */
+const KEY_STEP_READING_ms = 4000
+export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4] as const
+/** The total duration and the maximum number of moves for the animation from one key step to the next. */
+const BETWEEN_KEY_STEPS_ms = 1500
+const MAX_MOVES_BETWEEN_KEY_STEPS = 12
+
+interface Player {
+  readonly playing: boolean
+  readonly speed: number
+  readonly steppingMode: SteppingMode
+  /** The key step that the current animation is moving to. */
+  readonly targetKeyStep: number | undefined
+  play: () => void
+  pause: () => void
+  toggle: () => void
+  setSpeed: (speed: number) => void
+  setSteppingMode: (mode: SteppingMode) => void
+  /** Animates to the next stop. If an animation is running, finishes it immediately first. */
+  forward: () => void
+  /** Jumps to the previous stop, without animation. */
+  back: () => void
+  /** Like `forward` and `back`, but in the stepping mode that is not selected. */
+  forwardInOtherMode: () => void
+  backInOtherMode: () => void
+  /** Whether Key steps mode is on and the cursor is at or after the last key step. */
+  isPastKeySteps: () => boolean
+  /** Whether recording is still in progress and has not reached the next stop yet. */
+  isWaitingForRecording: () => boolean
+  /** Whether there is no earlier step to go back to in the current mode. */
+  isAtStart: () => boolean
+  /** Jumps to the first key step in Key steps mode, and otherwise to step 0. */
+  toStart: () => void
+  /** Pauses playback and jumps to a step, without animation. */
+  seek: (cursor: number) => void
+}
+
+const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches
+/** A hidden window gets no animation frames and would stall, but another window may still be controlling it. */
+const shouldSkipAnimation = () => reducedMotion() || document.hidden
+
+let pauseTimer: ReturnType<typeof setTimeout> | undefined
+
+function stopMotion(): void {
+  clearTimeout(pauseTimer)
+  if (usePlayer.getState().targetKeyStep !== undefined) usePlayer.setState({ targetKeyStep: undefined })
+  endStepAnimation()
+}
+
+/** Returns the stops to animate up to and including a key step. Skips some stops if there are too many. */
+function stopsUpToKeyStep({ recording, cursor }: OpenRun, keyStep: number): number[] {
+  const [from, to] = [recording.timelinePositionOf(cursor), recording.timelinePositionOf(keyStep)]
+  const count = Math.max(1, Math.min(MAX_MOVES_BETWEEN_KEY_STEPS, Math.floor(to - from)))
+  const stops = Array.from({ length: count - 1 }, (_, i) =>
+    recording.stopAt(Math.floor(from + ((i + 1) * (to - from)) / count)),
+  )
+  return [...stops, keyStep]
+}
+
+/** The playback state and controls for the session's run. */
+export const usePlayer = create<Player>()((set, get) => {
+  const cursor = () => getVisibleRun()?.cursor ?? 0
+  /** Whether there is no later stop. */
+  const atEnd = () => {
+    const opened = getVisibleRun()
+    return opened === undefined || nextPlaybackStop(opened) <= opened.cursor
+  }
+
+  function start(): number {
+    const opened = getVisibleRun()
+    return opened === undefined ? 0 : firstPlaybackStop(opened, get().steppingMode)
+  }
+
+  function commit(next: number): void {
+    useSession.getState().goTo(next)
+  }
+
+  /** Animates the step from the cursor to the next stop. */
+  function animateStep(): void {
+    const opened = getVisibleRun()
+    if (opened === undefined || atEnd()) {
+      set({ playing: false })
+      return
+    }
+    const next = nextPlaybackStop(opened)
+    if (get().playing ? reducedMotion() : shouldSkipAnimation()) {
+      commit(next)
+      return afterStep()
+    }
+    move(opened, next, get().speed, afterStep)
+  }
+
+  /** Animates one stop: the arriving message, then the state changes, then the departing messages. */
+  function move(opened: OpenRun, next: number, speed: number, after: () => void): void {
+    // A message that was sent in a skipped background event is not on screen yet.
+    const arriving = next === opened.recording.stopAfter(opened.cursor) ? nextArrivingMessage(opened.frame) : null
+    const lands = opened.frame.inFlight.some(({ id }) => id === arriving)
+    const step = opened.recording.step(next)
+    const animateDeparture = () =>
+      step?.sent.length ? runAnimationPhase('settingOut', DEPARTURE_ms / speed, after) : after()
+    const change = () => {
+      commit(next)
+      if (step && visibleChanges(step, opened.recording).length > 0)
+        runAnimationPhase('changing', CHANGING_ms / speed, animateDeparture)
+      else animateDeparture()
+    }
+    if (lands) runAnimationPhase('landing', ARRIVAL_ms / speed, change)
+    else change()
+  }
+
+  /** Quickly animates the steps from the cursor to a key step. */
+  function animateToKeyStep(opened: OpenRun, keyStep: number): void {
+    if (shouldSkipAnimation()) {
+      commit(keyStep)
+      return afterStep()
+    }
+    const stops = stopsUpToKeyStep(opened, keyStep)
+    const each_ms = BETWEEN_KEY_STEPS_ms / stops.length
+    set({ targetKeyStep: keyStep })
+    const go = () => {
+      const now = getVisibleRun()
+      const next = stops.shift()
+      if (now === undefined || next === undefined) {
+        stopMotion()
+        return afterStep()
+      }
+      const startTime = performance.now()
+      move(now, next, ((ARRIVAL_ms + CHANGING_ms + DEPARTURE_ms) / each_ms) * get().speed, () => {
+        endStepAnimation()
+        // Wait for the rest of the move's time, so that a step without any animation is also visible.
+        pauseTimer = setTimeout(go, stops.length === 0 ? 0 : startTime + each_ms / get().speed - performance.now())
+      })
+    }
+    go()
+  }
+
+  /** Cancels a forward move that is waiting for the recording. */
+  let stopWaiting = () => {}
+
+  /** Returns the key step before or after the cursor. Returns undefined if there is none, and in All messages mode. */
+  function adjacentKeyStep(direction: -1 | 1, mode: SteppingMode): number | undefined {
+    const opened = getVisibleRun()
+    if (opened === undefined || mode === 'events') return undefined
+    const steps = keyStepStops(opened)
+    return direction > 0 ? steps.find((step) => step > opened.cursor) : steps.findLast((step) => step < opened.cursor)
+  }
+
+  function afterStep(): void {
+    endStepAnimation()
+    if (!get().playing) return
+    if (atEnd()) set({ playing: false })
+    else {
+      const reading_ms = nextKeyStepToPlay() === undefined ? READING_ms : KEY_STEP_READING_ms
+      pauseTimer = setTimeout(playNext, reading_ms / get().speed)
+    }
+  }
+
+  const nextKeyStepToPlay = () => (isEmbedded ? undefined : adjacentKeyStep(1, get().steppingMode))
+
+  function playNext(): void {
+    const opened = getVisibleRun()
+    const keyStep = nextKeyStepToPlay()
+    if (opened === undefined || keyStep === undefined) animateStep()
+    else animateToKeyStep(opened, keyStep)
+  }
+
+  const otherMode = (): SteppingMode => (get().steppingMode === 'beats' ? 'events' : 'beats')
+
+  /** Finishes the current animation immediately. */
+  function finishAnimation(): void {
+    const isLanding = currentStepAnimation().phase === 'landing'
+    const keyStep = get().targetKeyStep
+    stopMotion()
+    if (keyStep !== undefined) commit(keyStep)
+    else if (isLanding) commit(getVisibleRun()?.recording.stopAfter(cursor()) ?? cursor())
+  }
+
+  function forwardBy(mode: SteppingMode): void {
+    finishAnimation()
+    set({ playing: false })
+    if (get().isWaitingForRecording()) return forwardWhenRecorded(mode)
+    const opened = getVisibleRun()
+    const keyStep = adjacentKeyStep(1, mode)
+    if (opened === undefined || keyStep === undefined) animateStep()
+    else animateToKeyStep(opened, keyStep)
+  }
+
+  /** Moves forward as soon as the next step or key step has been recorded. */
+  function forwardWhenRecorded(mode: SteppingMode): void {
+    stopWaiting()
+    const requestedTree = useSession.getState().opened?.tree
+    stopWaiting = useSession.subscribe(({ opened }) => {
+      if (opened?.tree === requestedTree && get().isWaitingForRecording()) return
+      stopWaiting()
+      if (opened?.tree === requestedTree) forwardBy(mode)
+    })
+  }
+
+  function backBy(mode: SteppingMode): void {
+    const opened = getVisibleRun()
+    if (opened === undefined) return
+    const stop = Math.max(firstPlaybackStop(opened, mode), opened.recording.stopBefore(opened.cursor))
+    get().seek(adjacentKeyStep(-1, mode) ?? stop)
+  }
+
+  return {
+    playing: false,
+    speed: 1,
+    steppingMode: 'events',
+    targetKeyStep: undefined,
+    play() {
+      finishAnimation()
+      const opened = getVisibleRun()
+      if (opened !== undefined && atEnd()) commit(firstPlaybackStop(opened, get().steppingMode))
+      set({ playing: true })
+      playNext()
+    },
+    pause() {
+      set({ playing: false })
+      if (get().targetKeyStep !== undefined) finishAnimation()
+      clearTimeout(pauseTimer)
+    },
+    toggle() {
+      if (get().playing) get().pause()
+      else get().play()
+    },
+    setSpeed(speed) {
+      set({ speed })
+    },
+    setSteppingMode(mode) {
+      set({ steppingMode: mode })
+    },
+    forward: () => forwardBy(get().steppingMode),
+    back: () => backBy(get().steppingMode),
+    forwardInOtherMode: () => forwardBy(otherMode()),
+    backInOtherMode: () => backBy(otherMode()),
+    isPastKeySteps() {
+      const opened = getVisibleRun()
+      if (opened === undefined || get().steppingMode === 'events') return false
+      const last = keyStepsOfRun(opened).at(-1)
+      return !opened.isRecording && last !== undefined && last.step <= opened.cursor
+    },
+    isWaitingForRecording() {
+      const opened = getVisibleRun()
+      if (opened?.isRecording !== true) return false
+      const usesKeySteps = get().steppingMode === 'beats' && hasKeySteps(opened)
+      return usesKeySteps ? adjacentKeyStep(1, 'beats') === undefined : atEnd()
+    },
+    isAtStart: () => cursor() <= start(),
+    toStart: () => get().seek(start()),
+    seek(wanted) {
+      stopWaiting()
+      stopMotion()
+      set({ playing: false })
+      commit(wanted)
+    },
+  }
+})
+
+// Stop playback when the layer changes, because the animation targets a stop of the previous layer.
+useView.subscribe(({ lens }, before) => {
+  if (lens === before.lens) return
+  stopMotion()
+  usePlayer.getState().pause()
+})

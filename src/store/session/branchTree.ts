@@ -1,0 +1,156 @@
+import { Recorder } from '../../engine/record/recorder.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import { actionsUpTo, type Scenario, type ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../../protocols/registry.ts'
+
+/** The index of a branch in its tree. Branch 0 is the original run of the opened scenario. */
+export type BranchId = number
+
+/** The definition of a branch: a user action that is applied right after a step of the parent branch. */
+export interface BranchOrigin {
+  readonly parent: BranchId
+  /** The user action. Its `at_step` is the step at which the branch forks. */
+  readonly action: ScenarioAction
+  /** Actions that the user added at the end of the branch later, each with its own `at_step`. */
+  readonly later?: readonly ScenarioAction[]
+  /** Set if the branch replays a counterexample from the model checker. No other events happen in such a branch. */
+  readonly way?: CounterexampleSetup
+}
+
+export interface CounterexampleSetup {
+  /**
+   * The number of scripted actions that start before the counterexample. The remaining scripted actions are omitted.
+   */
+  readonly begun: number
+  /** The nondeterministic choices that nodes make from the start of the run, if any. */
+  readonly choices?: readonly number[]
+  /** The end time of the run, if the scenario would otherwise end too early. */
+  readonly until_ms?: number
+}
+
+export interface Branch {
+  readonly id: BranchId
+  /** Undefined for the original run (branch 0). */
+  readonly origin: BranchOrigin | undefined
+  /** The opened scenario plus all user actions that lead to this branch. */
+  readonly scenario: Scenario
+  /**
+   * The branch version whose first `steps` steps this branch shares. Undefined if the branch is recorded from the
+   * start.
+   */
+  readonly past: { readonly branch: Branch; readonly steps: number } | undefined
+}
+
+type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>
+
+/**
+ * Returns the actions of a new branch: the parent's actions, followed by `intervention`. Omits the parent's user
+ * actions after the fork.
+ *
+ * @param begun the number of scripted actions to keep. Defaults to all.
+ */
+export function branchedActions(parent: Scenario, intervention: ScenarioAction, begun?: number): ScenarioAction[] {
+  return [...actionsUpTo(parent, intervention.at_step ?? 0, begun), intervention]
+}
+
+/**
+ * The alternative runs of one scenario. Each user action in the middle of a run creates a branch, and all branches are
+ * kept. A branch is fully defined by its scenario and is recorded when it is first shown.
+ */
+export class BranchTree {
+  readonly branches: readonly Branch[]
+  readonly #protocol: AnyProtocol
+  /** Has an entry for every version of a branch, so that undo does not need to record the run again. */
+  readonly #recorders: WeakMap<Branch, AnyRecorder>
+
+  private constructor(protocol: AnyProtocol, branches: readonly Branch[], recorders: WeakMap<Branch, AnyRecorder>) {
+    this.#protocol = protocol
+    this.branches = branches
+    this.#recorders = recorders
+  }
+
+  /** Creates a tree that contains only the original run. */
+  static of(protocol: AnyProtocol, scenario: Scenario): BranchTree {
+    const trunk = { id: 0, origin: undefined, scenario, past: undefined }
+    return new BranchTree(protocol, [trunk], new WeakMap())
+  }
+
+  /**
+   * Returns a tree with one more branch, which gets the highest id. Throws a RangeError if the parent does not exist.
+   */
+  addBranch(origin: BranchOrigin): BranchTree {
+    const parent = this.branch(origin.parent)
+    const { action, later = [], way } = origin
+    const actions = [...branchedActions(parent.scenario, action, way?.begun), ...later]
+    const { choices, until_ms } = way ?? {}
+    const branch: Branch = {
+      id: this.branches.length,
+      origin,
+      scenario: { ...parent.scenario, actions, ...(choices && { choices }), ...(until_ms && { until_ms }) },
+      // The set of nodes may depend on the script. A counterexample omits part of the script, so it is recorded from
+      // the start.
+      past: way === undefined ? { branch: parent, steps: action.at_step ?? 0 } : undefined,
+    }
+    return this.#with([...this.branches, branch])
+  }
+
+  /** Returns a tree in which `actions` are appended to a branch. Throws a RangeError for the original run. */
+  extend(id: BranchId, actions: readonly ScenarioAction[]): BranchTree {
+    const before = this.branch(id)
+    if (before.origin === undefined)
+      throw new RangeError('Cannot add actions to the original run (the first branch). Edit the scenario instead.')
+    const extended: Branch = {
+      id,
+      origin: { ...before.origin, later: [...(before.origin.later ?? []), ...actions] },
+      scenario: { ...before.scenario, actions: [...before.scenario.actions, ...actions] },
+      past: { branch: before, steps: actions[0]?.at_step ?? 0 },
+    }
+    return this.#with(this.branches.map((branch) => (branch.id === id ? extended : branch)))
+  }
+
+  branch(id: BranchId): Branch {
+    const branch = this.branches[id]
+    if (branch === undefined) throw new RangeError(`There is no branch ${id}`)
+    return branch
+  }
+
+  /** The origins of all branches except the original run. */
+  get origins(): readonly BranchOrigin[] {
+    return this.branches.flatMap(({ origin }) => (origin === undefined ? [] : [origin]))
+  }
+
+  /** Returns the recorder of a branch. Reuses the parent's steps if the parent is recorded up to the fork. */
+  recorder(id: BranchId): AnyRecorder {
+    const branch = this.branch(id)
+    const known = this.#recorders.get(branch)
+    if (known !== undefined) return known
+    const { past, scenario } = branch
+    const recording = past && this.#recorders.get(past.branch)?.recording
+    const cursor = past?.steps ?? 0
+    const fork = recording !== undefined && recording.length >= cursor ? { recording, cursor } : undefined
+    const recorder = new Recorder(this.#protocol, scenario, fork)
+    this.#recorders.set(branch, recorder)
+    return recorder
+  }
+
+  /** Returns the recording of a branch, or undefined if the branch has not been shown yet. */
+  recording(id: BranchId): Recording<unknown> | undefined {
+    return this.#recorders.get(this.branch(id))?.recording
+  }
+
+  /**
+   * Returns the same branches without their recordings, to free memory. Each branch is recorded again when it is shown.
+   */
+  withoutRecordings(): BranchTree {
+    return new BranchTree(this.#protocol, this.branches, new WeakMap())
+  }
+
+  /** Returns the same branches with transformed scenarios, for display only. The result must not be recorded. */
+  mapScenarios(transform: (scenario: Scenario) => Scenario): BranchTree {
+    return this.#with(this.branches.map((branch) => ({ ...branch, scenario: transform(branch.scenario) })))
+  }
+
+  #with(branches: readonly Branch[]): BranchTree {
+    return new BranchTree(this.#protocol, branches, this.#recorders)
+  }
+}

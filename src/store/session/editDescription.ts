@@ -1,0 +1,140 @@
+import { findListingLine } from '../../engine/record/narrate.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../../protocols/registry.ts'
+
+const LIST = new Intl.ListFormat('en-GB')
+
+/** Must match the limit in the scenario schema. */
+const MAX_TITLE_LENGTH = 120
+
+/** The new and old value of a parameter, as text. `before` is undefined if the original did not have the parameter. */
+interface ParameterChange {
+  /** The parameter's name, or the id of a line of the listing. */
+  readonly name: string
+  readonly now: string
+  readonly before: string | undefined
+}
+
+/**
+ * Gives an edited scenario a title and a summary that list the changes. The original summary is dropped, because it may
+ * not be true of the edited run.
+ */
+export function withEditDescription(protocol: AnyProtocol, edited: Scenario, original: Scenario): Scenario {
+  const changes = [...findParameterChanges(protocol, edited, original), ...restoredLines(protocol, edited, original)]
+  const from = `“${original.title}”`
+  if (changes.length === 0) {
+    return {
+      ...edited,
+      title: `${from} with your actions`,
+      summary: `This is ${from} with your own actions added.`,
+    }
+  }
+  const whole = `${LIST.format(changes.map(({ now }) => now))} in ${from}`
+  return {
+    ...edited,
+    title: whole.length <= MAX_TITLE_LENGTH ? whole : `${changes.length} changes in ${from}`,
+    summary: `This is ${from}, but ${formatChanges(changes, edited)}.`,
+  }
+}
+
+/** Formats changes as, for example, "with 3 servers and seed 2, and without “…”". */
+function formatChanges(changes: readonly ParameterChange[], { without = [] }: Scenario): string {
+  const lacking = changes.filter(({ name }) => without.includes(name)).map(formatChange)
+  const having = changes.filter(({ name }) => !without.includes(name)).map(formatChange)
+  return [having.length > 0 && `with ${LIST.format(having)}`, LIST.format(lacking)].filter(Boolean).join(', and ')
+}
+
+/** Returns the lines of code that the original disables or mutates and that the edit has restored. */
+function restoredLines(protocol: AnyProtocol, edited: Scenario, original: Scenario): ParameterChange[] {
+  const mutated = mutatedLines(protocol, edited)
+  return Object.keys(mutatedLines(protocol, original))
+    .filter((line) => !(line in mutated))
+    .map((line) => ({
+      name: line,
+      now: `“${findListingLine(protocol.listing(edited), line)?.line.text ?? line}” restored`,
+      before: undefined,
+    }))
+}
+
+export function findParameterChanges(protocol: AnyProtocol, edited: Scenario, original: Scenario): ParameterChange[] {
+  const old = parametersOf(protocol, original)
+  return Object.entries(parametersOf(protocol, edited)).flatMap(([name, now]) =>
+    now === old[name] ? [] : [{ name, now, before: old[name] }],
+  )
+}
+
+/** Returns the text for each parameter that a user can set: the lab's parameters and those common to all runs. */
+function parametersOf(protocol: AnyProtocol, scenario: Scenario): Readonly<Record<string, string>> {
+  const { latency_ms: delay } = scenario.network
+  const mean = typeof delay === 'number' ? delay : delay.kind === 'exponential' ? delay.mean : undefined
+  return {
+    ...protocol.parameters?.(scenario),
+    ...(mean === undefined ? {} : { delay: `a delay of ${mean} ms` }),
+    seed: `seed ${scenario.seed}`,
+    ...mutatedLines(protocol, scenario),
+  }
+}
+
+/** Returns the text for each disabled or mutated line of code, such as "without “succ.notify(n)”". */
+function mutatedLines(
+  protocol: AnyProtocol,
+  { without = [], instead = {}, ...whole }: Scenario,
+): Record<string, string> {
+  const mutations = protocol.format.mutations ?? []
+  if (without.length + Object.keys(instead).length === 0) return {}
+  const lines = new Map(protocol.listing(whole).flatMap((item) => item.lines.map(({ id, text }) => [id, text])))
+  const disabled = without.map((line) => [line, `without “${lines.get(line) ?? line}”`])
+  const mutated = Object.entries(instead).map(([line, form]) => [
+    line,
+    `“${mutations.find((mutation) => mutation.line === line)?.instead?.[form] ?? form}”`,
+  ])
+  return Object.fromEntries([...disabled, ...mutated])
+}
+
+/**
+ * Formats a change as, for example, "W = 3 instead of 1", "4 agents instead of 3" or "a leader instead of quorums of W
+ * and R".
+ */
+function formatChange({ now, before }: ParameterChange): string {
+  if (before === undefined) return now
+  const [words, others] = [now.split(' '), before.split(' ')]
+  const other = others.find((word, i) => word !== words[i]) ?? ''
+  return `${now} instead of ${/^\d/.test(other) ? other : before}`
+}
+
+/**
+ * Whether a scenario has the same parameters and actions as the original. Ignores the actions' `mark` labels, which are
+ * only text.
+ */
+export function producesSameRun(scenario: Scenario, original: Scenario): boolean {
+  return (
+    serializeRunParameters(scenario) === serializeRunParameters(original) &&
+    scenario.actions.length === original.actions.length &&
+    scenario.actions.every(
+      (action, i) => serializeAction(action) === serializeAction(original.actions[i] as ScenarioAction),
+    )
+  )
+}
+
+/**
+ * Serializes the parameters for comparison. Scenarios are plain data parsed by one schema, so equal data gives equal
+ * JSON.
+ */
+export const serializeRunParameters = ({ seed, network, config, until_ms, without = [], instead = {} }: Scenario) =>
+  JSON.stringify([seed, network, config, until_ms, without, instead])
+
+/**
+ * Serializes an action for comparison. Omits the numbers and names of steps and messages, which differ between runs.
+ */
+function serializeAction(action: ScenarioAction): string {
+  const {
+    mark: _mark,
+    mark_id: _markId,
+    at_step,
+    at_event: _event,
+    message: _message,
+    message_name: _name,
+    ...deed
+  } = action
+  return JSON.stringify([at_step !== undefined, deed])
+}

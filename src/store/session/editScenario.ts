@@ -1,0 +1,91 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatErrorSentences, type ValidationError } from '../../engine/scenario/validationError.ts'
+import { describeAllowedMoves } from '../../features/challenge/allowedMoves.ts'
+import { useNotices } from '../notices.ts'
+import { hasKeySteps } from '../player/keySteps.ts'
+import { usePlayer } from '../player/player.ts'
+import { goToLessonStart } from '../player/steppingMode.ts'
+import type { OpenRun, SessionSnapshot } from './openRun.ts'
+import { showRemovedActionsNotice, useSession } from './session.ts'
+import { applyScenarioEdit } from './userEdits.ts'
+
+/** A run outside the session, with a callback that receives its edited version. */
+interface EditTarget {
+  readonly opened: OpenRun
+  onEdited(next: SessionSnapshot): void
+}
+
+let editTarget: EditTarget | undefined
+
+/**
+ * Applies parameter edits to another run instead of the session's run. Returns a function that ends the redirection.
+ */
+export function redirectEdits(to: EditTarget): () => void {
+  editTarget = to
+  return () => {
+    if (editTarget === to) editTarget = undefined
+  }
+}
+
+/** Returns the run that parameter edits currently apply to. */
+export const getRunBeingEdited = (): OpenRun | undefined => (editTarget ?? useSession.getState()).opened
+
+function editRedirected(
+  { opened, onEdited }: EditTarget,
+  change: (scenario: Scenario) => Scenario,
+): readonly ValidationError[] {
+  const outcome = applyScenarioEdit(opened, change)
+  if (!outcome.ok) return outcome.faults
+  onEdited(outcome.next)
+  if (outcome.removedActions !== undefined)
+    showRemovedActionsNotice(outcome.removedActions, 'Click the run’s title to choose another run.')
+  return []
+}
+
+/**
+ * Changes a parameter and runs the scenario again. Shows an error notice if the value is invalid.
+ *
+ * @param cursor the step to show. By default the step number is kept if that step exists; in Key steps mode, the edited
+ * run starts at its first key step.
+ */
+export function editScenario(parameterName: string, change: (scenario: Scenario) => Scenario, cursor?: number): void {
+  const opened = getRunBeingEdited()
+  if (opened?.scenario.goal !== undefined) {
+    const { allowed } = opened.scenario
+    const lines = allowed === undefined ? [] : [`You may ${describeAllowedMoves(allowed)}.`]
+    useNotices.getState().show({
+      kind: 'error',
+      clearsOnNavigation: true,
+      title: `You cannot change ${parameterName} in a challenge`,
+      lines,
+    })
+    return
+  }
+  if (editTarget === undefined) usePlayer.getState().seek(opened?.cursor ?? 0)
+  const builtIn = opened?.source.builtIn
+  const edited = (old: Scenario) => asEdited(old, change(old), builtIn)
+  const restarts =
+    !editTarget && !cursor && usePlayer.getState().steppingMode === 'beats' && opened && hasKeySteps(opened)
+  const errors = editTarget
+    ? editRedirected(editTarget, edited)
+    : useSession.getState().edit(edited, restarts ? 0 : cursor, parameterName)
+  if (restarts && errors.length === 0) void goToLessonStart(opened)
+  if (errors.length === 0) return
+  useNotices.getState().show({
+    kind: 'error',
+    clearsOnNavigation: true,
+    title: `This value for ${parameterName} is not valid in this scenario`,
+    lines: formatErrorSentences(errors),
+  })
+}
+
+/**
+ * Clears the summary and the expectations, because they were written for the old parameters. An edited built-in
+ * scenario later gets a new title and summary (`withEditDescription`). The user's own scenario keeps its title.
+ */
+function asEdited(old: Scenario, changed: Scenario, builtIn: string | undefined): Scenario {
+  // An edit that sets a new title, such as choosing another input text, supplies its own description.
+  if (changed.title !== old.title) return changed
+  const basedOn = builtIn ?? changed.basedOn
+  return { ...changed, summary: '', expect: [], ...(basedOn === undefined ? {} : { basedOn }) }
+}

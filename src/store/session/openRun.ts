@@ -1,0 +1,34 @@
+import type { Frame } from '../../engine/record/frame.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../../protocols/registry.ts'
+import type { BranchId, BranchTree } from './branchTree.ts'
+
+/** The origin of a scenario: the name of a built-in scenario, or undefined for the user's own scenario. */
+export type ScenarioSource = { readonly builtIn: string } | { readonly builtIn: undefined }
+
+/** A scenario, its branches, and the current branch and step. */
+export interface SessionSnapshot {
+  readonly source: ScenarioSource
+  readonly protocol: AnyProtocol
+  readonly scenario: Scenario
+  readonly tree: BranchTree
+  readonly branch: BranchId
+  readonly cursor: number
+}
+
+/** The run that a session shows, with its recording and current frame. */
+export interface OpenRun extends SessionSnapshot {
+  readonly listing: readonly ListingProcedure[]
+  readonly recording: Recording<unknown>
+  /** Number of steps recorded so far. */
+  readonly length: number
+  /** Whether recording is still in progress. */
+  readonly isRecording: boolean
+  readonly frame: Frame<unknown>
+}
+
+/** The name of the built-in scenario that is open, or that the open scenario was edited from. */
+export const builtInNameOf = ({ source, scenario }: SessionSnapshot): string | undefined =>
+  source.builtIn ?? scenario.basedOn

@@ -1,0 +1,16 @@
+import type { Address } from '../../engine/kernel/role.ts'
+import { useNotices } from '../notices.ts'
+import { performAction } from './performAction.ts'
+
+/**
+ * Partitions the nodes in `side` (a comma-separated list from a form) from all other nodes. Returns whether it
+ * succeeded.
+ */
+export function partitionNodes(all: readonly Address[], side = ''): boolean {
+  const chosen = side === '' ? [] : side.split(',')
+  const rest = all.filter((name) => !chosen.includes(String(name)))
+  if (chosen.length > 0 && rest.length > 0) return performAction({ do: 'partition', groups: [rest, chosen] })
+  const lines = [chosen.length === 0 ? 'Choose at least one node.' : 'Leave at least one node unselected.']
+  useNotices.getState().show({ kind: 'error', title: 'A network partition needs nodes on both sides', lines })
+  return false
+}

@@ -1,0 +1,31 @@
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { formatErrorSentences } from '../../engine/scenario/validationError.ts'
+import { useNotices } from '../notices.ts'
+import { usePlayer } from '../player/player.ts'
+import { useSession } from './session.ts'
+
+/**
+ * Applies a user action after the current step. If the action is invalid, shows an error notice and changes nothing.
+ * Returns whether the action was applied.
+ *
+ * @param steps the number of steps that the action takes.
+ * @param context sentences to show before the errors.
+ */
+export function performAction(
+  action: ScenarioAction | readonly ScenarioAction[],
+  steps = 1,
+  context: readonly string[] = [],
+): boolean {
+  usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
+  const errors = useSession.getState().act(action, steps)
+  if (errors.length === 0) return true
+  const lines = [...context, ...formatErrorSentences(errors)]
+  useNotices.getState().show({
+    kind: 'error',
+    clearsOnNavigation: true,
+    clearsOnStep: true,
+    title: 'This action is not possible at this step',
+    lines,
+  })
+  return false
+}

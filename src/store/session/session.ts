@@ -1,0 +1,337 @@
+import { createContext } from 'react'
+import { createStore } from 'zustand'
+import type { Recording } from '../../engine/record/recording.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import { type AnyProtocol, getLoadedProtocol } from '../../protocols/registry.ts'
+import { getCachedBuiltIn, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
+import { useNotices } from '../notices.ts'
+import { createOverridableStore } from '../overridableStore.ts'
+import { showSkippedActions } from '../skippedActionNotice.ts'
+import { precomputeUserFunctions } from '../user-code/precompute.ts'
+import { useView } from '../view.ts'
+import { type BranchId, type BranchOrigin, BranchTree } from './branchTree.ts'
+import type { OpenRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
+import { recordInSlices } from './recordInSlices.ts'
+import {
+  EMPTY_UNDO_HISTORY,
+  entryToRedo,
+  entryToUndo,
+  pushUndoEntry,
+  type UndoEntry,
+  type UndoHistory,
+  undoSnapshots,
+} from './undoHistory.ts'
+import {
+  applyScenarioEdit,
+  applyUserActions,
+  type RemovedActionsKind,
+  type SessionChangeResult,
+  toSessionSnapshot,
+} from './userEdits.ts'
+
+/**
+ * Returns the number of steps that the page records automatically. A longer run pauses there until the user asks for
+ * more.
+ */
+export function recordingStepLimit({ recordedSteps = 200_000 }: AnyProtocol): number {
+  return recordedSteps
+}
+
+/** The maximum number of initial nodes. Creating more would block the page for seconds. */
+const MAX_NODES = 100_000
+
+/** Throws a RangeError with a user-facing message if the scenario has too many nodes for the page. */
+export function assertScenarioFitsPage({ format }: AnyProtocol, scenario: Scenario): void {
+  const count = format.nodeCount?.(scenario) ?? 0
+  if (count <= MAX_NODES) return
+  const [found, limit] = [count, MAX_NODES].map((number) => number.toLocaleString('en'))
+  throw new RangeError(
+    `The scenario has ${found} nodes, but the page can show at most ${limit}. Run it with the command-line tool instead.`,
+  )
+}
+
+/** The undo history does not keep recordings with more steps than this. */
+const MAX_KEPT_STEPS = 5_000
+
+export interface SessionPosition {
+  /** The branches of the scenario. If omitted, there is only the original run. */
+  readonly tree?: BranchTree
+  readonly branch?: BranchId
+  readonly cursor?: number
+}
+
+interface Session {
+  readonly opened: OpenRun | undefined
+  /** The user's actions and edits in the open scenario. */
+  readonly undoHistory: UndoHistory
+  /** Opens a scenario at a position. Resolves once that position is recorded, and reports whether the step exists. */
+  open: (
+    scenario: Scenario,
+    source: ScenarioSource,
+    position?: SessionPosition,
+  ) => Promise<{ readonly stepExists: boolean }>
+  /**
+   * Edits the scenario, including the user's actions in the current branch, and runs it again immediately. Shows step
+   * `cursor`, or else keeps the step number if that step exists.
+   *
+   * @param what the name of the changed parameter, for the undo history.
+   */
+  edit: (change: (scenario: Scenario) => Scenario, cursor?: number, what?: string) => readonly ValidationError[]
+  /**
+   * Goes to a step of the current branch, clamped to the run. A step that is not recorded yet is shown once it is
+   * recorded, unless the user goes to another step first.
+   */
+  goTo: (cursor: number) => void
+  /** Applies a user action after the current step and shows its result. See `applyUserActions`. */
+  act: (action: ScenarioAction | readonly ScenarioAction[], steps?: number) => readonly ValidationError[]
+  /** Adds a branch and opens it at its fork. */
+  addBranch: (origin: BranchOrigin) => void
+  /** Undoes or redoes the user's latest change, and returns its undo entry. */
+  undo: () => UndoEntry | undefined
+  redo: () => UndoEntry | undefined
+  /** Restores the latest state in the undo history that satisfies the predicate. Returns whether a state matched. */
+  restoreSnapshot: (matches: (state: SessionSnapshot) => boolean) => boolean
+  switchTo: (branch: BranchId) => void
+  /** Stops recording, and keeps the steps recorded so far. */
+  cancelRecording: () => void
+  /** Continues a recording that was stopped or that reached the step limit. */
+  resumeRecording: () => void
+}
+
+let cancel: (() => void) | undefined
+/** Cancels the loading of the original scenario, or the evaluation of user functions, when another run is requested. */
+let waiting: AbortController | undefined
+
+function restartWaiting(): AbortController {
+  waiting?.abort()
+  waiting = new AbortController()
+  return waiting
+}
+
+const frameOf = (recording: Recording<unknown>, cursor: number) =>
+  recording.frame(cursor, !useView.getState().predicting)
+
+/** Reports an error in the simulation, which indicates a bug in Clusterscope. The recorded steps stay on screen. */
+function showSimulationError(error: unknown): void {
+  useNotices.getState().show({
+    kind: 'error',
+    title: 'The simulation stopped because of an error',
+    lines: [error instanceof Error ? error.message : String(error)],
+  })
+}
+
+const REMOVED_ACTIONS_TITLES: Readonly<Record<RemovedActionsKind, string>> = {
+  byHand: 'Your actions on messages (such as drops) were removed',
+  allOfScript: 'The scenario’s actions on messages (such as drops) were removed',
+  someOfScript: 'Some of the scenario’s actions on messages (such as drops) were removed',
+}
+
+/** Shows a notice that the user's or the scenario's actions on messages were removed. */
+export function showRemovedActionsNotice(
+  leftOut: RemovedActionsKind,
+  undoHint = 'Choose Undo to return to the previous run.',
+): void {
+  useNotices.getState().show({
+    kind: 'info',
+    clearsOnNavigation: true,
+    title: REMOVED_ACTIONS_TITLES[leftOut],
+    lines: [`These actions applied to messages that are never sent with the new settings. ${undoHint}`],
+  })
+}
+
+const session = createStore<Session>()((set, get) => {
+  /** The most recently requested step, which may not be recorded yet. */
+  let requestedStep = 0
+
+  /**
+   * Shows a branch and records its missing steps. Resolves when the requested step is recorded or recording ends.
+   *
+   * @param undoHistory the undo history that belongs to this state.
+   * @param maxSteps the step at which recording stops.
+   */
+  async function show(
+    shown: SessionSnapshot,
+    undoHistory: UndoHistory,
+    maxSteps = recordingStepLimit(shown.protocol),
+  ): Promise<boolean> {
+    assertScenarioFitsPage(shown.protocol, shown.scenario)
+    const controller = restartWaiting()
+    const pending = precomputeUserFunctions(shown.scenario, controller)
+    if (pending !== undefined) await pending
+    if (controller.signal.aborted) return false
+    // Create the recorder before canceling the old one, so that the current run continues if the new scenario cannot
+    // run.
+    const recorder = shown.tree.recorder(shown.branch)
+    cancel?.()
+    const { recording } = recorder
+    const { source, protocol, scenario, tree, branch } = shown
+    // Use the branch's scenario, because user actions may run code that the original scenario does not.
+    const listing = protocol.listing(tree.branch(branch).scenario)
+    requestedStep = shown.cursor
+    const publish = (recordingOn: boolean) => {
+      const now = get().opened
+      // Keep the current frame until the requested step is recorded. Rendering after each slice would slow down the
+      // recording.
+      const keepsCursor = recordingOn && requestedStep > recording.length && now?.recording === recording
+      const cursor = keepsCursor ? now.cursor : Math.min(requestedStep, recording.length)
+      const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
+      const { length } = recording
+      const position = { source, protocol, scenario, tree, branch, cursor }
+      set({ opened: { ...position, listing, recording, length, isRecording: recordingOn, frame }, undoHistory })
+    }
+    const isStepRecorded = () => recording.length >= shown.cursor
+    return new Promise((resolve, reject) => {
+      const stop = recordInSlices(recorder, maxSteps, {
+        awaitedStep: () => requestedStep,
+        onProgress(inProgress) {
+          publish(inProgress)
+          // Deferred, because the caller may still change the page, which clears the notices about the previous run.
+          queueMicrotask(() => {
+            // A user's move often leaves a later scripted action with nothing to do. That is no mistake in the file.
+            if (get().opened?.recording === recording)
+              showSkippedActions(inProgress || branch > 0 || undoHistory.position > 0 ? [] : recorder.skippedActions())
+          })
+          if (!inProgress || isStepRecorded()) resolve(isStepRecorded())
+        },
+        onError(error) {
+          publish(false)
+          reject(error)
+        },
+      })
+      cancel = () => {
+        stop()
+        resolve(isStepRecorded())
+      }
+    })
+  }
+
+  /** Shows the result of a user's action or edit, and adds it to the undo history. */
+  function finish(outcome: SessionChangeResult, what: UndoEntry['change']): readonly ValidationError[] {
+    const { opened, undoHistory } = get()
+    if (!outcome.ok) return outcome.faults
+    if (opened === undefined) return []
+    const { next, removedActions } = outcome
+    const before = toSessionSnapshot(opened)
+    // An edited scenario shares no steps with the previous run, which may never be shown again, so free a large
+    // recording.
+    const isLarge = next.tree.branches.length === 1 && opened.length > MAX_KEPT_STEPS
+    const entry = {
+      change: what,
+      before: isLarge ? { ...before, tree: before.tree.withoutRecordings() } : before,
+      after: next,
+      done_ms: performance.now(),
+    }
+    show(next, pushUndoEntry(undoHistory, entry)).catch(showSimulationError)
+    // Show the notice after the new run, because showing a run clears the notices about the previous run.
+    if (removedActions !== undefined) showRemovedActionsNotice(removedActions)
+    return []
+  }
+
+  return {
+    opened: undefined,
+    undoHistory: EMPTY_UNDO_HISTORY,
+
+    async open(scenario, source, { tree: given, branch: wantedBranch = 0, cursor = 0 } = {}) {
+      const protocol = getLoadedProtocol(scenario.lab)
+      // An edited scenario takes its key steps and description from its original. It still runs if the original fails
+      // to load.
+      if (scenario.basedOn !== undefined && !getCachedBuiltIn(scenario.basedOn)) {
+        const { signal } = restartWaiting()
+        await loadBuiltInScenario(scenario.basedOn).catch(() => {})
+        if (signal.aborted) return { stepExists: false }
+      }
+      const tree = given ?? BranchTree.of(protocol, scenario)
+      const branch = wantedBranch < tree.branches.length ? wantedBranch : 0
+      const stepExists = await show({ source, protocol, scenario, tree, branch, cursor }, EMPTY_UNDO_HISTORY)
+      return { stepExists }
+    },
+
+    edit(change, cursor, what = 'the scenario') {
+      const { opened } = get()
+      // Use the requested step, which may be beyond the end of the previous run.
+      return opened === undefined ? [] : finish(applyScenarioEdit(opened, change, cursor ?? requestedStep), what)
+    },
+
+    goTo(step) {
+      const { opened } = get()
+      if (opened === undefined) return
+      const cursor = Math.min(Math.max(0, step), opened.recording.length)
+      // If an edit made the run shorter and the user stays at its end, remember the step that was requested earlier.
+      if (cursor === opened.cursor && !opened.isRecording) return
+      requestedStep = opened.isRecording ? Math.max(0, step) : cursor
+      if (cursor === opened.cursor) return
+      set({ opened: { ...opened, cursor, frame: frameOf(opened.recording, cursor) } })
+    },
+
+    act(action, steps = 1) {
+      const { opened } = get()
+      const actions = 'do' in action ? [action] : action
+      return opened === undefined ? [] : finish(applyUserActions(opened, actions, steps), actions)
+    },
+
+    addBranch(origin) {
+      const { opened } = get()
+      if (opened === undefined) return
+      const { action, later = [] } = origin
+      const tree = opened.tree.addBranch(origin)
+      const position = { tree, branch: tree.branches.length - 1, cursor: action.at_step ?? 0 }
+      finish({ ok: true, next: { ...toSessionSnapshot(opened), ...position } }, [action, ...later])
+    },
+
+    undo() {
+      const { undoHistory } = get()
+      const entry = entryToUndo(undoHistory)
+      if (entry !== undefined)
+        show(entry.before, { ...undoHistory, position: undoHistory.position - 1 }).catch(showSimulationError)
+      return entry
+    },
+
+    redo() {
+      const { undoHistory } = get()
+      const entry = entryToRedo(undoHistory)
+      if (entry !== undefined)
+        show(entry.after, { ...undoHistory, position: undoHistory.position + 1 }).catch(showSimulationError)
+      return entry
+    },
+
+    restoreSnapshot(matches) {
+      const { undoHistory } = get()
+      const states = undoSnapshots(undoHistory)
+      const at = states.findLastIndex(matches)
+      const state = states[at]
+      if (state !== undefined) show(state, { ...undoHistory, position: at }).catch(showSimulationError)
+      return state !== undefined
+    },
+
+    switchTo(branch) {
+      const { opened, undoHistory } = get()
+      if (opened === undefined || branch === opened.branch) return
+      show({ ...opened, branch }, undoHistory).catch(showSimulationError)
+    },
+
+    cancelRecording() {
+      cancel?.()
+      const { opened } = get()
+      if (opened !== undefined) set({ opened: { ...opened, isRecording: false } })
+    },
+
+    resumeRecording() {
+      const { opened, undoHistory } = get()
+      if (opened !== undefined)
+        show(opened, undoHistory, opened.length + recordingStepLimit(opened.protocol)).catch(showSimulationError)
+    },
+  }
+})
+
+/** Provides a different run to the components below it, such as one side of a comparison. */
+export const SessionOverride = createContext<Partial<Session> | undefined>(undefined)
+
+/** The page's session store: the open run and its undo history. Components select only the fields that they show. */
+export const useSession = createOverridableStore(session, SessionOverride)
+
+useView.subscribe(({ predicting }, before) => {
+  const { opened } = useSession.getState()
+  if (predicting === before.predicting || opened === undefined) return
+  useSession.setState({ opened: { ...opened, frame: frameOf(opened.recording, opened.cursor) } })
+})

@@ -1,0 +1,223 @@
+import type { StepKind } from '../../engine/kernel/observer.ts'
+import { realignUserActions, withEventNames } from '../../engine/run/realignActions.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
+import { attachRunTrace } from '../../engine/run/runTrace.ts'
+import { validateScenario } from '../../engine/scenario/parse.ts'
+import {
+  type Scenario,
+  type ScenarioAction,
+  toScenarioDocument,
+  withScenarioFiles,
+} from '../../engine/scenario/scenario.ts'
+import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import { validateChallengeMoves } from '../../features/challenge/allowedMoves.ts'
+import { scenarioFormats } from '../../protocols/registry.ts'
+import { getCachedBuiltIn, scenariosWithGeneratedKeySteps } from '../loading/builtInScenarios.ts'
+import { BranchTree, branchedActions } from './branchTree.ts'
+import { producesSameRun, serializeRunParameters, withEditDescription } from './editDescription.ts'
+import type { OpenRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
+import { isEquivalentAction, restoreScriptedActions, scriptedActionsOf } from './scriptedActions.ts'
+
+/** The session state that results from a user's action or edit, or the errors that prevent the change. */
+export type SessionChangeResult =
+  | {
+      readonly ok: true
+      readonly next: SessionSnapshot
+      /** Set if actions were removed because the messages that they apply to no longer exist. */
+      readonly removedActions?: RemovedActionsKind | undefined
+    }
+  | { readonly ok: false; readonly faults: readonly ValidationError[] }
+
+/** Which actions on messages an edit removed: the user's actions, or all or some of the scenario's scripted actions. */
+export type RemovedActionsKind = 'byHand' | 'allOfScript' | 'someOfScript'
+
+/**
+ * Applies actions after the current step. At the end of the user's own scenario or of a branch, the actions are
+ * appended there. Anywhere else, they create a new branch.
+ *
+ * @param actions applied in order, each after the previous action has settled.
+ * @param steps the number of steps that the first action takes. The last of these steps is shown.
+ */
+export function applyUserActions(
+  opened: OpenRun,
+  actions: readonly ScenarioAction[],
+  steps: number,
+): SessionChangeResult {
+  const { protocol, frame, cursor } = opened
+  const [first, ...others] = actions
+  if (first === undefined) return { ok: true, next: opened }
+  const refused = validateChallengeMoves(opened, actions)
+  if (refused.length > 0) return { ok: false, faults: refused }
+  const preconditionErrors = protocol.checkPreconditions?.(first, frame) ?? []
+  if (isAtEndOfScenario(opened)) {
+    if (preconditionErrors.length > 0) return { ok: false, faults: preconditionErrors }
+    const added = [scheduleAtEnd(first, opened), ...others]
+    return applyScenarioEdit(opened, (old) => ({ ...old, actions: [...old.actions, ...added] }), cursor + steps)
+  }
+  const extendsBranch = isAtEndOfBranch(opened)
+  const { scenario } = opened.tree.branch(opened.branch)
+  const placed = withEventNames({ ...first, at_step: cursor }, opened.recording)
+  // Validate the action as if it were in a scenario file, and run the parsed version, which includes defaults.
+  const checked = validateAction(scenario, extendsBranch ? scenario.actions : branchedActions(scenario, placed), placed)
+  if (!checked.ok) return checked
+  if (preconditionErrors.length > 0) return { ok: false, faults: preconditionErrors }
+  const { action } = checked
+  const branch = extendsBranch ? opened.branch : opened.tree.branches.length
+  const tree = extendsBranch
+    ? opened.tree.extend(branch, [action])
+    : opened.tree.addBranch({ parent: opened.branch, action })
+  const next = { ...toSessionSnapshot(opened), tree, branch, cursor: cursor + steps }
+  return others.length === 0 ? { ok: true, next } : actWhenSettled(next, others)
+}
+
+/** Appends actions to a branch, each at the step at which the previous action has settled. */
+function actWhenSettled(next: SessionSnapshot, actions: readonly ScenarioAction[]): SessionChangeResult {
+  const { protocol, branch } = next
+  let { tree } = next
+  const { scenario } = tree.branch(branch)
+  const run = new ScenarioRun(protocol, scenario)
+  const outline = attachRunTrace(run)
+  run.toEnd((scenario.actions.at(-1)?.at_step ?? 0) + 1)
+  for (const action of actions) {
+    while (!run.isSettled && run.step());
+    const placed = withEventNames({ ...action, at_step: run.kernel.steps }, outline)
+    const before = tree.branch(branch).scenario.actions
+    const checked = validateAction(scenario, before, placed)
+    if (!checked.ok) return checked
+    const faults = protocol.checkPreconditions?.(placed, run.kernel) ?? []
+    if (faults.length > 0) return { ok: false, faults }
+    run.add(checked.action, before.length)
+    run.step()
+    tree = tree.extend(branch, [checked.action])
+  }
+  return { ok: true, next: { ...next, tree } }
+}
+
+/** Validates an action in the context of the actions before it, and returns it with defaults filled in. */
+function validateAction(
+  scenario: Scenario,
+  before: readonly ScenarioAction[],
+  action: ScenarioAction,
+): { ok: true; action: ScenarioAction } | { ok: false; faults: readonly ValidationError[] } {
+  const actions = [...before.filter((item) => item !== action), action]
+  const checked = validateScenario({ ...toScenarioDocument(scenario), actions }, scenarioFormats)
+  return checked.ok ? { ok: true, action: checked.scenario.actions.at(-1) as ScenarioAction } : checked
+}
+
+/**
+ * Turns the current branch into the user's own scenario and applies `change` to it. User actions stay attached to their
+ * events and messages, even if the step and message numbers change.
+ *
+ * @param cursor the step to show. Defaults to the current step number.
+ */
+export function applyScenarioEdit(
+  opened: OpenRun,
+  change: (scenario: Scenario) => Scenario,
+  cursor?: number,
+): SessionChangeResult {
+  const { protocol, recording, tree, branch, source } = opened
+  const shown = tree.branch(branch).scenario
+  const actions = shown.actions.map((action) =>
+    action.at_step === undefined || action.at_event !== undefined ? action : withEventNames(action, recording),
+  )
+  const script = scriptedActionsOf(protocol, getCachedBuiltIn(source.builtIn ?? shown.basedOn))
+  const changed = change(restoreScriptedActions({ ...shown, actions }, script))
+  const checked = validateScenario(toScenarioDocument(changed), scenarioFormats)
+  if (!checked.ok) return checked
+  const { scenario: placed, strays } = realignUserActions(
+    protocol,
+    withScenarioFiles(checked.scenario, changed.files),
+    shown,
+  )
+  const removed = strays.filter(({ message }) => message !== undefined)
+  const scenario =
+    removed.length === 0 ? placed : { ...placed, actions: placed.actions.filter((action) => !removed.includes(action)) }
+  const next = (edited: Scenario, from: ScenarioSource): SessionSnapshot => ({
+    source: from,
+    protocol,
+    scenario: edited,
+    tree: BranchTree.of(protocol, edited),
+    branch: 0,
+    cursor: cursor ?? opened.cursor,
+  })
+  // If the parameters are unchanged (the user only extended or renamed the run), do not report actions that were
+  // already missing.
+  const shouldNotify =
+    serializeRunParameters(scenario) !== serializeRunParameters(shown) ||
+    removed.some((item) => actions.some((old) => isEquivalentAction(old, item)))
+  const leftOut =
+    removed.length > 0 && shouldNotify ? classifyRemovedActions(removed, scenario, script, tree) : undefined
+  const { basedOn } = scenario
+  const original = getCachedBuiltIn(basedOn)
+  if (original === undefined) return { ok: true, next: next(scenario, { builtIn: undefined }), removedActions: leftOut }
+  // If all values match the original again, restore the original with its title and summary.
+  if (producesSameRun(scenario, original)) return { ok: true, next: next(original, { builtIn: basedOn }) }
+  // Generated key steps describe one run. Inherited ones are adapted to any run.
+  const isOutdated =
+    scenariosWithGeneratedKeySteps.has(basedOn) && changed.beats === shown.beats && !producesSameRun(scenario, shown)
+  const edited = isOutdated ? { ...scenario, beats: original.beats ?? [] } : scenario
+  return {
+    ok: true,
+    next: next(withEditDescription(protocol, edited, original), { builtIn: undefined }),
+    removedActions: leftOut,
+  }
+}
+
+/**
+ * @param script the actions of the built-in scenario. If it is empty, the user's actions are taken from the branches.
+ */
+function classifyRemovedActions(
+  removed: readonly ScenarioAction[],
+  { actions }: Scenario,
+  script: readonly ScenarioAction[],
+  { origins }: BranchTree,
+): RemovedActionsKind {
+  const userActions = origins.flatMap(({ action, later = [] }) => [action, ...later])
+  const isIn = (list: readonly ScenarioAction[], action: ScenarioAction) =>
+    list.some((item) => isEquivalentAction(item, action))
+  const isUserAction = (action: ScenarioAction) =>
+    script.length > 0 ? !isIn(script, action) : isIn(userActions, action)
+  if (removed.some(isUserAction)) return 'byHand'
+  return actions.some((action) => action.message !== undefined && !isUserAction(action))
+    ? 'someOfScript'
+    : 'allOfScript'
+}
+
+export function toSessionSnapshot({
+  source,
+  protocol,
+  scenario,
+  tree,
+  branch,
+  cursor,
+}: SessionSnapshot): SessionSnapshot {
+  return { source, protocol, scenario, tree, branch, cursor }
+}
+
+/**
+ * Whether the scenario is the user's own and the cursor is at or after its last action. Always false for a challenge,
+ * which must not change.
+ */
+function isAtEndOfScenario({ source, tree, recording, isRecording, cursor, scenario }: OpenRun): boolean {
+  const isOwn = source.builtIn === undefined && scenario.until_ms === undefined && scenario.goal === undefined
+  if (!isOwn || tree.branches.length > 1 || isRecording || !recording.complete) return false
+  const lastAction = recording.steps.findLastIndex(({ kind }) => !AUTOMATIC_STEP_KINDS.includes(kind)) + 1
+  return cursor >= lastAction
+}
+
+/** The kinds of steps that happen without an action. */
+const AUTOMATIC_STEP_KINDS: readonly StepKind[] = ['message', 'lost', 'timer']
+
+/** Whether the cursor is at the last stop of a branch, so that appending an action discards nothing. */
+function isAtEndOfBranch({ branch, recording, cursor }: OpenRun): boolean {
+  return branch !== 0 && recording.complete && recording.stopAfter(cursor) <= cursor
+}
+
+/**
+ * Schedules an action at the current point after all other actions. If timers keep the clock running, the previous
+ * action may have settled much earlier, so the time is set explicitly.
+ */
+function scheduleAtEnd(action: ScenarioAction, { protocol, frame, cursor, recording }: OpenRun): ScenarioAction {
+  if (cursor < recording.length) return withEventNames({ ...action, at_step: cursor }, recording)
+  return protocol.hasUnfinishedWork === undefined ? action : { ...action, at_ms: Math.ceil(frame.now_us / 1000) }
+}

@@ -1,0 +1,62 @@
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { BranchOrigin, CounterexampleSetup } from '../session/branchTree.ts'
+
+/**
+ * The maximum number of branches in a link, not counting the original run. Also limits the later actions of each
+ * branch.
+ */
+const MAX_BRANCHES = 200
+
+/** No recording has more steps than this. */
+const MAX_FORK_STEP = 600_000
+
+/** The maximum number of actions to validate across all branches, which takes about a second. */
+const MAX_CHECKED_ACTIONS = 400_000
+
+/** Whether there are few enough branches and actions to validate them quickly for this scenario. */
+export function isWithinBranchLimits(scenario: Scenario, branches: readonly BranchOrigin[]): boolean {
+  const userActionCount = branches.reduce((sum, { later = [] }) => sum + 1 + later.length, 0)
+  const longest = scenario.actions.length + userActionCount
+  return branches.length <= MAX_BRANCHES && branches.length * longest <= MAX_CHECKED_ACTIONS
+}
+
+/** Parses the branch origins in a link. Returns an error message if they are malformed. */
+export function parseBranchOrigins(found: unknown): readonly BranchOrigin[] | string {
+  if (!Array.isArray(found)) return 'The link is damaged: its list of branches (alternative runs) cannot be read.'
+  if (found.length > MAX_BRANCHES)
+    return `The link has ${found.length} branches (alternative runs), but the limit is ${MAX_BRANCHES}.`
+  const origins: BranchOrigin[] = []
+  for (const [i, entry] of found.entries()) {
+    const { parent, action, later = [], way, ...rest } = Object(entry) as Record<string, unknown>
+    if (!isInteger(parent, i)) return `The link is damaged: branch ${i + 1} does not start from an earlier branch.`
+    if (!hasStep(action)) return `The link is damaged: it does not say at which step branch ${i + 1} starts.`
+    if (!Array.isArray(later) || later.length > MAX_BRANCHES || !later.every(hasStep)) {
+      return `The link is damaged: the actions of branch ${i + 1} cannot be read.`
+    }
+    if (way !== undefined && !isCounterexample(way))
+      return `The link is damaged: the counterexample in branch ${i + 1} cannot be read.`
+    if (Object.keys(rest).length > 0)
+      return `The link is damaged: branch ${i + 1} contains data that Clusterscope does not recognize.`
+    origins.push({ parent, action, ...(later.length > 0 && { later }), ...(way && { way }) })
+  }
+  return origins
+}
+
+function hasStep(action: unknown): action is ScenarioAction {
+  return isInteger(Object(action).at_step, MAX_FORK_STEP)
+}
+
+function isCounterexample(way: unknown): way is CounterexampleSetup {
+  const { begun, choices = [], until_ms = 0, ...rest } = Object(way) as Record<string, unknown>
+  const areChoices = Array.isArray(choices) && choices.every((choice) => isInteger(choice, MAX_FORK_STEP))
+  return (
+    isInteger(begun, MAX_FORK_STEP) &&
+    isInteger(until_ms, Number.MAX_SAFE_INTEGER) &&
+    areChoices &&
+    Object.keys(rest).length === 0
+  )
+}
+
+function isInteger(value: unknown, max: number): value is number {
+  return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= max
+}

@@ -1,0 +1,34 @@
+import { eventName, eventNames, type RunTrace } from '../../engine/run/eventNames.ts'
+
+/**
+ * Returns the identifier of an event in a link: "x" plus the FNV-1a hash of its name. The name itself contains
+ * characters that are unsafe in links.
+ */
+export function hashEventName(name: string): string {
+  let hash = 0x811c9dc5
+  for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193)
+  return `x${(hash >>> 0).toString(36)}`
+}
+
+/**
+ * Whether a URL segment is an event hash. A lone "x" names no event and means that the step number uses the current
+ * numbering.
+ */
+export function isEventHash(text: string): boolean {
+  return /^x[0-9a-z]{0,7}$/.test(text)
+}
+
+/** Returns the event hash of a step. Returns undefined for step 0, whose number never changes. */
+export function eventHashOfStep(run: RunTrace, step: number): string | undefined {
+  const name = eventName(run, step)
+  return name && hashEventName(name)
+}
+
+/**
+ * Returns the step with the given event hash, trying the `expected` step first. Returns undefined if no step matches.
+ */
+export function findStepByEventHash(run: RunTrace, mark: string, expected: number): number | undefined {
+  if (eventHashOfStep(run, expected) === mark) return expected
+  const index = eventNames(run).findIndex((name) => hashEventName(name) === mark)
+  return index < 0 ? undefined : index + 1
+}

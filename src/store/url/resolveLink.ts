@@ -1,0 +1,152 @@
+import { realignUserActions } from '../../engine/run/realignActions.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
+import { validateScenario } from '../../engine/scenario/parse.ts'
+import {
+  type Scenario,
+  type ScenarioAction,
+  toScenarioDocument,
+  withScenarioFiles,
+} from '../../engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { deriveFirstReleaseNames, loadFirstReleaseNames } from '../../protocols/firstReleaseNames.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../protocols/registry.ts'
+import { type BranchId, type BranchOrigin, BranchTree } from '../session/branchTree.ts'
+import { isWithinBranchLimits } from './branchValidation.ts'
+import { hashEventName } from './eventHash.ts'
+import { createLinkError, type LinkError, type ParsedLink } from './link.ts'
+
+/**
+ * The maximum number of steps to simulate to locate forks, which takes about a second. Any remaining forks keep their
+ * step numbers.
+ */
+const MAX_STEPS = 1_000_000
+
+/** The position that a link refers to, in the run that the current code produces. */
+export interface ResolvedLink {
+  /** The link's scenario, with each user action placed after the same event as when the link was created. */
+  readonly scenario: Scenario
+  readonly tree: BranchTree
+  readonly branch: BranchId
+  readonly cursor: number
+  /** The hash of the event to show. `cursor` is the step number that the event had when the link was created. */
+  readonly event: string | undefined
+  /** Whether an action refers to an event that no longer occurs. Such an action keeps its step number. */
+  readonly hasUnmatchedActions: boolean
+}
+
+/**
+ * Finds the position of a link in its scenario. User actions are validated as in a scenario file, and placed after the
+ * same events as when the link was created.
+ *
+ * @param written the scenario as stored in the link.
+ * @param builtIn the name of the scenario, if it is built in.
+ */
+export async function resolveLink(
+  link: ParsedLink,
+  written: Scenario,
+  builtIn: string | undefined,
+): Promise<ResolvedLink | LinkError> {
+  if (!isWithinBranchLimits(written, link.branches)) {
+    return createLinkError('tooLarge', 'The link has too many branches (alternative runs) for such a long scenario.')
+  }
+  const { branches, cursor, event } = await upgradeV1Link(link, builtIn, written)
+  try {
+    const { scenario, strays } = realignUserActions(getLoadedProtocol(written.lab), written)
+    const built = buildBranchTree(scenario, branches)
+    if ('kind' in built) return built
+    const hasStrays = built.hasUnmatchedActions || strays.length > 0
+    const moved = event === undefined ? stepOffset(link.branches, built.tree, link.branch, cursor) : 0
+    return { ...built, scenario, hasUnmatchedActions: hasStrays, branch: link.branch, cursor: cursor + moved, event }
+  } catch {
+    return createLinkError('invalid', 'The branches (alternative runs) in the link could not be simulated.')
+  }
+}
+
+/**
+ * Adds event names to a link from the first release, which has only step numbers. Only events of the original run can
+ * be named.
+ */
+export async function upgradeV1Link(
+  link: ParsedLink,
+  builtIn: string | undefined,
+  scenario: Scenario,
+): Promise<Pick<ParsedLink, 'branches' | 'cursor' | 'event'>> {
+  const { branches, branch, cursor, usesV1Numbering } = link
+  const hasOld = usesV1Numbering && (cursor > 0 || branches.length > 0)
+  if (!hasOld) return link
+  const last = Math.max(cursor, ...branches.map(({ action }) => action.at_step as number))
+  const names =
+    builtIn === undefined
+      ? deriveFirstReleaseNames(scenario, Math.min(last, MAX_STEPS))
+      : await loadFirstReleaseNames(builtIn)
+  if (names === undefined) return link
+  const withName = (action: ScenarioAction): ScenarioAction => {
+    const at_event = names.event(action.at_step as number)
+    const message_name = action.message === undefined ? undefined : names.message(action.message as number)
+    return { ...action, ...(at_event && { at_event }), ...(message_name && { message_name }) }
+  }
+  const event = cursor <= stepsSharedWithOriginal(branches, branch) ? names.event(cursor) : undefined
+  return {
+    branches: branches.map((origin) =>
+      (origin.action.at_step as number) <= stepsSharedWithOriginal(branches, origin.parent)
+        ? { ...origin, action: withName(origin.action) }
+        : origin,
+    ),
+    cursor,
+    event: event && hashEventName(event),
+  }
+}
+
+/** Returns the number of steps that a branch shares with the original run. */
+function stepsSharedWithOriginal(branches: readonly BranchOrigin[], id: BranchId): number {
+  const origin = branches[id - 1]
+  if (origin === undefined) return Number.POSITIVE_INFINITY
+  return Math.min(origin.action.at_step as number, stepsSharedWithOriginal(branches, origin.parent))
+}
+
+/** Returns how far to move a step that has no event name: as far as the fork of its branch has moved. */
+function stepOffset(before: readonly BranchOrigin[], { branches }: BranchTree, id: BranchId, step: number): number {
+  const [was, is] = [before[id - 1]?.action.at_step, branches[id]?.origin?.action.at_step]
+  return was === undefined || is === undefined || step <= was ? 0 : is - was
+}
+
+function buildBranchTree(
+  scenario: Scenario,
+  branches: readonly BranchOrigin[],
+): { tree: BranchTree; hasUnmatchedActions: boolean } | LinkError {
+  const protocol = getLoadedProtocol(scenario.lab)
+  let tree = BranchTree.of(protocol, scenario)
+  let hasStrays = false
+  let budget = MAX_STEPS
+  for (const { parent, action, later = [], way } of branches) {
+    const at_step =
+      (action.at_step as number) + (action.at_event ? 0 : stepOffset(branches, tree, parent, action.at_step as number))
+    const written = tree.addBranch({ parent, action: { ...action, at_step }, later, ...(way && { way }) })
+    const checked = validateScenario(
+      toScenarioDocument(written.branch(written.branches.length - 1).scenario),
+      scenarioFormats,
+    )
+    if (!checked.ok) return createLinkError('invalid', ...formatErrorLines(checked.faults))
+    const whole = withScenarioFiles(checked.scenario, scenario.files)
+    budget -= at_step
+    const placed = budget < 0 ? { scenario: whole, strays: [] } : realignUserActions(protocol, whole)
+    const [first, ...others] = placed.scenario.actions.slice(-1 - later.length) as [ScenarioAction, ...ScenarioAction[]]
+    const end = budget < 0 ? at_step : countSteps(tree.branch(parent).scenario, first.at_step as number)
+    const isBeyond = end < (first.at_step as number)
+    hasStrays ||= isBeyond || placed.strays.length > 0
+    tree = tree.addBranch({
+      parent,
+      action: isBeyond ? { ...first, at_step: end } : first,
+      ...(others.length > 0 && { later: others }),
+      ...(way && { way }),
+    })
+  }
+  return { tree, hasUnmatchedActions: hasStrays }
+}
+
+/** Returns the number of steps in a run, up to `max`. */
+function countSteps(scenario: Scenario, max: number): number {
+  const run = new ScenarioRun(getLoadedProtocol(scenario.lab), scenario)
+  run.toEnd(max)
+  return run.kernel.steps
+}

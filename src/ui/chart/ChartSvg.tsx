@@ -1,0 +1,249 @@
+import { line } from 'd3-shape'
+import type { ChartCurve, ChartModel } from './chartModel.ts'
+import type { ChartLabel, ChartLayout, PlacedChartCurve, PlacedChartPoint } from './layoutTypes.ts'
+import { getDashPattern, getMarkerPath } from './markers.ts'
+import { CHART_FONT_FAMILY, type ChartPalette } from './palette.ts'
+
+/** A curve with more points has no markers, because they would hide the line. */
+const MAX_MARKERS = 40
+
+/** Draws a chart as SVG. All styles are attributes, so the chart looks the same in an exported file. */
+export function ChartSvg({
+  chart,
+  layout,
+  fontSize,
+  small = false,
+  palette,
+}: {
+  chart: ChartModel
+  layout: ChartLayout
+  fontSize: number
+  small?: boolean
+  palette: ChartPalette
+}) {
+  // Reference curves (published or theoretical values) are thin and dashed, and are drawn on top of the measured
+  // curves.
+  const order = [...layout.curves].sort((a, b) => getZOrder(a.curve) - getZOrder(b.curve))
+  return (
+    <g fontFamily={CHART_FONT_FAMILY} fontSize={fontSize} strokeLinejoin="round" strokeLinecap="butt">
+      <Axes chart={chart} layout={layout} fontSize={fontSize} small={small} palette={palette} />
+      {order.map((placed) => (
+        <CurveShape key={placed.curve.name} placed={placed} layout={layout} small={small} palette={palette} />
+      ))}
+      {layout.labels.map((label) => (
+        <CurveLabel key={label.curve.name} label={label} palette={palette} />
+      ))}
+    </g>
+  )
+}
+
+/** The drawing order, from back to front: bars, lines of earlier runs, current lines, reference lines. */
+function getZOrder({ shape, pale, tone }: ChartCurve): number {
+  if (shape === 'bars') return 0
+  return pale ? 1 : tone === 'reference' ? 3 : 2
+}
+
+function Axes({
+  chart,
+  layout: { area, titleY, x, y },
+  fontSize,
+  small,
+  palette,
+}: {
+  chart: ChartModel
+  layout: ChartLayout
+  fontSize: number
+  small: boolean
+  palette: ChartPalette
+}) {
+  const { left, right, top, bottom } = area
+  return (
+    <g fill={palette.quiet}>
+      {y.ticks.map(({ value, text }) => (
+        <g key={value}>
+          <line x1={left} x2={right} y1={y.at(value)} y2={y.at(value)} stroke={palette.grid} />
+          <text x={left - 8} y={y.at(value)} dy="0.35em" textAnchor="end">
+            {text}
+          </text>
+        </g>
+      ))}
+      <line x1={left} x2={right} y1={bottom} y2={bottom} stroke={palette.axis} />
+      {small && <line x1={left} x2={left} y1={top} y2={bottom} stroke={palette.axis} />}
+      {x.ticks.map(({ value, text }) => (
+        <g key={value}>
+          {!small && <line x1={x.at(value)} x2={x.at(value)} y1={bottom} y2={bottom + 5} stroke={palette.axis} />}
+          <text
+            x={x.at(value) + (small && x.at(value) >= right ? 6 : 0)}
+            y={bottom + fontSize + (small ? 4 : 7)}
+            textAnchor={small && x.at(value) >= right ? 'end' : 'middle'}
+          >
+            {text}
+          </text>
+        </g>
+      ))}
+      {!small && (
+        <>
+          <text x={left} y={titleY} fill={palette.ink}>
+            {chart.y.label}
+          </text>
+          <text x={right} y={bottom + fontSize * 2 + 13} textAnchor="end" fill={palette.ink}>
+            {chart.x.label}
+          </text>
+        </>
+      )}
+    </g>
+  )
+}
+
+const path = line<PlacedChartPoint>()
+  .x(({ x }) => x)
+  .y(({ y }) => y)
+
+function CurveShape({
+  placed: { curve, points, isVertical, bar },
+  layout: { area },
+  small,
+  palette,
+}: {
+  placed: PlacedChartCurve
+  layout: ChartLayout
+  small: boolean
+  palette: ChartPalette
+}) {
+  const opacity = curve.pale ? 0.45 : undefined
+  if (curve.shape === 'bars') {
+    return (
+      <g opacity={opacity} fill={palette.fill[curve.tone]} data-curve={curve.name}>
+        {points.map(({ x, y }) => (
+          <rect
+            key={x}
+            x={x + bar.offset}
+            y={Math.min(y, area.bottom)}
+            width={bar.width}
+            height={Math.max(0, area.bottom - y)}
+            // Wide bars are pale, so that lines on top of them stay visible.
+            fillOpacity={bar.width > 6 ? 0.3 : 0.7}
+            stroke={bar.width > 6 ? palette.line[curve.tone] : undefined}
+            strokeWidth={1.5}
+          />
+        ))}
+      </g>
+    )
+  }
+  const stroke = palette.line[curve.tone]
+  const isReference = curve.tone === 'reference'
+  if (isVertical) {
+    const at = points[0]?.x
+    return (
+      <line
+        x1={at}
+        x2={at}
+        y1={area.top}
+        y2={area.bottom}
+        stroke={stroke}
+        strokeWidth={1.75}
+        strokeDasharray={getDashPattern(curve.mark)}
+        opacity={opacity}
+        data-curve={curve.name}
+      />
+    )
+  }
+  return (
+    <g opacity={opacity} data-curve={curve.name}>
+      <path
+        d={path(points) ?? ''}
+        fill="none"
+        stroke={stroke}
+        strokeWidth={isReference || curve.pale || curve.tone === 'plain' ? 1.75 : small ? 2.5 : 3}
+        strokeDasharray={isReference ? getDashPattern(curve.mark) : undefined}
+      />
+      {!small && points.length <= MAX_MARKERS && <PointMarkers curve={curve} points={points} palette={palette} />}
+    </g>
+  )
+}
+
+/** Draws the markers of a line. Markers of earlier runs are hollow, and markers of reference curves are transparent. */
+function PointMarkers({
+  curve,
+  points,
+  palette,
+}: {
+  curve: ChartCurve
+  points: readonly PlacedChartPoint[]
+  palette: ChartPalette
+}) {
+  const fill = curve.tone === 'reference' ? 'none' : curve.pale ? palette.paper : palette.line[curve.tone]
+  return points.map(({ x, y }, i) => (
+    <path
+      key={i}
+      d={getMarkerPath(curve.mark)}
+      transform={`translate(${x} ${y})`}
+      fill={fill}
+      stroke={palette.line[curve.tone]}
+      strokeWidth={1.5}
+    />
+  ))
+}
+
+/** Draws a curve's name, with a halo in the background color so that lines do not cross the text. */
+function CurveLabel({
+  label: { curve, x, y, anchor, swatchX, markerX },
+  palette,
+}: {
+  label: ChartLabel
+  palette: ChartPalette
+}) {
+  return (
+    <g>
+      {swatchX !== undefined && <LegendSwatch curve={curve} x={swatchX} y={y} palette={palette} />}
+      {markerX !== undefined && (
+        <PointMarkers curve={curve} points={[{ x: markerX, y, point: [0, 0] }]} palette={palette} />
+      )}
+      <text
+        x={x}
+        y={y}
+        dy="0.35em"
+        textAnchor={anchor}
+        fill={palette.text[curve.tone]}
+        fontWeight={curve.tone === 'now' && !curve.pale ? 600 : 500}
+        stroke={palette.paper}
+        strokeWidth={4}
+        paintOrder="stroke"
+      >
+        {curve.name}
+      </text>
+    </g>
+  )
+}
+
+/** Draws a sample of a curve's style next to its name in the legend. */
+function LegendSwatch({ curve, x, y, palette }: { curve: ChartCurve; x: number; y: number; palette: ChartPalette }) {
+  if (curve.shape === 'bars') {
+    return (
+      <rect
+        x={x + 6}
+        y={y - 6}
+        width={12}
+        height={12}
+        fill={palette.fill[curve.tone]}
+        fillOpacity={0.3}
+        stroke={palette.line[curve.tone]}
+        strokeWidth={1.5}
+      />
+    )
+  }
+  return (
+    <g opacity={curve.pale ? 0.45 : undefined}>
+      <line
+        x1={x}
+        x2={x + 24}
+        y1={y}
+        y2={y}
+        stroke={palette.line[curve.tone]}
+        strokeWidth={1.75}
+        strokeDasharray={curve.tone === 'reference' ? getDashPattern(curve.mark) : undefined}
+      />
+      <PointMarkers curve={curve} points={[{ x: x + 12, y, point: [0, 0] }]} palette={palette} />
+    </g>
+  )
+}

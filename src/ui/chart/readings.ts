@@ -1,0 +1,59 @@
+import { bisectCenter } from 'd3-array'
+import { type ChartModel, filterPlottablePoints, formatAxisValue, isVerticalLine } from './chartModel.ts'
+
+/** The values of all curves at one x. */
+export interface ChartReading {
+  readonly x: number
+  readonly values: readonly { readonly name: string; readonly y: number }[]
+}
+
+/** Returns a reading for each x at which a curve has a point, in ascending order. */
+export function getChartReadings({ x, y, curves }: ChartModel): readonly ChartReading[] {
+  const byX = new Map<number, { name: string; y: number }[]>()
+  for (const curve of curves) {
+    if (isVerticalLine(curve)) continue
+    for (const [at, value] of filterPlottablePoints(curve.points, x, y)) {
+      const values = byX.get(at) ?? []
+      values.push({ name: curve.name, y: value })
+      byX.set(at, values)
+    }
+  }
+  return [...byX].sort(([a], [b]) => a - b).map(([at, values]) => ({ x: at, values }))
+}
+
+/** Returns the index of the reading nearest to a pixel position, or -1 if there are no readings. */
+export function findNearestReading(
+  readings: readonly ChartReading[],
+  pixelX: number,
+  at: (x: number) => number,
+): number {
+  return readings.length === 0
+    ? -1
+    : bisectCenter(
+        readings.map(({ x }) => at(x)),
+        pixelX,
+      )
+}
+
+/** Formats a reading for screen readers. */
+export function formatChartReading({ x, y }: ChartModel, reading: ChartReading): string {
+  const values = reading.values.map(({ name, y: value }) => `${name} ${formatAxisValue(y, value)}`)
+  return `${x.label} ${formatAxisValue(x, reading.x)}: ${values.join(', ')} (${y.label})`
+}
+
+/** Returns the index of the reading that a key press moves to, or undefined if the key is not a navigation key. */
+export function getReadingIndexForKey(key: string, index: number, count: number): number | undefined {
+  const page = Math.max(1, Math.round(count / 10))
+  const moves: Readonly<Record<string, number>> = {
+    ArrowRight: index + 1,
+    ArrowUp: index + 1,
+    ArrowLeft: index - 1,
+    ArrowDown: index - 1,
+    PageUp: index + page,
+    PageDown: index - page,
+    Home: 0,
+    End: count - 1,
+  }
+  const to = Object.hasOwn(moves, key) ? moves[key] : undefined
+  return to === undefined ? undefined : Math.max(0, Math.min(count - 1, to))
+}

@@ -1,0 +1,233 @@
+import { type FormEvent, Fragment, type ReactNode, use, useId, useRef, useState } from 'react'
+import { useNotices } from '../../store/notices.ts'
+import { CloseMoreActionsContext } from '../menus/MoreActionsMenu.tsx'
+import { Popup } from '../menus/Popup.tsx'
+import styles from './ActionForm.module.css'
+import { Button } from './Button.tsx'
+
+/** A field of an `ActionForm`. All values are strings; the caller converts them to numbers. */
+export type ActionFormField = { readonly name: string; readonly label: string; readonly initial: string } & (
+  | { readonly kind: 'integer'; readonly min: number; readonly max: number }
+  | { readonly kind: 'choice'; readonly options: readonly ActionFieldOption[] }
+  /** `follows` computes this field's value from the other fields, until the user types into the field. */
+  | {
+      readonly kind: 'text'
+      readonly hint?: string
+      readonly follows?: (values: Readonly<Record<string, string>>) => string
+      /** Returns a question if the text is ambiguous. The form is submitted only after the answer. */
+      readonly ask?: (text: string) => FieldClarification | undefined
+    }
+  /** Checkboxes. The value is the comma-separated list of the checked options. */
+  | { readonly kind: 'set'; readonly options: readonly string[]; readonly hint?: string }
+)
+
+/** A question about the text in a field. The `value` of the chosen answer replaces that text. */
+export interface FieldClarification {
+  readonly text: string
+  readonly answers: readonly { readonly label: string; readonly value: string }[]
+}
+
+/** An option of a `choice` field: a value that is displayed as is, or a value with its display text. */
+export type ActionFieldOption = string | { readonly value: string; readonly text: string }
+
+/** A button that opens a form for an action's arguments. The form stays open if the action is rejected. */
+export function ActionForm({
+  label,
+  icon,
+  fields,
+  open,
+  onOpenChange,
+  submitLabel = () => label,
+  onSubmit,
+}: {
+  label: string
+  icon?: ReactNode
+  fields: readonly ActionFormField[]
+  open: boolean
+  onOpenChange(open: boolean): void
+  /** Returns the label of the submit button, if the label depends on the form's values. */
+  submitLabel?: ((values: Readonly<Record<string, string>>) => string) | undefined
+  /** Performs the action. Returns false if the action was rejected. */
+  onSubmit(values: Readonly<Record<string, string>>): boolean
+}) {
+  const id = useId()
+  const closeMenu = use(CloseMoreActionsContext)
+  const initial = submitLabel(Object.fromEntries(fields.map((field) => [field.name, field.initial])))
+  const [submitText, setSubmitText] = useState(initial)
+  const [refusal, setRefusal] = useState<readonly string[]>([])
+  const [question, setQuestion] = useState<FieldClarification & { readonly field: string }>()
+  /** The answer that the user chose for each field. */
+  const answers = useRef(new Map<string, string>())
+  const setOpen = (isOpen: boolean) => {
+    if (isOpen) setSubmitText(initial)
+    setRefusal([])
+    setQuestion(undefined)
+    answers.current.clear()
+    onOpenChange(isOpen)
+  }
+  const submit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault()
+    const values = readFormValues(event.currentTarget, fields)
+    const [next] = fields.flatMap((field) => {
+      const text = values[field.name] ?? ''
+      const found = field.kind === 'text' && answers.current.get(field.name) !== text && field.ask?.(text)
+      return found ? { ...found, field: field.name } : []
+    })
+    setQuestion(next)
+    if (next !== undefined) return
+    if (onSubmit(values)) {
+      setOpen(false)
+      closeMenu?.()
+    } else {
+      // Show the reason for the rejection inside the form, next to the values that caused it.
+      setRefusal(useNotices.getState().takeStepError()?.lines ?? [])
+    }
+  }
+  const answer = (form: HTMLFormElement | null, field: string, value: string) => {
+    const input = form?.elements.namedItem(field)
+    if (!(input instanceof HTMLInputElement)) return
+    answers.current.set(field, value)
+    input.value = value
+    // Fields that follow this one are updated as if the user had typed the answer.
+    input.dispatchEvent(new Event('input', { bubbles: true }))
+    // The clicked button is about to be unmounted, and the form stays open if the action is refused.
+    input.focus()
+    form?.requestSubmit()
+  }
+  const handleInput = (event: FormEvent<HTMLFormElement>) => {
+    setRefusal([])
+    setQuestion(undefined)
+    const form = event.currentTarget
+    const typed = event.target instanceof HTMLInputElement ? event.target : undefined
+    if (typed?.type === 'text') typed.dataset.typed = ''
+    for (const field of fields) {
+      const input = form.elements.namedItem(field.name)
+      const isUntouched = input instanceof HTMLInputElement && input.dataset.typed === undefined
+      if (field.kind === 'text' && field.follows && isUntouched)
+        input.value = field.follows(readFormValues(form, fields))
+    }
+    setSubmitText(submitLabel(readFormValues(form, fields)))
+  }
+  return (
+    <Popup
+      trigger={
+        <Button>
+          {icon}
+          {label}
+        </Button>
+      }
+      side={closeMenu ? 'right' : 'top'}
+      align={closeMenu ? 'end' : 'start'}
+      open={open}
+      onOpenChange={setOpen}
+      onCloseAutoFocus={(event) => {
+        // If another form already has the focus, restoring the focus to this button would close that form.
+        if (document.activeElement !== document.body) event.preventDefault()
+      }}
+    >
+      <form className={styles.form} onSubmit={submit} onInput={handleInput} aria-label={label}>
+        {fields.map((field) =>
+          field.kind === 'set' ? (
+            <CheckboxGroup key={field.name} {...field} />
+          ) : (
+            <Fragment key={field.name}>
+              <label htmlFor={`${id} ${field.name}`}>
+                <span>{field.label}</span>
+                <FieldInput field={field} id={`${id} ${field.name}`} />
+              </label>
+              {field.kind === 'text' && field.hint && <small className={styles.hint}>{field.hint}</small>}
+            </Fragment>
+          ),
+        )}
+        <div className={styles.refusal} role="alert">
+          {refusal.map((line) => (
+            <p key={line}>{line}</p>
+          ))}
+        </div>
+        {question === undefined ? (
+          <Button type="submit" weight="solid">
+            {submitText}
+          </Button>
+        ) : (
+          <div
+            key={question.field}
+            ref={focusFirstButton}
+            className={styles.question}
+            role="group"
+            aria-labelledby={`${id}-question`}
+          >
+            <p id={`${id}-question`}>{question.text}</p>
+            {question.answers.map(({ label, value }, i) => (
+              <Button
+                key={label}
+                weight={i === 0 ? 'solid' : 'plain'}
+                onClick={({ currentTarget }) => answer(currentTarget.form, question.field, value)}
+              >
+                {label}
+              </Button>
+            ))}
+          </div>
+        )}
+      </form>
+    </Popup>
+  )
+}
+
+const focusFirstButton = (element: HTMLElement | null) => element?.querySelector('button')?.focus()
+
+function readFormValues(form: HTMLFormElement, fields: readonly ActionFormField[]): Readonly<Record<string, string>> {
+  const data = new FormData(form)
+  const textOf = (name: string) =>
+    data
+      .getAll(name)
+      .filter((value) => typeof value === 'string')
+      .join(',')
+  return Object.fromEntries(fields.map(({ name }) => [name, textOf(name)]))
+}
+
+function CheckboxGroup({ name, label, options, initial, hint }: Extract<ActionFormField, { kind: 'set' }>) {
+  const chosen = initial.split(',')
+  return (
+    <fieldset className={styles.choices}>
+      <legend>{label}</legend>
+      {options.map((option) => (
+        <label key={option}>
+          <input type="checkbox" name={name} value={option} defaultChecked={chosen.includes(option)} />
+          {option}
+        </label>
+      ))}
+      {hint && <small>{hint}</small>}
+    </fieldset>
+  )
+}
+
+function FieldInput({ field, id }: { field: Exclude<ActionFormField, { kind: 'set' }>; id: string }) {
+  if (field.kind === 'choice') {
+    return (
+      <select id={id} name={field.name} defaultValue={field.initial}>
+        {field.options
+          .map((option) => (typeof option === 'string' ? { value: option, text: option } : option))
+          .map(({ value, text }) => (
+            <option key={value} value={value}>
+              {text}
+            </option>
+          ))}
+      </select>
+    )
+  }
+  if (field.kind === 'text')
+    return <input id={id} name={field.name} defaultValue={field.initial} title={field.hint} maxLength={200} required />
+  return (
+    <input
+      id={id}
+      name={field.name}
+      type="number"
+      inputMode="numeric"
+      min={field.min}
+      max={field.max}
+      step={1}
+      defaultValue={field.initial}
+      required
+    />
+  )
+}

@@ -1,0 +1,17 @@
+import type { MouseEvent } from 'react'
+import type { Point } from '../../scene/graphics/geometry.ts'
+import { getViewportRect } from './cssZoom.ts'
+
+/**
+ * Returns the pointer's position relative to the event's `currentTarget`, in that element's layout pixels. Presenter
+ * mode zooms these, so they can differ from viewport pixels.
+ */
+export function getPointerPosition({
+  currentTarget,
+  clientX,
+  clientY,
+}: Pick<MouseEvent<HTMLElement>, 'currentTarget' | 'clientX' | 'clientY'>): Point {
+  const { left, top, width } = getViewportRect(currentTarget)
+  const zoom = width / currentTarget.offsetWidth || 1
+  return { x: (clientX - left) / zoom, y: (clientY - top) / zoom }
+}

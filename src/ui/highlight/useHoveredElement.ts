@@ -1,0 +1,42 @@
+import { useEffect, useState } from 'react'
+import { type HighlightElement, MENTIONABLE_SELECTOR } from './highlightRelated.ts'
+
+const PINNABLE_SELECTOR = '[data-term], [data-testid="narration"] [data-mention]'
+const HOVERABLE_SELECTOR = `${PINNABLE_SELECTOR}, button[data-mention], ${MENTIONABLE_SELECTOR}`
+
+const findClosest = ({ target }: Event, selector: string) =>
+  (target instanceof Element && target.closest<HighlightElement>(selector)) || undefined
+
+/**
+ * Returns the hovered or focused element, or the text that the user pinned with a click or tap. Resets when `resetKey`
+ * changes.
+ */
+export function useHoveredElement(resetKey: unknown) {
+  const [hovered, setHovered] = useState<HighlightElement>()
+  const [pinned, setPinned] = useState<HighlightElement>()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another sentence stands under the pointer then
+  useEffect(() => {
+    const controller = new AbortController()
+    const { signal } = controller
+    const release = () => {
+      setHovered(undefined)
+      setPinned(undefined)
+    }
+    const move = (event: PointerEvent) =>
+      setHovered(event.buttons === 0 ? findClosest(event, HOVERABLE_SELECTOR) : undefined)
+    const click = (event: MouseEvent) => {
+      const clickedText = findClosest(event, PINNABLE_SELECTOR)
+      setPinned((old) => (old === clickedText ? undefined : clickedText))
+      setHovered(clickedText ? undefined : findClosest(event, HOVERABLE_SELECTOR))
+    }
+    document.addEventListener('pointermove', move, { signal })
+    document.addEventListener('click', click, { signal })
+    document.addEventListener('focusin', (event) => setHovered(findClosest(event, HOVERABLE_SELECTOR)), { signal })
+    document.addEventListener('keydown', ({ key }) => key === 'Escape' && release(), { signal })
+    return () => {
+      controller.abort()
+      release()
+    }
+  }, [resetKey])
+  return { mark: pinned ?? hovered, isHeld: pinned !== undefined }
+}

@@ -1,0 +1,19 @@
+import type { Address } from '../../engine/kernel/role.ts'
+import { frameFocus } from '../../scene/frameFocus.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+
+/**
+ * Returns the node to show in the inspector: the user's selection if that node exists, otherwise the first node of the
+ * current event.
+ */
+export function useSelectedNode(): Address | undefined {
+  const frame = useSession((session) => session.opened?.frame)
+  const chosen = useView((view) => view.selected)
+  if (frame === undefined) return undefined
+  const { nodes } = frameFocus(frame)
+  const status = chosen === undefined ? undefined : frame.status(chosen)
+  // A node that has left stays selected only while the current event involves it.
+  const canBeSeen = status !== undefined && (status !== 'stopped' || nodes.includes(chosen as Address))
+  return canBeSeen ? chosen : nodes[0]
+}

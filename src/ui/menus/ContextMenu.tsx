@@ -1,0 +1,74 @@
+import { DropdownMenu } from 'radix-ui'
+import styles from './ContextMenu.module.css'
+
+/** The minimum window width, in pixels, at which the widest menu fits on one side of any point. */
+const MIN_WIDTH_FOR_SIDE = 900
+
+export interface MenuItem {
+  readonly label: string
+  /** A short description of the item's effect. */
+  readonly hint?: string
+  readonly disabled?: boolean
+  run(): void
+}
+
+/** The instruction in the first row of a menu that was opened by "Try it". */
+export function MenuInstruction({ text }: { text: string | undefined }) {
+  return (
+    text && (
+      <DropdownMenu.Label className={styles.instruction} data-instruction>
+        {text}
+      </DropdownMenu.Label>
+    )
+  )
+}
+
+/** A menu that opens at a point on the page, for a shape in a figure. Closing it restores the previous focus. */
+export function ContextMenu({
+  at,
+  title,
+  instruction,
+  items,
+  onClose,
+}: {
+  /** The position in viewport pixels. */
+  at: { readonly x: number; readonly y: number }
+  title: string
+  instruction?: string | undefined
+  items: readonly MenuItem[]
+  onClose(): void
+}) {
+  // An instruction makes the menu so tall that it would flip upward and cover the narration.
+  const side = instruction !== undefined && window.innerWidth >= MIN_WIDTH_FOR_SIDE ? 'right' : 'bottom'
+  return (
+    <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>
+      <DropdownMenu.Trigger asChild>
+        <span className={styles.anchor} style={{ left: at.x, top: at.y }} />
+      </DropdownMenu.Trigger>
+      <DropdownMenu.Portal>
+        <DropdownMenu.Content
+          className={styles.menu}
+          side={side}
+          sideOffset={6}
+          align="start"
+          collisionPadding={8}
+          aria-label={title}
+        >
+          <MenuInstruction text={instruction} />
+          <DropdownMenu.Label className={styles.title}>{title}</DropdownMenu.Label>
+          {items.map((item) => (
+            <DropdownMenu.Item
+              key={item.label}
+              className={styles.item}
+              disabled={item.disabled ?? false}
+              onSelect={() => item.run()}
+            >
+              {item.label}
+              {item.hint && <span className={styles.hint}>{item.hint}</span>}
+            </DropdownMenu.Item>
+          ))}
+        </DropdownMenu.Content>
+      </DropdownMenu.Portal>
+    </DropdownMenu.Root>
+  )
+}

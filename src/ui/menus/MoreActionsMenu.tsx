@@ -1,0 +1,35 @@
+import { ChevronDown } from 'lucide-react'
+import { createContext, type MouseEvent, type ReactNode, useState } from 'react'
+import { Button } from '../controls/Button.tsx'
+import styles from './MoreActionsMenu.module.css'
+import { Popup } from './Popup.tsx'
+
+/** The buttons and forms of a lab beyond its three primary actions. */
+export function MoreActionsMenu({ children }: { children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false)
+  // A form is anchored to its button, so the menu stays open until the form has been submitted.
+  const closeAfterAction = ({ target, currentTarget }: MouseEvent<HTMLElement>) => {
+    const button = (target as Element).closest('button')
+    if (button?.parentElement === currentTarget && !button.hasAttribute('aria-haspopup')) setOpen(false)
+  }
+  return (
+    <Popup
+      trigger={
+        <Button weight="quiet">
+          More actions
+          <ChevronDown size={15} aria-hidden="true" />
+        </Button>
+      }
+      open={isOpen}
+      onOpenChange={setOpen}
+      className={styles.menu}
+      aria-label="More actions"
+      onClick={closeAfterAction}
+    >
+      <CloseMoreActionsContext value={() => setOpen(false)}>{children}</CloseMoreActionsContext>
+    </Popup>
+  )
+}
+
+/** Lets a form inside the menu close it once its action has been accepted. */
+export const CloseMoreActionsContext = createContext<(() => void) | undefined>(undefined)

@@ -1,0 +1,139 @@
+import { createContext, useContext } from 'react'
+import { type Address, type Sentence, type SentenceSegment, sentenceToText } from '../../engine/kernel/role.ts'
+import { segmentToMention } from '../../scene/mention.ts'
+import { GlossaryText } from '../highlight/GlossaryText.tsx'
+import styles from './Narration.module.css'
+import { NodeChip, type NodeChipStyle } from './NodeChip.tsx'
+import { useNodeChipStyle } from './useNodeChipStyle.ts'
+
+/**
+ * Describes the current step in at most two sentences. The first mention of a node is drawn as a chip. A live region
+ * gives screen readers the same sentence as plain text.
+ */
+export function Narration({ sentence, isLive = true }: { sentence: Sentence; isLive?: boolean }) {
+  const toneOf = useNodeChipStyle()
+  return (
+    <>
+      <p className={classOf(sentence)} data-testid="narration" aria-hidden="true">
+        <SentenceSegments sentence={sentence} toneOf={toneOf} />
+      </p>
+      <p className="visually-hidden" aria-live={isLive ? 'polite' : 'off'}>
+        {sentenceToText(sentence)}
+      </p>
+    </>
+  )
+}
+
+/** The lecture's headline for the current page, if a lecture is running. */
+export const LectureClaimContext = createContext<Sentence | undefined>(undefined)
+
+/** The narration of a lab page. During a lecture, the lecture's headline replaces it. */
+export function PageNarration({ sentence, isLive }: { sentence: Sentence; isLive?: boolean }) {
+  return <Narration sentence={useContext(LectureClaimContext) ?? sentence} {...(isLive !== undefined && { isLive })} />
+}
+
+/** Narration without a live region, for a sentence that never changes or is one of several. */
+export function StaticNarration({
+  sentence,
+  toneOf,
+}: {
+  sentence: Sentence
+  toneOf: (address: Address) => NodeChipStyle
+}) {
+  return (
+    <p className={classOf(sentence)}>
+      <SentenceSegments sentence={sentence} toneOf={toneOf} />
+    </p>
+  )
+}
+
+/** The maximum length of a sentence at normal font size, in characters. Only long names exceed it. */
+const MAX_SENTENCE_LENGTH = 150
+
+const classOf = (sentence: Sentence) =>
+  `${styles.voice} ${sentenceToText(sentence).length > MAX_SENTENCE_LENGTH ? styles.long : ''}`
+
+function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Address) => NodeChipStyle }) {
+  const mentioned = new Set<Address>()
+  return sentence.map((segment, i) => {
+    const first = isFirstMention(segment, mentioned)
+    if (typeof segment === 'string')
+      return (
+        <GlossaryText
+          key={i}
+          text={truncateLongWords(isNode(sentence[i - 1]) ? segment.replace(LEADING_PUNCTUATION, '') : segment)}
+        />
+      )
+    const next = sentence[i + 1]
+    const piece = <Piece key={i} segment={segment} toneOf={toneOf} first={first} />
+    if (!isNode(segment) || typeof next !== 'string') return piece
+    return (
+      <span key={i} className={styles.unbroken}>
+        {piece}
+        {LEADING_PUNCTUATION.exec(next)?.[0]}
+      </span>
+    )
+  })
+}
+
+/** Browsers may break a line between a node chip and the punctuation after it, so both are wrapped in one element. */
+const LEADING_PUNCTUATION = /^[.,:;)]+/
+
+const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'object' && 'node' in segment
+
+function isFirstMention(segment: SentenceSegment, mentioned: Set<Address>): boolean {
+  if (typeof segment === 'string' || !('node' in segment) || mentioned.has(segment.node)) return false
+  mentioned.add(segment.node)
+  return true
+}
+
+/** The number of characters that fit in one line on a phone. The message list shows a longer call in full. */
+const MAX_LINE_LENGTH = 36
+
+const truncateCall = (call: string) =>
+  call.length <= MAX_LINE_LENGTH ? call : `${call.slice(0, MAX_LINE_LENGTH - 1)}…`
+
+/** Truncates long words such as URLs, which do not fit in a sentence. The screen reader text keeps them in full. */
+const truncateLongWords = (text: string) => text.replaceAll(/(\S{15})\S{2,}?(?=[.,;:]?(?:\s|$))/gu, '$1…')
+
+function Piece({
+  segment,
+  first,
+  toneOf,
+}: {
+  segment: Exclude<SentenceSegment, string>
+  first: boolean
+  toneOf: (address: Address) => NodeChipStyle
+}) {
+  const { kind, text } = segmentToMention(segment)
+  const mention = { 'data-mention': kind, 'data-text': text }
+  if ('node' in segment)
+    return first ? (
+      <NodeChip isMention address={segment.node} label={segment.label} tone={toneOf(segment.node)} />
+    ) : (
+      <bdi {...mention}>{truncateLongWords(segment.label ?? String(segment.node))}</bdi>
+    )
+  if ('call' in segment)
+    return (
+      <code {...mention} dir="auto" title={segment.call.length > MAX_LINE_LENGTH ? segment.call : undefined}>
+        {truncateCall(segment.call)}
+      </code>
+    )
+  if ('key' in segment)
+    return (
+      <span {...mention} className={styles.key} dir="auto">
+        {segment.key}
+      </span>
+    )
+  if ('wrong' in segment)
+    return (
+      <strong {...mention} className={styles.wrong}>
+        {segment.wrong}
+      </strong>
+    )
+  return (
+    <mark {...mention} dir="auto" className={segment.change.length > MAX_LINE_LENGTH ? styles.wraps : undefined}>
+      {truncateLongWords(segment.change)}
+    </mark>
+  )
+}

@@ -1,0 +1,32 @@
+import type { Address } from '../../engine/kernel/role.ts'
+import styles from './NodeChip.module.css'
+
+/** The style that shows a node's status: joining nodes are dashed, and failed nodes are struck through. */
+export type NodeChipStyle = 'plain' | 'joining' | 'down' | 'faint'
+
+/** Draws a node as a chip inside a sentence, a table or the listing. The selected node has a second ring. */
+export function NodeChip({
+  address,
+  label,
+  tone = 'plain',
+  selected = false,
+  isMention = false,
+}: {
+  address: Address
+  /** Text to show in place of the address. */
+  label?: string | undefined
+  tone?: NodeChipStyle
+  selected?: boolean
+  /** Whether the chip is in a sentence, where hovering over it highlights the node. */
+  isMention?: boolean
+}) {
+  return (
+    <span
+      className={`${styles.id} ${styles[tone]} ${selected ? styles.selected : ''}`}
+      dir="auto"
+      {...(isMention && { 'data-mention': 'node', 'data-text': address })}
+    >
+      {label ?? address}
+    </span>
+  )
+}

@@ -1,0 +1,30 @@
+import { useQuizControls } from '../../features/predict/quizControls.ts'
+import { frameCaption, openingCaption } from '../../scene/caption.ts'
+import { currentKeyStepClaim, finalKeyStepClaim } from '../../store/player/keySteps.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useView } from '../../store/view.ts'
+import { Narration } from './Narration.tsx'
+
+/**
+ * The narration of the current step. In order of priority: a preview of the user's pending action, a question to the
+ * user, the key step's headline, or a description of the event.
+ */
+export function StepNarration({ opened }: { opened: OpenRun }) {
+  const said = useView((view) => view.narrationOverride)
+  const asked = useQuizControls((asking) => asking.sentence)
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const heading = usePlayer((player) => player.targetKeyStep)
+  // While the player advances to a key step, the sentences of the steps in between would change too fast to read.
+  const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)
+  const claim = isKeyStepMode ? (currentKeyStepClaim(shown) ?? finalKeyStepClaim(shown)) : undefined
+  return (
+    <Narration
+      sentence={said ?? asked ?? claim ?? frameCaption(shown.frame, opened.protocol, openingCaption(opened.scenario))}
+    />
+  )
+}
+
+function atStep(opened: OpenRun, cursor: number): OpenRun {
+  return { ...opened, cursor, frame: opened.recording.frame(cursor, opened.frame.revealsFuture) }
+}

@@ -1,0 +1,22 @@
+import { createContext, use, useCallback } from 'react'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { LaneSource } from '../../scene/timeline/spaceTimeLayout.ts'
+import { useSession } from '../../store/session/session.ts'
+import type { NodeChipStyle } from './NodeChip.tsx'
+
+/** The current lab's `LaneSource`, which reports the status of its nodes. The page provides it. */
+export const LaneSourceContext = createContext<LaneSource | undefined>(undefined)
+
+/** Returns a function that gives the chip style for a node's status in the current frame. */
+export function useNodeChipStyle(): (address: Address) => NodeChipStyle {
+  const source = use(LaneSourceContext)
+  const frame = useSession((session) => session.opened?.frame)
+  return useCallback(
+    (address) => {
+      if (frame === undefined || source === undefined) return 'plain'
+      const state = source.laneState(frame, address)
+      return state === 'joining' ? 'joining' : state === 'down' ? 'down' : 'plain'
+    },
+    [frame, source],
+  )
+}

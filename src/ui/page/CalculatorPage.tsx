@@ -1,0 +1,102 @@
+import { type ReactNode, useRef, useState } from 'react'
+import { parseClaim } from '../../scene/keyStepClaims.ts'
+import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
+import { InvariantStatusIcon } from '../invariants/InvariantStatusIcon.tsx'
+import { PageNarration } from '../narration/Narration.tsx'
+import styles from './CalculatorPage.module.css'
+
+/**
+ * The layout of a page that shows computed results: a sentence above a figure or its table view, a sidebar, and a
+ * footer.
+ */
+export function CalculatorPage({
+  title,
+  sentence,
+  nodes = [],
+  tools,
+  figure,
+  table,
+  sidebar,
+  footer,
+}: {
+  title: string
+  /** The narration. Text between asterisks is highlighted. */
+  sentence: string
+  /** The nodes that the sentence mentions in brackets. */
+  nodes?: readonly string[]
+  tools: ReactNode
+  figure(availableSize: ElementSize): ReactNode
+  table: ReactNode
+  sidebar?: ReactNode
+  footer?: ReactNode
+}) {
+  const box = useRef<HTMLDivElement>(null)
+  const availableSize = useElementSize(box)
+  const [asTable, setAsTable] = useState(false)
+  return (
+    <div className={styles.sheet} data-projected>
+      <h1 className="visually-hidden">{title}</h1>
+      <div className={styles.voice}>
+        <PageNarration sentence={parseClaim(sentence, nodes)} />
+      </div>
+      <div ref={box} className={styles.figure}>
+        {asTable ? (
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+          <section className={styles.table} tabIndex={0} aria-label={`${title} (table view)`}>
+            {table}
+          </section>
+        ) : (
+          availableSize && figure(availableSize)
+        )}
+      </div>
+      <div className={styles.tools}>
+        {tools}
+        <label className={styles.asTable} data-aside={asTable ? undefined : true}>
+          <input type="checkbox" checked={asTable} onChange={(event) => setAsTable(event.target.checked)} />
+          Table view
+        </label>
+      </div>
+      {sidebar && <div className={styles.rail}>{sidebar}</div>}
+      {footer && (
+        <div className={styles.foot} data-aside>
+          {footer}
+        </div>
+      )}
+    </div>
+  )
+}
+
+/** A section of the sidebar or the footer. Presenter mode hides it unless `showInPresenterMode` is set. */
+export function CalculatorSection({
+  title,
+  showInPresenterMode,
+  children,
+}: {
+  title: string
+  showInPresenterMode?: true
+  children: ReactNode
+}) {
+  return (
+    <section className={styles.section} aria-label={title} data-aside={showInPresenterMode ? undefined : true}>
+      <h2>{title}</h2>
+      {children}
+    </section>
+  )
+}
+
+/** A list of named values. A value that indicates a problem is marked with a cross. */
+export function StatList({ rows }: { rows: readonly (readonly [name: string, value: string, isTrouble?: boolean])[] }) {
+  return (
+    <dl className={styles.figures}>
+      {rows.map(([name, value, isProblem]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd data-value={name}>
+            {isProblem && <InvariantStatusIcon state="violated" />}
+            {value}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  )
+}

@@ -1,0 +1,46 @@
+import type { PageStepHandlers } from '../../store/player/pageStepHandlers.ts'
+import { useAutoplay } from './useAutoplay.ts'
+import { useStepKeys } from './useStepKeys.ts'
+
+/** The timeline of a page, from 0 to `last`. `stops` and `milestones` are in ascending order. */
+interface PageTimeline {
+  readonly stops: readonly number[]
+  readonly milestones: readonly number[]
+  readonly now: number
+  readonly last: number
+}
+
+/**
+ * Returns the navigation callbacks for a page's timeline and binds them to the step keys. Any manual move stops
+ * playback.
+ */
+export function usePagePlayback(
+  { stops, milestones, now, last }: PageTimeline,
+  interval_ms: number,
+  onGo: (to: number) => void,
+): { moves: Required<PageStepHandlers>; playing: boolean; goTo(target: number): void } {
+  const next = stops.find((stop) => stop > now)
+  const [playing, play] = useAutoplay(interval_ms, () => {
+    if (next !== undefined) onGo(next)
+    return next !== undefined
+  })
+  const goTo = (target: number) => {
+    play(false)
+    onGo(target)
+  }
+  const to = (target: number | undefined) => (target === undefined || target === now ? undefined : () => goTo(target))
+  const moves = {
+    forward: to(next),
+    back: to(stops.findLast((stop) => stop < now)),
+    toStart: to(0),
+    toEnd: to(last),
+    nextMilestone: to(milestones.find((at) => at > now)),
+    previousMilestone: to(milestones.findLast((at) => at < now)),
+    play() {
+      if (next === undefined) onGo(0)
+      play(!playing)
+    },
+  }
+  useStepKeys(moves)
+  return { moves, playing, goTo }
+}

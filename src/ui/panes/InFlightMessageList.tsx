@@ -1,0 +1,79 @@
+import { Split } from 'lucide-react'
+import { useState } from 'react'
+import type { MessageId } from '../../engine/kernel/instruction.ts'
+import { isWhatIfAvailable, useWhatIfStore } from '../../features/what-if/whatIfStore.ts'
+import { byMessageImportance, visibleMessages } from '../../scene/visibleMessages.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { MessageMenu } from '../stage/MessageMenu.tsx'
+import styles from './InFlightMessageList.module.css'
+
+/** One row holds two messages if their labels together have at most this many characters. */
+const MAX_ROW_CHARACTERS = 12
+
+/**
+ * Lists the messages in flight as buttons, the narrated message first. Gives keyboard and screen reader users the same
+ * menus as the message capsules in the figure.
+ */
+export function InFlightMessageList() {
+  const opened = useSession((session) => session.opened)
+  const hoverMessage = useView((view) => view.hoverMessage)
+  const [isExpanded, setExpanded] = useState(false)
+  const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
+  if (opened === undefined) return null
+  const inFlight = visibleMessages(opened.frame)
+    .filter(({ look }) => look.tone !== 'lost')
+    .sort((a, b) => byMessageImportance(a.look, b.look))
+  if (inFlight.length === 0) return <span className={styles.none}>no messages</span>
+  const firstTwoLabels = inFlight.slice(0, 2).map(({ record }) => opened.protocol.label(record.message))
+  const shown = firstTwoLabels.join('').length <= MAX_ROW_CHARACTERS ? 2 : 1
+  return (
+    <span className={`${styles.list} ${isExpanded ? styles.all : ''}`}>
+      {inFlight.slice(0, isExpanded ? inFlight.length : shown).map(({ record, look }) => (
+        <button
+          key={record.id}
+          type="button"
+          className={styles.message}
+          data-flying={record.id}
+          data-tone={look.tone}
+          aria-haspopup="menu"
+          aria-label={`${opened.protocol.label(record.message)} from ${record.from} to ${record.to}: open the message menu`}
+          onClick={(event) => {
+            const box = event.currentTarget.getBoundingClientRect()
+            setMenu({ message: record.id, at: { x: box.left, y: box.bottom } })
+          }}
+          onPointerEnter={() => hoverMessage(record.id)}
+          onPointerLeave={() => hoverMessage(undefined)}
+          onFocus={() => hoverMessage(record.id)}
+          onBlur={() => hoverMessage(undefined)}
+        >
+          <bdi>{opened.protocol.label(record.message)}</bdi> <small>to {record.to}</small>
+        </button>
+      ))}
+      {inFlight.length > shown && (
+        <button
+          type="button"
+          className={styles.more}
+          aria-expanded={isExpanded}
+          onClick={() => setExpanded(!isExpanded)}
+        >
+          {isExpanded ? 'Show fewer' : `+${inFlight.length - shown}`}
+        </button>
+      )}
+      {isWhatIfAvailable(opened) && (
+        <button
+          type="button"
+          className={styles.futures}
+          data-asks-futures
+          aria-label="What if?"
+          title="What if these messages arrive in a different order? (W)"
+          onClick={useWhatIfStore.getState().open}
+        >
+          <Split size={16} aria-hidden="true" />
+          <span>What if?</span>
+        </button>
+      )}
+      {menu && <MessageMenu {...menu} onClose={() => setMenu(undefined)} />}
+    </span>
+  )
+}

@@ -1,0 +1,135 @@
+import { type ReactNode, use } from 'react'
+import type { Address } from '../../engine/kernel/role.ts'
+import { askWhyAboutField } from '../../features/why/askWhyAbout.ts'
+import { useView } from '../../store/view.ts'
+import { Button } from '../controls/Button.tsx'
+import type { MenuItem } from '../menus/ContextMenu.tsx'
+import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
+import { StackLayerContext } from '../stage/stackLayerContext.ts'
+import { InFlightMessageList } from './InFlightMessageList.tsx'
+import styles from './NodeInspector.module.css'
+
+/**
+ * The sidebar pane for the selected node in every lab. Shows the node's actions, its state and the messages in flight.
+ */
+export function NodeInspector({
+  address,
+  tone,
+  title,
+  statusText,
+  actions: ownActions,
+  smallScreenActions,
+  below,
+  children,
+}: {
+  address: Address
+  tone: NodeChipStyle
+  /** The heading, which says what kind of node this is. */
+  title?: string
+  /** A few words about the node's current activity. */
+  statusText?: string
+  /** The most common items of the node's menu, shown as buttons. */
+  actions: readonly MenuItem[]
+  /**
+   * The lab's actions, shown when the stage is too small for them. They go below the fields so that the fields stay
+   * visible.
+   */
+  smallScreenActions?: ReactNode
+  /** Additional content below the fields. */
+  below?: ReactNode
+  /** The node's `InspectorField` elements. */
+  children?: ReactNode
+}) {
+  const actions = use(StackLayerContext)?.menuOf(address) ?? ownActions
+  const chosen = useView((view) => view.selected)
+  return (
+    <section className={`${styles.pane} ${styles.node}`} aria-label={`Node ${address}`} data-inspected={address}>
+      <header className={styles.head}>
+        <NodeChip address={address} tone={tone} selected={address === chosen} />
+        {title && <h2>{title}</h2>}
+        {statusText && <span className={styles.words}>{statusText}</span>}
+        <span className={styles.actions}>
+          {actions.map((item) => (
+            <Button key={item.label} title={item.hint} disabled={item.disabled ?? false} onClick={() => item.run()}>
+              {item.label}
+            </Button>
+          ))}
+        </span>
+      </header>
+      <dl className={styles.fields}>
+        {children}
+        <InspectorField title="In flight" name="flying">
+          <InFlightMessageList />
+        </InspectorField>
+      </dl>
+      {below}
+      {smallScreenActions && <div className={styles.narrow}>{smallScreenActions}</div>}
+    </section>
+  )
+}
+
+/** Heights of the inspector's header and of one field, in pixels. Must match the style sheet. */
+const HEIGHT = { head: 34, field: 28 } as const
+
+/**
+ * The inspector when no node is selected. It reserves the height of `fields` rows, so that selecting a node does not
+ * shift the panes below.
+ */
+export function EmptyInspector({
+  hint,
+  smallScreenActions,
+  fields = 0,
+}: {
+  hint: string
+  smallScreenActions?: ReactNode
+  fields?: number
+}) {
+  return (
+    <section
+      className={`${styles.pane} ${styles.node}`}
+      aria-label="Inspector"
+      style={{ minHeight: HEIGHT.head + fields * HEIGHT.field }}
+    >
+      <p className={styles.hint}>{hint}</p>
+      {smallScreenActions && <div className={styles.narrow}>{smallScreenActions}</div>}
+    </section>
+  )
+}
+
+/** One field of a node's state. `name` is the field's key in the state object. */
+export function InspectorField({
+  title,
+  name,
+  hint,
+  wraps = false,
+  children,
+}: {
+  title: string
+  name: string
+  hint?: string
+  /** Whether the value wraps onto the next line in a narrow sidebar. */
+  wraps?: boolean
+  children: ReactNode
+}) {
+  return (
+    <>
+      {name === 'flying' ? (
+        <dt>{title}</dt>
+      ) : (
+        // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard has the values in the pane of "Why?"
+        <dt
+          className={styles.asks}
+          title="Click to see why this field has this value"
+          onClick={({ currentTarget }) =>
+            askWhyAboutField(currentTarget.closest<HTMLElement>('[data-inspected]')?.dataset.inspected, name)
+          }
+        >
+          {title}
+        </dt>
+      )}
+      <dd data-field={name} title={hint} className={wraps ? styles.list : undefined}>
+        {children}
+      </dd>
+    </>
+  )
+}

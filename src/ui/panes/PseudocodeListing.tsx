@@ -1,0 +1,170 @@
+import { memo, useEffect, useRef } from 'react'
+import type { Address, StepNote } from '../../engine/kernel/role.ts'
+import { runningLine, type Step } from '../../engine/record/step.ts'
+import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
+import { lineVariantText } from '../../features/model-check/codeMutations.ts'
+import { LineMutationMenu, useLineMutation } from '../../features/model-check/LineMutationMenu.tsx'
+import { getVisibleRun } from '../../store/activeLayer.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { useElementSize } from '../hooks/useElementSize.ts'
+import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
+import styles from './PseudocodeListing.module.css'
+
+type ListedStep = Pick<Step<unknown>, 'node' | 'notes'>
+
+/** A procedure to display, with the step that ran it. The step's `notes` say which lines ran. */
+interface ShownProcedure {
+  readonly procedure: ListingProcedure
+  /** Undefined if the procedure is displayed but did not run in this step. */
+  readonly step: ListedStep | undefined
+}
+
+/**
+ * Maps a line id to the nodes that are paused at that line. Used by labs whose nodes pause in the middle of their code;
+ * the listing then shows all procedures.
+ */
+export type NodesAtLine = ReadonlyMap<string, readonly Address[]>
+
+/** Space above the first line, in pixels. Must match the style sheet. */
+const PADDING = 12
+
+/** The pseudocode of the procedure that ran in a step, with the values that its lines computed. */
+export function PseudocodeListing({
+  lastStep,
+  listing,
+  toneOf,
+  nodesAtLine,
+  idleProcedure,
+}: {
+  lastStep: ListedStep | undefined
+  listing: readonly ListingProcedure[]
+  toneOf: (address: Address) => NodeChipStyle
+  nodesAtLine?: NodesAtLine | undefined
+  /** The name of the procedure to show in a step that runs no code. */
+  idleProcedure?: string | undefined
+}) {
+  const lineId = lastStep && runningLine(lastStep)
+  const running = lineId === undefined ? undefined : findProcedure(listing, lineId)
+  const shown = listing
+    .filter((procedure) => nodesAtLine !== undefined || procedure.name === (running?.name ?? idleProcedure))
+    .map((procedure): ShownProcedure => ({ procedure, step: procedure === running ? lastStep : undefined }))
+  const box = useRef<HTMLElement>(null)
+  const height = useElementSize(box)?.height
+  // Scroll the running line into view if the pane is too short for the whole listing.
+  useEffect(() => {
+    const line = box.current?.querySelector<HTMLElement>('[aria-current]')
+    if (lastStep === undefined || height === undefined || line == null || box.current === null) return
+    const { offsetTop, offsetHeight } = line
+    const start = (line.closest<HTMLElement>('[data-procedure]')?.offsetTop ?? 0) - PADDING
+    // Scroll to the start of the procedure if the running line is then visible. Otherwise show as many whole lines
+    // above it as fit.
+    const availableHeight = box.current.clientHeight - PADDING
+    const fits = offsetTop + offsetHeight - start <= availableHeight
+    const linesAbove = Math.floor(availableHeight / offsetHeight) - 1
+    box.current.scrollTop = fits ? start : offsetTop - linesAbove * offsetHeight
+  }, [lastStep, height])
+  return (
+    <section ref={box} className={styles.listing} aria-label="Pseudocode" data-listing>
+      {shown.length === 0 && (
+        <p className={styles.idle}>{lastStep === undefined ? 'No code has run yet.' : 'No code runs in this step.'}</p>
+      )}
+      {shown.map(({ procedure, step }) => (
+        <div key={procedure.name} data-procedure={procedure.name}>
+          <div className={styles.signature}>
+            <span>{procedure.signature}</span>
+            {step && (
+              <em>running on {step.node !== null && <NodeChip address={step.node} tone={toneOf(step.node)} />}</em>
+            )}
+          </div>
+          {procedure.lines.map((line) => (
+            <Line key={line.id} line={line} step={step} nodesHere={nodesAtLine && (nodesAtLine.get(line.id) ?? [])} />
+          ))}
+        </div>
+      ))}
+    </section>
+  )
+}
+
+const Line = memo(function Line({
+  line,
+  step,
+  nodesHere,
+}: {
+  line: ListingLine
+  step: ListedStep | undefined
+  nodesHere: readonly Address[] | undefined
+}) {
+  const notes = step?.notes.filter((note) => note.line === line.id) ?? []
+  const running = step !== undefined && runningLine(step) === line.id
+  const skipped = notes.length === 0 && nodesHere === undefined
+  const tone = running ? styles.running : skipped ? styles.skipped : ''
+  const lineMutation = useLineMutation(line.id)
+  const text = lineMutation === undefined ? line.text : lineVariantText(lineMutation.bend, lineMutation.form, line.text)
+  const isDisabled = lineMutation?.form === 'out'
+  const Text = isDisabled ? 's' : 'span'
+  const isChanged = lineMutation !== undefined && lineMutation.form !== 'own'
+  return (
+    <div
+      className={`${styles.place} ${tone} ${lineMutation ? styles.bendable : ''} ${isChanged ? styles.changed : ''}`}
+    >
+      <button
+        type="button"
+        className={styles.line}
+        aria-current={running ? 'step' : undefined}
+        title={isDisabled ? 'This line is disabled' : 'Go to the next step that runs this line'}
+        onClick={() => goToNextRunOf(line.id)}
+        data-line={line.id}
+      >
+        <Text className={styles[`indent${line.indent}`]}>{text}</Text>
+        <LineResult note={notes.findLast((note) => note.value !== undefined)} lineText={text} />
+        {nodesHere && nodesHere.length > 0 && (
+          <span className={styles.here} title="These threads will run this line next, or are waiting at this line">
+            {nodesHere.map((name) => (
+              <b key={name}>{name}</b>
+            ))}
+          </span>
+        )}
+      </button>
+      {lineMutation && <LineMutationMenu {...lineMutation} text={line.text} />}
+    </div>
+  )
+})
+
+/** Shows the value that a line computed. In a narrow pane, a condition shows only its outcome. */
+function LineResult({ note, lineText }: { note: StepNote | undefined; lineText: string }) {
+  if (note?.value === undefined) return null
+  const value = shortenValue(note.value, lineText)
+  if (note.outcome === undefined) return <em>{value}</em>
+  return (
+    <em>
+      <span className={styles.condition}>{value}?</span> <span>{note.outcome ? 'yes' : 'no'}</span>
+    </em>
+  )
+}
+
+/** The maximum number of characters of a line and its value that fit in one row. */
+const MAX_ROW_CHARACTERS = 38
+
+/**
+ * Removes the name or number before `is` or `∈` if that makes the value fit next to its line, which already contains
+ * the name. A value that still does not fit is returned unchanged and wraps below the line.
+ */
+function shortenValue(value: string, lineText: string): string {
+  const short = value.replace(/^(?:\D\S* is |\S+ (?=∈ ))/, '')
+  const fits = (text: string) => lineText.length + text.length <= MAX_ROW_CHARACTERS
+  return !fits(value) && fits(short) ? short : value
+}
+
+function findProcedure(listing: readonly ListingProcedure[], line: string): ListingProcedure | undefined {
+  return listing.find((procedure) => procedure.lines.some((candidate) => candidate.id === line))
+}
+
+/** Moves the cursor to the next step that runs the line, wrapping around after the last such step. */
+function goToNextRunOf(line: string): void {
+  const opened = getVisibleRun()
+  if (opened === undefined) return
+  const runs = (step: Step<unknown>) => step.notes.some((note) => note.line === line)
+  const { steps } = opened.recording
+  const found = steps.slice(opened.cursor).find(runs) ?? steps.find(runs)
+  if (found !== undefined) usePlayer.getState().seek(found.index)
+}

@@ -1,0 +1,302 @@
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  type PointerEvent,
+  type ReactNode,
+  type RefObject,
+  type TouchEvent,
+  use,
+  useCallback,
+  useRef,
+  useState,
+} from 'react'
+import type { MessageId } from '../../engine/kernel/instruction.ts'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { TravelPath } from '../../scene/graphics/travelPath.ts'
+import { isEmbedded } from '../../store/embedded.ts'
+import { useView } from '../../store/view.ts'
+import { getViewportRect } from '../dom/cssZoom.ts'
+import { getPointerPosition } from '../dom/pointerPosition.ts'
+import type { ElementSize } from '../hooks/useElementSize.ts'
+import { ContextMenu, type MenuItem } from '../menus/ContextMenu.tsx'
+import { useRequestedMenu } from '../menus/useRequestedMenu.ts'
+import { DragLayer } from './drag/DragLayer.tsx'
+import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
+import { type DrawnMessage, MessageLayer } from './MessageLayer.tsx'
+import { MessageMenu } from './MessageMenu.tsx'
+import styles from './StageFigure.module.css'
+import { StackLayerContext } from './stackLayerContext.ts'
+import { type FigureLayer, ViewMenu } from './ViewMenu.tsx'
+
+const LONG_PRESS_ms = 500
+
+interface ScreenPoint {
+  readonly x: number
+  readonly y: number
+}
+
+type PointerInfo = Pick<globalThis.MouseEvent, 'target' | 'clientX' | 'clientY'>
+
+type OpenMenu = { readonly at: ScreenPoint; readonly instruction?: string } & (
+  | { readonly node: Address }
+  | { readonly message: MessageId }
+)
+
+/**
+ * The stage of a lab. It draws two SVG layers, the static figure and the moving messages, and provides the node and
+ * message menus.
+ *
+ * An element with `data-node` is a node. A click selects the node, and a click on the background clears the selection.
+ * A second click, a right click or a long press opens the node's menu. The figure is a single tab stop: the up and down
+ * arrows select a node, and Enter opens its menu.
+ */
+export function StageFigure({
+  box,
+  size,
+  label,
+  ids,
+  selected,
+  menuTitle = (id) => `Node ${id}`,
+  menuOf,
+  staticLayer,
+  messages,
+  zoom,
+  tableView,
+  emptyText,
+  layers,
+  actions,
+  showActionsOnPhone = false,
+  figureClass = '',
+  background,
+  nodeUnder,
+  onHover,
+  getDragBehavior,
+  children,
+}: {
+  /** Ref to the container element, whose size determines the layout. */
+  box: RefObject<HTMLDivElement | null>
+  size: ElementSize | undefined
+  /** The accessible name of the figure, such as "Ring of 8 nodes". */
+  label: string
+  /** The nodes, in the order in which the arrow keys select them. */
+  ids: readonly Address[]
+  selected: Address | undefined
+  menuTitle?: (id: Address) => string
+  /** Returns the menu items that are currently available for a node. */
+  menuOf(id: Address): readonly MenuItem[]
+  /** The SVG content that does not move during a step. */
+  staticLayer: ReactNode
+  messages: readonly DrawnMessage<TravelPath>[]
+  zoom: number
+  /** The table that replaces the figure while the table view is on. */
+  tableView: ReactNode
+  /** The text to show when there is nothing to draw. */
+  emptyText?: string | undefined
+  /** The entries of the View menu. */
+  layers: readonly FigureLayer[]
+  /** The action buttons below the figure. */
+  actions: ReactNode
+  /** Keeps the action buttons on the stage on a phone, in a scrollable row. The figure must leave space for them. */
+  showActionsOnPhone?: boolean
+  /** An extra CSS class for the container element. */
+  figureClass?: string | undefined
+  /** HTML content that is rendered behind the SVG layers. */
+  background?: ReactNode
+  /** Returns the node at a point. Needed when nodes are painted on a canvas and have no DOM elements. */
+  nodeUnder?: ((at: ScreenPoint) => Address | undefined) | undefined
+  /** Called with the node under the pointer, or undefined. Only needed when nodes are painted on a canvas. */
+  onHover?: (id: Address | undefined) => void
+  /** Defines how items other than messages are dragged. */
+  getDragBehavior?: DragBehaviorFactory
+  /** Additional content on the stage. */
+  children?: ReactNode
+}) {
+  const select = useView((view) => view.select)
+  const chosen = useView((view) => view.selected)
+  const presenting = useView((view) => view.presenting)
+  const layer = use(StackLayerContext)
+  const [menu, setMenu] = useState<OpenMenu>()
+  // A click also focuses the figure, but only keyboard users need to see the focus ring.
+  const [clicked, setClicked] = useState(false)
+  const openNode = useCallback(
+    (node: Address, at: ScreenPoint) => {
+      select(node)
+      if (!isEmbedded && layer?.menuOf(node).length !== 0) setMenu({ node, at })
+    },
+    [select, layer],
+  )
+  const openMessage = useCallback((message: MessageId, at: ScreenPoint) => {
+    if (!isEmbedded) setMenu({ message, at })
+  }, [])
+  const nodeAt = ({ target, clientX, clientY }: PointerInfo) => {
+    if (nodeUnder !== undefined && box.current !== null) {
+      if ((target as Element).closest('[data-message]') !== null) return undefined
+      return nodeUnder(getPointerPosition({ currentTarget: box.current, clientX, clientY }))
+    }
+    const text = (target as Element).closest<SVGElement>('[data-node]')?.dataset.node
+    return text === undefined ? undefined : ids.find((id) => String(id) === text)
+  }
+  const press = useLongPress(nodeAt, openNode)
+  useRequestedMenu((request) => {
+    if (box.current === null || 'line' in request) return false
+    const { instruction } = request
+    if ('message' in request) {
+      setMenu({
+        message: request.message,
+        at: getMenuPosition(box.current, 'message', request.message),
+        instruction,
+      })
+      return true
+    }
+    const node = request.nodes.find((node) => ids.includes(node)) ?? ids[0]
+    if (node === undefined) return false
+    select(node)
+    setMenu({ node, at: getMenuPosition(box.current, 'node', node), instruction })
+    return true
+  })
+  return (
+    <div className={styles.stage}>
+      <div
+        ref={box}
+        className={`${styles.figure} ${clicked ? styles.clicked : ''} ${figureClass}`}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the drawing is one tab stop; up and down choose a node in it
+        tabIndex={0}
+        role="group"
+        aria-label={`${label}. Use the up and down arrow keys to select a node, and Enter to open its menu.`}
+        onKeyDown={(event) => handleSelectionKey(event, ids, selected, select, openNode)}
+        onClick={(event: MouseEvent) => {
+          const node = nodeAt(event)
+          // A click on the selected node opens its menu. A click on the background clears the selection.
+          if (node === undefined) {
+            if ((event.target as Element).closest('[data-message]') === null) select(undefined)
+          } else if (node === chosen) openNode(node, { x: event.clientX, y: event.clientY })
+          else select(node)
+        }}
+        onContextMenu={(event: MouseEvent) => {
+          const node = nodeAt(event)
+          if (node === undefined) return
+          event.preventDefault()
+          openNode(node, { x: event.clientX, y: event.clientY })
+        }}
+        onPointerDownCapture={() => setClicked(true)}
+        onBlur={() => setClicked(false)}
+        onPointerLeave={() => onHover?.(undefined)}
+        {...press}
+        onPointerMove={(event: PointerEvent) => {
+          press.onPointerMove()
+          // Ignore hovering during a drag, when the figure moves under the pointer.
+          if (event.buttons === 0) onHover?.(nodeAt(event))
+        }}
+      >
+        {size && !tableView && (
+          <>
+            {background}
+            <svg width={size.width} height={size.height} aria-hidden="true">
+              {staticLayer}
+            </svg>
+            <svg className={styles.moving} width={size.width} height={size.height} aria-hidden="true">
+              <MessageLayer messages={messages} zoom={zoom} onOpen={openMessage} />
+            </svg>
+          </>
+        )}
+        {tableView}
+        {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
+      </div>
+      {children}
+      {!isEmbedded && (
+        <DragLayer
+          box={box}
+          messages={tableView ? [] : messages}
+          zoom={zoom}
+          getDragBehavior={layer ? undefined : getDragBehavior}
+          nodeAt={nodeAt}
+          onDragStart={() => setMenu(undefined)}
+        />
+      )}
+      {!presenting && (
+        <>
+          <div className={`${styles.actions} ${showActionsOnPhone ? styles.stay : ''}`} data-control>
+            {actions}
+          </div>
+          <ViewMenu layers={layers} />
+        </>
+      )}
+      {menu && 'node' in menu && (
+        <ContextMenu
+          at={menu.at}
+          title={menuTitle(menu.node)}
+          instruction={menu.instruction}
+          items={layer?.menuOf(menu.node) ?? menuOf(menu.node)}
+          onClose={() => setMenu(undefined)}
+        />
+      )}
+      {menu && 'message' in menu && (
+        <MessageMenu
+          {...menu}
+          followableWords={messages.find(({ id }) => id === menu.message)?.words}
+          onClose={() => setMenu(undefined)}
+        />
+      )}
+    </div>
+  )
+}
+
+function handleSelectionKey(
+  event: KeyboardEvent<HTMLElement>,
+  ids: readonly Address[],
+  selected: Address | undefined,
+  select: (id: Address) => void,
+  openMenu: (id: Address, at: ScreenPoint) => void,
+): void {
+  const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+  if (move !== 0 && ids.length > 0) {
+    event.preventDefault()
+    const selectedIndex = selected === undefined ? -1 : ids.indexOf(selected)
+    select(ids[(selectedIndex + move + ids.length) % ids.length] as Address)
+  } else if ((event.key === 'Enter' || event.key === 'ContextMenu') && selected !== undefined) {
+    event.preventDefault()
+    openMenu(selected, getMenuPosition(event.currentTarget, 'node', selected))
+  }
+}
+
+/**
+ * Returns where a menu opens: the bottom right corner of the node or message, or the center of the figure if it is not
+ * drawn.
+ */
+function getMenuPosition(figure: HTMLElement, kind: 'node' | 'message', id: Address): ScreenPoint {
+  const shape = figure.querySelector(`[data-${kind}="${CSS.escape(String(id))}"]`)
+  const { left, top, right, bottom } = getViewportRect(shape ?? figure)
+  return shape ? { x: right, y: bottom } : { x: (left + right) / 2, y: (top + bottom) / 2 }
+}
+
+/** Opens a node's menu on a long press, for browsers that fire no context menu event on touch. */
+function useLongPress(
+  nodeAt: (event: PointerInfo) => Address | undefined,
+  open: (id: Address, at: ScreenPoint) => void,
+) {
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
+  const opened = useRef(false)
+  const stop = () => clearTimeout(timer.current)
+  return {
+    onPointerDown(event: PointerEvent<HTMLElement>) {
+      if (event.pointerType !== 'touch') return
+      const node = nodeAt(event)
+      const at = { x: event.clientX, y: event.clientY }
+      opened.current = false
+      if (node === undefined) return
+      timer.current = setTimeout(() => {
+        opened.current = true
+        open(node, at)
+      }, LONG_PRESS_ms)
+    },
+    onPointerUp: stop,
+    // Uses the capture phase to run before a zoomable figure consumes the touch.
+    onTouchEndCapture(event: TouchEvent<HTMLElement>) {
+      // Suppress the click that follows. It would move the focus and close the menu again.
+      if (opened.current) event.preventDefault()
+      opened.current = false
+    },
+    onPointerCancel: stop,
+    onPointerMove: stop,
+  }
+}

@@ -1,0 +1,26 @@
+import type { ReactNode } from 'react'
+import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
+import type { DrawnMessage } from './MessageLayer.tsx'
+import styles from './ThumbnailParts.module.css'
+
+/** Hides the text of a figure, which would be unreadable at thumbnail size. */
+export function WithoutLabels({ children }: { children: ReactNode }) {
+  return <g className={styles.wordless}>{children}</g>
+}
+
+/** Draws each message of a thumbnail as a dot on its path. */
+export function ThumbnailMessages({
+  messages,
+}: {
+  messages: readonly Pick<DrawnMessage<TravelPath>, 'id' | 'curve' | 'rest'>[]
+}) {
+  return messages.map(({ id, curve, rest }) => {
+    const at = pointOnTravelPath(curve, rest)
+    return (
+      <g key={id}>
+        <path className={styles.way} d={travelPathToSvg(curve)} markerEnd="url(#head-message)" />
+        <circle className={styles.message} cx={at.x} cy={at.y} r={6} />
+      </g>
+    )
+  })
+}

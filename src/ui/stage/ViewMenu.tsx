@@ -1,0 +1,58 @@
+import { ChevronDown } from 'lucide-react'
+import { useView } from '../../store/view.ts'
+import { Button } from '../controls/Button.tsx'
+import { Popup } from '../menus/Popup.tsx'
+import styles from './ViewMenu.module.css'
+
+/** A part of a figure that the user can show or hide. */
+export interface FigureLayer {
+  readonly name: string
+  readonly label: string
+  /** Whether the layer is visible by default. */
+  readonly on: boolean
+}
+
+/** The View menu in the corner of a figure. */
+export function ViewMenu({ layers }: { layers: readonly FigureLayer[] }) {
+  return <ViewMenuPopup layers={layers} className={styles.corner} />
+}
+
+/** The View menu among a lab's actions. It appears only on a phone, whose figure has no free corner. */
+export function PhoneViewMenu({ layers }: { layers: readonly FigureLayer[] }) {
+  return <ViewMenuPopup layers={layers} className={styles.amongActions} />
+}
+
+function ViewMenuPopup({ layers, className }: { layers: readonly FigureLayer[]; className: string | undefined }) {
+  return (
+    <Popup
+      trigger={
+        <Button weight="quiet" className={className} data-view-menu>
+          View
+          <ChevronDown size={15} aria-hidden="true" />
+        </Button>
+      }
+      align="end"
+    >
+      <LayerCheckboxes layers={layers} />
+    </Popup>
+  )
+}
+
+function LayerCheckboxes({ layers }: { layers: readonly FigureLayer[] }) {
+  const switches = useView((view) => view.layers)
+  const setLayer = useView((view) => view.setLayer)
+  return (
+    <fieldset className={styles.switches} aria-label="Show in the figure">
+      {layers.map(({ name, label, on }) => (
+        <label key={name}>
+          <input
+            type="checkbox"
+            checked={switches[name] ?? on}
+            onChange={(event) => setLayer(name, event.target.checked)}
+          />
+          {label}
+        </label>
+      ))}
+    </fieldset>
+  )
+}

@@ -1,0 +1,68 @@
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import styles from './DragGhost.module.css'
+
+/** Estimated width of a character, in pixels before zoom. */
+const CHARACTER_WIDTH = 9
+
+/** A dashed preview of a dragged node or message at its new position. */
+export function DragGhostTag({
+  at,
+  text,
+  zoom,
+  height = 28,
+  isLost = false,
+}: {
+  at: Point
+  text: string
+  zoom: number
+  height?: number
+  isLost?: boolean
+}) {
+  const width = Math.max(height, (text.length + 2) * CHARACTER_WIDTH)
+  return (
+    <g className={`${styles.tag} ${isLost ? styles.lost : ''}`} transform={`translate(${at.x} ${at.y}) scale(${zoom})`}>
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={height / 2}
+        strokeWidth={2.25}
+        strokeDasharray="5 3"
+      />
+      <text fontSize={15} dy="0.34em">
+        {text}
+      </text>
+    </g>
+  )
+}
+
+/** A dashed preview of a line that the drop would create. */
+export function DragGhostLine({ path, zoom }: { path: string; zoom: number }) {
+  return <path className={styles.line} d={path} strokeWidth={3 * zoom} strokeDasharray={`${7 * zoom} ${4 * zoom}`} />
+}
+
+/** An outline around the item that the drop would affect. */
+export function DragGhostRing({
+  at,
+  width,
+  height = width,
+  zoom,
+}: {
+  at: Point
+  width: number
+  height?: number
+  zoom: number
+}) {
+  return (
+    <rect
+      className={styles.line}
+      x={at.x - width / 2}
+      y={at.y - height / 2}
+      width={width}
+      height={height}
+      rx={height / 2}
+      strokeWidth={2.5 * zoom}
+    />
+  )
+}

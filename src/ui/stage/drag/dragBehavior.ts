@@ -1,0 +1,30 @@
+import type { ReactNode } from 'react'
+import type { Sentence } from '../../../engine/kernel/role.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import type { DragGesture, DraggableItem } from '../../../store/dragStore.ts'
+
+/** The effect of dropping the dragged item at its current target. */
+export interface DropPreview {
+  readonly description: Sentence
+  /** The actions to perform. Empty if the item would just return to its original position. */
+  readonly actions: readonly ScenarioAction[]
+  /** The SVG preview that is drawn over the figure. */
+  readonly ghost: ReactNode
+}
+
+/**
+ * Defines how one item is dragged. The pointer and the arrow keys reach the same drop targets, so both can do the same
+ * things.
+ */
+export interface DragBehavior<Place = unknown> {
+  /** Describes the operation, such as "Move 32 along the ring". */
+  readonly title: string
+  readonly start: Place
+  targetAt(pull: DragGesture): Place
+  adjacentTarget(target: Place, side: -1 | 1): Place
+  preview(target: Place, pointer?: Point): DropPreview
+}
+
+/** Returns the drag behavior of an item, or undefined if the item cannot be moved now. */
+export type DragBehaviorFactory = (thing: DraggableItem) => DragBehavior | undefined

@@ -1,0 +1,103 @@
+import { least, range } from 'd3-array'
+import type { MessageId } from '../../../engine/kernel/instruction.ts'
+import { distance, type Point, pointBeforeEnd } from '../../../scene/graphics/geometry.ts'
+import { pointOnTravelPath, type TravelPath } from '../../../scene/graphics/travelPath.ts'
+import type { DragGesture } from '../../../store/dragStore.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { DrawnMessage } from '../MessageLayer.tsx'
+import { DragGhostRing, DragGhostTag } from './DragGhost.tsx'
+import type { DragBehavior } from './dragBehavior.ts'
+import { listMessageDropTargets, type MessageDropTarget, previewMessageDrop } from './messageDropTargets.ts'
+
+type Drawn = DrawnMessage<TravelPath>
+
+/**
+ * Distances in pixels before zoom: how close the pointer must be to hit a message, how far it may overshoot a message
+ * and still reorder with it, and how far it must leave the path to lose the message.
+ */
+const SNAP_DISTANCE = 20
+const MAX_OVERSHOOT = 48
+const MIN_LOSS_DISTANCE = 52
+/** The number of points at which a path is sampled to measure the distance from it. */
+const PATH_SAMPLES = 40
+
+const getRestPosition = ({ curve, rest }: Drawn) => pointOnTravelPath(curve, rest)
+const widthOf = ({ small, width }: Drawn) => (small ? 0 : width)
+
+/**
+ * Returns the drag behavior of a message in flight. A message that is not drawn can still be moved with the keyboard.
+ */
+export function createMessageDragBehavior(
+  opened: OpenRun,
+  id: MessageId,
+  messages: readonly Drawn[],
+  zoom: number,
+): DragBehavior<MessageDropTarget> | undefined {
+  const record = opened.frame.inFlight.find((item) => item.id === id)
+  if (record === undefined) return undefined
+  const drawn = messages.find((message) => message.id === id)
+  const others = messages.filter((message) => message.id !== id && message.tone !== 'lost')
+  return {
+    title: `Move ${opened.protocol.label(record.message)}`,
+    start: id,
+    targetAt: (pull) => (drawn ? findDropTarget(drawn, others, pull, zoom) : id),
+    adjacentTarget(target, side) {
+      const targets = listMessageDropTargets(opened)
+      return targets[targets.indexOf(target) + side] ?? target
+    },
+    preview(target, pointer) {
+      const passed = others.find((other) => other.id === target)
+      const there = passed && getRestPosition(passed)
+      const above = there && { x: there.x, y: there.y - 36 * zoom }
+      const ghost = drawn && (
+        <>
+          {passed && (
+            <DragGhostRing
+              at={getRestPosition(passed)}
+              width={Math.max(28 * zoom, widthOf(passed)) + 8 * zoom}
+              height={36 * zoom}
+              zoom={zoom}
+            />
+          )}
+          <DragGhostTag
+            at={above ?? pointer ?? pointOnTravelPath(drawn.curve, target === 'now' ? 1 : drawn.rest)}
+            text={target === 'lost' ? `✕ ${drawn.label}` : drawn.label}
+            isLost={target === 'lost'}
+            zoom={zoom}
+          />
+        </>
+      )
+      return { ...previewMessageDrop(opened, record, target), ghost }
+    },
+  }
+}
+
+function findDropTarget(
+  dragged: Drawn,
+  others: readonly Drawn[],
+  { from, to }: DragGesture,
+  zoom: number,
+): MessageDropTarget {
+  const length = distance(from, to)
+  if (length < SNAP_DISTANCE * zoom) return dragged.id
+  const findMessageAt = (point: Point) => {
+    const nearest = least(others, (one) => distanceToCapsule(one, point, zoom))
+    return nearest && distanceToCapsule(nearest, point, zoom) <= SNAP_DISTANCE * zoom ? nearest.id : undefined
+  }
+  const on = findMessageAt(to)
+  if (on !== undefined) return on
+  if (distance(to, pointOnTravelPath(dragged.curve, 1)) <= 2 * SNAP_DISTANCE * zoom) return 'now'
+  for (const back of range(0, Math.min(MAX_OVERSHOOT * zoom, length - SNAP_DISTANCE * zoom), SNAP_DISTANCE / 2)) {
+    const passed = findMessageAt(pointBeforeEnd(from, to, back))
+    if (passed !== undefined) return passed
+  }
+  const pathPoints = [from, ...range(PATH_SAMPLES + 1).map((i) => pointOnTravelPath(dragged.curve, i / PATH_SAMPLES))]
+  return pathPoints.every((point) => distance(point, to) > MIN_LOSS_DISTANCE * zoom) ? 'lost' : dragged.id
+}
+
+/** Returns the distance from a point to the horizontal center line of a message capsule. */
+function distanceToCapsule(message: Drawn, { x, y }: Point, zoom: number): number {
+  const at = getRestPosition(message)
+  const half = Math.max(0, widthOf(message) / 2 - 14 * zoom)
+  return Math.hypot(Math.max(0, Math.abs(x - at.x) - half), y - at.y)
+}

@@ -1,0 +1,64 @@
+import type { MessageId } from '../../../engine/kernel/instruction.ts'
+import { callSegment, changeSegment, errorSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { MessageRecord } from '../../../engine/record/step.ts'
+import { validateChallengeMoves } from '../../../features/challenge/allowedMoves.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { DropPreview } from './dragBehavior.ts'
+
+/**
+ * The result of dragging a message: it is delivered now, lost, or reordered with the message that has this id. The
+ * dragged message's own id means no change.
+ */
+export type MessageDropTarget = 'now' | 'lost' | MessageId
+
+const byArrival = (a: MessageRecord, b: MessageRecord) => (a.dueAt_us ?? 0) - (b.dueAt_us ?? 0) || a.id - b.id
+
+/**
+ * Returns the drop targets, from earliest delivery to loss. In Predict mode the messages are not sorted, because that
+ * would reveal their arrival order.
+ */
+export function listMessageDropTargets({ frame }: OpenRun): MessageDropTarget[] {
+  const inFlight = frame.revealsFuture ? frame.inFlight.toSorted(byArrival) : frame.inFlight
+  return ['now', ...inFlight.map(({ id }) => id), 'lost']
+}
+
+export function previewMessageDrop(
+  opened: OpenRun,
+  dragged: MessageRecord,
+  target: MessageDropTarget,
+): Omit<DropPreview, 'ghost'> {
+  const { frame, protocol } = opened
+  const other = frame.inFlight.find(({ id }) => id === target && id !== dragged.id)
+  const name = ({ message, from, to }: MessageRecord) =>
+    say`${callSegment(protocol.label(message))} ${dragged.to === other?.to ? say`from ${nodeSegment(from)}` : say`to ${nodeSegment(to)}`}`
+  const deliverNow = (first: MessageRecord, second?: MessageRecord) => ({
+    description: say`If you release now, ${name(first)} ${changeSegment('arrives immediately')}${second ? say`, before ${name(second)}` : ''}.`,
+    actions: [{ do: 'deliver', message: first.id }],
+  })
+  if (target === 'now') return deliverNow(dragged)
+  if (target === 'lost')
+    return {
+      description: say`If you release now, ${name(dragged)} ${errorSegment('is lost')}.`,
+      actions: [{ do: 'drop', message: dragged.id }],
+    }
+  if (other === undefined) {
+    const or = frame.inFlight.length > 1 ? 'past another message to reorder them' : 'to its receiver to deliver it'
+    return {
+      description: say`You are moving ${name(dragged)}. Drag it off its path to drop it, or ${or}.`,
+      actions: [],
+    }
+  }
+  if (!frame.revealsFuture) return deliverNow(dragged, other)
+  const [early, late] = byArrival(dragged, other) < 0 ? [dragged, other] : [other, dragged]
+  const ms = Math.floor(((late.dueAt_us ?? 0) - (early.dueAt_us ?? 0)) / 1000) + 1
+  const actions = [{ do: 'delay', message: early.id, ms }]
+  // A challenge may forbid the delay but allow an immediate delivery, which gives the same order.
+  if (validateChallengeMoves(opened, actions).length > 0) return deliverNow(late, early)
+  return {
+    description:
+      early === dragged
+        ? say`If you release now, ${name(dragged)} is delayed by ${ms} ms and ${changeSegment('arrives after')} ${name(other)}.`
+        : say`If you release now, ${name(dragged)} ${changeSegment('arrives before')} ${name(other)}, which is delayed by ${ms} ms.`,
+    actions,
+  }
+}

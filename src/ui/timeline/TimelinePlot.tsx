@@ -1,0 +1,199 @@
+import { useId, useMemo, useRef, useState } from 'react'
+import { OrderPreviewOverlay } from '../../features/what-if/OrderPreviewOverlay.tsx'
+import { CausalChainOverlay } from '../../features/why/CausalChainOverlay.tsx'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { findForkPoints } from '../../scene/timeline/forks.ts'
+import { layOutGanttBars } from '../../scene/timeline/gantt.ts'
+import {
+  type LaneSource,
+  layOutSpaceTime,
+  pointOnMessageArrow,
+  type SpaceTimeLayout,
+  type SpaceTimeTarget,
+} from '../../scene/timeline/spaceTimeLayout.ts'
+import { layOutTimelineRows } from '../../scene/timeline/timelineRows.ts'
+import { findViolationRanges } from '../../scene/timeline/violationRanges.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useView } from '../../store/view.ts'
+import { SpoilerCover } from '../controls/SpoilerCover.tsx'
+import { useElementSize } from '../hooks/useElementSize.ts'
+import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
+import { COMPACT_MEDIA_QUERY, PHONE_MEDIA_QUERY, TOUCH_MEDIA_QUERY, useMediaQuery } from '../hooks/useMediaQuery.ts'
+import { DEFAULT_PLOT_SIZE, usePlacedMilestones } from './axisHooks.ts'
+import { DiagramTable } from './diagram/DiagramTable.tsx'
+import { DiagramTooltip, type DiagramTooltipAnchor } from './diagram/DiagramTooltip.tsx'
+import { SpaceTimeDiagram } from './diagram/SpaceTimeDiagram.tsx'
+import { StepDetailsButton } from './diagram/StepDetailsButton.tsx'
+import { useDiagramHover } from './diagram/useDiagramHover.ts'
+import { useVisibleLanes } from './diagram/useVisibleLanes.ts'
+import { getCursorPosition, getPlayheadStep } from './scrubber/playhead.ts'
+import { Scrubber } from './scrubber/Scrubber.tsx'
+import { getOverviewLength, TimelineOverview } from './scrubber/TimelineOverview.tsx'
+import { useOverviewDrag } from './scrubber/useScrubbing.ts'
+import styles from './TimelinePlot.module.css'
+import { usePlotAxis } from './usePlotAxis.ts'
+
+const DESKTOP_TRACK_SIZES = { height: 5, dot: 5.5, thumb: 9 }
+const PHONE_TRACK_SIZES = { height: 5, dot: 5, thumb: 10 }
+/** Dots that are closer than this many pixels would overlap. */
+const MIN_DOT_GAP = 13
+
+/** The right part of the timeline: the space-time diagram, the overview and the scrubber on a shared axis. */
+export function TimelinePlot({ opened, lab }: { opened: OpenRun; lab: LaneSource }) {
+  const { recording, isRecording, length, protocol, tree, branch } = opened
+  const { config } = tree.branch(branch).scenario
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const width = size?.width || DEFAULT_PLOT_SIZE.width
+  const height = size?.height || DEFAULT_PLOT_SIZE.height
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const isCompact = useMediaQuery(COMPACT_MEDIA_QUERY)
+  const touch = useMediaQuery(TOUCH_MEDIA_QUERY)
+  const fontsLoaded = useFontsLoaded()
+  const tipId = useId()
+
+  const [dragging, setDragging] = useState(false)
+  const { axis, window, isPartial } = usePlotAxis(opened, width, dragging)
+  const predicting = !opened.frame.revealsFuture
+  const lastRevealedStep = predicting ? opened.cursor : length
+  const recorded = Math.min(lastRevealedStep, window.last)
+  const lastOnAxis = Math.min(lastRevealedStep, axis.last)
+  const numberOf = (step: number) => formatStepNumber(recording, step)
+
+  const shown = useVisibleLanes(opened, window, lab, height, isCompact, isPartial)
+  const hint = shown.folded > 0 && !isCompact
+  const rows = useMemo(
+    () => layOutTimelineRows({ height, overview: isPartial, hint, scrubberOnly: phone, touch }),
+    [height, isPartial, hint, phone, touch],
+  )
+  const bars = useMemo(() => lab.bars?.(recording, lastRevealedStep), [lab, recording, lastRevealedStep])
+  const isGantt = bars !== undefined
+  const layout = useMemo(
+    () =>
+      phone
+        ? EMPTY_LAYOUT
+        : withoutMessages(
+            isGantt,
+            layOutSpaceTime(
+              recording,
+              { recorded, isRecording },
+              shown.addresses,
+              { ...axis, first: window.first, last: window.last },
+              rows.lanes,
+              lab,
+            ),
+          ),
+    [phone, recording, recorded, isRecording, shown.addresses, axis, window, rows.lanes, lab, isGantt],
+  )
+  const gantt = useMemo(
+    () => bars && layOutGanttBars(bars, shown.addresses, axis, rows.lanes, lastOnAxis),
+    [bars, shown.addresses, axis, rows.lanes, lastOnAxis],
+  )
+  const followed = useView((view) => view.followedWord)
+  const touches = useMemo(
+    () => (followed === undefined ? [] : (lab.touches?.(recording, length, config, followed) ?? [])),
+    [lab, recording, length, config, followed],
+  )
+  const milestones = usePlacedMilestones(opened, axis, { labels: !phone, dotGap: MIN_DOT_GAP, fonts: fontsLoaded })
+  const violations = useMemo(() => {
+    const steps = { first: axis.first, last: lastOnAxis }
+    return findViolationRanges(recording, protocol.suite.properties, steps, config, lab.hiddenProperties?.(config))
+  }, [recording, protocol, axis.first, lastOnAxis, lab, config])
+  const forks = useMemo(() => findForkPoints(tree.branches, branch), [tree, branch])
+  const shownForks = forks.filter(({ step }) => step >= axis.first && step <= axis.last)
+
+  const hover = useDiagramHover(box, layout, recording)
+  const overviewDrag = useOverviewDrag(box, getOverviewLength(opened), width, length)
+  const tipAt = hover.target && getTooltipAnchor(hover.target, layout, width)
+
+  return (
+    <div className={styles.plot} ref={box}>
+      <Scrubber
+        opened={opened}
+        axis={axis}
+        rows={{ ...rows, lineTop: phone ? undefined : rows.lanes.top - (isCompact ? 8 : 10) }}
+        sizes={phone ? PHONE_TRACK_SIZES : DESKTOP_TRACK_SIZES}
+        milestones={milestones.filter(({ step }) => step <= lastRevealedStep)}
+        forks={shownForks}
+        violations={violations}
+        origin={box}
+        onDragging={setDragging}
+        surface={
+          isPartial && (
+            <div
+              className={styles.overview}
+              style={{ top: rows.overviewY - 9 }}
+              title={`Steps ${numberOf(window.first)} to ${numberOf(window.last)} of ${numberOf(length)}`}
+              data-overview-grip
+              {...overviewDrag}
+            />
+          )
+        }
+      >
+        {isPartial && <TimelineOverview opened={opened} axis={axis} y={rows.overviewY} />}
+        {!phone && (
+          <SpaceTimeDiagram
+            opened={opened}
+            axis={axis}
+            layout={layout}
+            gantt={gantt}
+            touches={predicting ? touches.filter(({ step }) => step <= opened.cursor) : touches}
+            shown={shown}
+            rows={rows}
+            hover={hover}
+            hint={hint}
+          />
+        )}
+        <CausalChainOverlay axis={axis} lanes={layout.lanes} trackY={rows.trackY} />
+        <OrderPreviewOverlay axis={axis} layout={layout} trackY={rows.trackY} />
+      </Scrubber>
+      {!phone && lastRevealedStep < length && (
+        <SpoilerCover
+          className={styles.cover}
+          style={{ left: axis.x(getPlayheadStep(getCursorPosition(opened))) + 10, height: rows.lanes.bottom + 4 }}
+        >
+          Hidden while you predict
+        </SpoilerCover>
+      )}
+      {!phone && (
+        <StepDetailsButton
+          opened={opened}
+          x={axis.x(getPlayheadStep(getCursorPosition(opened)))}
+          tipId={tipId}
+          onTargetChange={hover.point}
+        />
+      )}
+      {!phone && <DiagramTable recording={recording} first={window.first} last={recorded} names={protocol} />}
+      {hover.target && tipAt && (
+        <DiagramTooltip id={tipId} opened={opened} target={hover.target} at={tipAt} width={width} />
+      )}
+    </div>
+  )
+}
+
+const EMPTY_LAYOUT: SpaceTimeLayout = { lanes: [], events: [], world: [], messages: [], scale: 1 }
+
+/** A Gantt chart shows no messages, and only the events in which a node goes down or comes back. */
+function withoutMessages(isGantt: boolean, layout: SpaceTimeLayout): SpaceTimeLayout {
+  if (!isGantt) return layout
+  const events = layout.events.filter(({ glyph }) => glyph === 'cross' || glyph === 'back')
+  return { ...layout, events, messages: [] }
+}
+
+/** Returns the extent of an event or message in the diagram, so that its tooltip can be placed next to it. */
+function getTooltipAnchor(
+  target: SpaceTimeTarget,
+  { events, world, messages }: SpaceTimeLayout,
+  width: number,
+): DiagramTooltipAnchor | undefined {
+  if ('event' in target) {
+    const event = events.find(({ step }) => step === target.event)
+    if (event !== undefined) return { left: event.x, right: event.x, y: event.y }
+    const mark = world.find(({ step }) => step === target.event)
+    return mark && { left: mark.x, right: mark.x, y: 40 }
+  }
+  const message = messages.find(({ id }) => id === target.message)
+  if (message === undefined) return undefined
+  const [left, right] = [Math.max(0, message.from.x), Math.min(width, message.to.x)]
+  return { left, right, y: pointOnMessageArrow(message, (left + right) / 2).y }
+}

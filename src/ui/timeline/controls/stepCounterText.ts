@@ -1,0 +1,34 @@
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
+import { hasKeySteps, keyStepsOfRun } from '../../../store/player/keySteps.ts'
+import type { SteppingMode } from '../../../store/player/stops.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+
+/** The text of the counter, such as "Key step 6" and "of 8". */
+export interface StepCounterText {
+  readonly position: string
+  readonly total?: string
+}
+
+/** The position in All messages mode, such as "Step 8 of 16". */
+export function formatStepPosition({ recording, cursor, length }: OpenRun): string {
+  return `Step ${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, length)}`
+}
+
+/** Returns the counter text for a step. Counts only the steps at which the → key stops in the given mode. */
+export function getStepCounterText(opened: OpenRun, pace: SteppingMode, step: number): StepCounterText {
+  const { recording, length } = opened
+  if (step > 0 && step === length && recording.complete) return { position: 'End of run' }
+  const keySteps = pace === 'beats' ? [...new Set(keyStepsOfRun(opened).map((beat) => beat.step))] : []
+  const isWaiting = pace === 'beats' && opened.isRecording && hasKeySteps(opened)
+  if (isWaiting && keySteps.length === 0) return { position: 'Before key step 1' }
+  if (keySteps.length === 0) {
+    return {
+      position: `Step ${formatStepNumber(recording, step)}`,
+      total: `of ${formatStepNumber(recording, length)}`,
+    }
+  }
+  const reached = keySteps.filter((keyStep) => keyStep <= step).length
+  const total = Math.max(keySteps.length, isWaiting ? (opened.scenario.beats?.length ?? 0) : 0)
+  if (keySteps.includes(step)) return { position: `Key step ${reached}`, total: `of ${total}` }
+  return { position: reached === 0 ? 'Before key step 1' : `After key step ${reached}` }
+}

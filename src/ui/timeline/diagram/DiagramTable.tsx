@@ -1,0 +1,46 @@
+import { memo } from 'react'
+import type { NarrationLabels } from '../../../engine/record/narrate.ts'
+import type { Recording } from '../../../engine/record/recording.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
+import { describeStepEvent, formatSimulatedTime } from '../timelineText.ts'
+
+/** The space-time diagram as a table for screen readers, with a row for each step in the window. */
+export const DiagramTable = memo(function StepTable({
+  recording,
+  first,
+  last,
+  names,
+}: {
+  recording: Recording<unknown>
+  first: number
+  last: number
+  names: NarrationLabels
+}) {
+  const steps = recording.steps.slice(Math.max(0, first - 1), last)
+  // The wrapper hides the table: Firefox does not clip a caption to its table's box.
+  return (
+    <div className="visually-hidden">
+      <table>
+        <caption>
+          Events in steps {formatStepNumber(recording, first)} to {formatStepNumber(recording, last)}
+        </caption>
+        <thead>
+          <tr>
+            <th>Step</th>
+            <th>Time</th>
+            <th>Event</th>
+          </tr>
+        </thead>
+        <tbody>
+          {steps.map((step) => (
+            <tr key={step.index}>
+              <td>{formatStepNumber(recording, step.index)}</td>
+              <td>{formatSimulatedTime(step.time_us)}</td>
+              <td>{describeStepEvent(step, names)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+})

@@ -1,0 +1,75 @@
+import { type ReactNode, useId, useRef } from 'react'
+import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
+import { type PlayheadPosition, usePlayhead } from '../scrubber/usePlayhead.ts'
+import styles from './GanttBars.module.css'
+
+/** Narrower bars have no space for a label. In pixels. */
+const MIN_LABELED_WIDTH = 16
+const CHARACTER_WIDTH = 7.6
+
+/** Draws the work on each lane as bars: filled up to the playhead and pale after it. */
+export function GanttBars({
+  bars,
+  playhead,
+  children,
+}: {
+  bars: readonly GanttBarShape[]
+  playhead: PlayheadPosition
+  /** Content that is drawn above the bars and below their labels. */
+  children?: ReactNode
+}) {
+  const clip = useId()
+  const covered = useRef<SVGRectElement>(null)
+  usePlayhead(playhead, (x) => covered.current?.setAttribute('width', String(Math.max(0, x + 400))))
+  return (
+    <g>
+      <clipPath id={clip}>
+        <rect ref={covered} x={-400} y={-50} height={500} />
+      </clipPath>
+      {bars.map((bar) => (
+        <Bar key={bar.id} bar={bar} when="future" />
+      ))}
+      <g clipPath={`url(#${clip})`}>
+        {bars.map((bar) => (
+          <Bar key={bar.id} bar={bar} when="past" />
+        ))}
+      </g>
+      {children}
+      {bars.map((bar) => (
+        <BarLabel key={bar.id} bar={bar} />
+      ))}
+    </g>
+  )
+}
+
+function Bar({ bar, when }: { bar: GanttBarShape; when: 'past' | 'future' }) {
+  const { x1, x2, y, height, tone, id } = bar
+  return (
+    <rect
+      className={`${styles.bar} ${styles[tone]} ${styles[when]}`}
+      data-bar={when === 'past' ? id : undefined}
+      data-lane-of={bar.address}
+      data-tone={tone}
+      x={x1}
+      y={y}
+      width={x2 - x1}
+      height={height}
+      rx={Math.min(3, height / 3)}
+    />
+  )
+}
+
+function BarLabel({ bar: { x1, x2, y, height, label, shortLabels } }: { bar: GanttBarShape }) {
+  const width = x2 - x1
+  if (width < MIN_LABELED_WIDTH || height < 9) return null
+  const maxCharacters = Math.floor((width - 6) / CHARACTER_WIDTH)
+  // The first word of a label is the task's name, so it is the default short label.
+  const labels = [label, ...(shortLabels ?? label.split(/[ ,]/, 1))]
+  const text = labels.find(({ length }) => length <= maxCharacters) ?? labels.at(-1) ?? ''
+  if (text.length > maxCharacters + 1) return null
+  return (
+    <text className={styles.label} x={x1 + 5} y={y + height / 2}>
+      {text}
+    </text>
+  )
+}

@@ -1,0 +1,44 @@
+import { useMemo, useState } from 'react'
+import { foldLanes, type VisibleLanes } from '../../../scene/timeline/laneFolding.ts'
+import type { LaneSource } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { StepWindow } from '../../../scene/timeline/stepAxis.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+
+/** More lanes than this would be too close together. The overview of a long trace takes the space of one lane. */
+const MAX_LANES = 7
+const MAX_LANES_COMPACT = 5
+/** The minimum plot height, in pixels, that fits `MAX_LANES` lanes. */
+const FULL_HEIGHT = 145
+
+/** Returns the lanes to show for the window of steps. If there are too many, some are hidden. */
+export function useVisibleLanes(
+  opened: OpenRun,
+  window: StepWindow,
+  lab: LaneSource,
+  height: number,
+  hideIdle: boolean,
+  hasOverview: boolean,
+): VisibleLanes {
+  const { recording, isRecording, cursor, frame } = opened
+  // In Predict mode, ignore later steps: a new lane would reveal where a message goes.
+  const length = frame.revealsFuture ? opened.length : frame.next?.kind === 'message' ? frame.next.index : cursor
+  // While recording, new nodes may still appear after the window, so use only the nodes up to its end.
+  const known = isRecording ? Math.min(length, window.last) : length
+  const lanes = useMemo(() => lab.lanes(recording, known), [lab, recording, known])
+  // In a Gantt chart, a node that only reports or stores data has an empty lane. A crashed node's lane has a marker, so
+  // it is relevant.
+  const relevantLanes = useMemo(() => {
+    const busyNodes = lab.bars?.(recording, known)?.map(({ address }) => address)
+    if (busyNodes === undefined) return undefined
+    return new Set([...busyNodes, ...lanes.filter((address) => recording.statusAt(address, known) === 'crashed')])
+  }, [lab, recording, known, lanes])
+  const [previous, setPrevious] = useState<VisibleLanes>()
+  const recorded = { first: window.first, last: Math.min(length, window.last) }
+  const maxLanes = (height < FULL_HEIGHT ? MAX_LANES_COMPACT : MAX_LANES) - (hasOverview ? 1 : 0)
+  const limits = lab.shared
+    ? { lanes: lanes.length, hideIdle: false }
+    : { lanes: maxLanes, hideIdle, nodesWithContent: relevantLanes }
+  const shown = foldLanes(previous, lanes, recording, recorded, cursor, limits)
+  if (shown !== previous) setPrevious(shown)
+  return shown
+}

@@ -1,0 +1,66 @@
+import { type KeyboardEvent, useLayoutEffect, useRef } from 'react'
+import { narrateStepAsText } from '../../../engine/record/narrate.ts'
+import { usePlayer } from '../../../store/player/player.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { formatStepPosition } from '../controls/stepCounterText.ts'
+import styles from './Scrubber.module.css'
+
+/** An invisible range input that makes the scrubber accessible to keyboards and screen readers. */
+export function StepRangeInput({ opened }: { opened: OpenRun }) {
+  const { cursor, length, frame, protocol } = opened
+  const { back, forward, seek, toStart } = usePlayer.getState()
+  const position = formatStepPosition(opened)
+  const onKeyDown = (event: KeyboardEvent) => {
+    const action = actionOf(event, () => ({
+      back,
+      forward,
+      toStart,
+      toEnd: () => seek(Number.POSITIVE_INFINITY),
+    }))
+    if (action === undefined) return
+    // Keep the input's native stepping and the page's shortcuts from also handling this key press.
+    event.preventDefault()
+    event.stopPropagation()
+    action()
+  }
+  // The browser clamps the value when the run gets shorter and does not restore it when the run grows, so sync it after
+  // every render.
+  const input = useRef<HTMLInputElement>(null)
+  useLayoutEffect(() => {
+    if (input.current !== null && input.current.valueAsNumber !== cursor) input.current.valueAsNumber = cursor
+  })
+  return (
+    <input
+      ref={input}
+      type="range"
+      className={styles.input}
+      aria-label="Step"
+      aria-valuetext={
+        frame.last ? `${position}: ${narrateStepAsText(frame.last, protocol)}` : `${position}: start of the run`
+      }
+      min={0}
+      max={length}
+      step={1}
+      value={cursor}
+      onChange={(event) => seek(event.currentTarget.valueAsNumber)}
+      onKeyDown={onKeyDown}
+    />
+  )
+}
+
+type KeyActions = Record<'back' | 'forward' | 'toStart' | 'toEnd', () => void>
+
+const KEY_ACTIONS: Readonly<Record<string, keyof KeyActions>> = {
+  ArrowRight: 'forward',
+  ArrowUp: 'forward',
+  ArrowLeft: 'back',
+  ArrowDown: 'back',
+  Home: 'toStart',
+  End: 'toEnd',
+}
+
+function actionOf(event: KeyboardEvent, getActions: () => KeyActions): (() => void) | undefined {
+  const name = KEY_ACTIONS[event.key]
+  const isUnmodified = !event.ctrlKey && !event.metaKey && !event.altKey && !event.defaultPrevented
+  return name === undefined || !isUnmodified ? undefined : getActions()[name]
+}

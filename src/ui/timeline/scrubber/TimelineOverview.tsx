@@ -1,0 +1,38 @@
+import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { recordingStepLimit } from '../../../store/session/session.ts'
+import styles from './Scrubber.module.css'
+
+/** The minimum width of the window indicator, in pixels, so that it stays visible. */
+const MIN_WINDOW_WIDTH = 10
+
+/**
+ * Returns the number of steps that the overview spans: the whole trace or, while recording, the length at the end of
+ * the current batch.
+ */
+export function getOverviewLength({
+  isRecording,
+  length,
+  protocol,
+}: Pick<OpenRun, 'isRecording' | 'length' | 'protocol'>): number {
+  const batchSize = recordingStepLimit(protocol)
+  return isRecording ? batchSize * Math.ceil((length + 1) / batchSize) : Math.max(1, length)
+}
+
+/** A thin strip that represents the whole trace and marks the part that the axis shows. */
+export function TimelineOverview({ opened, axis, y }: { opened: OpenRun; axis: StepAxis; y: number }) {
+  const total = getOverviewLength(opened)
+  const x = (step: number) => (step / total) * axis.width
+  const width = Math.max(MIN_WINDOW_WIDTH, x(axis.last) - x(axis.first))
+  const left = Math.min(axis.width - width, x((axis.first + axis.last) / 2) - width / 2)
+  return (
+    <g data-overview>
+      <text className={styles.overviewName} x={-16} y={y + 4}>
+        All steps
+      </text>
+      <rect className={styles.whole} y={y - 1.5} width={axis.width} height={3} rx={1.5} />
+      <rect className={styles.recorded} y={y - 1.5} width={x(opened.length)} height={3} rx={1.5} />
+      <rect className={styles.window} x={Math.max(0, left)} y={y - 4} width={width} height={8} rx={2.5} />
+    </g>
+  )
+}

@@ -1,0 +1,47 @@
+import { easeInOut } from '../../../scene/graphics/geometry.ts'
+import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
+import type { StepAnimation } from '../../../store/player/stepAnimation.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+
+/** While messages are in flight, the playhead waits at this fraction of the distance to the next stop. */
+const IN_FLIGHT_OFFSET = 0.5
+const AT_REST: StepAnimation = { phase: 'rest', progress: 1 }
+
+/** The inputs that determine the playhead's position, apart from the animation. */
+export interface CursorPosition {
+  readonly cursor: number
+  /** The next step at which playback stops. */
+  readonly next: number
+  readonly messagesInFlight: boolean
+}
+
+export function getCursorPosition({ cursor, recording, frame }: OpenRun): CursorPosition {
+  const next = Math.max(cursor + 1, recording.stopAfter(cursor))
+  return { cursor, next, messagesInFlight: frame.inFlight.length > 0 }
+}
+
+/**
+ * Returns the position of the scrubber's thumb. When key steps are evenly spaced, the thumb stays on its marker even
+ * with messages in flight.
+ */
+export function getThumbPosition(opened: OpenRun, axis: StepAxis): CursorPosition & { readonly axis: StepAxis } {
+  const position = { axis, ...getCursorPosition(opened) }
+  return axis.keyStepInterval === undefined ? position : { ...position, messagesInFlight: false }
+}
+
+/**
+ * Returns the playhead's position as a fractional step. When idle, the playhead is at the cursor, or halfway to the
+ * next stop if messages are in flight. The `landing` phase moves it to the next stop, and the `settingOut` phase moves
+ * it from the cursor to its idle position.
+ */
+export function getPlayheadStep(
+  { cursor, next, messagesInFlight }: CursorPosition,
+  motion: StepAnimation = AT_REST,
+): number {
+  const idleOffset = messagesInFlight ? IN_FLIGHT_OFFSET * (next - cursor) : 0
+  const t = easeInOut(motion.progress)
+  if (motion.phase === 'landing') return cursor + idleOffset + (next - cursor - idleOffset) * t
+  if (motion.phase === 'changing') return cursor
+  if (motion.phase === 'settingOut') return cursor + idleOffset * t
+  return cursor + idleOffset
+}

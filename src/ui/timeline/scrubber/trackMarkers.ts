@@ -1,0 +1,51 @@
+import { numberMilestones } from '../../../engine/record/milestoneNames.ts'
+import type { LocatedKeyStep } from '../../../scene/keyStepClaims.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
+import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
+import { describeStepEvent } from '../timelineText.ts'
+
+/** A labeled point on the track. */
+export interface TrackMarker {
+  readonly step: number
+  readonly label: string
+}
+
+const MAX_LABEL_LENGTH = 22
+
+/** Returns a labeled marker for each key step, and a final marker at the end of a complete run. */
+export function getKeyStepMarkers(opened: OpenRun): TrackMarker[] {
+  return buildKeyStepMarkers(opened, keyStepsOfRun(opened), getSummaryStep(opened))
+}
+
+/** The step that shows the summary. A challenge has none, and neither has a run that is still being recorded. */
+export function getSummaryStep({ recording, length, scenario }: OpenRun): number | undefined {
+  return recording.complete && length > 0 && scenario.goal === undefined ? length : undefined
+}
+
+type RecordedRun = Pick<OpenRun, 'recording' | 'protocol'>
+
+/**
+ * Like `getKeyStepMarkers`, but takes only values that do not change with the cursor, so that a caller can memoize the
+ * result.
+ */
+export function buildKeyStepMarkers(
+  run: RecordedRun,
+  keySteps: readonly LocatedKeyStep[],
+  summaryAt: number | undefined,
+): TrackMarker[] {
+  const labels = new Map(keySteps.map((placed) => [placed.step, labelOf(run, placed)]))
+  if (summaryAt !== undefined) labels.set(summaryAt, 'Summary')
+  return [...labels].map(([step, label]) => ({ step, label }))
+}
+
+function labelOf({ recording, protocol }: RecordedRun, { step, beat }: LocatedKeyStep): string {
+  if (beat.label !== undefined) return beat.label
+  const event = recording.step(step)
+  if (event === undefined) return 'Start'
+  const isAction = event.kind !== 'message' && event.kind !== 'timer'
+  const action = isAction ? describeStepEvent(event, protocol).replace(/^node /, 'Node ') : undefined
+  if (action !== undefined && action.length <= MAX_LABEL_LENGTH) return action
+  const milestone = numberMilestones(recording.milestones).find((item) => item.step === step)
+  return milestone?.label ?? `Step ${formatStepNumber(recording, step)}`
+}

@@ -1,0 +1,181 @@
+import { sentenceToText } from '../../engine/kernel/role.ts'
+import type { Microseconds } from '../../engine/kernel/time.ts'
+import { describeMessageLoss, type NarrationLabels } from '../../engine/record/narrate.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import type { MessageRecord, Step } from '../../engine/record/step.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
+import type { Branch } from '../../store/session/branchTree.ts'
+
+const NUMBER = new Intl.NumberFormat('en', { maximumFractionDigits: 3 })
+
+/** Formats a number with thousands separators: 12,000. */
+export function formatGroupedNumber(value: number): string {
+  return NUMBER.format(value)
+}
+
+/** Formats a simulated time in milliseconds or seconds: `90 ms`, `1.25 s`. */
+export function formatSimulatedTime(time_us: Microseconds): string {
+  return time_us >= 1_000_000
+    ? `${formatGroupedNumber(time_us / 1_000_000)} s`
+    : `${formatGroupedNumber(time_us / 1_000)} ms`
+}
+
+/** Formats a simulated time with four significant digits, for use where space is limited. */
+export function formatShortSimulatedTime(time_us: Microseconds): string {
+  const [value, unit] = time_us >= 1_000_000 ? [time_us / 1_000_000, 's'] : [time_us / 1_000, 'ms']
+  return `${value >= 1000 ? formatGroupedNumber(Math.round(value)) : FOUR_DIGITS.format(value)} ${unit}`
+}
+
+const FOUR_DIGITS = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
+
+export function formatInFlightCount(inFlight: number): string {
+  if (inFlight === 0) return 'Nothing in flight'
+  return inFlight === 1 ? '1 message in flight' : `${formatGroupedNumber(inFlight)} messages in flight`
+}
+
+/** Returns a short description of a step: its milestone, its narration if that is short enough, or else its event. */
+export function describeStepBriefly(step: Step<unknown>, names: NarrationLabels): string {
+  if (step.milestone !== undefined) return step.milestone.label
+  const says = step.notes.find((note) => note.says !== undefined)?.says
+  const text = says === undefined ? '' : sentenceToText(says)
+  if (text !== '' && text.length <= MAX_BRIEF_LENGTH) return text
+  return describeStepEvent(step, names)
+}
+
+const MAX_BRIEF_LENGTH = 40
+
+/** Describes the kind of event in a step and the node at which it happens. */
+export function describeStepEvent(step: Step<unknown>, names: NarrationLabels): string {
+  const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
+  const customText = names.describeEvent?.(step)
+  if (customText !== undefined) return customText
+  switch (step.kind) {
+    case 'message':
+      return `${node} receives “${names.label(step.input)}”`
+    case 'lost':
+      return `message “${names.label(step.input)}” from ${from} is lost`
+    case 'timer':
+      return `a timer fires at ${node}`
+    case 'command':
+      return `${node} ${describeCommand(step.input as ScenarioAction)}`
+    case 'crash':
+      return `${node} crashes`
+    case 'recover':
+      return `${node} recovers`
+    case 'partition':
+      return 'the network is partitioned'
+    case 'heal':
+      return 'the network heals'
+    case 'advance':
+      return 'time passes'
+    case 'drop':
+      return `message “${names.label(step.input)}” is dropped`
+    case 'delay':
+      return `message “${names.label(step.input)}” is delayed`
+    case 'duplicate':
+      return `message “${names.label(step.input)}” is duplicated`
+    case 'deliver':
+      return `message “${names.label(step.input)}” is delivered now`
+  }
+}
+
+/** The phrases for commands that "starts <verb>" does not fit, such as commands that complete immediately. */
+const COMMAND_PHRASES: Readonly<Record<string, string>> = {
+  start: 'starts',
+  timeout: 'times out',
+  hold: 'pauses its timers',
+  release: 'resumes its timers',
+  pause: 'pauses',
+  snapshot: 'takes a snapshot',
+  beat: 'sends a heartbeat',
+  slow: 'changes its speed',
+  skew: 'sets its clock',
+  stall: 'stalls',
+  replicate: 'replicates',
+}
+
+/**
+ * Describes a command from the node's point of view: `starts lookup 42`. The arguments are in the command itself or in
+ * its `asked` field.
+ */
+function describeCommand(command: ScenarioAction): string {
+  const [verb, ...rest] = getActionParts({ ...command, ...(command.asked as ScenarioAction | undefined) })
+  return [COMMAND_PHRASES[command.do] ?? `starts ${verb}`, ...rest].join(' ')
+}
+
+/** Describes when a message was sent and when it arrives or is lost, in steps and in simulated time. */
+export function describeMessageTiming(
+  record: MessageRecord,
+  time: (step: number) => Microseconds | undefined,
+  numberOf: (step: number) => string = formatGroupedNumber,
+): string {
+  const { sentStep, endStep, sentAt_us, dueAt_us, lost } = record
+  const sent = `sent in step ${numberOf(sentStep)} (${formatSimulatedTime(sentAt_us)})`
+  if (lost !== undefined) {
+    const why = endStep > sentStep ? `, lost in step ${numberOf(endStep)}` : ''
+    return `${sent}${why}: ${describeMessageLoss(record)}`
+  }
+  const at = dueAt_us ?? time(endStep)
+  const when = at === undefined ? '' : ` (${formatSimulatedTime(at)})`
+  return Number.isFinite(endStep)
+    ? `${sent}, arrives in step ${numberOf(endStep)}${when}`
+    : `${sent}, still in flight${at === undefined ? '' : `, due at ${formatSimulatedTime(at)}`}`
+}
+
+/** Describes an action in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
+export function describeUserAction(
+  action: ScenarioAction,
+  names: NarrationLabels,
+  recording: Recording<unknown> | undefined,
+): string {
+  const { do: verb, message, ms } = action
+  if (verb === 'steady') return 'stop random message loss'
+  if (message !== undefined) {
+    const record = recording?.message(Number(message))
+    const label = record === undefined ? `message ${formatValue(message)}` : names.label(record.message)
+    return ms === undefined ? `${verb} ${label}` : `${verb} ${label} by ${formatValue(ms)} ms`
+  }
+  return getActionParts(action).join(' ')
+}
+
+/** Splits an action into the parts of a phrase: `join`, `50`, `through 15`. */
+function getActionParts(action: ScenarioAction): readonly string[] {
+  const part = (before: string, value: unknown, after = '') =>
+    value === undefined || value === null ? '' : `${before}${formatValue(value)}${after}`
+  const parts = [
+    splitCamelCase(action.do),
+    part('', action.key),
+    part('= ', action.value),
+    part('', action.node),
+    part('from ', action.from),
+    part('to ', action.to ?? action.members),
+    part('through ', action.via),
+    part('', action.seconds, ' s'),
+  ]
+  return parts.filter((part) => part !== '')
+}
+
+/** Describes the action that created a branch and the step after which it happened. */
+export function describeBranchOrigin(
+  branch: Branch,
+  names: NarrationLabels,
+  recording: Recording<unknown> | undefined,
+): string {
+  const { origin } = branch
+  if (origin === undefined) return 'the original scenario'
+  const step = origin.action.at_step ?? 0
+  return `after step ${recording ? formatStepNumber(recording, step) : formatGroupedNumber(step)}: ${describeUserAction(origin.action, names, recording)}`
+}
+
+/** `fixFingers` → `fix fingers`. */
+function splitCamelCase(verb: string): string {
+  return verb.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
+}
+
+/** Formats an argument as the user would type it. */
+function formatValue(value: unknown): string {
+  if (Array.isArray(value)) return value.map(formatValue).join(', ')
+  return typeof value === 'string' ? value : JSON.stringify(value)
+}

@@ -1,0 +1,69 @@
+import { compressForUrl } from '../../src/store/url/urlCompression.ts'
+import { chord, dht } from './locators/chord.ts'
+import { common } from './locators/common.ts'
+import { actions } from './locators/manualActions.ts'
+import { expect, open, test } from './support/fixtures.ts'
+import { expectStep, lastStep } from './support/stepping.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const crashed = { parent: 0, action: { do: 'crash', node: 'master', at_step: 60 } }
+const masterDown = `#/mapreduce/mapreduce-word-count/60/${compressForUrl({ v: 2, branches: [crashed], current: 1 })}`
+
+for (const viewport of [
+  { width: 1440, height: 900 },
+  { width: 390, height: 844 },
+]) {
+  test(`at ${viewport.width} px, a stuck run shows the reason and a remedy without moving the figure`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport)
+    await open(page, masterDown)
+    const figure = common.figure(page).locator('svg').first()
+    const stuck = page.locator('[data-stuck="true"]').filter({ has: actions.recoverMaster(page) })
+    const before = await figure.boundingBox()
+    await page.keyboard.press('End')
+    await expect(stuck).toBeVisible()
+    expect(await figure.boundingBox()).toEqual(before)
+    const steps = await lastStep(page)
+    await actions.recoverMaster(page).click()
+    await expect(stuck).toHaveCount(0)
+    await expect(common.branchMenu(page, 2, 2)).toBeVisible()
+    await page.keyboard.press('Control+z')
+    await expect(actions.undoneRecovery(page)).toBeVisible()
+    await expectStep(page, steps)
+    await expect(stuck).toBeVisible()
+  })
+}
+
+test('an action at the end of a branch extends it, and Undo, Back and Forward restore the right states', async ({
+  page,
+}) => {
+  await open(page, '#/chord/chord-join-50/16')
+  const crash = async (node: number) => {
+    await page.locator(`svg [data-node="${node}"]`).click({ button: 'right' })
+    await common.crashItem(page).click()
+    await expect(page.locator(`svg [data-node="${node}"]`)).toHaveAttribute('data-standing', 'down')
+  }
+  await crash(15)
+  await page.keyboard.press('End')
+  await crash(32)
+  await expect(common.branchMenu(page, 2, 2)).toBeVisible()
+  await common.undo(page).click()
+  await expect(page.locator('svg [data-node="32"]')).toHaveAttribute('data-standing', 'member')
+  await expect(page.locator('svg [data-node="15"]')).toHaveAttribute('data-standing', 'down')
+  await page.goBack()
+  await expect(page.locator('svg [data-node="32"]')).toHaveAttribute('data-standing', 'down')
+  await page.goForward()
+  await expect(page.locator('svg [data-node="32"]')).toHaveAttribute('data-standing', 'member')
+})
+
+test('after the crash that the tour suggests, one click repairs the ring', async ({ page }) => {
+  await open(page, '#/chord/chord-join-50/16')
+  await actions.crash(page).click()
+  await chord.repairWithLists(page).click()
+  await page.keyboard.press('End')
+  await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
+  await expect(dht.node(page, 50)).toHaveAttribute('data-standing', 'down')
+  await expect(page.locator('[data-pointer="successor 44 58"]')).toHaveAttribute('data-tone', 'new')
+})

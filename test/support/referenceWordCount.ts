@@ -1,0 +1,53 @@
+import { hadoopTaskCounters } from '../../src/protocols/mapreduce/counters.ts'
+import { decodeUtf8 } from '../../src/protocols/mapreduce/data/byteStrings.ts'
+import { inputSplitRanges, type SplitRange } from '../../src/protocols/mapreduce/data/inputSplits.ts'
+import { endsWithinRecord, readSplitRecords } from '../../src/protocols/mapreduce/data/recordReader.ts'
+import {
+  executeMapTask,
+  executeReduceTask,
+  type JobPipeline,
+} from '../../src/protocols/mapreduce/data/taskExecution.ts'
+import type { ByteString, KeyValuePair } from '../../src/protocols/mapreduce/state.ts'
+
+/**
+ * Computes the expected output of `wordcount` by running the lab's map and reduce tasks sequentially, without a
+ * cluster.
+ */
+export function countWords(data: Buffer, shape: JobPipeline, splitBytes: number, top: number) {
+  const maps: ReturnType<typeof executeMapTask>[] = []
+  for (const range of inputSplitRanges(data.length, splitBytes)) {
+    maps.push(executeMapTask(linesOf(data, range), shape))
+  }
+  const reduces = Array.from({ length: shape.reducers }, (_, reducer) =>
+    executeReduceTask(maps.flatMap(({ output }) => output[reducer] ?? [])),
+  )
+  const counters = hadoopTaskCounters(
+    maps.map(({ report }) => report),
+    reduces.map(({ report }) => report),
+  )
+  const words = reduces.flatMap(({ output }) => output)
+  return { bytes: data.length, splits: maps.length, top: mostFrequent(words, top), counters }
+}
+
+/**
+ * Returns the lines of a split. Reads past the split's end, doubling the distance each time, until the last line is
+ * complete.
+ */
+function linesOf(data: Buffer, { offset, length }: SplitRange): ByteString[] {
+  const split = { offset, length, fileBytes: data.length }
+  let more = 4096
+  let text = data.toString('latin1', offset, offset + length)
+  while (endsWithinRecord(split, text)) {
+    text = data.toString('latin1', offset, offset + length + more)
+    more *= 2
+  }
+  return readSplitRecords(split, text)
+}
+
+/** Returns the most frequent words. Ties are ordered by their bytes. */
+function mostFrequent(words: readonly KeyValuePair[], top: number): [string, number][] {
+  return [...words]
+    .sort(([a, m], [b, n]) => Number(n) - Number(m) || (a < b ? -1 : 1))
+    .slice(0, top)
+    .map(([word, count]) => [decodeUtf8(word), Number(count)])
+}

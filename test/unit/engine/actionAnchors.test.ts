@@ -1,0 +1,49 @@
+import { describe, expect, test } from 'vitest'
+import { eventName, eventNames, messageName, messageNames } from '../../../src/engine/run/eventNames.ts'
+import { realignUserActions, withEventNames } from '../../../src/engine/run/realignActions.ts'
+import { traceScenario } from '../../../src/engine/run/runTrace.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { chordScenario, publicScenario } from '../../support/scenarios.ts'
+
+const chord = getLoadedProtocol('chord')
+
+describe('event names', () => {
+  test('are unique, and are the same whether computed one at a time or all together', () => {
+    const run = traceScenario(chord, publicScenario('chord-join-50'), 1000)
+    expect(eventNames(run)).toContain('notify 50>58')
+    expect(eventNames(run)).toEqual(run.steps.map((_, i) => eventName(run, i + 1)))
+    expect(messageNames(run)).toEqual(run.messages.map(({ id }) => messageName(run, id)))
+    expect(new Set(eventNames(run)).size).toBe(run.steps.length)
+  })
+})
+
+describe('an action that is anchored to an event', () => {
+  const lookup = { do: 'lookup', from: 4, key: 37 }
+  const run = traceScenario(chord, chordScenario([lookup]), 1000)
+  const inFlight = run.messages[2]
+  const drop = withEventNames({ do: 'drop', message: inFlight?.id, at_step: inFlight?.sentStep }, run)
+
+  test('keeps its step if the run is unchanged', () => {
+    const scenario = chordScenario([lookup, drop])
+    expect(realignUserActions(chord, scenario)).toEqual({ scenario, strays: [] })
+  })
+
+  test('moves with its event and its message if earlier steps are inserted', () => {
+    const { scenario, strays } = realignUserActions(
+      chord,
+      chordScenario([{ do: 'lookup', from: 44, key: 50 }, lookup, drop]),
+    )
+    const moved = scenario.actions.at(-1)
+    expect(strays).toEqual([])
+    expect(moved).toMatchObject({ at_event: drop.at_event, message_name: drop.message_name })
+    expect(moved?.at_step).toBeGreaterThan(drop.at_step as number)
+    expect(moved?.message).toBeGreaterThan(drop.message as number)
+  })
+
+  test('keeps its step number, and is reported, if the event no longer occurs', () => {
+    const crash = { do: 'crash', node: 58, at_step: 2, at_event: 'notify 1>2' }
+    const { scenario, strays } = realignUserActions(chord, chordScenario([lookup, crash]))
+    expect(scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 2 })
+    expect(strays).toHaveLength(1)
+  })
+})

@@ -1,0 +1,96 @@
+import { describe, expect, test } from 'vitest'
+import {
+  assignNodeCardSlots,
+  MAX_CARD_LOOKBACK_STEPS,
+  SLOTS_IN_COLUMN,
+  slotsAroundRing,
+} from '../../../../src/labs/chord/model/cardSlots.ts'
+import { getRingNodeStatuses } from '../../../../src/labs/chord/model/ringSnapshot.ts'
+import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
+import { publicScenario, publicScenarioNames, recordedChord } from '../../../support/scenarios.ts'
+
+// The ring of 4,096 nodes and the ring in which half of the nodes fail have too many steps to check each one.
+const names = publicScenarioNames.filter((name) => /^chord-(?!4096|half)/.test(name))
+
+describe.each(names)('%s', (name) => {
+  const scenario = publicScenario(name)
+  const recording = recordedChord(scenario)
+  const frames = Array.from({ length: recording.length + 1 }, (_, cursor) => recording.frame(cursor))
+
+  test('exactly the nodes that join are shown as joining', () => {
+    const joiners = scenario.actions.filter(({ do: verb }) => verb === 'join').map(({ node }) => node)
+    const shownAsJoining = frames.flatMap((frame) =>
+      [...getRingNodeStatuses(frame, frame.addresses as number[])].flatMap(([id, status]) =>
+        status === 'joining' ? id : [],
+      ),
+    )
+    expect(new Set(shownAsJoining)).toEqual(new Set(joiners))
+  })
+
+  test.each([
+    ['in a column', SLOTS_IN_COLUMN],
+    ['around the ring', slotsAroundRing(2 ** (scenario.config as ChordConfig).bits)],
+  ])('a node’s card does not move while the node is involved in consecutive events, %s', (_, positionsFor) => {
+    const moved = []
+    let stays = 0
+    for (let cursor = recording.stopAfter(0); recording.stopAfter(cursor) > cursor; ) {
+      const next = recording.stopAfter(cursor)
+      const before = assignNodeCardSlots(recording.frame(cursor), undefined, positionsFor)
+      const after = assignNodeCardSlots(recording.frame(next), undefined, positionsFor)
+      // Positions are assigned afresh every LOOKED_BACK stops.
+      const staying =
+        recording.timelinePositionOf(next) % MAX_CARD_LOOKBACK_STEPS === 0
+          ? []
+          : before.filter((id) => id !== undefined && after.includes(id))
+      stays += staying.length
+      for (const id of staying) if (after.indexOf(id) !== before.indexOf(id)) moved.push({ id, cursor, next })
+      cursor = next
+    }
+    expect(moved).toEqual([])
+    // A run that sends a message shows its receiver in two consecutive frames.
+    expect(stays > 0).toBe(recording.messages.length > 0)
+  })
+})
+
+test('a card keeps its position while other nodes are shown briefly', () => {
+  const recording = recordedChord(publicScenario('chord-replicas-15'))
+  const positions = [17, 25].map((step) =>
+    assignNodeCardSlots(recording.frame(step), undefined, slotsAroundRing(64)).indexOf(8),
+  )
+  expect(positions).toEqual([3, 3])
+})
+
+test('around the ring, each card is placed near its node', () => {
+  expect([60, 40, 8, 24].map((id) => slotsAroundRing(64)(id)[0])).toEqual([0, 1, 2, 3])
+})
+
+test.each([
+  ['chord-join-50', { 44: [1], 50: [0], 58: [2] }],
+  ['chord-broken-two-rings', {}],
+  ['chord-broken-no-ring-corrected', {}],
+])('throughout %s, a node’s card returns to the same position', (name, expected) => {
+  const scenario = publicScenario(name)
+  const recording = recordedChord(scenario)
+  const positionsFor = slotsAroundRing(2 ** (scenario.config as ChordConfig).bits)
+  const positions = new Map<number, Set<number>>()
+  for (const { index } of recording.steps)
+    for (const [position, id] of assignNodeCardSlots(recording.frame(index), undefined, positionsFor).entries())
+      if (id !== undefined) positions.set(id, (positions.get(id) ?? new Set()).add(position))
+  const found = Object.fromEntries([...positions].map(([id, some]) => [id, [...some]]))
+  expect(found).toMatchObject(expected)
+  expect(Object.values(found).filter((some) => some.length > 1)).toEqual([])
+})
+
+test('a member that finds its predecessor dead is not shown as joining', () => {
+  const recording = recordedChord(publicScenario('chord-replicas-15'))
+  expect(recording.frame(12).state(20)).toMatchObject({ predecessor: null })
+  expect(getRingNodeStatuses(recording.frame(12), [20]).get(20)).toBe('member')
+})
+
+test('node 50 is shown as joining until its new predecessor has notified it', () => {
+  const recording = recordedChord(publicScenario('chord-join-50'))
+  const statuses = recording.steps.map(({ index }) => getRingNodeStatuses(recording.frame(index), [50]).get(50))
+  expect(statuses[0]).toBe('joining')
+  expect(statuses.at(-1)).toBe('member')
+  expect(statuses.indexOf('member')).toBe(statuses.lastIndexOf('joining') + 1)
+})

@@ -1,0 +1,228 @@
+import { describe, expect, test, vi } from 'vitest'
+import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { describeWordEvent } from '../../../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
+import { summarizeWordByPhase } from '../../../../src/labs/mapreduce/follow-word/phaseSummaries.ts'
+import { findWordEvents } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
+import { layOutWordPath } from '../../../../src/labs/mapreduce/follow-word/wordPath.ts'
+import { layOutJobFrame } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
+import { layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import {
+  layOutEmittedPairs,
+  layOutSplitText,
+  layOutTaskTextRow,
+} from '../../../../src/labs/mapreduce/layout/text/boxText.ts'
+import { flowTextTokens } from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
+import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
+import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
+import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { numbersIn } from '../../../support/numbersIn.ts'
+import { publicScenario } from '../../../support/scenarios.ts'
+import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, runOf } from './support.ts'
+
+const wordCount = runOf('mapreduce-word-count')
+const shapeIn = ({ config }: RecordedJob) => mapReduceSettingsOf(config).shape
+const trailIn = (recorded: RecordedJob, word: string) =>
+  findWordEvents(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
+const journeyIn = (recorded: RecordedJob, word: string) =>
+  summarizeWordByPhase(word, trailIn(recorded, word), shapeIn(recorded))
+const countsOf = (journey) => Object.fromEntries(journey.map(({ kind, count }) => [kind, count]))
+const textsOf = (journey) => journey.map(({ count, words, places }) => `${count} ${words}: ${places}`)
+
+const withConfig = (change: Partial<MapReduceConfig>) => {
+  const scenario = publicScenario('mapreduce-word-count')
+  return recordJob({ ...scenario, config: { ...(scenario.config as object), ...change } })
+}
+
+describe('the steps that process a word', () => {
+  test('are map, combine, shuffle, reduce and output, each on its worker', () => {
+    const trail = trailIn(wordCount, 'rose')
+    expect(trail.map(({ kind, address, map, values }) => [kind, address, map, values])).toEqual([
+      ['map', 'w4', 3, [1]],
+      ['combine', 'w4', 3, [1]],
+      ['map', 'w1', 0, [1, 1, 1]],
+      ['combine', 'w1', 0, [3]],
+      ['shuffle', 'w3', 0, [3]],
+      ['shuffle', 'w3', 3, [1]],
+      ['reduce', 'w3', undefined, [4]],
+      ['output', 'w3', undefined, [4]],
+    ])
+    expect(
+      trail.map((touch) => sentenceToText(describeWordEvent(touch, 'rose', trail, true))).slice(2),
+    ).toMatchInlineSnapshot(`
+      [
+        "Map task 0 on worker w1 emits ("rose", 1) three times.",
+        "Map task 0 on worker w1 combines its pairs for this key into ("rose", 3), for reducer 2.",
+        "Reducer 2 on worker w3 fetches ("rose", 3) from map task 0 on worker w1.",
+        "Reducer 2 on worker w3 fetches ("rose", 1) from map task 3 on worker w4.",
+        "Reducer 2 on worker w3 computes ("rose", 4) from its input: 3 from map task 0 and 1 from map task 3.",
+        "Reducer 2 on worker w3 writes ("rose", 4) to its output file. The input was 3 from map task 0 and 1 from map task 3.",
+      ]
+    `)
+  })
+
+  test('are extended as the run grows, and an absent word has none', () => {
+    const { recording } = withConfig({})
+    const shape = shapeIn(wordCount)
+    const half = findWordEvents(recording, 125, 'rose', shape).length
+    expect(findWordEvents(recording, recording.length, 'rose', shape).length).toBeGreaterThan(half)
+    expect(trailIn(wordCount, 'ros')).toEqual([])
+  })
+
+  test.each([
+    ['mapreduce-pairs', 'c', [3, 6]],
+    ['mapreduce-inverted-index', 'rose', ['d1', 'd1']],
+  ])('%s: the pairs that map emits for %s have their own values', (name, word, values) => {
+    const trail = trailIn(runOf(name), word)
+    const emitted = trail.filter(({ kind }) => kind === 'map')
+    expect(emitted.map((touch) => touch.values)).toContainEqual(values)
+    expect(emitted.map((touch) => sentenceToText(describeWordEvent(touch, word, trail, true)))).toMatchSnapshot()
+  })
+
+  test('in a large text, only candidates for the word are tokenized again, and a map step’s notes tokenize only the start of its split', {
+    tags: ['slow'],
+  }, () => {
+    const lines = ['Is it a “Rose”?', ...Array(3000).fill('It’s “so”.')]
+    const recorded = withConfig({
+      input: { text: lines.join('\n') },
+      words: 'plain',
+      split_bytes: undefined,
+      block_bytes: 50_000,
+    })
+    const part = vi.spyOn(Intl.Segmenter.prototype, 'segment')
+    const trail = trailIn(recorded, 'rose')
+    expect(trail[0]?.values).toEqual([1])
+    expect(part.mock.calls.length).toBeLessThan(10)
+    part.mockClear()
+    const mapped = recorded.recording.steps.find(({ index }) => index === trail[0]?.step)
+    expect(mapped?.notes.flatMap(({ value = '' }) => numbersIn(value))).toContain(3001)
+    expect(part.mock.calls.length).toBeLessThan(2 * 2100)
+    part.mockRestore()
+  })
+
+  test('a map task that was rerun counts once', () => {
+    const journey = journeyIn(runOf('mapreduce-worker-fails'), 'let')
+    expect(countsOf(journey).map).toBe(2)
+    expect(textsOf(journey)[1]).toMatchInlineSnapshot(`"2 pairs emitted: two in task 2"`)
+  })
+})
+
+describe('the counts along a word’s path', () => {
+  test('R3: "rose" occurs 4 times in the text, leaves the map tasks as 3 and 1, and is one line of the output', () => {
+    const journey = journeyIn(wordCount, 'rose')
+    expect(countsOf(journey)).toEqual({ text: 4, map: 4, combine: 2, shuffle: 2, output: 1 })
+    expect(journey.map(({ detail }) => numbersIn(detail))).toEqual([
+      [0, 3],
+      [0, 3],
+      [3, 1],
+      [16, 32],
+      [2, 4],
+    ])
+    expect(textsOf(journey)).toMatchInlineSnapshot(`
+      [
+        "4 times in the text: splits 0 and 3",
+        "4 pairs emitted: three in task 0, one in task 3",
+        "2 combined pairs: 3 and 1",
+        "2 pairs shuffled: 16 B, down from 32 B",
+        "1 line in the output: file 2: ("rose", 4)",
+      ]
+    `)
+  })
+
+  test('R2: without a combiner, every pair is shuffled', () => {
+    const journey = journeyIn(withConfig({ combiner: false }), 'rose')
+    expect(countsOf(journey)).toMatchObject({ combine: 4, shuffle: 4 })
+    expect(numbersIn(journey[3].detail)).toEqual([32])
+    expect(textsOf(journey).slice(2, 4)).toMatchInlineSnapshot(`
+      [
+        "4 pairs on local disks: three in task 0, one in task 3",
+        "4 pairs shuffled: 32 B",
+      ]
+    `)
+    expect(journeyIn(runOf('mapreduce-pairs'), 'c').at(-1)).toMatchObject({
+      count: 1,
+      places: expect.stringContaining('("c", 19)'),
+    })
+  })
+
+  test('Chinese words and words without case and punctuation are traced', () => {
+    const input = { text: '漢字 是 漢字\n漢字' }
+    expect(journeyIn(withConfig({ input }), '漢字').at(-1).detail).toContain('("漢字", 3)')
+    const plainly = withConfig({ input: { text: 'A rose.\nRose!' }, words: 'plain' })
+    expect(countsOf(journeyIn(plainly, 'rose')).text).toBe(2)
+  })
+})
+
+describe('a word’s path in the figure', () => {
+  const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 4, reducers: 3 }, 'map')
+  const wordPathAt = (cursor: number, word: string) => layOutWordPath(jobViewModelAt(wordCount, cursor), layout, word)
+
+  test('goes from both map tasks to the reducer and its file, with line widths proportional to the counts', () => {
+    const { segments, boxKeys } = wordPathAt(wordCount.recording.length, 'rose')
+    const widthOf = (wanted: string) => segments.find(({ name }) => name === wanted)?.width ?? 0
+    expect(segments.map(({ name }) => name)).toEqual(['map 0', 'map 3', 'shuffle 0', 'shuffle 3', 'output'])
+    expect(widthOf('shuffle 0')).toBeCloseTo(3 * widthOf('shuffle 3'))
+    expect(widthOf('output')).toBeCloseTo(4 * widthOf('shuffle 3'))
+    expect([...boxKeys].sort()).toEqual(
+      ['map 0', 'map 3', 'output 2', 'partition 0', 'partition 3', 'reduce 2', 'split 0', 'split 3'].sort(),
+    )
+  })
+
+  test('highlights the word’s splits and its reducer before anything runs', () => {
+    const { segments, boxKeys } = wordPathAt(0, 'rose')
+    expect(segments).toEqual([])
+    expect(boxKeys).toContain('split 3')
+    expect(boxKeys).toContain('reduce 2')
+  })
+
+  test('the pairs of a map task are aligned with their input lines', () => {
+    const { splits, maps } = jobViewModelAt(wordCount, wordCount.recording.length)
+    const lines = (words: readonly { y: number }[]) => [...new Set(words.map(({ y }) => y))]
+    const pairs = layOutEmittedPairs(maps[0], layout)
+    expect(pairs.map(({ text }) => text).slice(0, 4)).toEqual(['("a", 1)', '("rose", 1)', '("is", 1)', '("a", 1)'])
+    expect(lines(pairs)).toEqual(lines(layOutSplitText(splits[0], 'words', layout)))
+  })
+})
+
+test('a message with many pairs includes the followed word', () => {
+  const many = withConfig({ input: { text: 'a b c d e\n'.repeat(3) }, reducers: 1, block_bytes: 10 })
+  const frame = many.recording.frame(arrivalStep(many, 'piece') - 1)
+  const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
+  const picture = jobViewModelAt(many, frame.cursor)
+  const followed = { word: 'e', isTold: false }
+  const { messages } = layOutJobFrame(frame, frameFocus(frame), picture, layout, undefined, true, followed)
+  expect(messages.flatMap(({ words }) => words ?? [])).toContain('e')
+})
+
+test.each([
+  ['map', 60, 'a rose is a rose is a rose'],
+  ['map', 295, 'a 3, is 2, rose 3'],
+  ['output', 295, 'a 4, any 1, be 4, by 1, is 2, it 2'],
+] as const)('a phone shows the words of the current phase in one line: %s at step %i', (part, cursor, text) => {
+  const layout = layOutJob({ width: 360, height: 265 }, 1, { maps: 4, reducers: 3 }, part)
+  const box = { x: 12, y: 116, width: 336, height: 27 }
+  const words = layOutTaskTextRow(jobViewModelAt(wordCount, cursor), 0, box, layout)
+  expect(layout.usesTextRows).toBe(true)
+  expect(words.map((word) => word.text).join(' ')).toBe(text)
+})
+
+test('presenter mode shows the emitted pairs in text of at least 27 px', () => {
+  const layout = layOutJob({ width: 1846, height: 781 }, 1.45, { maps: 4, reducers: 3 }, 'map', {
+    presenting: true,
+    hasNodes: false,
+  })
+  const { maps } = jobViewModelAt(wordCount, wordCount.recording.length)
+  expect(layout.fontSizes.mono).toBeGreaterThanOrEqual(27)
+  expect(layOutEmittedPairs(maps[0], layout).map(({ text }) => text)).toHaveLength(8)
+})
+
+test('words that do not fit are replaced by an ellipsis that keeps their keys', () => {
+  const token = (text: string) => ({ text, keys: [text] })
+  const lines = flowTextTokens([['one', 'two'].map(token), ['three', 'four'].map(token)], 9, 1)
+  expect(lines[0]?.map(({ text }) => text)).toEqual(['one', 'two', '…'])
+  expect(lines[0]?.at(-1)?.keys).toEqual(['three', 'four'])
+  expect(flowTextTokens([[token('漢字漢字')]], 4, 3)[0]?.[0]?.text).toBe('漢字')
+  expect(flowTextTokens([[token('abcdefgh')]], 4, 1)[0]?.map(({ text, at }) => [text, at])).toEqual([
+    ['abc', 0],
+    ['…', 3],
+  ])
+})

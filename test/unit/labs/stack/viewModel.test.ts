@@ -1,0 +1,147 @@
+import { beforeAll, expect, test } from 'vitest'
+import { isRoutineStep } from '../../../../src/engine/record/step.ts'
+import { withStackMachineCount, withStackPartConfig } from '../../../../src/labs/stack/edits.ts'
+import { layOutStackMessages } from '../../../../src/labs/stack/layout/messages.ts'
+import { layOutStack } from '../../../../src/labs/stack/layout/stackLayout.ts'
+import { layerCrashEffects } from '../../../../src/labs/stack/model/crashEffects.ts'
+import { machineOutagesOf } from '../../../../src/labs/stack/model/outages.ts'
+import { buildStackViewModel } from '../../../../src/labs/stack/model/stackViewModel.ts'
+import { describeLayerStatuses } from '../../../../src/labs/stack/model/statusText.ts'
+import { layerConsidersAlive } from '../../../../src/protocols/stack/layers.ts'
+import { stackProtocol } from '../../../../src/protocols/stack/protocol.ts'
+import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
+import { numbersIn } from '../../../support/numbersIn.ts'
+import { publicScenario, recorded } from '../../../support/scenarios.ts'
+
+const scenario = publicScenario('stack-machine-dies')
+let recording: ReturnType<typeof recorded>
+let outage: ReturnType<typeof machineOutagesOf>[number]
+beforeAll(() => {
+  recording = recorded(stackProtocol, scenario)
+  outage = machineOutagesOf(recording)[0]
+}, 300_000)
+
+const tasksIn = (text: string) => text.match(/\b[mr]\d+/g)
+const at = (step: number) =>
+  buildStackViewModel(recording.frame(step), scenario.config, step < outage.crashStep.index ? undefined : outage)
+const marked = (mark: string) => at(recording.milestones.find(({ id }) => id === mark).step)
+
+test('each layer detects the crash in the step in which it stops relying on the machine, with Chord first and HDFS last', () => {
+  const costs = layerCrashEffects(at(recording.length))
+  for (const { layer, detectionStep } of costs)
+    expect([-1, 0].map((by) => layerConsidersAlive(recording.frame(detectionStep.index + by), layer, 'w3'))).toEqual([
+      true,
+      false,
+    ])
+  expect(costs.toSorted((a, b) => a.undetected_s - b.undetected_s).map(({ layer }) => layer)).toEqual([
+    'chord',
+    'quorum',
+    'mesos',
+    'mapreduce',
+    'hdfs',
+  ])
+  const [job, , hdfs] = costs
+  expect([job.lost, job.repair].map(tasksIn)).toEqual([
+    ['m0', 'm1'],
+    ['m0', 'm1'],
+  ])
+  expect(job.detectionStep.input.kind).toBe('lost')
+  expect([hdfs.lost, hdfs.repair].map(numbersIn)).toEqual([[3, 12], [3]])
+  expect([job.lost, job.repair, job.why, hdfs.lost, hdfs.repair]).toMatchInlineSnapshot(`
+    [
+      "m0, m1",
+      "restarted m0, m1",
+      "Mesos reported a lost task",
+      "3 of 12 replicas",
+      "3 re-replicated",
+    ]
+  `)
+})
+
+test('the table reveals no event in advance, and later work does not change the recovery time of Mesos', () => {
+  for (const cost of layerCrashEffects(marked('crashMachine(w3)')))
+    expect(cost).toMatchObject({ noticed: undefined, isBlind: true, mended: undefined, whole: undefined })
+  expect(layerCrashEffects(marked('crashMachine(w3)')).map(({ when }) => when)).toMatchInlineSnapshot(`
+    [
+      "not yet",
+      "not yet",
+      "not yet",
+      "not yet",
+      "not yet",
+    ]
+  `)
+  expect(layerCrashEffects(marked('mapsDone()'))[1].recoveryTime).toMatch(/^\d\.\d s$/)
+  expect(layerCrashEffects(marked('jobDone()'))[1].recoveryTime).toBe(
+    layerCrashEffects(marked('mapsDone()'))[1].recoveryTime,
+  )
+})
+
+test('HDFS never detects a crash if the machine recovers quickly', () => {
+  const brief = recorded(stackProtocol, {
+    ...scenario,
+    actions: [
+      { do: 'crash', node: 'w3', at_ms: 500 },
+      { do: 'recover', node: 'w3', at_ms: 900 },
+    ],
+  })
+  const [, , hdfs] = layerCrashEffects(
+    buildStackViewModel(brief.frame(brief.length), scenario.config, machineOutagesOf(brief)[0]),
+  )
+  expect(hdfs).toMatchObject({ noticed: undefined, isBlind: false, blind_s: 0.4 })
+  expect([hdfs.when, hdfs.why]).toMatchInlineSnapshot(`
+    [
+      "never",
+      "w3 recovered before the crash was detected",
+    ]
+  `)
+})
+
+test('the repairs after one crash are not attributed to another crash', { tags: ['slow'] }, () => {
+  const twice = recorded(stackProtocol, {
+    ...scenario,
+    actions: [
+      { do: 'submit' },
+      { do: 'crash', node: 'w3', at_ms: 2000 },
+      { do: 'recover', node: 'w3', at_ms: 2100 },
+      { do: 'crash', node: 'w3' },
+    ],
+  })
+  const [first, second] = machineOutagesOf(twice).map((item) =>
+    layerCrashEffects(buildStackViewModel(twice.frame(twice.length), scenario.config, item)).map(
+      ({ repair }) => repair,
+    ),
+  )
+  expect([tasksIn(first[0]), first[2]]).toEqual([['m0', 'm1'], undefined])
+  expect([second[0], second[2]]).toEqual([undefined, expect.stringMatching(/\d/)])
+})
+
+test('a task is traced down to its block, and a get to its result', () => {
+  expect(marked('rerunTask(m0)').currentTask).toEqual({ task: 'm0', machine: 'w1', block: 'blk_1' })
+  const [answer] = describeLayerStatuses(marked('getOk(4)')).quorum
+  expect(answer).toMatch(/rose\D+4/)
+  expect(answer).toMatchInlineSnapshot(`"get("rose") → 4"`)
+})
+
+test('at every stop, the messages are inside the figure and the narrated message has a label', {
+  tags: ['slow'],
+}, () => {
+  const plan = layOutStack(scenario.config, 860, 350)
+  const faulty = recording.steps.filter((step) => {
+    const messages = isRoutineStep(step) ? [] : layOutStackMessages(at(step.index), plan, true)
+    const isInside = messages
+      .map(({ curve, rest }) => pointOnTravelPath(curve, rest))
+      .every(({ x, y }) => x > 0 && x < 860 && y > 0 && y < 350)
+    return !isInside || messages.findLast(({ tone }) => tone === 'told')?.small
+  })
+  expect(faulty.map(({ index }) => index)).toEqual([])
+})
+
+test('reducing the number of machines also reduces N and W', () => {
+  expect(withStackMachineCount(withStackPartConfig(scenario, 'quorum', { n: 6, w: 5 }), 4).config.parts.quorum).toEqual(
+    {
+      n: 4,
+      w: 4,
+      r: 2,
+    },
+  )
+})

@@ -1,0 +1,81 @@
+import { describe, expect, test } from 'vitest'
+import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { claimChecksPass, factsOfFrame, valueAtResultPath } from '../../../src/engine/run/runFacts.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { locateKeySteps, parseClaim, shortenClaim } from '../../../src/scene/keyStepClaims.ts'
+import { publicScenario, publicScenarioNames, recorded, recordedChord } from '../../support/scenarios.ts'
+
+describe('the key steps of a scenario', () => {
+  const withKeySteps = publicScenarioNames.filter((name) => publicScenario(name).beats !== undefined)
+
+  const expectTrueKeySteps = (name: string) => {
+    const scenario = publicScenario(name)
+    const beats = scenario.beats ?? []
+    const recording = recorded(getLoadedProtocol(scenario.lab), scenario)
+    const placed = locateKeySteps(recording, beats, true)
+    // This run stops at its first offer and waits for the user.
+    expect(beats.length).toBeGreaterThanOrEqual(name === 'mesos-place-tasks' ? 1 : 5)
+    expect(beats.length).toBeLessThanOrEqual(9)
+    expect(placed.map(({ beat }) => beat.at)).toEqual(beats.map(({ at }) => at))
+    expect(new Set(placed.map(({ step }) => step)).size).toBe(beats.length)
+    const protocol = getLoadedProtocol(scenario.lab)
+    const wrong = placed.filter(
+      ({ step, beat }) => !claimChecksPass(beat, factsOfFrame(protocol, recording.frame(step) as never)),
+    )
+    expect(wrong.map(({ beat }) => beat.claim)).toEqual([])
+    expect(beats.at(-1)?.question).toBeDefined()
+  }
+  const isLong = (name: string) => /^stack-|200-agents/.test(name)
+  const title = 'of %s are 5 to 10, in order, each with a true claim'
+
+  test.each(withKeySteps.filter((name) => !isLong(name)))(title, expectTrueKeySteps)
+
+  test.each(withKeySteps.filter(isLong))(title, { tags: ['slow'] }, expectTrueKeySteps)
+
+  test('a key step whose event does not occur is omitted', () => {
+    const recording = recordedChord(publicScenario('chord-join-50'))
+    const beat = { claim: 'c', check: [{ path: 'steps', equals: 0 }] }
+    const found = locateKeySteps(
+      recording,
+      [
+        { ...beat, at: 'notify 50>58' },
+        { ...beat, at: 'notify 50>4' },
+      ],
+      true,
+    )
+    expect(found.map(({ step }) => step)).toEqual([11])
+  })
+})
+
+describe('a claim', () => {
+  const facts = {
+    shares: { A: { dominant: 2 / 3 } },
+    nodes: [{ id: 50, successors: [58, 4] }],
+    output: [['rose', 3]],
+  }
+
+  test('is checked against the run’s result, where list items are selected by id, name or index', () => {
+    expect(valueAtResultPath(facts, ['nodes', '50', 'successors', '1'])).toBe(4)
+    expect(valueAtResultPath(facts, ['nodes', '50', 'successors', 'length'])).toBe(2)
+    expect(valueAtResultPath(facts, ['output', '0', '0'])).toBe('rose')
+    expect(valueAtResultPath(facts, ['nodes', '51', 'successors'])).toBeUndefined()
+    expect(valueAtResultPath(facts, ['constructor'])).toBeUndefined()
+  })
+
+  test.each([
+    ['shares.A.dominant', 0.667, true],
+    ['shares.A.dominant', 0.66, false],
+    ['nodes.50.successors', [58, 4], true],
+    ['nodes.50.successors', [58], false],
+    ['nodes.51', null, true],
+  ])('checking %s = %j gives %s', (path, equals, holds) => {
+    expect(claimChecksPass({ at: 'end', claim: '', check: [{ path, equals }] }, facts)).toBe(holds)
+  })
+
+  test('renders node chips and emphasis, and keeps other brackets as text', () => {
+    const sentence = parseClaim('[50] asks [x]: *why*?', [50])
+    expect(sentence).toEqual([{ node: 50 }, ' asks ', '[x]', ': ', { change: 'why' }, '?'])
+    expect(sentenceToText(sentence)).toBe('50 asks [x]: why?')
+    expect(shortenClaim('Both hold *67 %*: A through memory.')).toBe('Both hold 67 %')
+  })
+})
