@@ -19,7 +19,7 @@ export interface ScenarioAction {
   readonly at_step?: number
   /** The name of the event at `at_step`. Protocol fixes can shift step numbers; see `realignUserActions`. */
   readonly at_event?: string
-  /** The label of a milestone that marks this action on the timeline. */
+  /** A name for this action, such as "N3 recovers". The app’s timeline shows the name at the step in which the action starts. */
   readonly mark?: string
   /** The id of that milestone, if it differs from its label. */
   readonly mark_id?: string
@@ -99,7 +99,7 @@ export interface Scenario {
   readonly without?: readonly string[]
   /** Maps the id of each replaced pseudocode line to the name of its variant. */
   readonly instead?: Readonly<Record<string, string>>
-  /** Additional actions that the model checker may perform at any time and any number of times. */
+  /** Extra actions for the model checker, which searches many runs for a violated invariant. It may try these actions at any time and any number of times. */
   readonly may?: readonly ScenarioAction[]
   readonly until_ms?: number
   /** The outcomes of the nodes' first random choices, in order. Later choices depend on the seed. */

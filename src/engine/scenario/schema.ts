@@ -110,25 +110,25 @@ export const commonActionFields = {
   ),
   at_step: v.optional(
     withDescription(
-      'The action happens right after this step, even if messages are still in flight.',
+      'The number of a step in the run. The action happens right after that step, even if messages are still in flight.',
       integerSchema(0, 10_000_000),
     ),
   ),
   at_event: v.optional(
     withDescription(
-      'The name of the event that the action follows, such as "notify 50>58 #2". If this name and at_step disagree, the name is used.',
+      'The action happens right after this event. For example, "notify 50>58 #2" is the arrival of the second notify message from node 50 at node 58. If at_step selects a different step, at_event is used.',
       nameSchema,
     ),
   ),
   mark: v.optional(
     withDescription(
-      'The label of a milestone that marks this action on the timeline.',
+      'A name for this action, such as "N3 recovers". The app’s timeline shows the name at the step in which the action starts.',
       v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')),
     ),
   ),
   mark_id: v.optional(
     withDescription(
-      'The id that key steps use to refer to this action’s milestone. By default, the id is the milestone’s label.',
+      'The name by which a key step (a step at which a lecture stops) refers to this action. By default, it is the text of the field "mark". Set it if you want to reword that text without editing the key steps.',
       nameSchema,
     ),
   ),
@@ -144,12 +144,12 @@ export function defineActionSchema<D extends string, F extends Fields>(name: D, 
 /** Returns the schemas of the actions that all labs support. `address` is the lab's schema for a node address. */
 export function commonActionSchemas<A extends Schema, B extends Schema = A>(address: A, target: A | B = address) {
   const message = withDescription(
-    'The id of a message in flight, as shown in the trace.',
+    'The id of a message in flight, as printed by the command "clusterscope trace".',
     integerSchema(1, Number.MAX_SAFE_INTEGER, 'a message id'),
   )
   const message_name = v.optional(
     withDescription(
-      'The name of the message, made of its kind, sender, receiver and a running number. If the name and the message id disagree, the name is used.',
+      'The message’s kind, sender and receiver, such as "write alice>N3". Used if the id does not match.',
       nameSchema,
     ),
   )
@@ -164,7 +164,7 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
     defineActionSchema('fire', 'Fires one of the node’s timers immediately.', {
       node,
       timer: withDescription(
-        'The timer to fire, such as `{"kind": "heartbeat"}` for a Raft leader. The model checker writes this field in counterexamples.',
+        'The timer to fire, such as `{"kind": "heartbeat"}` for a Raft leader. You rarely write this action yourself: the model checker uses it to replay a run that it found.',
         v.record(v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')), v.union([v.string(), v.number()])),
       ),
     }),
@@ -219,7 +219,7 @@ const checks = (meaning: string) =>
 
 const keyStepSchema = strictObjectSchema({
   at: withDescription(
-    'The position of the key step: the id of a milestone such as "adopt(58, 50)", the name of an event such as "notify 50>58", "start" or "end".',
+    'The step at which the lecture stops. Write "start", "end", a message such as "notify 50>58" (the notify message from node 50 arrives at node 58), or the mark_id that the command "clusterscope trace" prints for the step.',
     nameSchema,
   ),
   label: v.optional(withDescription('A short name for the key step, shown on the timeline.', text(40))),
@@ -296,7 +296,7 @@ function challengeFields<Step extends Schema>(step: Step) {
     ),
     solution: v.optional(
       withDescription(
-        'One of the shortest solutions: a list of actions that reach the goal. Each action gives its step in at_step.',
+        'One of the shortest solutions: a list of actions that reach the goal. In each action, at_step is the number of the step after which the action happens.',
         v.pipe(v.array(step), v.minLength(1, 'at least one action'), v.maxLength(20, 'at most 20 actions')),
       ),
     ),
@@ -326,7 +326,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
   const expectation = strictObjectSchema({
     property: withDescription('The name of one of the lab’s invariants.', text(60)),
     outcome: withDescription(
-      'The expected status of the invariant at the end of the run. If the invariant has nothing to check, for example in a run without reads, both "holds" and "undecided" are accepted.',
+      'The expected status of the invariant at the end of the run: "holds" (true), "violated" (false) or "undecided" (unknown). If the invariant has nothing to check, for example in a run without reads, both "holds" and "undecided" are accepted.',
       v.picklist(['holds', 'violated', 'undecided']),
     ),
   })
@@ -360,19 +360,19 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     without: v.optional(
       withDescription(
-        'The ids of pseudocode lines to disable.',
+        'Turns off lines of the algorithm’s pseudocode, to show why they are needed. Name each line by its id, such as "vote.once" in Raft.',
         v.pipe(v.array(text(60)), v.maxLength(100, 'at most 100 lines')),
       ),
     ),
     instead: v.optional(
       withDescription(
-        'The pseudocode lines to replace. Each key is the id of a line, and its value names the variant to run instead.',
+        'The pseudocode lines to replace. Each key is the id of a line, and its value names a built-in replacement. For example, "put.wait" with the value "oneLess" makes a quorum write wait for one acknowledgment too few.',
         v.record(text(60), text(60)),
       ),
     ),
     may: v.optional(
       withDescription(
-        'Additional actions that the model checker may perform at any time and any number of times.',
+        'Extra actions for the model checker, which searches many runs for a violated invariant. It may try these actions at any time and any number of times.',
         v.pipe(v.array(step), v.maxLength(100, 'at most 100 actions')),
       ),
     ),
@@ -384,7 +384,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     choices: v.optional(
       withDescription(
-        'Fixes the first random choices that nodes make. For example, [0, 2] selects the first option of the first choice and the third option of the second choice. Later choices depend on the seed.',
+        'Sets the results of the first random choices that nodes make, so that a run can be replayed. Options are numbered from 0. For example, [0, 2] selects the first option of the first choice and the third option of the second choice. Later choices depend on the seed.',
         v.pipe(
           v.array(integerSchema(0, 1_000_000)),
           v.maxLength(SCENARIO_LIMITS.actions, `at most ${SCENARIO_LIMITS.actions} choices`),
@@ -393,7 +393,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     expect: v.optional(
       withDescription(
-        'The expected status of invariants at the end of the run. If a result differs, the command exits with code 1.',
+        'The expected status of invariants at the end of the run. If an invariant ends with another status, the command line exits with status 1.',
         v.pipe(v.array(expectation), v.maxLength(100, 'at most 100 expectations')),
       ),
       [],

@@ -41,7 +41,7 @@ export const tiersRequestsExperiment: Experiment = {
     decimalParameter('slow', 'The probability that a replica’s reply is slow.', 0.01, 1),
     decimalParameter(
       'hedge',
-      'The delay before a hedged request goes to a second replica, in milliseconds. 0 disables hedging.',
+      'How many milliseconds the web server waits for a replica before it also asks a second replica (a hedged request). 0 turns hedged requests off.',
       0,
       100,
     ),

@@ -28,7 +28,10 @@ const nodeState = strictObjectSchema({
     v.pipe(v.array(numericIdSchema), v.minLength(1, 'at least one successor'), v.maxLength(MAX_SUCCESSOR_LIST_LENGTH)),
   ),
   predecessor: v.optional(
-    withDescription('The node’s predecessor. The default is nil.', v.nullable(numericIdSchema)),
+    withDescription(
+      'The node’s predecessor, or null if the node does not know its predecessor.',
+      v.nullable(numericIdSchema),
+    ),
     null,
   ),
 })
@@ -40,8 +43,8 @@ const interval = unionByShape(
     withDescription(
       'A random interval between min and max, in milliseconds.',
       strictObjectSchema({
-        min: withDescription('The shortest interval.', ms),
-        max: withDescription('The longest interval.', ms),
+        min: withDescription('The shortest possible time between two runs of this procedure, in milliseconds.', ms),
+        max: withDescription('The longest possible time between two runs of this procedure, in milliseconds.', ms),
       }),
     ),
   ],
@@ -56,8 +59,15 @@ const maintenance = unionByShape(
       v.literal('manual'),
     ),
     strictObjectSchema({
-      stabilize_ms: v.optional(withDescription('The interval at which each node runs stabilize().', interval)),
-      fixFingers_ms: v.optional(withDescription('The interval at which each node refreshes one finger.', interval)),
+      stabilize_ms: v.optional(
+        withDescription(
+          'The interval at which each node runs stabilize(), which checks and corrects its successor.',
+          interval,
+        ),
+      ),
+      fixFingers_ms: v.optional(
+        withDescription('The interval at which each node refreshes one entry of its finger table.', interval),
+      ),
       checkPredecessor_ms: v.optional(
         withDescription('The interval at which each node checks that its predecessor is alive.', interval),
       ),
@@ -82,45 +92,57 @@ export const chordConfigSchema = strictObjectSchema({
   names: hashedNamesSchema,
   state: v.optional(
     withDescription(
-      'Sets the initial pointers of individual nodes. Use it to start with a ring whose pointers are wrong.',
+      'Maps the identifier of a node to its initial successors and predecessor. Use it to start with a ring whose pointers are wrong.',
       v.record(keyTextSchema, nodeState),
     ),
   ),
   successors: v.optional(
-    withDescription('The length of each node’s successor list (r).', integerSchema(1, MAX_SUCCESSOR_LIST_LENGTH)),
+    withDescription(
+      'How many of the next nodes on the ring each node remembers (its successor list). The paper calls this number r.',
+      integerSchema(1, MAX_SUCCESSOR_LIST_LENGTH),
+    ),
     1,
   ),
   replicas: v.optional(
     withDescription(
-      'The number of replicas of each key. They are stored on the key’s owner and its successors.',
+      'The number of nodes that store each key: the node that is responsible for the key, and the next nodes on the ring.',
       integerSchema(1, MAX_SUCCESSOR_LIST_LENGTH),
     ),
     1,
   ),
   virtualNodes: v.optional(
-    withDescription('The number of virtual nodes (identifiers) per machine.', integerSchema(1, 1000)),
+    withDescription(
+      'The number of positions on the ring (virtual nodes) that each machine has.',
+      integerSchema(1, 1000),
+    ),
     1,
   ),
   variant: v.optional(
     withDescription(
-      'The version of the protocol: the lecture slides, the paper (Stoica et al. 2003), or the corrected version (Zave 2017).',
+      'The version of the protocol. "lecture": as on the lecture slides. "paper": as in the Chord paper (Stoica et al. 2003). "corrected": with the bugs of that paper fixed (Zave 2017).',
       v.picklist(['lecture', 'paper', 'corrected']),
     ),
     'lecture',
   ),
   routing: v.optional(
-    withDescription('Whether lookups follow successor pointers or use finger tables.', routing),
+    withDescription(
+      'How a lookup travels. "successor": from each node to the next node on the ring. "finger": in long jumps, using finger tables.',
+      routing,
+    ),
     'successor',
   ),
   mode: v.optional(
     withDescription(
-      'In a recursive lookup, each node forwards the request. In an iterative lookup, the starting node contacts each node on the path itself.',
+      'Which node sends the messages of a lookup. "recursive": each node forwards the request to the next node. "iterative": the starting node contacts each node on the path itself.',
       v.picklist(['recursive', 'iterative']),
     ),
     'recursive',
   ),
   maintenance: v.optional(
-    withDescription('When nodes run maintenance (stabilization) to correct their pointers.', maintenance),
+    withDescription(
+      'When nodes run maintenance (stabilization) to correct their pointers. For periodic maintenance, give an object with intervals, such as stabilize_ms.',
+      maintenance,
+    ),
     'manual',
   ),
 })
@@ -136,18 +158,26 @@ const ownActions = [
       node: nodeOrAllSchema,
     },
   ),
-  defineActionSchema('reconcile', 'The node rebuilds its successor list from its successor’s list.', {
-    node: nodeOrAllSchema,
-  }),
-  defineActionSchema('update', 'The node removes dead nodes from the front of its successor list.', {
-    node: nodeOrAllSchema,
-  }),
+  defineActionSchema(
+    'reconcile',
+    'The node asks its successor for that node’s successor list, and rebuilds its own list from the reply.',
+    {
+      node: nodeOrAllSchema,
+    },
+  ),
+  defineActionSchema(
+    'update',
+    'The node pings its successor. If there is no reply, it removes that successor from its successor list and tries the next one.',
+    {
+      node: nodeOrAllSchema,
+    },
+  ),
   defineActionSchema('fixFingers', 'The node refreshes its finger table, one entry at a time.', {
     node: nodeOrAllSchema,
   }),
   defineActionSchema(
     'checkPredecessor',
-    'The node pings its predecessor. If there is no reply, the node sets its predecessor pointer to nil.',
+    'The node pings its predecessor. If there is no reply, the node forgets its predecessor.',
     {
       node: nodeOrAllSchema,
     },
@@ -160,7 +190,7 @@ const ownActions = [
     'maintain',
     'Every live node runs stabilize() and its other maintenance procedures. The nodes take turns in identifier order.',
     {
-      rounds: withDescription('The number of maintenance rounds.', integerSchema(1, MAX_ROUNDS)),
+      rounds: withDescription('How many times each node runs its maintenance.', integerSchema(1, MAX_ROUNDS)),
     },
   ),
   defineActionSchema('lookup', 'Finds the node that is responsible for a key.', {
@@ -168,7 +198,7 @@ const ownActions = [
     key: dhtKeySchema,
     routing: v.optional(
       withDescription(
-        'Whether this lookup follows successor pointers or uses finger tables. The default is `config.routing`.',
+        'How this lookup travels: from each node to the next ("successor"), or using finger tables ("finger"). The default is `config.routing`.',
         routing,
       ),
     ),

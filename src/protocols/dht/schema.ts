@@ -41,10 +41,10 @@ export const dhtIdSchema = unionByShape(
 const nameList = v.pipe(v.array(name), v.maxLength(MAX_HASHED_NAMES, `at most ${MAX_HASHED_NAMES} names`))
 export const hashedNamesSchema = v.optional(
   withDescription(
-    'The names that were hashed to produce these identifiers. This field is added when a scenario is saved.',
+    'If you gave names to nodes or keys, this field remembers them, because the saved file has only their hashes (identifiers). The app adds it when you save.',
     strictObjectSchema({
-      nodes: v.optional(withDescription('The names of nodes.', nameList)),
-      keys: v.optional(withDescription('The names of keys.', nameList)),
+      nodes: v.optional(withDescription('The node names that were hashed to produce identifiers.', nameList)),
+      keys: v.optional(withDescription('The key names that were hashed to produce identifiers.', nameList)),
     }),
   ),
 )
@@ -65,8 +65,8 @@ export function addNamesToActionSchemas<
 
 export const nodeOrAllSchema = unionByShape(
   [
-    withDescription('One node.', dhtIdSchema),
-    withDescription('Every live node, in identifier order.', v.literal('all')),
+    withDescription('The node that performs the action.', dhtIdSchema),
+    withDescription('Every live node performs it, lowest identifier first.', v.literal('all')),
   ],
   'an identifier, or "all"',
   (value) => (typeof value === 'number' || isDhtName(value) ? 0 : value === 'all' ? 1 : undefined),
@@ -89,10 +89,13 @@ export const dhtNodesSchema = unionByShape(
       v.pipe(v.array(dhtIdSchema), v.maxLength(SCENARIO_LIMITS.nodes, `at most ${SCENARIO_LIMITS.nodes} nodes`)),
     ),
     strictObjectSchema({
-      count: withDescription('The number of machines.', integerSchema(0, SCENARIO_LIMITS.nodes)),
+      count: withDescription(
+        'The number of machines to create, if you do not list the nodes yourself.',
+        integerSchema(0, SCENARIO_LIMITS.nodes),
+      ),
       placement: v.optional(
         withDescription(
-          'How identifiers are chosen: by hashing names, evenly spaced, or at random.',
+          'How the created nodes get their identifiers. "hash": by hashing their names. "even": evenly spaced. "random": at random.',
           v.picklist(['hash', 'even', 'random']),
         ),
         'random',
@@ -107,7 +110,7 @@ export const dhtKeysSchema = unionByShape(
   [
     strictObjectSchema({
       count: withDescription(
-        'The number of keys. Their identifiers are random.',
+        'The number of random keys to create, if you do not list the keys yourself.',
         integerSchema(0, SCENARIO_LIMITS.nodes),
       ),
     }),
@@ -117,7 +120,7 @@ export const dhtKeysSchema = unionByShape(
   (value) => (!isObject(value) ? undefined : Object.hasOwn(value, 'count') ? 0 : 1),
 )
 
-export const dhtKeySchema = withDescription('The key. Keys and nodes share one identifier space.', dhtIdSchema)
+export const dhtKeySchema = withDescription('The key. It has the same range of identifiers as the nodes.', dhtIdSchema)
 export const startNodeSchema = withDescription('The node where the request starts.', dhtIdSchema)
 
 export const dhtJoinActionSchema = defineActionSchema('join', 'A new node joins by contacting an existing node.', {

@@ -136,7 +136,7 @@ const job = unionByShape(
         ),
         combine: v.optional(
           withDescription(
-            'The combine function: `(key, values) → value`. It runs on the output of one map task. Defaults to the reduce function.',
+            'The combine function: `(key, values) → value`. It merges the values of one key within one map task, and runs only if the field "combiner" is true. Defaults to the reduce function.',
             source,
           ),
         ),
@@ -153,7 +153,7 @@ const worker = strictObjectSchema({
   rack: v.optional(withDescription('The rack that contains the worker.', name), 'rack1'),
   slots: v.optional(
     withDescription(
-      'The number of map tasks that the worker can run at once. The same limit applies separately to reduce tasks.',
+      'How many tasks of each kind the worker can run at once. For example, 2 allows two map tasks and two reduce tasks.',
       integerSchema(1, MAPREDUCE_LIMITS.slots),
     ),
     2,
@@ -214,38 +214,55 @@ export const mapReduceConfigSchema = strictObjectSchema({
     1,
   ),
   combiner: v.optional(
-    withDescription('Whether each map task runs a combiner on its output before the shuffle.', v.boolean()),
+    withDescription(
+      'If true, each map task merges its output pairs that have the same key before they go to the reducers.',
+      v.boolean(),
+    ),
     false,
   ),
   partitioner: v.optional(
     withDescription(
-      'How keys are assigned to reducers. "hash" uses Java’s String.hashCode, and "text" uses Hadoop’s Text.hashCode. "firstLetter" gives each reducer an equal part of the alphabet; keys that do not start with a to z go to reducer 0.',
+      'How keys are assigned to reducers. "hash" and "text" both take a hash of the key modulo the number of reducers: "hash" uses Java’s hash function for strings, and "text" uses Hadoop’s. "firstLetter" gives each reducer an equal part of the alphabet; keys that do not start with a to z go to reducer 0.',
       v.picklist(['hash', 'text', 'firstLetter']),
     ),
     'hash',
   ),
-  split_bytes: v.optional(withDescription('The size of an input split, in bytes. Defaults to the block size.', bytes)),
+  split_bytes: v.optional(
+    withDescription(
+      'The size of a split (the part of the input that one map task reads), in bytes. Defaults to the size of an HDFS block.',
+      bytes,
+    ),
+  ),
   block_bytes: v.optional(withDescription('The size of an HDFS block, in bytes.', bytes), 64 * 2 ** 20),
   replication: v.optional(
     withDescription('The replication factor: the number of datanodes that store each block.', integerSchema(1, 10)),
     3,
   ),
   workers: withDescription(
-    'The worker machines. Each worker runs tasks (as a tasktracker) and stores blocks (as a datanode).',
+    'The worker machines. Each worker runs map and reduce tasks, and is also a datanode that stores HDFS blocks.',
     workers,
   ),
   slowstart: v.optional(
     withDescription(
-      'The fraction of map tasks that must finish before the reducers start to fetch. With 1, they wait for all map tasks.',
+      'The fraction of map tasks that must finish before the reducers start to fetch map output. With 1, they wait for all map tasks.',
       numberSchema(0, 1),
     ),
     1,
   ),
   speculative: v.optional(
-    withDescription('Whether the master starts backup tasks for stragglers (speculative execution).', v.boolean()),
+    withDescription(
+      'If true, the master starts a second copy of a slow task and uses the copy that finishes first (speculative execution).',
+      v.boolean(),
+    ),
     false,
   ),
-  heartbeat_s: v.optional(withDescription('The interval between heartbeats, in seconds.', numberSchema(0.1, 1000)), 3),
+  heartbeat_s: v.optional(
+    withDescription(
+      'The interval between heartbeats (regular messages that check whether a worker is alive), in seconds.',
+      numberSchema(0.1, 1000),
+    ),
+    3,
+  ),
   timeout_s: v.optional(
     withDescription(
       'How long a node waits for a reply, in seconds. After this time, the request fails or the silent node is marked dead.',
@@ -273,7 +290,7 @@ const ownActions = [
   defineActionSchema('submit', 'The client writes the input to HDFS and submits the job.', {}),
   defineActionSchema(
     'resubmit',
-    'The client runs a failed job again. If the client does not know whether the job failed, it asks the master. If the client was down and never submitted the job, it submits the job now.',
+    'The client runs a failed job again. If the client does not know whether the job failed, it first asks the master. If a crash prevented the client from submitting the job, it submits the job now.',
     {},
   ),
   defineActionSchema('slow', 'Changes the speed of a worker. Work that has already started is not affected.', {
@@ -317,7 +334,7 @@ const ownActions = [
   ),
   defineActionSchema(
     'delete',
-    'Deletes a file. The name is removed immediately, and the blocks are garbage-collected later.',
+    'Deletes a file. The namenode forgets the file name immediately, and the datanodes delete the blocks later.',
     {
       client: user,
       file: anyFile,

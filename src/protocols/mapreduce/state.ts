@@ -96,7 +96,7 @@ export interface MapReduceMasterState {
 /** The master's record of a worker. */
 export interface TrackedWorker {
   readonly rack: string
-  /** The number of map tasks that the worker can run at once. The same limit applies separately to reduce tasks. */
+  /** How many tasks of each kind the worker can run at once. For example, 2 allows two map tasks and two reduce tasks. */
   readonly slots: number
   /** False after the worker has been silent for `timeout_s`, until it registers again. */
   alive: boolean

@@ -47,19 +47,22 @@ export const overlayConfigSchema = strictObjectSchema({
     ),
   ),
   dimensions: v.optional(
-    withDescription('CAN: d, the number of dimensions of the coordinate space.', integerSchema(1, 4)),
+    withDescription(
+      'Only for CAN: the number of dimensions of the space that the nodes divide among themselves. With 2, the space is a square.',
+      integerSchema(1, 4),
+    ),
     2,
   ),
   digitBits: v.optional(
     withDescription(
-      'Pastry and Tapestry: b, the number of bits per digit. The field `bits` must be a multiple of this number.',
+      'Only for Pastry and Tapestry, which read an identifier as a sequence of digits: the number of bits per digit. The field `bits` must be a multiple of this number.',
       integerSchema(1, 4),
     ),
     2,
   ),
   leaves: v.optional(
     withDescription(
-      'Pastry: the number of nodes in a leaf set, half on each side of the node.',
+      'Only for Pastry: how many nodes with nearby identifiers each node remembers (its leaf set). Half of them come before the node, and half come after it.',
       v.pipe(
         integerSchema(2, 32),
         v.check((size) => size % 2 === 0, 'an even number'),
@@ -68,18 +71,21 @@ export const overlayConfigSchema = strictObjectSchema({
     8,
   ),
   backups: v.optional(
-    withDescription('Tapestry: the number of backup nodes in each routing table entry.', integerSchema(0, 4)),
+    withDescription(
+      'Only for Tapestry: the number of extra nodes in each routing table entry. They are used if the first node of the entry fails.',
+      integerSchema(0, 4),
+    ),
     2,
   ),
   k: v.optional(
     withDescription(
-      'Kademlia: the size of a k-bucket, which is also the number of replicas of a key.',
+      'Only for Kademlia: the number of replicas of each key. It is also the size of a k-bucket, the list of nodes that a node knows in one range of distances.',
       integerSchema(2, 20),
     ),
     20,
   ),
   alpha: v.optional(
-    withDescription('Kademlia: the number of nodes that a lookup queries in parallel.', integerSchema(1, 8)),
+    withDescription('Only for Kademlia: the number of nodes that a lookup queries in parallel.', integerSchema(1, 8)),
     3,
   ),
 })
@@ -99,8 +105,8 @@ const ownActions = [
       ),
     },
   ),
-  defineActionSchema('maintain', 'Every live node runs repair, in order of ID.', {
-    rounds: withDescription('The number of repair rounds.', integerSchema(1, 20)),
+  defineActionSchema('maintain', 'Every live node performs the "repair" action, lowest identifier first.', {
+    rounds: withDescription('How many times each node performs the repair.', integerSchema(1, 20)),
   }),
   failPartActionSchema,
   defineActionSchema('lookup', 'Finds the node that is responsible for a key.', {

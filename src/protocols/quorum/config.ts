@@ -68,7 +68,7 @@ export const quorumConfigSchema = strictObjectSchema({
   r: withDescription('R: the size of the read quorum. A read waits for this many responses.', count),
   placement: v.optional(
     withDescription(
-      'The n nodes that store each key (its replica set). For a key that is not listed, consistent hashing chooses the nodes.',
+      'Maps a key to the list of the N nodes that store it. For a key that is not listed, consistent hashing chooses the nodes.',
       v.record(key, v.array(replica)),
     ),
     {},
@@ -82,28 +82,28 @@ export const quorumConfigSchema = strictObjectSchema({
   ),
   ackAfter: v.optional(
     withDescription(
-      'With a leader: the number of followers that must store a write before the leader acknowledges it. A number above n − 1 means all followers.',
+      'Only if scheme is "leader": the number of followers (other replicas) that must store a write before the leader acknowledges it. If there are fewer followers, the leader waits for all of them.',
       integerSchema(0, QUORUM_LIMITS.replicas - 1),
     ),
     0,
   ),
   forward_ms: v.optional(
     withDescription(
-      'How many milliseconds the leader waits after acknowledging a write before it forwards the write. Used only if ackAfter is 0.',
+      'If ackAfter is 0, the leader acknowledges a write first and sends it to the other replicas later. This field is the delay between the two, in milliseconds.',
       numberSchema(0, 1e6),
     ),
     20,
   ),
   read: v.optional(
     withDescription(
-      'How a read repairs outdated replicas. "none": no repair. "asyncRepair": the read returns first and repairs afterward. "blockingRepair": if the responses differ, the read returns only when W replicas have the newest value. "writeBack": the read always writes the value to W replicas before it returns (the ABD algorithm). Write-back makes every history linearizable if W + R > N and there is only one writer. With several writers, their clocks must also be correct, and no two writes may begin at the same time.',
+      'How a read repairs outdated replicas. "none": no repair. "asyncRepair": the read returns first and repairs afterward. "blockingRepair": if the responses differ, the read returns only when W replicas have the newest value. "writeBack": the read always writes the value to W replicas before it returns.',
       v.picklist(['none', 'asyncRepair', 'blockingRepair', 'writeBack']),
     ),
     'none',
   ),
   sloppy: v.optional(
     withDescription(
-      'Whether to use a sloppy quorum, in which fallback nodes replace replicas that do not respond.',
+      'Whether to use a sloppy quorum, in which the client asks another node when a replica does not respond. The reply of that node counts toward the quorum.',
       v.boolean(),
     ),
     false,
@@ -117,14 +117,14 @@ export const quorumConfigSchema = strictObjectSchema({
   ),
   hintedHandoff: v.optional(
     withDescription(
-      'Whether to use hinted handoff: a node stores a write for an unreachable replica (a hint) and delivers it later. If sloppy is false, the hint is stored on a replica that has acknowledged the write, and it does not count toward W.',
+      'Whether to use hinted handoff: a node stores a write for an unreachable replica (a hint) and delivers it later. Without a sloppy quorum, a replica that already has the write keeps the hint, and the hint is not one of the W acknowledgments.',
       v.boolean(),
     ),
     false,
   ),
   handoff_ms: v.optional(
     withDescription(
-      'How many milliseconds a node waits before it first tries to deliver a hint. The waiting time doubles after each attempt, and the node makes at most 12 attempts.',
+      'How many milliseconds a node waits before it first tries to deliver a write that it keeps for an unreachable replica (a hint). The waiting time doubles after each attempt, and the node makes at most 12 attempts.',
       numberSchema(1, 1e6),
     ),
     500,
@@ -145,17 +145,20 @@ export const quorumConfigSchema = strictObjectSchema({
   ),
   antiEntropy_s: v.optional(
     withDescription(
-      'How often, in seconds, each replica compares its data with another replica (anti-entropy). It takes the other replicas in turn. A run has at most 2000 of these rounds.',
+      'How often, in seconds, each replica compares its data with another replica (anti-entropy). It chooses a different replica each time, in turn. This happens at most 2,000 times in a run.',
       numberSchema(0.01, 1e6),
     ),
   ),
   merkleDepth: v.optional(
-    withDescription('The number of levels below the root of each Merkle tree.', integerSchema(1, 8)),
+    withDescription(
+      'The number of levels below the root of a Merkle tree, the tree of hashes that two replicas compare to find keys that differ.',
+      integerSchema(1, 8),
+    ),
     3,
   ),
   legs: v.optional(
     withDescription(
-      'The one-way delay of each kind of message, in milliseconds or as a distribution. The default is the latency of the network.',
+      'Separate network delays for write requests, read requests and their replies. Each delay is a number of milliseconds or a random distribution. The default is the latency of the network.',
       strictObjectSchema({
         W: legLatency('The delay of a write request, from client to replica.'),
         A: legLatency('The delay of an acknowledgment, from replica to client.'),
@@ -173,7 +176,7 @@ export const quorumConfigSchema = strictObjectSchema({
 
 const beside = v.optional(
   withDescription(
-    'The name of a replica. If the client is in no group of a network partition, it joins the group of this replica. Without this field, such a client cannot reach any node.',
+    'A replica. If a network partition does not list the client, the client is on this replica’s side.',
     replica,
   ),
 )
@@ -221,7 +224,7 @@ const ownActions = [
   }),
   defineActionSchema(
     'antiEntropy',
-    'Two replicas compare their shared keys with Merkle trees and exchange the values that differ.',
+    'Two replicas compare the keys that both should store, using trees of hashes (Merkle trees). They then exchange the values that differ.',
     {
       node: withDescription('The replica that starts the comparison.', replica),
       with: withDescription('The other replica.', replica),

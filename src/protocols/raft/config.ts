@@ -43,7 +43,7 @@ export const raftConfigSchema = strictObjectSchema({
   ),
   logs: v.optional(
     withDescription(
-      'The initial log of each server. A log is a list of term numbers, one for each entry.',
+      'Maps the name of a server to its initial log. Write each log entry as the number of its term: a list of 1, 1 and 2 is a log with three entries.',
       v.record(name, v.pipe(v.array(term), v.maxLength(100, 'at most 100 entries'))),
     ),
     {},
@@ -84,7 +84,10 @@ export const raftConfigSchema = strictObjectSchema({
     200,
   ),
   batch: v.optional(
-    withDescription('The maximum number of log entries in one AppendEntries message.', integerSchema(1, 1000)),
+    withDescription(
+      'The maximum number of log entries that the leader sends to a follower in one message (AppendEntries).',
+      integerSchema(1, 1000),
+    ),
     16,
   ),
   noop: v.optional(
@@ -114,14 +117,14 @@ export const raftConfigSchema = strictObjectSchema({
   ),
   membership: v.optional(
     withDescription(
-      'How the cluster membership changes: by joint consensus, one server at a time, or directly (unsafe).',
+      'How servers are added or removed. "joint": during the change, decisions need a majority of both the old and the new members (joint consensus). "single": one server at a time. "direct": all at once, which can produce two leaders.',
       v.picklist(['joint', 'single', 'direct']),
     ),
     'joint',
   ),
   held: v.optional(
     withDescription(
-      'Whether the run starts with all timers frozen. The "hold" action has the same effect.',
+      'Whether the run starts with all timers stopped, so that elections and heartbeats happen only when your actions cause them. The "release" action starts the timers.',
       v.boolean(),
     ),
     false,
@@ -134,7 +137,7 @@ const requestFields = {
   client: v.optional(withDescription('The client that sends the request. Default: the first client.', name)),
   via: v.optional(
     withDescription(
-      'The server that the client contacts first. Default: the server that the client believes is the leader.',
+      'The server that the client contacts first. Default: the server that it believes is the leader.',
       name,
     ),
   ),
@@ -152,18 +155,25 @@ export const raftActionSchema = v.variant('do', [
     ...requestFields,
     members: withDescription('The servers that will be voting members after the change.', names(1, MAX_RAFT_SERVERS)),
   }),
-  defineActionSchema('timeout', 'The election timeout of a server expires immediately.', {
-    node: withDescription('The server that times out.', name),
-    reaches: v.optional(
-      withDescription('The servers that receive the candidate’s RequestVote messages.', names(0, MAX_RAFT_SERVERS)),
-    ),
-    noop: v.optional(
-      withDescription(
-        'If the server wins the election, it appends a no-op entry even if config.noop is false.',
-        v.literal(true),
+  defineActionSchema(
+    'timeout',
+    'The election timeout of a server expires immediately, so the server tries to become the leader.',
+    {
+      node: withDescription('The server that times out.', name),
+      reaches: v.optional(
+        withDescription(
+          'Only these servers receive its vote requests. Default: all other voting members.',
+          names(0, MAX_RAFT_SERVERS),
+        ),
       ),
-    ),
-  }),
+      noop: v.optional(
+        withDescription(
+          'If the server wins the election, it appends an entry with no command (a no-op), even if the configuration turns such entries off.',
+          v.literal(true),
+        ),
+      ),
+    },
+  ),
   defineActionSchema(
     'replicate',
     'The leader sends the next log entry to one follower. If there is no entry to send, the leader sends a heartbeat.',
@@ -180,7 +190,11 @@ export const raftActionSchema = v.variant('do', [
     'Pauses a server until a "recover" action. A paused server receives no messages. Unlike a crashed server, it keeps its whole state, including its role.',
     { node: withDescription('The server to pause.', name) },
   ),
-  defineActionSchema('hold', 'Freezes all timers. The leader then sends entries only on a "replicate" action.', {}),
+  defineActionSchema(
+    'hold',
+    'Stops all timers, so that you control the order of events. An election then needs a "timeout" action, and sending a log entry needs a "replicate" action.',
+    {},
+  ),
   defineActionSchema('release', 'Restarts the timers that a "hold" action has frozen.', {}),
   ...commonActionSchemas(name),
 ])

@@ -47,11 +47,15 @@ export const stackConfigSchema = strictObjectSchema({
             'costs',
           ]),
           heartbeat_s: seconds(
-            'How often the jobtracker pings the workers, in seconds. Datanodes send their heartbeats at the same interval.',
+            'How often the jobtracker (the MapReduce master) pings the workers, in seconds. Datanodes send their heartbeats at the same interval.',
             3,
             5,
           ),
-          timeout_s: seconds('If a worker does not reply for this many seconds, the jobtracker marks it dead.', 10, 30),
+          timeout_s: seconds(
+            'If a worker does not reply for this many seconds, the jobtracker (the MapReduce master) marks it dead.',
+            10,
+            30,
+          ),
           datanode_timeout_s: seconds(
             'If a datanode sends no heartbeat for this many seconds, the namenode marks it dead and re-replicates its blocks.',
             30,
@@ -74,7 +78,7 @@ export const stackConfigSchema = strictObjectSchema({
         'Settings of the Chord ring, which decides where each result is stored.',
         strictObjectSchema({
           stabilize_s: seconds(
-            'How often each Chord node runs stabilization, in seconds. Replicas send their keys to their successors at the same interval.',
+            'How often each Chord node checks and repairs its pointers, in seconds. At the same interval, each machine copies its word counts to the next machines on the ring.',
             3,
             10,
           ),
@@ -95,7 +99,7 @@ const word = v.pipe(v.string(), v.minLength(1, 'at least one character'), v.maxL
 export const stackActionSchema = v.variant('do', [
   defineActionSchema(
     'submit',
-    'The client submits its job. The action is complete when the results are in the key-value store.',
+    'The client submits the MapReduce job that counts words. The action is complete when all counts are in the key-value store.',
     {},
   ),
   defineActionSchema('get', 'Reads the count of a word from the key-value store.', {

@@ -21,9 +21,15 @@ export const MAX_THREAD_ROUNDS = 5
 const name = v.pipe(v.string(), v.maxLength(40, 'at most 40 characters'))
 
 export const threadsConfigSchema = strictObjectSchema({
-  program: withDescription('The program that the threads run.', v.picklist(THREAD_PROGRAM_NAMES)),
+  program: withDescription(
+    'The example program that the threads run. Each program shows one classic synchronization problem, such as the dining philosophers.',
+    v.picklist(THREAD_PROGRAM_NAMES),
+  ),
   variant: v.optional(
-    withDescription('The variant of the program. The default is the first variant, which has a concurrency bug.', name),
+    withDescription(
+      'The version of the program, such as "plain" (no lock) or "lock" for the program "counter". The default is a version with a concurrency bug.',
+      name,
+    ),
   ),
   threads: v.optional(
     withDescription(
@@ -37,7 +43,7 @@ export const threadsConfigSchema = strictObjectSchema({
   ),
   scheduler: v.optional(
     withDescription(
-      'How threads are scheduled after the last action: "chance" picks them at random, and "hand" waits for the user.',
+      'How the next thread is chosen after the last action of the scenario. "chance": at random. "hand": you choose each thread in the app.',
       v.picklist(['chance', 'hand']),
     ),
     'chance',
@@ -47,12 +53,12 @@ export const threadsConfigSchema = strictObjectSchema({
 export const threadsActionSchema = v.variant('do', [
   defineActionSchema(
     'run',
-    'Runs one line of a thread, unless the thread is blocked or finished. If at_step is given, the scenario’s remaining scheduling choices are discarded.',
+    'Runs the next line of code of one thread. Nothing happens if that thread is blocked or finished.',
     {
       node: withDescription('The name of the thread.', name),
     },
   ),
-  defineActionSchema('chance', 'Schedules the threads at random from now on.', {}),
+  defineActionSchema('chance', 'From now on, the scheduler picks a random thread to run each line.', {}),
   ...commonActionSchemas(name),
 ])
 

@@ -6,7 +6,13 @@ export const TIERS_LIMITS = { shards: 2000, replicas: 3, keys: 200 } as const
 export const TIERS_USERS = ['u1', 'u2', 'u3'] as const
 
 export const tiersConfigSchema = strictObjectSchema({
-  shards: v.optional(withDescription('The number of cache shards.', integerSchema(1, TIERS_LIMITS.shards)), 8),
+  shards: v.optional(
+    withDescription(
+      'The number of shards (parts) into which the cached data is divided.',
+      integerSchema(1, TIERS_LIMITS.shards),
+    ),
+    8,
+  ),
   replicas: v.optional(
     withDescription(
       'The number of replicas of each shard. The replicas of shard 1 are named 1a, 1b and 1c.',
@@ -23,7 +29,7 @@ export const tiersConfigSchema = strictObjectSchema({
   ),
   keys: v.optional(
     withDescription(
-      'The number of pages. Pages are numbered from 1, and page 1 is the most popular.',
+      'The number of web pages. The key of a page is its number. Pages are numbered from 1, and page 1 is the most popular.',
       integerSchema(1, TIERS_LIMITS.keys),
     ),
     100,
@@ -41,7 +47,7 @@ export const tiersConfigSchema = strictObjectSchema({
   ),
   skew: v.optional(
     withDescription(
-      'How strongly the load test favors popular keys. Key i is requested with a probability proportional to 1 / i^skew, so 0 makes all keys equally popular.',
+      'How strongly the simulated users of the load test favor popular keys. Key i is requested with a probability proportional to 1 / i^skew, so 0 makes all keys equally popular.',
       numberSchema(0, 4),
     ),
     1,
@@ -49,7 +55,7 @@ export const tiersConfigSchema = strictObjectSchema({
   slow: v.optional(withDescription('The probability that a replica’s reply is slow.', numberSchema(0, 1)), 0.01),
   hedge_ms: v.optional(
     withDescription(
-      'The delay before a hedged request goes to a second replica, in milliseconds. 0 disables hedging.',
+      'How many milliseconds the web server waits for a replica before it also asks a second replica (a hedged request). 0 turns hedged requests off.',
       numberSchema(0, 100),
     ),
     0,
@@ -75,7 +81,11 @@ const ownActions = [
   defineActionSchema('update', 'A user writes the next version of a page.', requestFields),
   defineActionSchema('stall', 'Makes the next reply of a replica slow.', { node }),
   defineActionSchema('clear', 'Empties the cache of a replica.', { node }),
-  defineActionSchema('rebuild', 'A background job rebuilds the index from the database.', {}),
+  defineActionSchema(
+    'rebuild',
+    'A background job rebuilds the index, which records where each row is on the disk of the database.',
+    {},
+  ),
 ] as const
 
 export const tiersActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(name)])

@@ -69,14 +69,14 @@ const optionalResources = {
 }
 const resources = { cpus, mem_gb, ...optionalResources }
 const weight = withDescription(
-  'Weight for fair sharing. A weight of 2 gives twice the share.',
+  'The weight for fair sharing. Weight 2 gives twice as large a share of the cluster as weight 1.',
   numberSchema(0.001, 1000),
 )
 const seconds = (min: number) => numberSchema(min, MESOS_LIMITS.seconds)
 const EXPECTED_ROLE =
   '"*" or a role name of at most 24 characters. A name starts with a letter and may contain letters, digits, spaces, "_", "." and "-". Use "/" to nest roles'
 const role = withDescription(
-  'The role: a group of frameworks that can be given a weight and a quota. "a/b" is a role nested in "a".',
+  'The name of a role: a group of frameworks that is treated as one unit when resources are shared. "*" is the default role. "a/b" is the subgroup b of the role a.',
   v.pipe(
     v.string(EXPECTED_ROLE),
     v.regex(
@@ -87,7 +87,7 @@ const role = withDescription(
   ),
 )
 const topRole = withDescription(
-  'A top-level role.',
+  'The name of a role (a group of frameworks). It cannot be a subgroup such as "a/b".',
   v.pipe(
     role,
     v.check((found) => !found.includes('/'), 'a top-level role (without "/")'),
@@ -161,16 +161,24 @@ const task = strictObjectSchema({
 
 const tasks = v.pipe(v.array(task), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} tasks`))
 const refuse_s = withDescription(
-  'After a framework declines resources, the master waits this many seconds before it offers them to that framework again.',
+  'Seconds that the master waits before it offers declined resources to the same framework again.',
   seconds(0),
 )
 
 /** A framework's own decision times override those of the cluster. */
 const decisionTimeFields = {
   decision_s: v.optional(
-    withDescription('Seconds that the scheduler needs per job to decide where the tasks run.', seconds(0)),
+    withDescription(
+      'Seconds that a scheduler needs per job to decide where the tasks run. A framework’s own value overrides the value for the whole cluster.',
+      seconds(0),
+    ),
   ),
-  per_task_s: v.optional(withDescription('Additional decision time in seconds for each task of the job.', seconds(0))),
+  per_task_s: v.optional(
+    withDescription(
+      'Seconds that a scheduler needs for each task of a job to decide where it runs. This time is added to decision_s, the time per job.',
+      seconds(0),
+    ),
+  ),
 }
 
 const framework = strictObjectSchema({
@@ -179,13 +187,16 @@ const framework = strictObjectSchema({
   weight: v.optional(weight, 1),
   policy: v.optional(
     withDescription(
-      'How the framework answers offers. "greedy": uses a preferred agent if one is offered, otherwise any agent. "delay": waits up to wait_s for a preferred agent. "manual": the user answers.',
+      'How the framework answers the master’s offers. With "greedy", it starts a task at once, if possible on an agent that stores the task’s input. With "delay", it waits up to wait_s seconds for such an agent. With "manual", you answer each offer.',
       v.picklist(['greedy', 'delay', 'manual']),
     ),
     'greedy',
   ),
   wait_s: v.optional(
-    withDescription('With the delay policy, the number of seconds that a job waits for a preferred agent.', seconds(0)),
+    withDescription(
+      'The number of seconds that a job waits for an agent that stores its input. Used only if the policy is "delay".',
+      seconds(0),
+    ),
     5,
   ),
   refuse_s: v.optional(refuse_s, 5),
@@ -220,7 +231,7 @@ export const mesosConfigSchema = strictObjectSchema({
   ),
   allocator: v.optional(
     withDescription(
-      'The allocation module, which picks the framework that gets the next offer. "drf": lowest dominant share. "fair": lowest CPU share. "priority": first in the list of frameworks.',
+      'How the master picks the framework that gets the next offer. "drf" (dominant resource fairness) takes each framework’s largest share of any resource, and picks the framework for which this share is lowest. "fair" picks the framework with the lowest share of the CPUs. "priority" prefers frameworks that are earlier in the list.',
       v.picklist(['drf', 'fair', 'priority']),
     ),
     'drf',
@@ -240,7 +251,7 @@ export const mesosConfigSchema = strictObjectSchema({
   ),
   report_interval_s: v.optional(
     withDescription(
-      'Seconds between an agent’s reports. The master marks an agent dead after five missed reports.',
+      'Seconds between the status reports (heartbeats) that each agent sends to the master. The master marks an agent dead after five missed reports.',
       seconds(0.1),
     ),
     DEFAULT_REPORT_INTERVAL_s,
@@ -260,7 +271,7 @@ export const mesosConfigSchema = strictObjectSchema({
   ),
   scheduler: v.optional(
     withDescription(
-      'The scheduler architecture. "mesos": the master offers resources, and the frameworks place their tasks. "static": each framework has its own partition of the agents. "global": the master knows all tasks in advance and places them. "sharedState": all frameworks see all free resources, and the first framework to claim a resource gets it.',
+      'The scheduler architecture. "mesos": the master offers resources, and the frameworks place their tasks. "static": each framework has its own fixed set of agents. "global": the master knows all tasks in advance and places them. "sharedState": all frameworks see all free resources, and the first framework to claim a resource gets it.',
       v.picklist(['mesos', 'static', 'global', 'sharedState']),
     ),
     'mesos',
@@ -356,10 +367,22 @@ const ownActions = [
     framework: frameworkName,
     task: withDescription('The name of the task.', taskName),
   }),
-  defineActionSchema('setWeight', 'Changes the weight of a role.', { role, weight }),
-  defineActionSchema('setQuota', 'Sets the guaranteed resources of a role and, optionally, its limit.', quotaFields),
+  defineActionSchema(
+    'setWeight',
+    'Changes the weight of a role (a group of frameworks), which determines its share of the cluster.',
+    { role, weight },
+  ),
+  defineActionSchema(
+    'setQuota',
+    'Reserves resources for a role (a group of frameworks). It can also set the maximum that the role may hold.',
+    quotaFields,
+  ),
   defineActionSchema('failMaster', 'Crashes the leading master.', {}),
-  defineActionSchema('allocate', 'Makes the master run an allocation round immediately.', {}),
+  defineActionSchema(
+    'allocate',
+    'Makes the master offer the free resources now, without waiting for its next regular round of offers.',
+    {},
+  ),
 ] as const
 
 export const mesosActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(nodeName)])
