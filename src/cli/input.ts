@@ -4,6 +4,7 @@ import { realignUserActions } from '../engine/run/realignActions.ts'
 import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { formatErrorLines, type ValidationError } from '../engine/scenario/validationError.ts'
+import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
 import { decodeTextFile, decodeToUtf8 } from '../engine/text/decode.ts'
 import { formatMigratedAction, migrateFirstReleaseBranch } from '../protocols/migrateBranch.ts'
 import { prepareScenario } from '../protocols/prepareScenario.ts'
@@ -12,7 +13,15 @@ import { getLoadedProtocol } from '../protocols/registry.ts'
 import { findScenarioWarnings } from '../protocols/scenarioWarnings.ts'
 import { formatDidYouMean } from './arguments.ts'
 import { listBuiltInScenarioNames, resolveInputPath, resolvePublicFile } from './installation.ts'
-import { printScenarioWarnings } from './printWarnings.ts'
+
+/** A generated file can repeat one mistake thousands of times. */
+const MAX_PRINTED_WARNINGS = 20
+
+function printScenarioWarnings(warnings: readonly ScenarioLintWarning[]): void {
+  for (const line of formatErrorLines(warnings.slice(0, MAX_PRINTED_WARNINGS))) console.error(`Warning: ${line}`)
+  if (warnings.length > MAX_PRINTED_WARNINGS)
+    console.error(`Only the first ${MAX_PRINTED_WARNINGS} of ${warnings.length} warnings are shown.`)
+}
 
 /** Thrown for invalid input, before anything has been written to standard output. */
 export class InputError extends Error {

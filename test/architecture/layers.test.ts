@@ -67,7 +67,7 @@ describe('the files in src', () => {
   })
 
   test('no file bypasses the type checker', () => {
-    expect(sources.flatMap(({ path, escapes }) => escapes.map((escape) => `${path}: ${escape}`))).toEqual([])
+    expect(sources.flatMap(({ path, escapes }) => escapes.map((bypass) => `${path}: ${bypass}`))).toEqual([])
   })
 
   test('no index file consists only of re-exports', () => {

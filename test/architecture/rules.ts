@@ -40,7 +40,7 @@ export const mayImport: Record<Layer, readonly Layer[]> = {
   store: ['store', 'scene', 'protocols', 'engine'],
   ui: ['ui', 'store', 'scene', 'protocols', 'engine'],
   features: ['features', 'ui', 'store', 'scene', 'protocols', 'engine'],
-  labs: ['labs', 'features', 'ui', 'store', 'scene', 'experiments', 'protocols', 'engine'],
+  labs: ['labs', 'features', 'ui', 'store', 'scene', 'experiments', 'protocols', 'sandbox', 'engine'],
   app: layers,
   cli: ['cli', 'experiments', 'protocols', 'engine'],
 }

@@ -7,13 +7,13 @@ import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { readTextFile } from '../../store/loading/readTextFile.ts'
 import { attachScenarioFiles } from '../../store/loading/scenarioFiles.ts'
 import { useNotices } from '../../store/notices.ts'
+import { openLesson } from '../../store/player/steppingMode.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { downloadFile } from '../../ui/dom/download.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
 import { openLabPage } from './links.ts'
-import { showScenarioWarnings, stopPlayback } from './openScenario.ts'
-import { openStoredScenario } from './openStoredScenario.ts'
+import { openScenario, showScenarioWarnings, stopPlayback } from './openScenario.ts'
 import { startNavigation } from './pendingNavigation.ts'
 
 /** The size limit for any file, chosen to allow large histories. Scenarios have their own limit. */
@@ -162,4 +162,24 @@ export function formatFileName(title: string, extension = 'json'): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
   const slug = Array.from(words.join('-')).slice(0, 60).join('').replace(/-$/, '')
   return `${slug === '' ? 'scenario' : slug}.${extension}`
+}
+
+/** Opens a scenario from a file, after migrating actions saved by an earlier release. Returns whether it was opened. */
+async function openStoredScenario(written: Scenario, isCurrent: () => boolean): Promise<boolean> {
+  // If the migration cannot be loaded, the file still opens, and its skipped actions are reported.
+  const { scenario = written, lines = [] } = (await migrate(written).catch(() => undefined)) ?? {}
+  if (!isCurrent() || (await openScenario(scenario, { builtIn: undefined })) === undefined) return false
+  void openLesson()
+  if (lines.length > 0 && isCurrent()) {
+    const title = 'This file was converted from an earlier version of Clusterscope'
+    useNotices.getState().show({ kind: 'info', clearsOnNavigation: true, title, lines })
+  }
+  return true
+}
+
+async function migrate(written: Scenario): Promise<{ scenario: Scenario; lines: string[] } | undefined> {
+  if (written.actions.every(({ at_step }) => at_step === undefined)) return undefined
+  const { migrateFirstReleaseBranch, formatMigratedAction } = await import('../../protocols/migrateBranch.ts')
+  const { scenario, migrated } = await migrateFirstReleaseBranch(written)
+  return { scenario, lines: migrated.map(formatMigratedAction) }
 }

@@ -2,12 +2,12 @@ import { useMemo } from 'react'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { currentBranchScenario } from '../../features/model-check/codeMutations.ts'
 import { hashNamesInPart, listNamedIdentifiers, type NamedIdentifier } from '../../protocols/dht/hashedNames.ts'
+import { findIdentifierLookalike, type IdentifierNotation } from '../../protocols/dht/identifierLookalikes.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { isNumeral, isPrefixedNumber } from '../../protocols/dht/nameHashing.ts'
+import { hashNameToId, isNumeral, isPrefixedNumber } from '../../protocols/dht/nameHashing.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { FieldClarification } from '../../ui/controls/ActionForm.tsx'
-import { createIdentifierQuestion } from './identifierQuestion.ts'
 
 /** Returns the names of the nodes and keys in the current branch. */
 export function useHashedNames(): readonly NamedIdentifier[] {
@@ -51,3 +51,22 @@ export function describeTypedNumber(text = ''): string[] {
  */
 export const performWithHashedNames = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
   performAction(hashNamesInPart(action, bits), 1, describeTypedNumber(typedNode))
+
+/** Returns the confirmation that a form shows before it hashes a name that looks like an identifier. */
+function createIdentifierQuestion(text: string, notation: IdentifierNotation): FieldClarification | undefined {
+  const lookalike = isNumeral(text) ? undefined : findIdentifierLookalike(text, notation)
+  if (lookalike === undefined) return undefined
+  const { isList, intended } = lookalike
+  const asName = { label: 'Use it as a name', value: text }
+  const hashing = `As a name, “${text}” hashes to identifier ${hashNameToId(text, notation.bits)}.`
+  if (intended !== undefined) {
+    return {
+      text: `Did you mean identifier ${intended.text}? ${hashing}`,
+      answers: [{ label: `Use ${intended.text}`, value: intended.text }, asName],
+    }
+  }
+  const rule = isList
+    ? 'This field takes one identifier, not a list.'
+    : `Identifiers range from 0 to ${2 ** notation.bits - 1}.`
+  return { text: `${rule} Did you mean a name? ${hashing}`, answers: [asName] }
+}

@@ -16,9 +16,22 @@ import { PhoneViewMenu } from '../../ui/stage/ViewMenu.tsx'
 import { startOfferAnswer } from './answer/draft.ts'
 import { MESOS_LAYERS } from './layers.ts'
 import styles from './MesosActionBar.module.css'
-import { findFreeFrameworkName, findFreeNumberedName } from './model/names.ts'
 import { createDeclineAction, findOpenManualOffers } from './model/openOffers.ts'
 import { getMesosParticipants } from './model/participants.ts'
+
+/** The suggested names for frameworks that the user adds. */
+const FRAMEWORKS = ['Hadoop', 'MPI', 'Spark', 'Storm', 'HBase'] as const
+
+/** Returns the first name in a series such as S1, S2, … that no node has ever had. */
+function findFreeNumberedName(world: World<unknown>, letter: string): string {
+  let number = 1
+  while (world.status(`${letter}${number}`) !== undefined) number++
+  return `${letter}${number}`
+}
+
+function findFreeFrameworkName(world: World<unknown>): string {
+  return FRAMEWORKS.find((name) => world.status(name) === undefined) ?? findFreeNumberedName(world, 'F')
+}
 
 const amount = { kind: 'integer', min: 1, max: 1000 } as const
 const seconds = { kind: 'integer', min: 1, max: MESOS_LIMITS.seconds } as const

@@ -8,10 +8,40 @@ import type { LabThumbnail } from '../lab.ts'
 import { AgentBars } from './components/AgentBars.tsx'
 import { getOfferCardOutline } from './layout/offerCardOutline.ts'
 import { buildMesosShapes } from './layout/shapes.ts'
-import { layOutMesosThumbnail } from './layout/thumbnailLayout.ts'
+import { layOutLargeAgents, type MesosParticipants, type MesosStageLayout } from './layout/stageLayout.ts'
 import styles from './MesosThumbnail.module.css'
 import { getFrameworkFill } from './model/frameworkStyle.ts'
 import { getMesosParticipants } from './model/participants.ts'
+
+/** The number of agents that fit in a thumbnail. */
+const MAX_AGENTS = 4
+
+/** Places the agents on the left, and the master on the right with an offer card above it. */
+function layOutMesosThumbnail(
+  participants: MesosParticipants,
+  width: number,
+  height: number,
+  zoom: number,
+): MesosStageLayout {
+  const side = Math.min(104, width * 0.26)
+  const x = width - side - 2
+  const agents = participants.agents.slice(0, MAX_AGENTS)
+  const area = { x: 4, y: 8, width: x - 26, height: height - 8 }
+  return {
+    frameworks: new Map(),
+    master: { x, y: height - 50, width: side, height: 46 },
+    rows: participants.frameworks.length,
+    ticket: { x: x + 4, y: 26, width: side - 8, height: 64 },
+    ticketRows: 0,
+    agents: layOutLargeAgents(agents, area, zoom, 'none'),
+    map: undefined,
+    shareTable: undefined,
+    large: true,
+    wordy: false,
+    narrow: true,
+    zoom,
+  }
+}
 
 const ZOOM = 0.75
 /** The placeholder lines that represent the text of an offer. */

@@ -1,7 +1,7 @@
 import type { StepKind } from '../../engine/kernel/observer.ts'
 import { realignUserActions, withEventNames } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
-import { attachRunTrace } from '../../engine/run/runTrace.ts'
+import { attachRunTrace, traceScenario } from '../../engine/run/runTrace.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import {
   type Scenario,
@@ -11,12 +11,48 @@ import {
 } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { validateChallengeMoves } from '../../features/challenge/allowedMoves.ts'
+import type { AnyProtocol } from '../../protocols/registry.ts'
 import { scenarioFormats } from '../../protocols/registry.ts'
 import { getCachedBuiltIn, scenariosWithGeneratedKeySteps } from '../loading/builtInScenarios.ts'
 import { BranchTree, branchedActions } from './branchTree.ts'
 import { producesSameRun, serializeRunParameters, withEditDescription } from './editDescription.ts'
 import type { OpenRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
-import { isEquivalentAction, restoreScriptedActions, scriptedActionsOf } from './scriptedActions.ts'
+
+/**
+ * Returns the actions of a built-in scenario. Actions with `at_step` get their event names from the original run, not
+ * from an edited run.
+ */
+function scriptedActionsOf(protocol: AnyProtocol, original: Scenario | undefined): readonly ScenarioAction[] {
+  if (original === undefined) return []
+  const last = Math.max(-1, ...original.actions.map(({ at_step = -1 }) => at_step))
+  if (last < 0) return original.actions
+  const run = traceScenario(protocol, original, last + 1)
+  return original.actions.map((action) => (action.at_step === undefined ? action : withEventNames(action, run)))
+}
+
+/** Whether two actions are of the same kind and apply to the same message, or both to no message. */
+const isEquivalentAction = (a: ScenarioAction, b: ScenarioAction): boolean =>
+  a.do === b.do && a.message_name === b.message_name && (a.at_step === undefined) === (b.at_step === undefined)
+
+/**
+ * Restores the scripted actions that earlier edits removed because their messages did not exist. As a result, a run
+ * depends only on the chosen parameters and not on the order of the edits.
+ */
+function restoreScriptedActions(scenario: Scenario, script: readonly ScenarioAction[]): Scenario {
+  const isScripted = (action: ScenarioAction) => script.some((item) => isEquivalentAction(item, action))
+  const userActions = scenario.actions.filter((action) => action.at_step !== undefined && !isScripted(action))
+  // Do not restore actions that come after a user action, because a branch does not inherit its parent's later actions.
+  const precedesUserActions = ({ at_step = 0 }: ScenarioAction) =>
+    userActions.every((action) => (action.at_step ?? 0) > at_step)
+  const actions = [...scenario.actions]
+  let next = 0
+  for (const one of script) {
+    const found = actions.findIndex((action, i) => i >= next && isEquivalentAction(action, one))
+    if (found >= 0) next = found + 1
+    else if (one.message !== undefined && precedesUserActions(one)) actions.splice(next++, 0, one)
+  }
+  return { ...scenario, actions }
+}
 
 /** The session state that results from a user's action or edit, or the errors that prevent the change. */
 export type SessionChangeResult =

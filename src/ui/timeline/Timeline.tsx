@@ -1,15 +1,46 @@
+import { Undo2 } from 'lucide-react'
 import type { LaneSource } from '../../scene/timeline/spaceTimeLayout.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { firstPlaybackStop, nextPlaybackStop } from '../../store/player/stops.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
+import { entryToUndo } from '../../store/session/undoHistory.ts'
 import { BranchPicker } from './controls/BranchPicker.tsx'
 import { PlaybackControls } from './controls/PlaybackControls.tsx'
-import { StepCounter } from './controls/StepCounter.tsx'
+import picker from './controls/pickers.module.css'
 import { SteppingModeSwitch } from './controls/SteppingModeSwitch.tsx'
-import { UndoButton } from './controls/UndoButton.tsx'
+import { formatStepPosition, getStepCounterText } from './controls/stepCounterText.ts'
+import { describeUndoEntry, undoLastAction } from './controls/undoRedo.ts'
 import { RecordingProgress } from './RecordingProgress.tsx'
 import styles from './Timeline.module.css'
 import { TimelinePlot } from './TimelinePlot.tsx'
+import { formatInFlightCount, formatShortSimulatedTime } from './timelineText.ts'
+
+/** A longer counter gets a smaller font. */
+const MAX_CHARACTERS = 17
+
+/** "Key step 6 of 8", "Step 8 of 16" or "End of run", and the simulated time. */
+function StepCounter({ opened }: { opened: OpenRun }) {
+  const { cursor, frame } = opened
+  const pace = usePlayer((player) => player.steppingMode)
+  const heading = usePlayer((player) => player.targetKeyStep)
+  const { position, total = '' } = getStepCounterText(opened, pace, heading ?? cursor)
+  return (
+    <>
+      <p
+        className={styles.steps}
+        title={`${formatStepPosition(opened)} in All messages. ${formatInFlightCount(frame.inFlight.length)}.`}
+        data-counter
+        data-long={position.length + total.length > MAX_CHARACTERS || undefined}
+      >
+        <b>{position}</b> {total}
+      </p>
+      <p className={styles.time} title="Simulated time">
+        t = {formatShortSimulatedTime(frame.now_us)}
+      </p>
+    </>
+  )
+}
 
 /**
  * The bar at the bottom of the page. The step counter and the playback controls are on the left. The space-time diagram
@@ -47,5 +78,22 @@ export function Timeline({ lab }: { lab: LaneSource }) {
       <RecordingProgress opened={opened} />
       <TimelinePlot opened={opened} lab={lab} />
     </section>
+  )
+}
+
+/** Undoes the user's last action. Renders nothing if there is nothing to undo. */
+function UndoButton() {
+  const entry = useSession((session) => entryToUndo(session.undoHistory))
+  if (entry === undefined) return null
+  return (
+    <button
+      type="button"
+      className={picker.undo}
+      aria-label="Undo"
+      title={`Undo: ${describeUndoEntry(entry)} (Ctrl+Z)`}
+      onClick={undoLastAction}
+    >
+      <Undo2 size={15} aria-hidden="true" />
+    </button>
   )
 }

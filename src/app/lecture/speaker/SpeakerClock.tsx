@@ -1,4 +1,6 @@
 import { useEffect, useState } from 'react'
+import { create } from 'zustand'
+import { createJSONStorage, persist } from 'zustand/middleware'
 import { Button } from '../../../ui/controls/Button.tsx'
 import type { PresentationState } from './presentationState.ts'
 import styles from './SpeakerView.module.css'
@@ -9,7 +11,14 @@ import {
   formatScheduleLead,
   formatTimeOfDay,
 } from './schedule.ts'
-import { usePlannedDuration } from './usePlannedDuration.ts'
+
+/** The planned length of the lecture in minutes. It is stored for this window only. */
+const usePlannedDuration = create<{ readonly minutes: number }>()(
+  persist(() => ({ minutes: 90 }), {
+    name: 'clusterscope.planned',
+    storage: createJSONStorage(() => sessionStorage),
+  }),
+)
 
 const MINUTE_ms = 60_000
 const MAX_PLANNED_MINUTES = 600

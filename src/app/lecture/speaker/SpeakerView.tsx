@@ -1,13 +1,13 @@
-import { useEffect } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { parseClaim } from '../../../scene/keyStepClaims.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StaticNarration } from '../../../ui/narration/Narration.tsx'
 import { KeyCaps } from '../../commands/KeyCaps.tsx'
 import { findCommandForKeyEvent, trackInputModality } from '../../commands/keyEvents.ts'
 import { QrCode } from '../../dialogs/QrCode.tsx'
 import { useApplyTheme } from '../../shell/useTheme.ts'
 import { LECTURE_END_TITLE } from '../lectureStore.ts'
-import { PresentationMirror } from './PresentationMirror.tsx'
 import {
   buildSpeakerOutline,
   countReachedKeySteps,
@@ -17,6 +17,38 @@ import {
 import { SpeakerClock } from './SpeakerClock.tsx'
 import styles from './SpeakerView.module.css'
 import { type PresentationWindow, usePresentationWindow } from './usePresentationWindow.ts'
+
+/** The width at which the mirror renders before it is scaled down. */
+const PRESENTATION_WIDTH_px = 1920
+
+/** A scaled-down iframe that shows the current or the next step of the presentation window. */
+function PresentationMirror({
+  name,
+  link,
+  isAhead = false,
+}: {
+  name: string
+  link: string | undefined
+  isAhead?: boolean
+}) {
+  const box = useRef<HTMLDivElement>(null)
+  const width = useElementSize(box)?.width ?? 0
+  // Set the URL only once. After that, the iframe follows the presentation window by itself.
+  const [initialUrl] = useState(
+    () => `?follow=${name}${isAhead ? '&ahead' : ''}${link === undefined ? '' : new URL(link).hash}`,
+  )
+  return (
+    <div className={styles.mirror} ref={box}>
+      <iframe
+        title={isAhead ? 'Preview of the next step' : 'Audience view'}
+        src={initialUrl}
+        inert
+        style={{ transform: `scale(${width / PRESENTATION_WIDTH_px})` }}
+      />
+      {link === undefined && <p>This run is too large to preview here.</p>}
+    </div>
+  )
+}
 
 /** The speaker view, for a second screen. It shows the audience's view, the notes, the next key step and a timer. */
 export function SpeakerView() {

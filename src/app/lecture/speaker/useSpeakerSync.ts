@@ -1,6 +1,9 @@
 import { useEffect } from 'react'
-import { mirrorPresentation } from './mirrorPresentation.ts'
+import { usePlayer } from '../../../store/player/player.ts'
+import { useView } from '../../../store/view.ts'
+import { leaveLecture, useLecture } from '../lectureStore.ts'
 import { publishPresentation } from './publishPresentation.ts'
+import { openSpeakerChannel } from './speakerChannel.ts'
 
 /**
  * Connects the page to the speaker view: as a mirror if the URL has `?follow`, and otherwise as a presentation window.
@@ -12,4 +15,30 @@ export function useSpeakerSync(): void {
     const followed = searchParams.get('follow')
     return followed === null ? publishPresentation() : mirrorPresentation(followed, searchParams.has('ahead'))
   }, [])
+}
+
+/**
+ * Makes this window show the same step as a presentation window. Returns a cleanup function.
+ *
+ * @param isAhead whether to show the next key step instead.
+ */
+function mirrorPresentation(windowId: string, isAhead: boolean): () => void {
+  // Otherwise a page change would move the focus into the mirror, and the speaker view would stop receiving keys.
+  document.body.inert = true
+  let currentUrl: string | undefined
+  const channel = openSpeakerChannel((message) => {
+    if (message.kind !== 'shown' || message.from !== windowId) return
+    const { shown, look } = message
+    if (shown.lecture === undefined) leaveLecture()
+    else useLecture.setState(shown.lecture)
+    usePlayer.getState().setSteppingMode(shown.pace)
+    useView.setState(look)
+    const link = isAhead ? shown.ahead : shown.link
+    if (link === undefined || link === currentUrl) return
+    currentUrl = link
+    // Do not add a history entry, because the mirror shares its history with the speaker view.
+    location.replace(new URL(currentUrl).hash)
+  })
+  channel.send({ kind: 'show', to: windowId })
+  return channel.close
 }

@@ -4,10 +4,12 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordMessage, type ChordState, chordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FrameFocus } from '../../../scene/frameFocus.ts'
-import { clipCurve } from '../../../scene/graphics/camera.ts'
-import { type BezierCurve, distance, type Point } from '../../../scene/graphics/geometry.ts'
+import { boundsContain, clipCurve } from '../../../scene/graphics/camera.ts'
+import { type BezierCurve, distance, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
 import { findRequestRoute, type RouteHop } from '../../dht/ring/requestRoute.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
@@ -15,8 +17,7 @@ import type { ChordLayers } from '../model/ringLayers.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
 import { moveFingerLabelsOffMessages } from './avoidMessages.ts'
 import { findKeyTransfer, type RingKeyTransfer } from './changeAnimation.ts'
-import { clipFingerArrows } from './clipFingerArrows.ts'
-import { type FingerArrow, layOutFingerArrows } from './fingerArrows.ts'
+import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth, layOutFingerArrows } from './fingerArrows.ts'
 import {
   findChordLookupTarget,
   type KeyRangeArc,
@@ -35,7 +36,41 @@ import {
   type RingNodeShape,
 } from './nodeShapes.ts'
 import { layOutPointerArrows, type RingPointerArrow } from './pointerArrows.ts'
+import type { CurveClipper } from './ringViewport.ts'
 import { computeRingViewport, type RingViewport } from './ringViewport.ts'
+
+/** On a dense ring, shorter fingers are not drawn. In pixels before zoom. */
+const MIN_FINGER_LENGTH = 26
+
+/** On a dense ring, clips the finger arrows to the viewport and keeps only the labels that fit. */
+function clipFingerArrows(
+  arrows: readonly FingerArrow[],
+  { layout, snapshot, area }: RingViewport,
+  clip: CurveClipper,
+): readonly FingerArrow[] {
+  if (!isRingDense(snapshot.ids.length)) return arrows
+  const { zoom } = layout
+  const taken: { at: Point; width: number }[] = []
+  const isFree = (at: Point, width: number) =>
+    (area === undefined || boundsContain(area, at)) &&
+    taken.every(
+      (o) =>
+        Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > FINGER_LABEL_SIZE.height * zoom,
+    )
+  // Place the longest fingers first, because their labels are the most informative and have the most candidate
+  // positions.
+  return arrows.toReversed().flatMap((arrow): FingerArrow[] => {
+    const length = distance(ringPointOf(layout, arrow.from), ringPointOf(layout, arrow.to))
+    const curve = length < MIN_FINGER_LENGTH * zoom ? undefined : clip(arrow.curve)
+    if (curve === undefined) return []
+    const width = fingerLabelWidth(arrow.label, zoom)
+    const candidates = [0.5, 0.6, 0.4, 0.7, 0.8, 0.3].map((t) => pointOnCurve(curve, t))
+    const at = candidates.find((candidate) => isFree(candidate, width))
+    if (at === undefined) return [{ ...arrow, curve, label: '' }]
+    taken.push({ at, width })
+    return [{ ...arrow, curve, labelAt: at }]
+  })
+}
 
 /** All shapes of the ring figure at one frame. */
 export interface ChordRingShapes {

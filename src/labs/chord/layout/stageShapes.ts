@@ -1,16 +1,20 @@
+import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { surveyRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FrameFocus } from '../../../scene/frameFocus.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
+import { successorPointerPath } from '../../dht/ring/ringPointers.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
 import type { ChordLayers } from '../model/ringLayers.ts'
 import { withBestSuccessorArrows } from './bestSuccessors.ts'
+import type { RingPointerArrow } from './pointerArrows.ts'
 import { type ChordRingShapes, layOutChordRing, withLookupPaths } from './ringShapes.ts'
 import type { RingViewport } from './ringViewport.ts'
-import { withWrongSuccessorArrows } from './wrongPointers.ts'
 
 /** The inputs that determine which shapes the Chord stage draws. */
 export interface ChordStageContent {
@@ -56,4 +60,34 @@ export function buildChordStageShapes(scene: RingViewport, content: ChordStageCo
 /** Returns whether the space around the ring is free of node labels and lookup paths. */
 export function isRingOutsideFree({ scene: { snapshot, layout }, paths = [] }: ChordRingShapes): boolean {
   return !isRingDense(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
+}
+
+/**
+ * Highlights the successor pointers that a code mutation has left wrong at the end of a run. Beside each wrong pointer,
+ * a dotted arrow shows the correct successor.
+ */
+function withWrongSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
+  const { live, states } = surveyRing(frame as World<ChordState>)
+  const { layout } = shapes.scene
+  const radii = new Map(shapes.nodes.map(({ id, radius }) => [id, radius]))
+  const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
+  const pointer = (tone: RingPointerArrow['tone'], from: DhtId, to: DhtId): RingPointerArrow => ({
+    name: `${tone} ${from}`,
+    kind: 'successor',
+    tone,
+    from,
+    to,
+    path: successorPointerPath(layout, from, to, radiusOf(from), radiusOf(to)),
+    curve: undefined,
+  })
+  const wrong = live.flatMap((id, i) => {
+    const successor = states.get(id)?.successor ?? null
+    const correct = live[(i + 1) % live.length] as DhtId
+    return successor === null || successor === correct
+      ? []
+      : [pointer('old', id, correct), pointer('wrong', id, successor)]
+  })
+  const isReplaced = ({ kind, from }: RingPointerArrow) =>
+    kind === 'successor' && wrong.some((item) => item.from === from)
+  return { ...shapes, pointers: [...shapes.pointers.filter((pointer) => !isReplaced(pointer)), ...wrong] }
 }

@@ -2,11 +2,11 @@ import { memo } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { layOutClientCard } from '../layout/clientCard.ts'
 import type { HdfsFrameLayout } from '../layout/hdfsFrameLayout.ts'
 import { formatRackName } from '../model/placementReasons.ts'
 import { DatanodeCard } from './DatanodeCard.tsx'
 import styles from './figure.module.css'
-import { HdfsClientCard } from './HdfsClientCard.tsx'
 import { NamenodeBox } from './NamenodeBox.tsx'
 
 /**
@@ -64,5 +64,27 @@ function SelectionOutline({ box: { x, y, width, height }, zoom }: { box: PixelRe
       height={height + 2 * gap}
       rx={9 * zoom + gap}
     />
+  )
+}
+
+/** Draws the client with the latest request and the data that a read returned. */
+function HdfsClientCard({ drawing, isUp }: { drawing: HdfsFrameLayout; isUp: boolean }) {
+  const { layout, viewModel } = drawing
+  const { client, zoom } = layout
+  const looks = [styles.card, !isUp && styles.down, viewModel.active.has(MAPREDUCE_CLIENT) && styles.active]
+  return (
+    <g
+      className={looks.filter(Boolean).join(' ')}
+      data-node={MAPREDUCE_CLIENT}
+      data-standing={isUp ? 'up' : 'down'}
+      data-read={viewModel.lastRequest?.text}
+    >
+      <rect className={styles.frame} {...client} rx={Math.min(12 * zoom, client.height / 3)} />
+      {layOutClientCard(layout, viewModel.lastRequest).map(({ text, look, x, y, size }, i) => (
+        <text key={i} className={styles[look]} x={x} y={y} fontSize={size}>
+          {text}
+        </text>
+      ))}
+    </g>
   )
 }

@@ -2,7 +2,6 @@ import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { HdfsRequestSummary } from '../model/lastRequest.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-import { wrapToPixelWidth } from './wrapToPixelWidth.ts'
 
 /** The byte that fills the end of a block when a record does not fit. */
 const PADDING = '\0'
@@ -69,4 +68,25 @@ export function layOutClientCard(
     { ...title, y: top },
     ...lines.slice(0, Math.max(1, maxLines)).map((line, i) => ({ ...line, x, y: top + (i + 1.1) * lineHeight })),
   ]
+}
+
+/**
+ * Wraps a text to `width` pixels, at spaces and line breaks if possible. If it needs more than `maxLines` lines, the
+ * last line ends with an ellipsis.
+ */
+function wrapToPixelWidth(text: string, width: number, charWidth: number, maxLines = 9): string[] {
+  const fits = Math.max(4, Math.floor(width / charWidth))
+  const lines: string[] = []
+  for (const line of text.split('\n').filter((part) => part !== '')) {
+    let rest = line
+    while (rest.length > fits) {
+      const space = rest.lastIndexOf(' ', fits)
+      const cut = space > 0 ? space : fits
+      lines.push(rest.slice(0, cut))
+      rest = rest.slice(cut).trimStart()
+    }
+    lines.push(rest)
+  }
+  if (lines.length <= maxLines) return lines
+  return [...lines.slice(0, maxLines - 1), `${(lines[maxLines - 1] as string).slice(0, fits - 1)}…`]
 }

@@ -1,14 +1,17 @@
 import { memo, useMemo } from 'react'
+import { sentenceToText } from '../../../engine/kernel/role.ts'
+import { currentKeyStepClaim } from '../../../store/player/keySteps.ts'
+import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import { FeaturedKeyContext, FollowedWordContext } from '../follow-word/FollowableWords.tsx'
-import { useFeaturedKey } from '../follow-word/useFeaturedKey.ts'
+import { FeaturedKeyContext, FollowableWords, FollowedWordContext } from '../follow-word/FollowableWords.tsx'
 import { useWordEventNarration, useWordEvents } from '../follow-word/useWordEvents.ts'
 import { WordPathLines } from '../follow-word/WordPathLines.tsx'
 import type { WordEvent } from '../follow-word/wordEvents.ts'
 import { layOutWordPath } from '../follow-word/wordPath.ts'
 import type { JobFrameLayout } from '../layout/jobFrameLayout.ts'
 import { jobCellBox } from '../layout/jobLayout.ts'
+import { layOutTaskTextRow } from '../layout/text/boxText.ts'
 import styles from './boxes/boxes.module.css'
 import { InputReplicas } from './boxes/InputReplicas.tsx'
 import { InputSplitBox } from './boxes/InputSplitBox.tsx'
@@ -20,8 +23,8 @@ import { ReduceTaskBox } from './boxes/ReduceTaskBox.tsx'
 import { JobNodeRow } from './JobNodeRow.tsx'
 import { JobPhaseHeadings } from './JobPhaseHeadings.tsx'
 import { ShuffleLines } from './ShuffleLines.tsx'
-import { TaskTextRows } from './TaskTextRows.tsx'
 import { TaskTiles } from './TaskTiles.tsx'
+import ink from './textStyles.module.css'
 
 /**
  * Draws the static part of a job: the nodes, and the columns from the splits to the output. Messages are drawn
@@ -161,4 +164,44 @@ function boxKeyOfEvent({ kind, map, reducer }: WordEvent): string {
   if (kind === 'map') return `map ${map}`
   if (kind === 'combine') return `partition ${map}`
   return `${kind === 'output' ? 'output' : 'reduce'} ${reducer}`
+}
+
+/** Draws a small job on a phone, with one row of text for each task in the visible section. */
+function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobFrameLayout }) {
+  const follow = useView((view) => view.followWord)
+  const { part, fontSizes } = layout
+  const [grid, tasks, letter] =
+    part === 'map' ? [tiles?.maps, viewModel.maps, 'm'] : [tiles?.reduces, viewModel.reduces, 'r']
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: the rail has the words as buttons, and a field that finds one
+    <g onClick={(event) => follow((event.target as Element).closest<SVGElement>('[data-key]')?.dataset.key)}>
+      {tasks.map(({ index, status }) => {
+        const box = grid?.boxOf(index)
+        if (box === undefined) return null
+        return (
+          <g key={index} data-task={`${letter}${index}`} data-standing={status}>
+            <text className={ink.strong} x={box.x} y={box.y + fontSizes.mono * 1.17} fontSize={fontSizes.mono}>
+              {letter}
+              {index}
+            </text>
+            <FollowableWords
+              words={layOutTaskTextRow(viewModel, index, box, layout)}
+              tone={ink.data ?? ''}
+              size={fontSizes.mono}
+            />
+          </g>
+        )
+      })}
+    </g>
+  )
+}
+
+/** Returns the first key that the headline of the current key step quotes. The figure highlights this key. */
+function useFeaturedKey(): string | undefined {
+  const opened = useSession((session) => session.opened)
+  const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
+  return useMemo(() => {
+    const claim = opened && isInKeySteps ? currentKeyStepClaim(opened) : undefined
+    return claim && /"([^"]+)"/.exec(sentenceToText(claim))?.[1]
+  }, [opened, isInKeySteps])
 }

@@ -1,8 +1,9 @@
 import { Fragment, type ReactNode } from 'react'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
+import { useView } from '../../../store/view.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
-import { FollowWordButton } from '../follow-word/FollowWordButton.tsx'
+import styles from '../follow-word/FollowWordButton.module.css'
 import { formatSplitHosts, type InputSplitViewModel } from '../model/inputSplits.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../model/mapTasks.ts'
@@ -96,4 +97,23 @@ function renderReducerInput({ rows }: ReduceTaskViewModel): ReactNode {
         >{`"${row.word}" → [${valuesInReduceOrder(row).join(', ')}]`}</FollowWordButton>
       </Fragment>
     ))
+}
+
+/** An inline button that starts or stops following a word. */
+function FollowWordButton({ word, children }: { word: string; children: ReactNode }) {
+  const isFollowed = useView((view) => view.followedWord === word)
+  const follow = useView((view) => view.followWord)
+  return (
+    <button
+      type="button"
+      className={styles.word}
+      aria-pressed={isFollowed}
+      onClick={(event) => {
+        event.stopPropagation()
+        follow(isFollowed ? undefined : word)
+      }}
+    >
+      {children}
+    </button>
+  )
 }

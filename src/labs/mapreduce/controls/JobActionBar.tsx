@@ -1,5 +1,5 @@
 import { ChartBarDecreasing, Play } from 'lucide-react'
-import { use } from 'react'
+import { use, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
@@ -9,13 +9,15 @@ import { readJobOutput } from '../../../protocols/mapreduce/result.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { Popup } from '../../../ui/menus/Popup.tsx'
 import { useExclusiveOpen } from '../../../ui/menus/useExclusiveOpen.ts'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
-import { FollowWordMenu } from '../follow-word/FollowWordMenu.tsx'
+import { FollowWordPicker } from '../follow-word/FollowWordPane.tsx'
 import { JobFunctionsMenu } from '../functions/JobFunctionsMenu.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from '../pages/word-counts/inputUrl.ts'
@@ -151,4 +153,25 @@ function resultPathOf(scenario: Scenario, world: World<MapReduceState>): string 
     pairs.map(([key, value]) => [reducer, key, value] as const),
   )
   return urlSegmentForOutput(scenario.title, pairs)
+}
+
+/** A popup in which the user picks a word to follow through the job. */
+function FollowWordMenu() {
+  const [open, setOpen] = useState(false)
+  const followed = useView((view) => view.followedWord)
+  const [before, setBefore] = useState(followed)
+  if (before !== followed) {
+    setBefore(followed)
+    setOpen(false)
+  }
+  return (
+    <Popup
+      open={open}
+      onOpenChange={setOpen}
+      aria-label="Choose a word to follow"
+      trigger={<Button>Follow a word</Button>}
+    >
+      <FollowWordPicker />
+    </Popup>
+  )
 }

@@ -1,14 +1,19 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import { getCachedBuiltIn } from '../../../store/loading/builtInScenarios.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { HdfsParameters } from '../../hdfs/controls/HdfsParameters.tsx'
-import { configuredSplitBytes, countSplitsOfFiles, findSplitSize } from '../jobSizes.ts'
+import {
+  configuredSplitBytes,
+  countSplitsOfFiles,
+  findSplitSize,
+  minWorkerCount,
+  withWorkerCount,
+} from '../jobSizes.ts'
 import { JobSettingsMenu } from './JobSettingsMenu.tsx'
-import { WorkersStepper } from './WorkersStepper.tsx'
 
 /** The controls for a job's parameters. Every change reruns the job immediately. */
 export function MapReduceParameters() {
@@ -73,6 +78,27 @@ function MappersStepper({ scenario }: { scenario: Scenario }) {
           },
         }))
       }}
+    />
+  )
+}
+
+/** Sets the number of workers. */
+function WorkersStepper() {
+  const scenario = useSession((session) => session.opened?.scenario)
+  if (scenario === undefined) return null
+  return (
+    <NumberStepper
+      label="Workers"
+      title="The number of worker machines. Each runs tasks and stores HDFS blocks."
+      value={workerConfigsOf(scenario.config as MapReduceConfig).length}
+      min={minWorkerCount(scenario)}
+      max={MAPREDUCE_LIMITS.workers}
+      onChange={(count) =>
+        editScenario('workers', (old) => ({
+          ...old,
+          config: withWorkerCount(old.config as MapReduceConfig, count),
+        }))
+      }
     />
   )
 }

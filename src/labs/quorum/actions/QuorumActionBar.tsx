@@ -1,4 +1,5 @@
 import { use } from 'react'
+import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { formatErrorSentences } from '../../../engine/scenario/validationError.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
@@ -8,6 +9,7 @@ import { validateQuorumRequest } from '../../../protocols/quorum/validation/vali
 import { useNotices } from '../../../store/notices.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useSession } from '../../../store/session/session.ts'
+import type { ActionFormField } from '../../../ui/controls/ActionForm.tsx'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { useExclusiveOpen } from '../../../ui/menus/useExclusiveOpen.ts'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
@@ -15,9 +17,40 @@ import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { QUORUM_LAYERS } from '../layers.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriterClients, initialDisplayedKey } from '../model/participants.ts'
+import { letteredPartitionSides } from '../model/partitionSides.ts'
 import { QuorumPartitionAction } from './PartitionAction.tsx'
-import { partitionSideFields } from './partitionSideField.ts'
 import styles from './QuorumActionBar.module.css'
+
+/** Further names are shown only as a count. */
+const MAX_LISTED_NAMES = 4
+
+/**
+ * Returns the form field that selects a new client's side of the partition, or no field if there is no partition. Each
+ * option is a side that has replicas, and its value is one of those replicas. The default is a side without clients,
+ * because only a new client can send requests there.
+ */
+function partitionSideFields(frame: Frame<unknown>, { nodes }: QuorumConfig): ActionFormField[] {
+  const sides = letteredPartitionSides(frame).flatMap(({ letter, members }) => {
+    const replicas = members.filter((name) => nodes.includes(name))
+    const [first] = replicas
+    if (first === undefined) return []
+    const more = replicas.length > MAX_LISTED_NAMES ? ` and ${replicas.length - MAX_LISTED_NAMES} more` : ''
+    const text = `${letter}: ${replicas.slice(0, MAX_LISTED_NAMES).join(', ')}${more}`
+    return [{ value: first, text, hasClient: members.length > replicas.length }]
+  })
+  const initial = sides.find(({ hasClient }) => !hasClient) ?? sides[0]
+  if (initial === undefined) return []
+  const options = sides.map(({ value, text }) => ({ value, text }))
+  return [
+    {
+      name: 'beside',
+      label: 'Side for a new client',
+      kind: 'choice',
+      options,
+      initial: initial.value,
+    },
+  ]
+}
 
 /** The actions that the user can perform at any step: write, read and partition. */
 export function QuorumActionBar() {

@@ -4,7 +4,6 @@ import { type StackLayout, type StackRect, stackCellRect, stackRectCenterX } fro
 import type { StackCellCapacity } from '../layout/tiles.ts'
 import { stackNodeOnMachine } from '../model/layerNodes.ts'
 import type { StackViewModel } from '../model/stackViewModel.ts'
-import { ActiveLayerBand } from './ActiveLayerBand.tsx'
 import { StackChordCell, StackSuccessorArrows } from './ChordRow.tsx'
 import styles from './figure.module.css'
 import {
@@ -15,6 +14,26 @@ import {
   StackWordCountsCell,
   taskTileRects,
 } from './LayerCells.tsx'
+
+const OVERHANG = 8
+
+/** Highlights the row of the layer in which the current step happens. */
+function ActiveLayerBand({ layer, plan }: { layer: StackLayer; plan: StackLayout }) {
+  const { head, y, height, street } = plan.rows[layer]
+  // The message line is in the middle of the space below the cells.
+  const bottom = 2 * street - (y + height)
+  return (
+    <rect
+      className={styles.activeLayer}
+      x={-OVERHANG}
+      y={head - 2}
+      width={plan.width + 2 * OVERHANG}
+      height={bottom - head + 2}
+      rx={8}
+      data-active-layer={layer}
+    />
+  )
+}
 
 const CELLS = {
   mapreduce: StackTasksCell,

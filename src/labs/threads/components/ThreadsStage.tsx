@@ -1,26 +1,47 @@
 import { useMemo, useRef } from 'react'
+import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
+import type { ThreadsMessage } from '../../../protocols/threads/state.ts'
+import { formatThreadsMessage } from '../../../protocols/threads/text.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/capsulePlacement.ts'
+import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun } from '../../../ui/stage/SummarySlot.tsx'
+import { PlainDataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
 import { InterleavingList } from '../interleavings/InterleavingList.tsx'
-import { threadsViewLayers } from '../layers.ts'
-import { layOutThreadMessages } from '../layout/messageCapsules.ts'
-import { layOutThreads } from '../layout/threadsLayout.ts'
+import {
+  layOutThreads,
+  type ThreadsLayout,
+  type ThreadsShapeBounds,
+  threadsConnectorPath,
+} from '../layout/threadsLayout.ts'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
+import { describeThreadStatus, formatSharedValue, formatThreadLocals } from '../model/threadsViewModel.ts'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
 import { runThreadOneLine, scheduleThreadsRandomly, threadMenuItems } from '../scheduling.ts'
 import { DiningPhilosophers } from './DiningPhilosophers.tsx'
 import { SharedMemoryFigure } from './SharedMemoryFigure.tsx'
 import styles from './ThreadsStage.module.css'
-import { ThreadsTables } from './ThreadsTables.tsx'
 import { ThreadTrace } from './ThreadTrace.tsx'
+
+/**
+ * The list of all interleavings reveals the result, so it is off unless `showsInterleavings` is true. It replaces the
+ * trace.
+ */
+const threadsViewLayers = (showsInterleavings: boolean) =>
+  [
+    { name: 'trace', label: 'Lines run so far', on: true },
+    { name: 'orders', label: 'All interleavings', on: showsInterleavings },
+    { name: 'table', label: 'Table view', on: false },
+  ] as const
 
 /** Draws the threads, next to either the lines that they have run or all interleavings of the program. */
 export function ThreadsStage() {
@@ -136,4 +157,53 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
       )}
     </StageFigure>
   )
+}
+
+/** The table view of the figure, for screen readers and for reading exact values. */
+function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
+  return (
+    <TableView>
+      <PlainDataTable
+        caption="Threads"
+        titles={['Thread', 'Next line', 'Local variables', 'Holds', 'Waits for']}
+        rows={survey.threads.map((thread) => [
+          thread.name,
+          describeThreadStatus(survey, thread),
+          formatThreadLocals(thread).join(', '),
+          thread.holds.join(', '),
+          survey.waitsFor(thread).join(' or '),
+        ])}
+      />
+      <PlainDataTable
+        caption="Shared memory"
+        titles={['Name', 'Type', 'Value', 'Waiting threads']}
+        rows={Object.entries(survey.code.shared).map(([name, { kind }]) => [
+          name,
+          kind === 'tally' ? 'count' : kind,
+          formatSharedValue(survey, name),
+          survey.memory.cells[name]?.queue.join(', ') ?? '',
+        ])}
+      />
+    </TableView>
+  )
+}
+
+/** Lays out the messages in flight, in screen pixels. */
+function layOutThreadMessages({ frame }: ThreadsViewModel, { nodes }: ThreadsLayout, zoom: number): DrawnMessage[] {
+  const onScreen = (name: string): ThreadsShapeBounds => {
+    const { x, y, width, height } = nodes.get(name) as ThreadsShapeBounds
+    return { x: x * zoom, y: y * zoom, width: width * zoom, height: height * zoom }
+  }
+  return visibleMessages(frame).map(({ record: { id, from, to, message }, look }) => {
+    const text = formatThreadsMessage(message as ThreadsMessage)
+    const width = (text.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding) * zoom
+    return {
+      ...look,
+      id,
+      label: text,
+      width,
+      rest: 0.5,
+      curve: threadsConnectorPath(onScreen(from as string), onScreen(to as string)),
+    }
+  })
 }

@@ -15,9 +15,45 @@ import {
   type SandboxLimit,
   type UserFunctionFailure,
 } from '../text/failures.ts'
-import { parseBatchResults, type SandboxInputBatch, toSandboxBatches } from './batches.ts'
 import type { SandboxInterpreter } from './interpreter.ts'
 import { NO_BIGINT_MESSAGE, SANDBOX_PRELUDE } from './prelude.ts'
+
+/** Consecutive inputs of a task as a JSON array. The interpreter holds one batch and its results at a time. */
+interface SandboxInputBatch {
+  readonly json: string
+  readonly count: number
+}
+
+const BATCH_CHARACTERS = 32_768
+
+/** Returns at least one batch, so that a function without inputs is still looked up. */
+function toSandboxBatches(inputs: readonly unknown[]): SandboxInputBatch[] {
+  const batches: SandboxInputBatch[] = []
+  let next = 0
+  do {
+    const items: string[] = []
+    for (let size = 0; size < BATCH_CHARACTERS && next < inputs.length; next++) {
+      const item = JSON.stringify(inputs[next])
+      items.push(item)
+      size += item.length
+    }
+    batches.push({ json: `[${items.join()}]`, count: items.length })
+  } while (next < inputs.length)
+  return batches
+}
+
+const isValue = (value: unknown) => typeof value === 'string' || typeof value === 'number'
+const isPair = (pair: unknown) => Array.isArray(pair) && typeof pair[0] === 'string' && isValue(pair[1])
+const isMapResult = (result: unknown) => Array.isArray(result) && result.every(isPair)
+const isReduceResult = (result: unknown) => result === null || isValue(result)
+
+/** The results of a batch; undefined if they are malformed, which user code can cause by defining `toJSON`. */
+function parseBatchResults(name: JobFunctionName, json: string, count: number): unknown[] | undefined {
+  if (!json.startsWith('[')) return undefined
+  const results = JSON.parse(json) as unknown[]
+  const isValid = results.length === count && results.every(name === 'map' ? isMapResult : isReduceResult)
+  return isValid ? results : undefined
+}
 
 /** Thrown when a user-defined function throws or exceeds a sandbox limit. */
 export class UserFunctionError extends Error {

@@ -5,12 +5,12 @@ import { summarizeVariantsAt } from './summarizeVariants.ts'
 import { useVariantComparison } from './useVariantComparison.ts'
 import { useVariantsPageState } from './useVariantsPageState.ts'
 import { VariantColumn } from './VariantColumn.tsx'
-import { VariantSummaryLine } from './VariantSummaryLine.tsx'
 import { VariantsScenarioMenu } from './VariantsScenarioMenu.tsx'
 import { VariantsTableView } from './VariantsTableView.tsx'
 import { VariantsTimeline } from './VariantsTimeline.tsx'
 import { findEventPosition } from './variantComparison.ts'
 import { CHORD_VARIANTS } from './variants.ts'
+import type { VariantSummary } from './variantText.ts'
 import { describeVariantSummaries } from './variantText.ts'
 
 /** Runs one script under the three versions of Chord and shows them on one timeline. */
@@ -91,5 +91,19 @@ export function ChordVariantsPage({ urlState, saveUrlState }: LabPageProps) {
       )}
       {comparison && <VariantsTimeline comparison={comparison} position={position} onGo={go} />}
     </div>
+  )
+}
+
+/** Shows the differences between the variants at a position in one line. */
+function VariantSummaryLine({ said }: { said: readonly VariantSummary[] }) {
+  return (
+    <p className={styles.summary} aria-hidden="true">
+      {said.map(({ variant, rings, ringsBroken, broken }) => (
+        <span key={variant}>
+          {variant}: <b data-broken={ringsBroken || undefined}>{rings}</b>
+          {broken !== undefined && <small data-broken>{broken}</small>}
+        </span>
+      ))}
+    </p>
   )
 }

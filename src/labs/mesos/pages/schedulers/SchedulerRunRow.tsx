@@ -1,8 +1,9 @@
 import { useMemo, useRef } from 'react'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { schedulerWorkloadScenario } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { linkToScenario } from '../../../../store/url/linkToScenario.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getSchedulerRunLabels } from './labels.ts'
-import { getSchedulerRunLink } from './runLink.ts'
 import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
 import styles from './SchedulerRunRow.module.css'
 import { getSchedulerSnapshot } from './snapshot.ts'
@@ -67,4 +68,9 @@ function Metric({ id, label, value, unit }: { id: string; label: string; value: 
       </dd>
     </div>
   )
+}
+
+/** Returns the URL that opens a run in the lab, where the user can step through it. */
+function getSchedulerRunLink({ load, scheduler }: SchedulerRunResult): string | undefined {
+  return linkToScenario(schedulerWorkloadScenario(scheduler, { load, nodes: 8, seed: 1 }))
 }

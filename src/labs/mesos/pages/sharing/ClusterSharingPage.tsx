@@ -1,18 +1,22 @@
+import { useRef, useState } from 'react'
+import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { useAutoplay } from '../../../../ui/page/useAutoplay.ts'
 import { useUrlState } from '../../../../ui/page/useUrlState.ts'
 import type { LabPageProps } from '../../../lab.ts'
+import { AgentMap } from '../../components/agent-map/AgentMap.tsx'
+import { describeAgentCell } from '../../components/agent-map/summary.ts'
 import styles from './ClusterSharingPage.module.css'
+import type { SharingSnapshot } from './history.ts'
 import { AGENT_USE_CATEGORIES } from './history.ts'
 import { RemedyPicker } from './RemedyPicker.tsx'
-import { SharingAgentMap } from './SharingAgentMap.tsx'
 import { SharingAreaChart } from './SharingAreaChart.tsx'
 import { SharingTimeline } from './SharingTimeline.tsx'
-import { getAgentUseFill } from './styles.ts'
+import { getAgentUseFill, SHARING_FRAMEWORK_STYLES } from './styles.ts'
 import { AGENT_USE_LABELS, narrateSharingSnapshot } from './text.ts'
 import { EARLIEST_REMEDY_s, formatSharingUrl, parseSharingUrl } from './urlState.ts'
 import { useRemedyForecasts, useSharingHistory } from './useHistories.ts'
-import { SHARING_END_s, type StarvationRemedy } from './workload.ts'
+import { SHARING_AGENT_COUNT, SHARING_END_s, type StarvationRemedy } from './workload.ts'
 
 /** The real time for which playback shows each simulated second. */
 const SECOND_ms = 120
@@ -109,5 +113,32 @@ export function ClusterSharingPage({ urlState, saveUrlState }: LabPageProps) {
         </>
       )}
     </div>
+  )
+}
+
+/** Shows every agent at the playhead's time. */
+function SharingAgentMap({ moment, now_s }: { moment: SharingSnapshot; now_s: number }) {
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const [selected, setSelected] = useState<string>()
+  const cell = moment.cells.find(({ name }) => name === selected)
+  return (
+    <section className={styles.agents} aria-labelledby="agents">
+      <h2 id="agents">
+        The {SHARING_AGENT_COUNT} agents at {now_s} s
+      </h2>
+      <p data-chosen={selected}>{cell ? describeAgentCell(cell) : 'Select an agent to see which framework uses it.'}</p>
+      <div ref={box} className={styles.map}>
+        {size && (
+          <AgentMap
+            cells={moment.cells}
+            identities={SHARING_FRAMEWORK_STYLES}
+            size={size}
+            selected={selected}
+            onChoose={setSelected}
+          />
+        )}
+      </div>
+    </section>
   )
 }

@@ -1,4 +1,7 @@
-import { useMemo, useState } from 'react'
+import { ArrowRight } from 'lucide-react'
+import { useEffect, useMemo, useState } from 'react'
+import { createYieldControl, ExperimentCanceledError } from '../../../../experiments/experiment.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
 import { useUrlState } from '../../../../ui/page/useUrlState.ts'
@@ -6,13 +9,34 @@ import type { LabPageProps } from '../../../lab.ts'
 import { DhtColumn } from './DhtColumn.tsx'
 import styles from './DhtComparePage.module.css'
 import { DhtCompareSettings } from './DhtCompareSettings.tsx'
-import { DhtCompareSuggestion } from './DhtCompareSuggestion.tsx'
 import { DhtCompareTables } from './DhtCompareTables.tsx'
 import { DhtCompareTimeline } from './DhtCompareTimeline.tsx'
+import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
+import { buildDhtNetworks, type DhtMeanMetrics, type DhtNetworks, measureDhtMeans } from './model/dhtNetworks.ts'
 import { compareDhtLookups } from './model/lookupComparison.ts'
 import { narrateDhtComparison } from './model/narration.ts'
-import { type DhtCompareState, formatDhtCompareUrl, parseDhtCompareUrl } from './urlState.ts'
-import { useDhtNetworks } from './useDhtNetworks.ts'
+import { type DhtCompareState, formatDhtCompareUrl, parseDhtCompareUrl, withDhtCompareNodeCount } from './urlState.ts'
+
+const MANY_NODES = 1000
+
+/** Appears after the last step, with a suggested experiment and a link to the next lesson. */
+function DhtCompareSuggestion({ place, onPlace }: { place: DhtCompareState; onPlace(place: DhtCompareState): void }) {
+  return (
+    <div className={styles.next} data-aside>
+      {place.nodes < MANY_NODES ? (
+        <Button onClick={() => onPlace(withDhtCompareNodeCount(place, MANY_NODES))}>Try 1,000 nodes</Button>
+      ) : (
+        place.fail === 0 && (
+          <Button onClick={() => onPlace({ ...place, fail: 50, step: 0 })}>Crash half of the nodes</Button>
+        )
+      )}
+      <a href={`#${DHT_DESCRIPTIONS.can.lessonPath}`}>
+        Next: Routing in CAN
+        <ArrowRight size={16} aria-hidden="true" />
+      </a>
+    </div>
+  )
+}
 
 const parseState = (rest: string): DhtCompareState => parseDhtCompareUrl(rest).place
 
@@ -73,4 +97,35 @@ export function DhtComparePage({ urlState, saveUrlState }: LabPageProps) {
       )}
     </div>
   )
+}
+
+/**
+ * Builds the five networks and then measures their means, in short time slices. Changing an argument cancels the work.
+ * `share` is the progress of the build, from 0 to 1.
+ */
+function useDhtNetworks(
+  nodes: number,
+  fail: number,
+): { field?: DhtNetworks; means?: readonly DhtMeanMetrics[]; share: number } {
+  const [done, setDone] = useState<{ field: DhtNetworks; means?: readonly DhtMeanMetrics[] }>()
+  const [share, setShare] = useState(0)
+  useEffect(() => {
+    let isCanceled = false
+    const cancelled = () => isCanceled
+    const compute = async () => {
+      const field = await buildDhtNetworks(nodes, fail, createYieldControl({ progress: setShare, cancelled }))
+      if (isCanceled) return
+      setDone({ field })
+      setShare(0)
+      const means = await measureDhtMeans(field, createYieldControl({ progress: () => {}, cancelled }))
+      if (!isCanceled) setDone({ field, means })
+    }
+    compute().catch((error: unknown) => {
+      if (!(error instanceof ExperimentCanceledError)) throw error
+    })
+    return () => {
+      isCanceled = true
+    }
+  }, [nodes, fail])
+  return { ...done, share }
 }

@@ -6,6 +6,7 @@ import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
 import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
 import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { breakEvenChart } from './breakEvenChart.ts'
 import { computeCapacityCosts } from './costs.ts'
@@ -15,11 +16,12 @@ import {
   findLoadPresetName,
   LOAD_PRESETS,
   type LoadPresetName,
+  type LoadProfile,
   timeSpanOfLoad,
 } from './loadProfiles.ts'
 import { OwnOrRentSidebar } from './OwnOrRentSidebar.tsx'
-import { OwnOrRentTables } from './OwnOrRentTables.tsx'
 import { ServiceModelStacks } from './ServiceModelStacks.tsx'
+import { CLOUD_SERVICE_MODELS, formatProviderManagedLayers, formatUserManagedLayers } from './serviceModels.ts'
 import { describeBreakEven, describeLoadProfile, describeUtilization } from './text.ts'
 import {
   formatOwnOrRentUrl,
@@ -105,5 +107,35 @@ export function OwnOrRentPage({ urlState, saveUrlState }: LabPageProps) {
       sidebar={show !== 'layers' && <OwnOrRentSidebar plan={settings} costs={costs} onChange={set} />}
       footer={!presenting && <ServiceModelStacks />}
     />
+  )
+}
+
+function OwnOrRentTables({ load, owned }: { load: LoadProfile; owned: number }) {
+  const { slot, slots } = timeSpanOfLoad(load)
+  return (
+    <>
+      <DataTable
+        caption={`Machines needed per ${slot}, with ${owned} owned`}
+        titles={['Time', 'Needed', 'Idle', 'Shortfall']}
+      >
+        {load.map((need, i) => (
+          <tr key={i}>
+            <th scope="row">{slots[i]}</th>
+            <td>{need}</td>
+            <td>{Math.max(0, owned - need)}</td>
+            <td>{Math.max(0, need - owned)}</td>
+          </tr>
+        ))}
+      </DataTable>
+      <DataTable caption="Who manages each layer?" titles={['Model', 'You', 'The provider']}>
+        {CLOUD_SERVICE_MODELS.map((service) => (
+          <tr key={service.name}>
+            <th scope="row">{service.name}</th>
+            <td>{formatUserManagedLayers(service)}</td>
+            <td>{formatProviderManagedLayers(service)}</td>
+          </tr>
+        ))}
+      </DataTable>
+    </>
   )
 }

@@ -2,8 +2,9 @@ import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { CalculatorSection, StatList } from '../../../../ui/page/CalculatorPage.tsx'
 import { breakEvenChart } from './breakEvenChart.ts'
-import { CostComparisonBars } from './CostComparisonBars.tsx'
+import styles from './CostComparisonBars.module.css'
 import type { CapacityCosts, CapacityPlan } from './costs.ts'
+import { billTotal_ct } from './costs.ts'
 import { MAX_LOAD_MACHINES, timeSpanOfLoad } from './loadProfiles.ts'
 import { describeBreakEven, describeUtilization, formatCapacityPercent, formatCentsAsDollars } from './text.ts'
 import { MAX_HOURLY_PRICE_ct } from './urlState.ts'
@@ -64,4 +65,27 @@ export function OwnOrRentSidebar({
       </CalculatorSection>
     </>
   )
+}
+
+/**
+ * Compares the costs of owning, renting and the cheapest mix. The owned part of each bar is solid, and the rented part
+ * is striped.
+ */
+function CostComparisonBars({ costs: { owned, owning, renting, cheapest, turnedAway } }: { costs: CapacityCosts }) {
+  const rows = [
+    { way: 'own', name: `Own ${owned}${turnedAway > 0 ? ' (too few)' : ''}`, bill: owning },
+    { way: 'rent', name: 'Rent all', bill: renting },
+    { way: 'both', name: `Own ${cheapest.owned}, rent the rest`, bill: cheapest },
+  ]
+  const max_ct = Math.max(1, ...rows.map(({ bill }) => billTotal_ct(bill)))
+  return rows.map(({ way, name, bill }) => (
+    <div key={way} className={styles.bill}>
+      {name}
+      <svg aria-hidden="true">
+        <rect width={`${(100 * billTotal_ct(bill)) / max_ct}%`} height="100%" fill="url(#stripes-cat-2)" />
+        <rect width={`${(100 * bill.own_ct) / max_ct}%`} height="100%" fill="var(--cat-1)" />
+      </svg>
+      <b data-value={way}>{formatCentsAsDollars(billTotal_ct(bill))}</b>
+    </div>
+  ))
 }

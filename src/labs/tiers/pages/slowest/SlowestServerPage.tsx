@@ -2,18 +2,25 @@ import { ArrowRight, Play } from 'lucide-react'
 import { useDeferredValue, useMemo } from 'react'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { formatLink } from '../../../../store/url/link.ts'
+import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import buttons from '../../../../ui/controls/Button.module.css'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
-import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
+import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
 import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
 import { useUrlState } from '../../../../ui/page/useUrlState.ts'
 import { PlainDataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
-import { slowestPageHeadline } from './headline.ts'
+import { formatSlowChance, slowestPageHeadline } from './headline.ts'
 import { SampledRequestRows } from './SampledRequestRows.tsx'
 import styles from './Slowest.module.css'
-import { SlowestServerSidebar } from './SlowestServerSidebar.tsx'
-import { isSlowReply, pickExampleRequest, sampleRequests } from './sampleRequests.ts'
+import {
+  isSlowReply,
+  pickExampleRequest,
+  type SampledRequest,
+  SLOW_REPLY_PROBABILITY,
+  sampleRequests,
+} from './sampleRequests.ts'
+import { slowChanceChart } from './slowChanceChart.ts'
 import { FAN_OUT_SLIDER_STOPS, fanOutFromUrl, formatFanOutUrl, parseSlowestPageUrl } from './urlState.ts'
 
 const pathOf = (scenario: Scenario) =>
@@ -82,5 +89,34 @@ export function SlowestServerPage({ urlState, saveUrlState }: LabPageProps) {
       }
       sidebar={<SlowestServerSidebar fanOut={fanOut} requests={requests} />}
     />
+  )
+}
+
+function SlowestServerSidebar({ fanOut, requests }: { fanOut: number; requests: readonly SampledRequest[] }) {
+  const chart = useMemo(() => slowChanceChart(fanOut), [fanOut])
+  const fastChance = 1 - SLOW_REPLY_PROBABILITY
+  return (
+    <>
+      <CalculatorSection title="Chance of a slow request" showInPresenterMode>
+        <output className={styles.value} data-value="chance">
+          {formatSlowChance(fanOut)}
+        </output>
+        <p>
+          Each reply is fast with probability {fastChance}. A request is fast only if all its replies are fast. So it is
+          slow with probability 1&nbsp;−&nbsp;{fastChance}
+          <sup>{fanOut}</sup>.
+        </p>
+      </CalculatorSection>
+      <CalculatorSection title="Slow requests in the figure">
+        <output className={styles.value} data-value="sample">
+          {requests.filter(({ isSlow }) => isSlow).length} of {requests.length}
+        </output>
+        <p>The requests are a small random sample, so their share can differ from the exact chance.</p>
+      </CalculatorSection>
+      <CalculatorSection title="More servers make more requests slow">
+        <InteractiveChart chart={chart} height={190} small />
+        <p>This effect of rare slow replies is called tail latency.</p>
+      </CalculatorSection>
+    </>
   )
 }

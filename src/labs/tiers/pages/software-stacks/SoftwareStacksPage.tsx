@@ -1,15 +1,27 @@
 import buttons from '../../../../ui/controls/Button.module.css'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
+import { typedKeys } from '../../../../ui/page/queryParser.ts'
 import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
 import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
-import { componentDependencies, componentDependsOn, equivalentComponents } from './dependencies.ts'
+import {
+  componentDependencies,
+  componentDependsOn,
+  equivalentComponents,
+  relationToSelection,
+  type StackComponentSelection,
+} from './dependencies.ts'
 import styles from './SoftwareStacks.module.css'
 import { SoftwareStacksFigure, SoftwareStacksLegend } from './SoftwareStacksFigure.tsx'
-import { SoftwareStacksTables } from './SoftwareStacksTables.tsx'
-import { BIG_DATA_COMPONENTS, type BigDataComponent } from './stackComponents.ts'
-import { formatComponentDependencies, formatComponentNames, softwareStacksHeadline } from './text.ts'
+import { BIG_DATA_COMPONENTS, BIG_DATA_STACK_NAMES, type BigDataComponent } from './stackComponents.ts'
+import {
+  COMPONENT_RELATION_LABELS,
+  formatComponentDependencies,
+  formatComponentNames,
+  softwareStacksHeadline,
+} from './text.ts'
 import { formatSoftwareStacksUrl, parseSoftwareStacksUrl, stackSelectionFromUrl } from './urlState.ts'
 
 /**
@@ -80,4 +92,32 @@ export function SoftwareStacksPage({ urlState, saveUrlState }: LabPageProps) {
       }
     />
   )
+}
+
+function SoftwareStacksTables({ place }: { place: StackComponentSelection }) {
+  return typedKeys(BIG_DATA_STACK_NAMES).map((stack) => (
+    <DataTable
+      key={stack}
+      caption={BIG_DATA_STACK_NAMES[stack]}
+      titles={['Component', 'Layer', 'Purpose', 'Depends on', 'Equivalent', 'Status', 'Lab']}
+    >
+      {BIG_DATA_COMPONENTS.filter((part) => part.stack === stack).map((part) => {
+        const relation = relationToSelection(part, place)
+        return (
+          <tr key={part.id}>
+            <th scope="row">
+              {part.name}
+              {part.isThirdParty && ' (third party)'}
+            </th>
+            <td>{part.layer}</td>
+            <td>{part.does}</td>
+            <td>{formatComponentDependencies(componentDependencies(part))}</td>
+            <td>{formatComponentNames(equivalentComponents(part))}</td>
+            <td>{relation && COMPONENT_RELATION_LABELS[relation]}</td>
+            <td>{part.labLink && <a href={`#/${part.labLink.path}`}>{part.labLink.words}</a>}</td>
+          </tr>
+        )
+      })}
+    </DataTable>
+  ))
 }

@@ -1,6 +1,19 @@
 import type { MovedKeys } from './keyPlacement.ts'
-import { MovedKeysBar } from './MovedKeysBar.tsx'
 import styles from './MovedKeysCount.module.css'
+
+const WIDTH = 120
+const HEIGHT = 10
+
+/** Draws a fraction as a bar, with a tick at the expected value. The text beside the bar gives the same numbers. */
+function MovedKeysBar({ share, expected }: { share: number; expected: number }) {
+  return (
+    <svg width={WIDTH} height={HEIGHT + 8} aria-hidden="true">
+      <rect y={4} width={WIDTH} height={HEIGHT} fill="var(--sunken)" />
+      <rect y={4} width={WIDTH * share} height={HEIGHT} fill="var(--chg)" />
+      <rect x={WIDTH * expected - 1} width={2} height={HEIGHT + 8} fill="var(--ink)" />
+    </svg>
+  )
+}
 
 /** Shows how many keys a hashing scheme moved at a join or leave, and the expected fraction, as text and as a bar. */
 export function MovedKeysCount({ moves, keys, rule }: { moves: MovedKeys | undefined; keys: number; rule: string }) {
