@@ -4,6 +4,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import type { BranchId } from '../../store/session/branchTree.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
+import { listenToWorker } from '../../store/worker/runWorkerTask.ts'
 import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from './modelCheckWorker.ts'
 
 /** The maximum number of each kind of fault that the user allows the model checker to inject. */
@@ -53,12 +54,10 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
     if (opened === undefined) return
     const { property, branch, step } = target
     worker = new Worker(new URL('./modelCheckWorker.ts', import.meta.url), { type: 'module' })
-    worker.addEventListener('message', ({ data }: MessageEvent<ModelCheckWorkerReport>) => set({ report: data }))
-    worker.addEventListener('error', (event) => {
-      event.preventDefault()
-      const why = event.message || 'Could not load the model checker. Check your connection.'
-      set({ report: { kind: 'failed', why } })
-    })
+    const showReport = (report: ModelCheckWorkerReport) => set({ report })
+    listenToWorker(worker, showReport, (message) =>
+      showReport({ kind: 'failed', why: message || 'Could not load the model checker. Check your connection.' }),
+    )
     postCommand({
       scenario: opened.tree.branch(branch).scenario,
       step,

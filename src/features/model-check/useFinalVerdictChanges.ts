@@ -1,9 +1,13 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { PropertyVerdict } from '../../engine/checker/property.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
+import { useWorkerTask } from '../../ui/hooks/useWorkerTask.ts'
 import { currentBranchScenario } from './codeMutations.ts'
 import type { FinalVerdicts } from './finalVerdicts.ts'
+import type { finalVerdictsWorkerTask } from './finalVerdictsWorker.ts'
+
+const createWorker = () => new Worker(new URL('./finalVerdictsWorker.ts', import.meta.url), { type: 'module' })
 
 /** The verdicts of one property at the end of the run, with the original code and with the modified code. */
 export type FinalVerdictChange = Readonly<Record<keyof FinalVerdicts, PropertyVerdict>>
@@ -18,20 +22,10 @@ export function useFinalVerdictChanges(
   const shown = opened && currentBranchScenario(opened)
   const scenario = shown?.without === undefined && shown?.instead === undefined ? undefined : shown
   const [known, setKnown] = useState<{ readonly of: Scenario; readonly ends: FinalVerdicts }>()
-  useEffect(() => {
-    if (scenario === undefined) return
-    const worker = new Worker(new URL('./finalVerdictsWorker.ts', import.meta.url), {
-      type: 'module',
-    })
-    worker.addEventListener('message', ({ data }: MessageEvent<FinalVerdicts>) => {
-      worker.terminate()
-      setKnown({ of: scenario, ends: data })
-    })
-    // If the worker fails, only the comparison is missing. The invariants are still shown.
-    worker.addEventListener('error', (event) => event.preventDefault())
-    worker.postMessage(scenario)
-    return () => worker.terminate()
-  }, [scenario])
+  // If the worker fails, only the comparison is missing. The invariants are still shown.
+  useWorkerTask<typeof finalVerdictsWorkerTask>(createWorker, scenario, {
+    onResult: (ends) => setKnown(scenario && { of: scenario, ends }),
+  })
   if (known === undefined || known.of !== scenario) return undefined
   const { written, changed } = known.ends
   return written.map((verdict, i) => {

@@ -1,6 +1,7 @@
-import { useEffect, useState } from 'react'
+import { useMemo, useState } from 'react'
 import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
-import type { ReorderingSummary, WhatIfReport, WhatIfRequest } from './simulateOrders.ts'
+import { useWorkerTask } from '../../ui/hooks/useWorkerTask.ts'
+import type { ReorderingSummary, simulateDeliveryOrders, WhatIfReport, WhatIfRequest } from './simulateOrders.ts'
 
 /** The progress and results of simulating all delivery orders after a step. */
 export interface WhatIfSimulation {
@@ -14,27 +15,21 @@ export interface WhatIfSimulation {
 
 const INITIAL_SIMULATION: WhatIfSimulation = { reordering: undefined, results: [], state: 'working' }
 
+const createWorker = () => new Worker(new URL('./whatIfWorker.ts', import.meta.url), { type: 'module' })
+
 /** Simulates all delivery orders in a worker. Stops the worker when the component unmounts. */
 export function useWhatIfSimulation({
   scenario,
   step,
 }: WhatIfRequest): WhatIfSimulation & { readonly cancel: () => void } {
   const [simulation, setSimulation] = useState(INITIAL_SIMULATION)
-  const isOver = simulation.state !== 'working'
-  useEffect(() => {
-    if (isOver) return
-    const worker = new Worker(new URL('./whatIfWorker.ts', import.meta.url), { type: 'module' })
-    worker.addEventListener('message', ({ data }: MessageEvent<WhatIfReport>) =>
-      setSimulation((before) => withReport(before, data)),
-    )
-    worker.addEventListener('error', (event) => {
-      event.preventDefault()
-      const why = event.message || 'the simulator did not load. Check your connection'
-      setSimulation((before) => withReport(before, { kind: 'failed', why }))
-    })
-    worker.postMessage({ scenario, step } satisfies WhatIfRequest)
-    return () => worker.terminate()
-  }, [scenario, step, isOver])
+  const request = useMemo(() => ({ scenario, step }), [scenario, step])
+  const addReport = (report: WhatIfReport) => setSimulation((before) => withReport(before, report))
+  useWorkerTask<typeof simulateDeliveryOrders>(createWorker, simulation.state === 'working' ? request : undefined, {
+    onProgress: addReport,
+    onError: (message) =>
+      addReport({ kind: 'failed', why: message || 'the simulator did not load. Check your connection' }),
+  })
   return { ...simulation, cancel: () => setSimulation({ ...simulation, state: 'cancelled' }) }
 }
 

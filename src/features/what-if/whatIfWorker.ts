@@ -1,9 +1,4 @@
-import { simulateDeliveryOrders, type WhatIfReport, type WhatIfRequest } from './simulateOrders.ts'
+import { serveWorkerTask } from '../../store/worker/serveWorkerTask.ts'
+import { simulateDeliveryOrders } from './simulateOrders.ts'
 
-/** This worker receives one request and simulates all delivery orders for it. */
-self.addEventListener(
-  'message',
-  ({ data }: MessageEvent<WhatIfRequest>) =>
-    void simulateDeliveryOrders(data, (report: WhatIfReport) => self.postMessage(report)),
-  { once: true },
-)
+serveWorkerTask(simulateDeliveryOrders)

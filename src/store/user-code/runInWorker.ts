@@ -1,5 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { useNotices } from '../notices.ts'
+import { runWorkerTask } from '../worker/runWorkerTask.ts'
+import type { userFunctionsWorkerTask } from './worker.ts'
 
 /** A worker that finishes sooner needs no notice. */
 const NOTICE_DELAY_ms = 700
@@ -36,14 +38,13 @@ export async function runUserFunctionsInWorker(scenario: Scenario, controller: A
   try {
     return await new Promise((resolve, reject) => {
       controller.signal.addEventListener('abort', () => resolve(undefined))
-      worker.addEventListener('message', ({ data }) => resolve(data))
-      worker.addEventListener('error', (event) => {
-        event.preventDefault()
-        // A script that could not be loaded gives a plain Event.
-        if (event instanceof ErrorEvent) reject(new Error(`Could not run the job’s functions: ${event.message}`))
-        else resolve(undefined)
+      runWorkerTask<typeof userFunctionsWorkerTask>(worker, scenario, {
+        onResult: resolve,
+        onError: (message) =>
+          message === undefined
+            ? resolve(undefined)
+            : reject(new Error(`Could not run the job’s functions: ${message}`)),
       })
-      worker.postMessage(scenario)
     })
   } finally {
     worker.terminate()

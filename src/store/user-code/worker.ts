@@ -2,8 +2,10 @@ import { simulate } from '../../engine/run/simulation.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
+import { serveWorkerTask } from '../worker/serveWorkerTask.ts'
 
-async function precompute(scenario: Scenario): Promise<unknown> {
+/** Returns the results of a scenario's user functions. */
+export async function userFunctionsWorkerTask(scenario: Scenario): Promise<unknown> {
   await prepareScenario(scenario, { now: () => performance.now() })
   const protocol = getLoadedProtocol(scenario.lab)
   // A disabled or mutated line can pass other inputs to the functions, which only the run itself reveals.
@@ -12,12 +14,4 @@ async function precompute(scenario: Scenario): Promise<unknown> {
   return protocol.format.userCode?.precompute(scenario)
 }
 
-// Receives one scenario and replies with the results of its user functions.
-self.addEventListener(
-  'message',
-  ({ data }: MessageEvent<Scenario>) =>
-    void precompute(data)
-      .then((results) => self.postMessage(results))
-      .catch(reportError),
-  { once: true },
-)
+serveWorkerTask(userFunctionsWorkerTask)

@@ -10,7 +10,8 @@ import {
 import { validateCliParameters } from '../../../src/experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
 import { sweepCurves, sweepPoints, validateSweepPoints } from '../../../src/experiments/sweeps.ts'
-import { startExperimentWorker } from '../../../src/experiments/workerClient.ts'
+import { startExperimentWorker } from '../../../src/labs/startExperimentWorker.ts'
+import type { WorkerTaskMessage } from '../../../src/store/worker/serveWorkerTask.ts'
 import { COIN_VALUES, coinExperiment, coinResult } from '../../support/coin.ts'
 
 const sweep = coinExperiment.sweeps?.[0] as ParameterSweep
@@ -75,8 +76,8 @@ describe('the worker of a job', () => {
     terminate() {
       this.ended = true
     }
-    say(report: ExperimentJobReport) {
-      this.dispatchEvent(new MessageEvent('message', { data: report }))
+    say(data: WorkerTaskMessage<undefined, ExperimentJobReport>) {
+      this.dispatchEvent(new MessageEvent('message', { data }))
     }
   }
   const job: ExperimentJob = { experiment: coinExperiment.name, points: [COIN_VALUES] }
@@ -91,9 +92,10 @@ describe('the worker of a job', () => {
   test('receives the job, forwards its reports, and terminates after the last report', () => {
     const { reports, worker } = start()
     expect(worker.sent).toEqual([job])
-    worker.say({ kind: 'progress', share: 0.25 })
+    worker.say({ progress: { kind: 'progress', share: 0.25 } })
     expect(worker.ended).toBe(false)
-    worker.say({ kind: 'done' })
+    worker.say({ progress: { kind: 'done' } })
+    worker.say({ result: undefined })
     expect([worker.ended, reports.map(({ kind }) => kind)]).toEqual([true, ['progress', 'done']])
   })
 

@@ -3,7 +3,7 @@ import { canonicalText } from '../../../engine/text/canonical.ts'
 import type { Experiment, ExperimentResult, ParameterValues } from '../../../experiments/experiment.ts'
 import { defaultParameterValues } from '../../../experiments/parameterValues.ts'
 import { sweepPoints } from '../../../experiments/sweeps.ts'
-import { startExperimentWorker } from '../../../experiments/workerClient.ts'
+import { startExperimentWorker } from '../../startExperimentWorker.ts'
 
 /** One run or sweep that was started on the page, with its results. */
 export interface ExperimentRunEntry {

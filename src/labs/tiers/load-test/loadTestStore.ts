@@ -3,7 +3,9 @@ import { create } from 'zustand'
 import type { TiersLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
 import { CompareSideContext, type CompareSideName } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
+import { runWorkerTask } from '../../../store/worker/runWorkerTask.ts'
 import { type LoadTestProgress, runLoadTestsInSlices } from './runLoadTests.ts'
+import type { loadTestWorkerTask } from './worker.ts'
 
 /** Identifies a set of load tests: for the open run, for the published examples, or for one side of a comparison. */
 export type LoadTestSlot = 'own' | 'published' | CompareSideName
@@ -31,7 +33,7 @@ export function startLoadTests(slot: LoadTestSlot, loadTests: readonly TiersLoad
   useLoadTests.setState({ [slot]: { state: 'playing', tallies: [] } })
   const timer = setTimeout(() => {
     if (isEmbedded) runOnMainThread(slot, runLoadTestsInSlices(loadTests, SLICE_ms))
-    else startWorker(slot).postMessage(loadTests)
+    else runInWorker(slot, loadTests)
   }, DEBOUNCE_ms)
   cancelCallbacks.set(slot, () => clearTimeout(timer))
 }
@@ -45,18 +47,13 @@ function runOnMainThread(slot: LoadTestSlot, updates: Iterator<LoadTestProgress,
   cancelCallbacks.set(slot, () => clearTimeout(timer))
 }
 
-function startWorker(slot: LoadTestSlot): Worker {
+function runInWorker(slot: LoadTestSlot, loadTests: readonly TiersLoadTestConfig[]): void {
   const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
-  cancelCallbacks.set(slot, () => worker.terminate())
-  worker.addEventListener('message', ({ data }: MessageEvent<LoadTestProgress>) => {
-    useLoadTests.setState({ [slot]: data })
-    if (data.state === 'done') worker.terminate()
+  const cancel = runWorkerTask<typeof loadTestWorkerTask>(worker, loadTests, {
+    onProgress: (progress) => useLoadTests.setState({ [slot]: progress }),
+    onError: () => stopLoadTests(slot, 'failed'),
   })
-  worker.addEventListener('error', (event) => {
-    event.preventDefault()
-    stopLoadTests(slot, 'failed')
-  })
-  return worker
+  cancelCallbacks.set(slot, cancel)
 }
 
 /** Stops the load tests and keeps their results so far. */

@@ -24,7 +24,7 @@ import { experimentPage as ui } from '../../locators/experiments.ts'
 const jobs = vi.hoisted(
   () => [] as { job: ExperimentJob; report: (report: ExperimentJobReport) => void; ended: boolean }[],
 )
-vi.mock('../../../../src/experiments/workerClient.ts', () => ({
+vi.mock('../../../../src/labs/startExperimentWorker.ts', () => ({
   startInWorker: (job: ExperimentJob, report: (report: ExperimentJobReport) => void) => {
     const started = { job, report, ended: false }
     jobs.push(started)

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { ExperimentResult } from '../../../../experiments/experiment.ts'
-import { startExperimentWorker } from '../../../../experiments/workerClient.ts'
+import { startExperimentWorker } from '../../../startExperimentWorker.ts'
 import type { QuorumSystemParameters } from './metrics.ts'
 
 export const SIMULATED_QUORUM_PAIRS = 100_000

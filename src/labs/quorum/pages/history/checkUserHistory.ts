@@ -15,9 +15,6 @@ export type HistoryTextResult =
   /** The history is invalid. `lines` holds the first validation errors, and `more` counts the others. */
   | { readonly kind: 'refused'; readonly lines: readonly string[]; readonly more: number }
 
-/** A message from the worker that checks a history. */
-export type HistoryWorkerMessage = HistoryTextResult | { readonly kind: 'progress'; readonly share: number }
-
 /** Further validation errors are shown only as a count. */
 const MAX_ERRORS = 12
 

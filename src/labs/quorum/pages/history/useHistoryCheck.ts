@@ -1,5 +1,6 @@
-import { useEffect, useState } from 'react'
-import type { HistoryCheckRequest, HistoryTextResult, HistoryWorkerMessage } from './checkUserHistory.ts'
+import { useMemo, useState } from 'react'
+import { useWorkerTask } from '../../../../ui/hooks/useWorkerTask.ts'
+import type { checkUserHistory, HistoryCheckRequest, HistoryTextResult } from './checkUserHistory.ts'
 
 export type HistoryCheckState =
   | HistoryTextResult
@@ -8,33 +9,21 @@ export type HistoryCheckState =
   | { readonly kind: 'failed'; readonly why: string }
 
 const INITIAL_STATE: HistoryCheckState = { kind: 'working', share: 0 }
+const LOAD_ERROR = 'The checker could not be loaded. Check your network connection'
+
+const createWorker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
 
 /** Checks a history in a worker, so that the page stays responsive even for a large history. */
-export function useHistoryCheck({ text, initial }: HistoryCheckRequest): {
-  readonly checkState: HistoryCheckState
-  readonly cancel: () => void
-  readonly retry: () => void
-} {
+export function useHistoryCheck({ text, initial }: HistoryCheckRequest) {
   const [checkState, setCheckState] = useState(INITIAL_STATE)
   const [attempt, setAttempt] = useState(1)
-  const isWanted = checkState.kind !== 'cancelled'
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another attempt is another thread.
-  useEffect(() => {
-    if (!isWanted) return
-    const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
-    worker.addEventListener('message', ({ data }: MessageEvent<HistoryWorkerMessage>) => {
-      setCheckState(data.kind === 'progress' ? { kind: 'working', share: data.share } : data)
-    })
-    worker.addEventListener('error', (event) => {
-      event.preventDefault()
-      setCheckState({
-        kind: 'failed',
-        why: event.message || 'The checker could not be loaded. Check your network connection',
-      })
-    })
-    worker.postMessage({ text, initial } satisfies HistoryCheckRequest)
-    return () => worker.terminate()
-  }, [text, initial, attempt, isWanted])
+  // Each attempt is a new request, which starts a new worker.
+  const request = useMemo(() => ({ text, initial, attempt }), [text, initial, attempt])
+  useWorkerTask<typeof checkUserHistory>(createWorker, checkState.kind === 'cancelled' ? undefined : request, {
+    onProgress: (share) => setCheckState({ kind: 'working', share }),
+    onResult: setCheckState,
+    onError: (message) => setCheckState({ kind: 'failed', why: message || LOAD_ERROR }),
+  })
   return {
     checkState,
     cancel: () => setCheckState({ kind: 'cancelled' }),

@@ -1,8 +1,12 @@
-import { useEffect, useState } from 'react'
+import { useMemo, useState } from 'react'
+import { useWorkerTask } from '../../../../ui/hooks/useWorkerTask.ts'
 import type { WarsPlotCurves, WarsPlotRequest } from './curves.ts'
+import type { warsCurvesWorkerTask } from './worker.ts'
 
 /** Waits briefly, because the user may still be moving a slider. */
 const DEBOUNCE_ms = 120
+
+const createWorker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
 
 /** The simulated curves, with the request that produced them. */
 export interface WarsPlotResult {
@@ -17,27 +21,9 @@ export interface WarsPlotResult {
 export function useWarsCurves(request: WarsPlotRequest): WarsPlotResult | undefined {
   const [result, setResult] = useState<WarsPlotResult>()
   const key = JSON.stringify(request)
-  useEffect(() => {
-    const wanted = JSON.parse(key) as WarsPlotRequest
-    let worker: Worker | undefined
-    const end = () => worker?.terminate()
-    const timer = setTimeout(() => {
-      worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
-      worker.addEventListener('message', ({ data }: MessageEvent<WarsPlotCurves>) => {
-        end()
-        setResult({ asked: wanted, curves: data })
-      })
-      // If the worker fails, the charts stay empty. The rest of the page does not depend on them.
-      worker.addEventListener('error', (event) => {
-        event.preventDefault()
-        end()
-      })
-      worker.postMessage(wanted)
-    }, DEBOUNCE_ms)
-    return () => {
-      clearTimeout(timer)
-      end()
-    }
-  }, [key])
+  const asked = useMemo(() => JSON.parse(key) as WarsPlotRequest, [key])
+  const onResult = (curves: WarsPlotCurves) => setResult({ asked, curves })
+  // If the worker fails, the charts stay empty. The rest of the page does not depend on them.
+  useWorkerTask<typeof warsCurvesWorkerTask>(createWorker, asked, { onResult }, DEBOUNCE_ms)
   return result
 }

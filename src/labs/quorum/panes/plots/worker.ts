@@ -1,9 +1,7 @@
+import { serveWorkerTask } from '../../../../store/worker/serveWorkerTask.ts'
 import { simulateWarsCurves, WARS_PLOT_TRIALS, type WarsPlotRequest } from './curves.ts'
 
-/** The worker for one pair of charts. It receives one request and replies with the curves. */
-self.addEventListener(
-  'message',
-  ({ data }: MessageEvent<WarsPlotRequest>) =>
-    void simulateWarsCurves(data, WARS_PLOT_TRIALS).then((curves) => self.postMessage(curves)),
-  { once: true },
-)
+/** Simulates the curves for one pair of charts. */
+export const warsCurvesWorkerTask = (request: WarsPlotRequest) => simulateWarsCurves(request, WARS_PLOT_TRIALS)
+
+serveWorkerTask(warsCurvesWorkerTask)

@@ -7,6 +7,7 @@ import {
   type WordCountTask,
   WorkerRequestQueue,
 } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
+import { listenToWorker } from '../../../../../store/worker/runWorkerTask.ts'
 import type { CountableText } from './openText.ts'
 import type { WordCountPageTask } from './wordCountWorker.ts'
 import { type ChunkSearchResult, searchTextForWord, type WordSearchQuery, type WordSearchResult } from './wordSearch.ts'
@@ -35,11 +36,12 @@ export class WordCountWorkerPool {
       const thread = new WorkerRequestQueue<WordCountPageTask, unknown>((task) =>
         worker.postMessage(task, 'piece' in task ? transferablesOfCountTask(task) : []),
       )
-      worker.addEventListener('message', ({ data }: MessageEvent<unknown>) => thread.onReply(data))
-      worker.addEventListener('error', (event) => {
-        event.preventDefault()
-        thread.onError(new Error(event.message || 'The word counter could not be loaded. Check your connection.'))
-      })
+      listenToWorker(
+        worker,
+        (reply) => thread.onReply(reply),
+        (message) =>
+          thread.onError(new Error(message || 'The word counter could not be loaded. Check your connection.')),
+      )
       return thread
     })
   }

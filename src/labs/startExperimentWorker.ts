@@ -1,0 +1,22 @@
+import type { ExperimentJob, ExperimentJobReport } from '../experiments/experimentJob.ts'
+import { runWorkerTask } from '../store/worker/runWorkerTask.ts'
+import type { experimentWorkerTask } from './experimentWorker.ts'
+
+const LOAD_ERROR = 'The code that runs experiments could not be loaded. Check your connection'
+
+/**
+ * Runs a job in its own web worker, so that the page stays responsive.
+ *
+ * @returns a function that cancels the job immediately. Nothing is reported after that.
+ */
+export function startExperimentWorker(job: ExperimentJob, report: (report: ExperimentJobReport) => void): () => void {
+  const worker = new Worker(new URL('./experimentWorker.ts', import.meta.url), { type: 'module' })
+  worker.addEventListener('messageerror', () => {
+    worker.terminate()
+    report({ kind: 'failed', why: 'The result of the experiment could not be read' })
+  })
+  return runWorkerTask<typeof experimentWorkerTask>(worker, job, {
+    onProgress: report,
+    onError: (message) => report({ kind: 'failed', why: message || LOAD_ERROR }),
+  })
+}

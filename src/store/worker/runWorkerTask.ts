@@ -1,0 +1,58 @@
+import type { WorkerTaskMessage } from './serveWorkerTask.ts'
+
+/** The function that a worker passes to `serveWorkerTask`. The page imports only its type. */
+export type WorkerTask = (request: never, reportProgress: (progress: unknown) => void) => unknown
+
+type ResultOf<Task extends WorkerTask> = Awaited<ReturnType<Task>>
+type ProgressOf<Task extends WorkerTask> = Parameters<Task>[1] extends (progress: infer P) => void ? P : never
+
+export interface WorkerTaskListeners<Task extends WorkerTask> {
+  onProgress?(progress: ProgressOf<Task>): void
+  onResult?(result: ResultOf<Task>): void
+  /** `message` is undefined if the worker's script could not be loaded. */
+  onError?(message: string | undefined): void
+}
+
+/**
+ * Sends one request to a worker that calls `serveWorkerTask`, and terminates the worker after its result or error. The
+ * caller creates the worker, because Vite bundles a worker only where its URL is written in the constructor call.
+ *
+ * @returns a function that cancels the task by terminating the worker. Unlike a message, this also stops a busy worker.
+ */
+export function runWorkerTask<Task extends WorkerTask>(
+  worker: Worker,
+  request: Parameters<Task>[0],
+  { onProgress, onResult, onError }: WorkerTaskListeners<Task>,
+): () => void {
+  listenToWorker<WorkerTaskMessage<ResultOf<Task>, ProgressOf<Task>>>(
+    worker,
+    (message) => {
+      if ('progress' in message) return onProgress?.(message.progress)
+      worker.terminate()
+      onResult?.(message.result)
+    },
+    (message) => {
+      worker.terminate()
+      onError?.(message)
+    },
+  )
+  worker.postMessage(request)
+  return () => worker.terminate()
+}
+
+/**
+ * Receives the messages and errors of a worker. Use it directly for a worker that takes more than one request.
+ *
+ * @param onError receives undefined if the worker's script could not be loaded.
+ */
+export function listenToWorker<Message>(
+  worker: Worker,
+  onMessage: (message: Message) => void,
+  onError: (message: string | undefined) => void,
+): void {
+  worker.addEventListener('message', ({ data }) => onMessage(data))
+  worker.addEventListener('error', (event) => {
+    event.preventDefault()
+    onError(event.message)
+  })
+}
