@@ -1,11 +1,13 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
+import { connectStores } from '../store/connectStores.ts'
 import { App } from './App.tsx'
 import './styles/tokens.css'
 import './styles/base.css'
 
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no element #root')
+connectStores()
 createRoot(root).render(
   <StrictMode>
     <App />

@@ -37,7 +37,3 @@ export function startDrag(item: DraggableItem, gesture?: DragGesture): void {
 export function cancelDrag(): void {
   if (useDragStore.getState().item !== undefined) useDragStore.setState(EMPTY)
 }
-
-useSession.subscribe(({ opened }, before) => {
-  if (opened?.frame !== before.opened?.frame) cancelDrag()
-})

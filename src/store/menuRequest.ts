@@ -1,7 +1,6 @@
 import { create } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
-import { useSession } from './session/session.ts'
 
 /**
  * A menu that the "Try it" pane opens for the user. With `nodes`, the menu opens on the first node that the figure
@@ -18,8 +17,3 @@ export const useMenuRequest = create<{ readonly request: MenuRequest | undefined
 }))
 
 export const requestMenu = (request: MenuRequest | undefined): void => useMenuRequest.setState({ request })
-
-// A request refers to one step.
-useSession.subscribe(({ opened }, before) => {
-  if (opened?.frame !== before.opened?.frame) requestMenu(undefined)
-})

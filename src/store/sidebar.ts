@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { PaneId } from './paneId.ts'
-import { useSession } from './session/session.ts'
+import type { OpenRun } from './session/openRun.ts'
 
 export type SidebarTab = 'step' | 'invariants' | 'try'
 
@@ -26,10 +26,10 @@ export const useSidebar = create<Sidebar>()((set) => ({
   reveal: (pane) => set({ pane, tab: sidebarTabOf(pane) }),
 }))
 
-useSession.subscribe(({ opened }, { opened: before }) => {
+/** Each lab opens on its lesson, not on the tab that was last used in another lab. */
+export function resetSidebarForNewLesson(opened: OpenRun | undefined, before: OpenRun | undefined): void {
   const name = opened?.source.builtIn
   const isOtherLesson = name !== undefined && name !== before?.source.builtIn
-  // Each lab opens on its lesson, not on the tab that was last used in another lab.
   if (opened?.scenario.lab !== before?.scenario.lab || (isOtherLesson && useSidebar.getState().tab === 'try'))
     useSidebar.setState(INITIAL)
-})
+}

@@ -3,8 +3,8 @@ import { createStore } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address, Sentence } from '../engine/kernel/role.ts'
 import type { LayerLens } from './layerLens.ts'
-import { createOverridableStore } from './overridableStore.ts'
 import type { PaneId } from './paneId.ts'
+import { type RunStore, useRunStore } from './runStore.ts'
 
 /** A page without a timeline that is shown instead of the open run: the home page, a lecture, or a page of a lab. */
 export type PageRoute =
@@ -21,7 +21,7 @@ export type PageRoute =
     }
 
 /** The UI state: selections, modes and the current page. This state is not part of the run. */
-interface View {
+export interface ViewState {
   /** The node in the inspector. Undefined means the node of the current event. */
   readonly selected: Address | undefined
   /** The message under the mouse pointer. Both the stage and the timeline highlight it. */
@@ -59,33 +59,42 @@ interface View {
 
 const NONE: ReadonlySet<MessageId> = new Set()
 
-const view = createStore<View>()((set) => ({
-  selected: undefined,
-  hoveredMessage: undefined,
-  markedMessages: NONE,
-  presenting: false,
-  predicting: false,
-  posedQuestion: undefined,
-  page: undefined,
-  lens: undefined,
-  pane: undefined,
-  narrationOverride: undefined,
-  followedWord: undefined,
-  layers: {},
-  select: (selected) => set({ selected }),
-  hoverMessage: (hoveredMessage) => set({ hoveredMessage }),
-  markMessages: (ids) => set({ markedMessages: ids.length === 0 ? NONE : new Set(ids) }),
-  present: (presenting) => set({ presenting }),
-  predict: (predicting) => set({ predicting }),
-  showPane: (pane) => set({ pane }),
-  overrideNarration: (said) => set({ narrationOverride: said }),
-  // Stay in presenter mode for lab pages, because a lecture stop can be such a page.
-  showPage: (page) => set(page && page.kind !== 'lab' ? { page, presenting: false } : { page }),
-  followWord: (followed) => set({ followedWord: followed }),
-  setLayer: (name, on) => set(({ layers }) => ({ layers: { ...layers, [name]: on } })),
-}))
+/** Creates the view store of one open run. */
+export const createViewStore = (initial?: Partial<ViewState>) =>
+  createStore<ViewState>()((set) => ({
+    selected: undefined,
+    hoveredMessage: undefined,
+    markedMessages: NONE,
+    presenting: false,
+    predicting: false,
+    posedQuestion: undefined,
+    page: undefined,
+    lens: undefined,
+    pane: undefined,
+    narrationOverride: undefined,
+    followedWord: undefined,
+    layers: {},
+    select: (selected) => set({ selected }),
+    hoverMessage: (hoveredMessage) => set({ hoveredMessage }),
+    markMessages: (ids) => set({ markedMessages: ids.length === 0 ? NONE : new Set(ids) }),
+    present: (presenting) => set({ presenting }),
+    predict: (predicting) => set({ predicting }),
+    showPane: (pane) => set({ pane }),
+    overrideNarration: (said) => set({ narrationOverride: said }),
+    // Stay in presenter mode for lab pages, because a lecture stop can be such a page.
+    showPage: (page) => set(page && page.kind !== 'lab' ? { page, presenting: false } : { page }),
+    followWord: (followed) => set({ followedWord: followed }),
+    setLayer: (name, on) => set(({ layers }) => ({ layers: { ...layers, [name]: on } })),
+    ...initial,
+  }))
 
-/** Provides a different view state to the components below it. */
-export const ViewOverride = createContext<Partial<View> | undefined>(undefined)
+/** The view of the main run. It also holds the current page. */
+export const mainView = createViewStore()
 
-export const useView = createOverridableStore(view, ViewOverride)
+export const ViewStoreContext = createContext<RunStore<ViewState>>(mainView)
+
+/** Selects from the view of the run that the component belongs to. `useView.getState()` reads the main run's view. */
+export const useView = Object.assign(
+  <Selected>(select: (view: ViewState) => Selected) => useRunStore(ViewStoreContext, select),
+  mainView,
+)

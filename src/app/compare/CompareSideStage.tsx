@@ -4,7 +4,7 @@ import type { LabViews } from '../../labs/lab.ts'
 import { frameCaption, openingCaption } from '../../scene/caption.ts'
 import type { CompareSideName } from '../../store/compareSide.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
-import { useView, ViewOverride } from '../../store/view.ts'
+import { createViewStore, ViewStoreContext } from '../../store/view.ts'
 import { StaticNarration } from '../../ui/narration/Narration.tsx'
 import { LaneSourceContext, useNodeChipStyle } from '../../ui/narration/useNodeChipStyle.ts'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
@@ -22,14 +22,11 @@ interface Props {
 
 /** The narration and figure of one side. The figure has no buttons, as in presenter mode. */
 export function CompareSideStage({ name, views, opened, waits, marked }: Props) {
-  const view = useMemo(
-    () => ({ ...useView.getInitialState(), presenting: true, layers: views.compareView?.layers ?? {} }),
-    [views],
-  )
+  const view = useMemo(() => createViewStore({ presenting: true, layers: views.compareView?.layers ?? {} }), [views])
   const stage = useRef<HTMLDivElement>(null)
   const boxes = useNodeBoxes(stage, marked)
   return (
-    <ViewOverride value={view}>
+    <ViewStoreContext value={view}>
       <LaneSourceContext value={views}>
         <SideNarration name={name} opened={opened} waits={waits} />
         <div className={styles.figure}>
@@ -44,7 +41,7 @@ export function CompareSideStage({ name, views, opened, waits, marked }: Props) 
           ))}
         </div>
       </LaneSourceContext>
-    </ViewOverride>
+    </ViewStoreContext>
   )
 }
 

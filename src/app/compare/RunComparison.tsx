@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { COMPARE_SIDES, CompareSideContext } from '../../store/compareSide.ts'
-import { SessionOverride } from '../../store/session/session.ts'
+import { createSessionStore, SessionStoreContext } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import styles from './CompareRunsPage.module.css'
 import { CompareSideHeader } from './CompareSideHeader.tsx'
@@ -26,33 +26,28 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
   const pairing = useMemo(() => pairRuns(sides), [sides])
   const { alignment } = pairing
   const position = Math.min(alignment.length, requestedPosition ?? alignment.positionOf(1, sides[1].opened.cursor))
-  const sessions = useMemo(
+  const runs = useMemo(
     () =>
       mapBothSides(sides, ({ opened }, i) => {
         const cursor = alignment.cursorAt(i, position)
-        return { opened: { ...opened, cursor, frame: opened.recording.frame(cursor, revealsFuture) } }
+        return { ...opened, cursor, frame: opened.recording.frame(cursor, revealsFuture) }
       }),
     [sides, alignment, position, revealsFuture],
   )
-  const differences = useMemo(
-    () =>
-      diffFrames(
-        sides,
-        mapBothSides(sessions, ({ opened }) => opened.frame),
-      ),
-    [sides, sessions],
-  )
+  // The URL owns the position. New stores for each position keep both sides in the same render as the timeline.
+  const sessions = useMemo(() => mapBothSides(runs, createSessionStore), [runs])
+  const differences = useMemo(() => diffFrames(sides, [runs[0].frame, runs[1].frame]), [sides, runs])
   return (
     <div className={styles.comparison} data-position={position}>
       {mapBothSides(sides, (side, i) => (
-        <SessionOverride key={i} value={sessions[i]}>
-          <section className={styles.side} aria-label={`Run ${COMPARE_SIDES[i]}`} data-step={sessions[i].opened.cursor}>
+        <SessionStoreContext key={i} value={sessions[i]}>
+          <section className={styles.side} aria-label={`Run ${COMPARE_SIDES[i]}`} data-step={runs[i].cursor}>
             <CompareSideContext value={COMPARE_SIDES[i]}>
               <CompareSideHeader
                 name={COMPARE_SIDES[i]}
                 side={side}
                 other={sides[i === 0 ? 1 : 0]}
-                opened={sessions[i].opened}
+                opened={runs[i]}
                 waits={alignment.isWaitingAt(i, position)}
                 onChoose={(path) => {
                   onSeek(position)
@@ -62,13 +57,13 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
               <CompareSideStage
                 name={COMPARE_SIDES[i]}
                 views={side.views}
-                opened={sessions[i].opened}
+                opened={runs[i]}
                 waits={alignment.isWaitingAt(i, position)}
                 marked={differences.nodes}
               />
             </CompareSideContext>
           </section>
-        </SessionOverride>
+        </SessionStoreContext>
       ))}
       <DifferenceTable
         differences={differences}

@@ -1,5 +1,6 @@
 import { DropdownMenu } from 'radix-ui'
-import { useSession } from '../../store/session/session.ts'
+import { useStore } from 'zustand'
+import { mainSession } from '../../store/session/session.ts'
 import { undoSnapshots } from '../../store/session/undoHistory.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { BranchMenuItems } from '../../ui/timeline/controls/BranchMenuItems.tsx'
@@ -16,7 +17,7 @@ export function CompareRunMenuItems({
   other: CompareSide
   onChoose(path: string | undefined): void
 }) {
-  const undoHistory = useSession((session) => session.undoHistory)
+  const undoHistory = useStore(mainSession, (session) => session.undoHistory)
   const branched = [side.opened, other.opened].find(({ tree }) => tree.branches.length > 1)
   const edited = undoSnapshots(undoHistory).filter(
     ({ source, tree }) => source.builtIn === undefined && tree.branches.length === 1,

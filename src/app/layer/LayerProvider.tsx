@@ -1,18 +1,25 @@
 import { type ReactNode, useMemo } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { LayerLens } from '../../store/layerLens.ts'
+import { deriveRunStore } from '../../store/runStore.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { SessionOverride, useSession } from '../../store/session/session.ts'
+import { mainSession, SessionStoreContext, useSession } from '../../store/session/session.ts'
 import { StackLayerContext } from '../../ui/stage/stackLayerContext.ts'
 
-/** Makes its children see only one layer of the session's run. Without a `lens`, they see the whole run. */
+/** Gives its children a session that holds one layer of the main run. Without a `lens`, they see the whole run. */
 export function LayerProvider({ lens, children }: { lens: LayerLens | undefined; children: ReactNode }) {
+  const layerSession = useMemo(
+    () =>
+      lens
+        ? deriveRunStore(mainSession, (whole) => ({ ...whole, opened: whole.opened && lens.project(whole.opened) }))
+        : mainSession,
+    [lens],
+  )
   const wholeRun = useSession((session) => session.opened)
   const layerContext = useMemo(
     () =>
       lens &&
       wholeRun && {
-        session: { opened: lens.project(wholeRun) },
         menuOf: (node: Address) =>
           lens.actionsAt(node, wholeRun).map(({ label, action, steps }) => ({
             label,
@@ -23,8 +30,8 @@ export function LayerProvider({ lens, children }: { lens: LayerLens | undefined;
     [lens, wholeRun],
   )
   return (
-    <SessionOverride value={layerContext?.session}>
+    <SessionStoreContext value={layerSession}>
       <StackLayerContext value={layerContext}>{children}</StackLayerContext>
-    </SessionOverride>
+    </SessionStoreContext>
   )
 }

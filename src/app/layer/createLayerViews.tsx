@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
 import type { LayerLens } from '../../store/layerLens.ts'
-import { SessionOverride } from '../../store/session/session.ts'
-import { useView, ViewOverride } from '../../store/view.ts'
+import { deriveRunStore } from '../../store/runStore.ts'
+import { mainSession, SessionStoreContext } from '../../store/session/session.ts'
+import { mainView, ViewStoreContext } from '../../store/view.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
 import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
 
@@ -12,15 +13,17 @@ import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
  */
 export function createLayerViews(lens: LayerLens, layerLabViews: LabViews, wholeRunViews: LabViews) {
   const source = { ...wholeRunViews, glossary: { ...wholeRunViews.glossary, ...layerLabViews.glossary } }
+  const wholeRunView = deriveRunStore(mainView, (view) =>
+    view.selected === undefined ? view : { ...view, selected: lens.part.toGlobal(view.selected) },
+  )
 
   function Whole({ children }: { children: ReactNode }) {
-    const selected = useView((view) => (view.selected === undefined ? undefined : lens.part.toGlobal(view.selected)))
     return (
-      <SessionOverride value={undefined}>
-        <ViewOverride value={{ selected }}>
+      <SessionStoreContext value={mainSession}>
+        <ViewStoreContext value={wholeRunView}>
           <LaneSourceContext value={source}>{children}</LaneSourceContext>
-        </ViewOverride>
-      </SessionOverride>
+        </ViewStoreContext>
+      </SessionStoreContext>
     )
   }
 

@@ -5,6 +5,7 @@ import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { LABS } from '../../labs/registry.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
+import { connectStores } from '../../store/connectStores.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import styles from '../embed/MinimalRunPage.module.css'
 import { MinimalRunPage } from '../embed/MinimalRunPage.tsx'
@@ -38,6 +39,7 @@ async function start(): Promise<void> {
   await openScenario(scenario, { builtIn: undefined }, { cursor: run.step })
 }
 
+connectStores()
 start().catch((error: Error) =>
   root.render(
     <MinimalRunPage views={undefined} home={PRODUCT_NAME}>

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { CauseAnalyzer } from '../../engine/causes/causeAnalyzer.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
-import { SessionOverride, useSession } from '../../store/session/session.ts'
+import { mainSession, SessionStoreContext, useSession } from '../../store/session/session.ts'
 import { StaticNarration } from '../../ui/narration/Narration.tsx'
 import { describeDirectCause } from './directCause.ts'
 import styles from './WhyThisStep.module.css'
@@ -16,9 +16,9 @@ export function WhyThisStep() {
         <WhyButton label="Show all causes" />
       </header>
       {/* A cause may be in a different layer from the one on screen, so it is looked up in the whole run. */}
-      <SessionOverride value={undefined}>
+      <SessionStoreContext value={mainSession}>
         <CauseInWholeRun />
-      </SessionOverride>
+      </SessionStoreContext>
     </section>
   )
 }

@@ -5,7 +5,6 @@ import { getVisibleRun } from '../activeLayer.ts'
 import { isEmbedded } from '../embedded.ts'
 import type { OpenRun } from '../session/openRun.ts'
 import { useSession } from '../session/session.ts'
-import { useView } from '../view.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
 import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './stepAnimation.ts'
 import { firstPlaybackStop, keyStepStops, nextPlaybackStop, type SteppingMode } from './stops.ts'
@@ -278,9 +277,8 @@ export const usePlayer = create<Player>()((set, get) => {
   }
 })
 
-// Stop playback when the layer changes, because the animation targets a stop of the previous layer.
-useView.subscribe(({ lens }, before) => {
-  if (lens === before.lens) return
+/** Pauses playback and abandons the current animation without finishing its step. */
+export function abortPlayback(): void {
   stopMotion()
   usePlayer.getState().pause()
-})
+}

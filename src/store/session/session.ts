@@ -6,7 +6,7 @@ import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { type AnyProtocol, getLoadedProtocol } from '../../protocols/registry.ts'
 import { getCachedBuiltIn, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { useNotices } from '../notices.ts'
-import { createOverridableStore } from '../overridableStore.ts'
+import { type RunStore, useRunStore } from '../runStore.ts'
 import { showSkippedActions } from '../skippedActionNotice.ts'
 import { precomputeUserFunctions } from '../user-code/precompute.ts'
 import { useView } from '../view.ts'
@@ -61,7 +61,7 @@ export interface SessionPosition {
   readonly cursor?: number
 }
 
-interface Session {
+export interface SessionState {
   readonly opened: OpenRun | undefined
   /** The user's actions and edits in the open scenario. */
   readonly undoHistory: UndoHistory
@@ -97,16 +97,8 @@ interface Session {
   cancelRecording: () => void
   /** Continues a recording that was stopped or that reached the step limit. */
   resumeRecording: () => void
-}
-
-let cancel: (() => void) | undefined
-/** Cancels the loading of the original scenario, or the evaluation of user functions, when another run is requested. */
-let waiting: AbortController | undefined
-
-function restartWaiting(): AbortController {
-  waiting?.abort()
-  waiting = new AbortController()
-  return waiting
+  /** Computes the current frame again, because Predict mode changes whether it reveals the next step. */
+  refreshFrame: () => void
 }
 
 const frameOf = (recording: Recording<unknown>, cursor: number) =>
@@ -140,198 +132,216 @@ export function showRemovedActionsNotice(
   })
 }
 
-const session = createStore<Session>()((set, get) => {
-  /** The most recently requested step, which may not be recorded yet. */
-  let requestedStep = 0
+/** Creates the session store of one open run. */
+export const createSessionStore = (initial?: OpenRun) =>
+  createStore<SessionState>()((set, get) => {
+    let cancel: (() => void) | undefined
+    /** Cancels the loading of the original scenario, or the evaluation of user functions, when another run is requested. */
+    let waiting: AbortController | undefined
+    /** The most recently requested step, which may not be recorded yet. */
+    let requestedStep = initial?.cursor ?? 0
 
-  /**
-   * Shows a branch and records its missing steps. Resolves when the requested step is recorded or recording ends.
-   *
-   * @param undoHistory the undo history that belongs to this state.
-   * @param maxSteps the step at which recording stops.
-   */
-  async function show(
-    shown: SessionSnapshot,
-    undoHistory: UndoHistory,
-    maxSteps = recordingStepLimit(shown.protocol),
-  ): Promise<boolean> {
-    assertScenarioFitsPage(shown.protocol, shown.scenario)
-    const controller = restartWaiting()
-    const pending = precomputeUserFunctions(shown.scenario, controller)
-    if (pending !== undefined) await pending
-    if (controller.signal.aborted) return false
-    // Create the recorder before canceling the old one, so that the current run continues if the new scenario cannot
-    // run.
-    const recorder = shown.tree.recorder(shown.branch)
-    cancel?.()
-    const { recording } = recorder
-    const { source, protocol, scenario, tree, branch } = shown
-    // Use the branch's scenario, because user actions may run code that the original scenario does not.
-    const listing = protocol.listing(tree.branch(branch).scenario)
-    requestedStep = shown.cursor
-    const publish = (recordingOn: boolean) => {
-      const now = get().opened
-      // Keep the current frame until the requested step is recorded. Rendering after each slice would slow down the
-      // recording.
-      const keepsCursor = recordingOn && requestedStep > recording.length && now?.recording === recording
-      const cursor = keepsCursor ? now.cursor : Math.min(requestedStep, recording.length)
-      const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
-      const { length } = recording
-      const position = { source, protocol, scenario, tree, branch, cursor }
-      set({ opened: { ...position, listing, recording, length, isRecording: recordingOn, frame }, undoHistory })
+    function restartWaiting(): AbortController {
+      waiting?.abort()
+      waiting = new AbortController()
+      return waiting
     }
-    const isStepRecorded = () => recording.length >= shown.cursor
-    return new Promise((resolve, reject) => {
-      const stop = recordInSlices(recorder, maxSteps, {
-        awaitedStep: () => requestedStep,
-        onProgress(inProgress) {
-          publish(inProgress)
-          // Deferred, because the caller may still change the page, which clears the notices about the previous run.
-          queueMicrotask(() => {
-            // A user's move often leaves a later scripted action with nothing to do. That is no mistake in the file.
-            if (get().opened?.recording === recording)
-              showSkippedActions(inProgress || branch > 0 || undoHistory.position > 0 ? [] : recorder.skippedActions())
-          })
-          if (!inProgress || isStepRecorded()) resolve(isStepRecorded())
-        },
-        onError(error) {
-          publish(false)
-          reject(error)
-        },
-      })
-      cancel = () => {
-        stop()
-        resolve(isStepRecorded())
-      }
-    })
-  }
 
-  /** Shows the result of a user's action or edit, and adds it to the undo history. */
-  function finish(outcome: SessionChangeResult, what: UndoEntry['change']): readonly ValidationError[] {
-    const { opened, undoHistory } = get()
-    if (!outcome.ok) return outcome.faults
-    if (opened === undefined) return []
-    const { next, removedActions } = outcome
-    const before = toSessionSnapshot(opened)
-    // An edited scenario shares no steps with the previous run, which may never be shown again, so free a large
-    // recording.
-    const isLarge = next.tree.branches.length === 1 && opened.length > MAX_KEPT_STEPS
-    const entry = {
-      change: what,
-      before: isLarge ? { ...before, tree: before.tree.withoutRecordings() } : before,
-      after: next,
-      done_ms: performance.now(),
-    }
-    show(next, pushUndoEntry(undoHistory, entry)).catch(showSimulationError)
-    // Show the notice after the new run, because showing a run clears the notices about the previous run.
-    if (removedActions !== undefined) showRemovedActionsNotice(removedActions)
-    return []
-  }
-
-  return {
-    opened: undefined,
-    undoHistory: EMPTY_UNDO_HISTORY,
-
-    async open(scenario, source, { tree: given, branch: wantedBranch = 0, cursor = 0 } = {}) {
-      const protocol = getLoadedProtocol(scenario.lab)
-      // An edited scenario takes its key steps and description from its original. It still runs if the original fails
-      // to load.
-      if (scenario.basedOn !== undefined && !getCachedBuiltIn(scenario.basedOn)) {
-        const { signal } = restartWaiting()
-        await loadBuiltInScenario(scenario.basedOn).catch(() => {})
-        if (signal.aborted) return { stepExists: false }
-      }
-      const tree = given ?? BranchTree.of(protocol, scenario)
-      const branch = wantedBranch < tree.branches.length ? wantedBranch : 0
-      const stepExists = await show({ source, protocol, scenario, tree, branch, cursor }, EMPTY_UNDO_HISTORY)
-      return { stepExists }
-    },
-
-    edit(change, cursor, what = 'the scenario') {
-      const { opened } = get()
-      // Use the requested step, which may be beyond the end of the previous run.
-      return opened === undefined ? [] : finish(applyScenarioEdit(opened, change, cursor ?? requestedStep), what)
-    },
-
-    goTo(step) {
-      const { opened } = get()
-      if (opened === undefined) return
-      const cursor = Math.min(Math.max(0, step), opened.recording.length)
-      // If an edit made the run shorter and the user stays at its end, remember the step that was requested earlier.
-      if (cursor === opened.cursor && !opened.isRecording) return
-      requestedStep = opened.isRecording ? Math.max(0, step) : cursor
-      if (cursor === opened.cursor) return
-      set({ opened: { ...opened, cursor, frame: frameOf(opened.recording, cursor) } })
-    },
-
-    act(action, steps = 1) {
-      const { opened } = get()
-      const actions = 'do' in action ? [action] : action
-      return opened === undefined ? [] : finish(applyUserActions(opened, actions, steps), actions)
-    },
-
-    addBranch(origin) {
-      const { opened } = get()
-      if (opened === undefined) return
-      const { action, later = [] } = origin
-      const tree = opened.tree.addBranch(origin)
-      const position = { tree, branch: tree.branches.length - 1, cursor: action.at_step ?? 0 }
-      finish({ ok: true, next: { ...toSessionSnapshot(opened), ...position } }, [action, ...later])
-    },
-
-    undo() {
-      const { undoHistory } = get()
-      const entry = entryToUndo(undoHistory)
-      if (entry !== undefined)
-        show(entry.before, { ...undoHistory, position: undoHistory.position - 1 }).catch(showSimulationError)
-      return entry
-    },
-
-    redo() {
-      const { undoHistory } = get()
-      const entry = entryToRedo(undoHistory)
-      if (entry !== undefined)
-        show(entry.after, { ...undoHistory, position: undoHistory.position + 1 }).catch(showSimulationError)
-      return entry
-    },
-
-    restoreSnapshot(matches) {
-      const { undoHistory } = get()
-      const states = undoSnapshots(undoHistory)
-      const at = states.findLastIndex(matches)
-      const state = states[at]
-      if (state !== undefined) show(state, { ...undoHistory, position: at }).catch(showSimulationError)
-      return state !== undefined
-    },
-
-    switchTo(branch) {
-      const { opened, undoHistory } = get()
-      if (opened === undefined || branch === opened.branch) return
-      show({ ...opened, branch }, undoHistory).catch(showSimulationError)
-    },
-
-    cancelRecording() {
+    /**
+     * Shows a branch and records its missing steps. Resolves when the requested step is recorded or recording ends.
+     *
+     * @param undoHistory the undo history that belongs to this state.
+     * @param maxSteps the step at which recording stops.
+     */
+    async function show(
+      shown: SessionSnapshot,
+      undoHistory: UndoHistory,
+      maxSteps = recordingStepLimit(shown.protocol),
+    ): Promise<boolean> {
+      assertScenarioFitsPage(shown.protocol, shown.scenario)
+      const controller = restartWaiting()
+      const pending = precomputeUserFunctions(shown.scenario, controller)
+      if (pending !== undefined) await pending
+      if (controller.signal.aborted) return false
+      // Create the recorder before canceling the old one, so that the current run continues if the new scenario cannot
+      // run.
+      const recorder = shown.tree.recorder(shown.branch)
       cancel?.()
-      const { opened } = get()
-      if (opened !== undefined) set({ opened: { ...opened, isRecording: false } })
-    },
+      const { recording } = recorder
+      const { source, protocol, scenario, tree, branch } = shown
+      // Use the branch's scenario, because user actions may run code that the original scenario does not.
+      const listing = protocol.listing(tree.branch(branch).scenario)
+      requestedStep = shown.cursor
+      const publish = (recordingOn: boolean) => {
+        const now = get().opened
+        // Keep the current frame until the requested step is recorded. Rendering after each slice would slow down the
+        // recording.
+        const keepsCursor = recordingOn && requestedStep > recording.length && now?.recording === recording
+        const cursor = keepsCursor ? now.cursor : Math.min(requestedStep, recording.length)
+        const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
+        const { length } = recording
+        const position = { source, protocol, scenario, tree, branch, cursor }
+        set({ opened: { ...position, listing, recording, length, isRecording: recordingOn, frame }, undoHistory })
+      }
+      const isStepRecorded = () => recording.length >= shown.cursor
+      return new Promise((resolve, reject) => {
+        const stop = recordInSlices(recorder, maxSteps, {
+          awaitedStep: () => requestedStep,
+          onProgress(inProgress) {
+            publish(inProgress)
+            // Deferred, because the caller may still change the page, which clears the notices about the previous run.
+            queueMicrotask(() => {
+              // A user's move often leaves a later scripted action with nothing to do. That is no mistake in the file.
+              if (get().opened?.recording === recording)
+                showSkippedActions(
+                  inProgress || branch > 0 || undoHistory.position > 0 ? [] : recorder.skippedActions(),
+                )
+            })
+            if (!inProgress || isStepRecorded()) resolve(isStepRecorded())
+          },
+          onError(error) {
+            publish(false)
+            reject(error)
+          },
+        })
+        cancel = () => {
+          stop()
+          resolve(isStepRecorded())
+        }
+      })
+    }
 
-    resumeRecording() {
+    /** Shows the result of a user's action or edit, and adds it to the undo history. */
+    function finish(outcome: SessionChangeResult, what: UndoEntry['change']): readonly ValidationError[] {
       const { opened, undoHistory } = get()
-      if (opened !== undefined)
-        show(opened, undoHistory, opened.length + recordingStepLimit(opened.protocol)).catch(showSimulationError)
-    },
-  }
-})
+      if (!outcome.ok) return outcome.faults
+      if (opened === undefined) return []
+      const { next, removedActions } = outcome
+      const before = toSessionSnapshot(opened)
+      // An edited scenario shares no steps with the previous run, which may never be shown again, so free a large
+      // recording.
+      const isLarge = next.tree.branches.length === 1 && opened.length > MAX_KEPT_STEPS
+      const entry = {
+        change: what,
+        before: isLarge ? { ...before, tree: before.tree.withoutRecordings() } : before,
+        after: next,
+        done_ms: performance.now(),
+      }
+      show(next, pushUndoEntry(undoHistory, entry)).catch(showSimulationError)
+      // Show the notice after the new run, because showing a run clears the notices about the previous run.
+      if (removedActions !== undefined) showRemovedActionsNotice(removedActions)
+      return []
+    }
 
-/** Provides a different run to the components below it, such as one side of a comparison. */
-export const SessionOverride = createContext<Partial<Session> | undefined>(undefined)
+    return {
+      opened: initial,
+      undoHistory: EMPTY_UNDO_HISTORY,
 
-/** The page's session store: the open run and its undo history. Components select only the fields that they show. */
-export const useSession = createOverridableStore(session, SessionOverride)
+      async open(scenario, source, { tree: given, branch: wantedBranch = 0, cursor = 0 } = {}) {
+        const protocol = getLoadedProtocol(scenario.lab)
+        // An edited scenario takes its key steps and description from its original. It still runs if the original fails
+        // to load.
+        if (scenario.basedOn !== undefined && !getCachedBuiltIn(scenario.basedOn)) {
+          const { signal } = restartWaiting()
+          await loadBuiltInScenario(scenario.basedOn).catch(() => {})
+          if (signal.aborted) return { stepExists: false }
+        }
+        const tree = given ?? BranchTree.of(protocol, scenario)
+        const branch = wantedBranch < tree.branches.length ? wantedBranch : 0
+        const stepExists = await show({ source, protocol, scenario, tree, branch, cursor }, EMPTY_UNDO_HISTORY)
+        return { stepExists }
+      },
 
-useView.subscribe(({ predicting }, before) => {
-  const { opened } = useSession.getState()
-  if (predicting === before.predicting || opened === undefined) return
-  useSession.setState({ opened: { ...opened, frame: frameOf(opened.recording, opened.cursor) } })
-})
+      edit(change, cursor, what = 'the scenario') {
+        const { opened } = get()
+        // Use the requested step, which may be beyond the end of the previous run.
+        return opened === undefined ? [] : finish(applyScenarioEdit(opened, change, cursor ?? requestedStep), what)
+      },
+
+      goTo(step) {
+        const { opened } = get()
+        if (opened === undefined) return
+        const cursor = Math.min(Math.max(0, step), opened.recording.length)
+        // If an edit made the run shorter and the user stays at its end, remember the step that was requested earlier.
+        if (cursor === opened.cursor && !opened.isRecording) return
+        requestedStep = opened.isRecording ? Math.max(0, step) : cursor
+        if (cursor === opened.cursor) return
+        set({ opened: { ...opened, cursor, frame: frameOf(opened.recording, cursor) } })
+      },
+
+      act(action, steps = 1) {
+        const { opened } = get()
+        const actions = 'do' in action ? [action] : action
+        return opened === undefined ? [] : finish(applyUserActions(opened, actions, steps), actions)
+      },
+
+      addBranch(origin) {
+        const { opened } = get()
+        if (opened === undefined) return
+        const { action, later = [] } = origin
+        const tree = opened.tree.addBranch(origin)
+        const position = { tree, branch: tree.branches.length - 1, cursor: action.at_step ?? 0 }
+        finish({ ok: true, next: { ...toSessionSnapshot(opened), ...position } }, [action, ...later])
+      },
+
+      undo() {
+        const { undoHistory } = get()
+        const entry = entryToUndo(undoHistory)
+        if (entry !== undefined)
+          show(entry.before, { ...undoHistory, position: undoHistory.position - 1 }).catch(showSimulationError)
+        return entry
+      },
+
+      redo() {
+        const { undoHistory } = get()
+        const entry = entryToRedo(undoHistory)
+        if (entry !== undefined)
+          show(entry.after, { ...undoHistory, position: undoHistory.position + 1 }).catch(showSimulationError)
+        return entry
+      },
+
+      restoreSnapshot(matches) {
+        const { undoHistory } = get()
+        const states = undoSnapshots(undoHistory)
+        const at = states.findLastIndex(matches)
+        const state = states[at]
+        if (state !== undefined) show(state, { ...undoHistory, position: at }).catch(showSimulationError)
+        return state !== undefined
+      },
+
+      switchTo(branch) {
+        const { opened, undoHistory } = get()
+        if (opened === undefined || branch === opened.branch) return
+        show({ ...opened, branch }, undoHistory).catch(showSimulationError)
+      },
+
+      cancelRecording() {
+        cancel?.()
+        const { opened } = get()
+        if (opened !== undefined) set({ opened: { ...opened, isRecording: false } })
+      },
+
+      resumeRecording() {
+        const { opened, undoHistory } = get()
+        if (opened !== undefined)
+          show(opened, undoHistory, opened.length + recordingStepLimit(opened.protocol)).catch(showSimulationError)
+      },
+
+      refreshFrame() {
+        const { opened } = get()
+        if (opened !== undefined) set({ opened: { ...opened, frame: frameOf(opened.recording, opened.cursor) } })
+      },
+    }
+  })
+
+/** The session of the main run, which the URL, the player and the keyboard shortcuts control. */
+export const mainSession = createSessionStore()
+
+/** Provides the session of another open run: one side of a comparison, or a layer that is opened in its own lab. */
+export const SessionStoreContext = createContext<RunStore<SessionState>>(mainSession)
+
+/** Selects from the session of the run that the component belongs to. `useSession.getState()` reads the main run. */
+export const useSession = Object.assign(
+  <Selected>(select: (session: SessionState) => Selected) => useRunStore(SessionStoreContext, select),
+  mainSession,
+)
