@@ -28,8 +28,8 @@ export const SANDBOX_OUTPUT_LIMIT: Limit = { base: 4_000_000, perCharacter: 8, m
 export const JOB_OUTPUT_LIMIT_BYTES = { base: 32_000_000, perInputByte: 16 } as const
 
 /**
- * The total time of one function over all its tasks, on the page only. The clock can stop a function, but it never
- * changes a result.
+ * The total time of one function over all its tasks, on the page and on the command line. The clock can stop a
+ * function, but it never changes a result.
  */
 export const SANDBOX_TIME_LIMIT_ms = { base: 8000, perCharacter: 0.01 } as const satisfies Limit
 

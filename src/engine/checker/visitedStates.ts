@@ -23,7 +23,7 @@ export class StateVectorHash {
 
 /**
  * The visited states. Each is stored as a 64-bit hash, with the transition that first reached it. Two states with the
- * same hash count as one. Among a million states, the chance of a collision is about one in thirty million.
+ * same hash count as one. Among a million states, the chance of a collision is about one in 37 million.
  */
 export class VisitedStateSet {
   #size = 0
