@@ -66,8 +66,8 @@ export function deriveFirstReleaseNames(
   step: number,
 ): Pick<FirstReleaseNames, 'event' | 'message'> | undefined {
   const protocol = getLoadedProtocol(scenario.lab)
-  if (protocol.isTimerAddedAfterRelease === undefined) return undefined
-  const isLater = (timer: unknown) => protocol.isTimerAddedAfterRelease?.(timer) === true
+  if (protocol.script?.isTimerAddedAfterRelease === undefined) return undefined
+  const isLater = (timer: unknown) => protocol.script?.isTimerAddedAfterRelease?.(timer) === true
   const later: MessageId[] = []
   const run = new ScenarioRun(protocol, scenario)
   const outline = attachRunTrace(run, (seq, _, timer) => isLater(timer) && later.push(seq))

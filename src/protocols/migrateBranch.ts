@@ -220,7 +220,8 @@ function nearestPossibleStep(
   run.toEnd(earliest)
   do {
     if (nearest !== undefined && kernel.steps - expected > Math.abs(nearest - expected)) break
-    const isPossible = !protocol.skipsAction?.(action, kernel) && !protocol.checkPreconditions?.(action, kernel).length
+    const isPossible =
+      !protocol.script?.skipsAction?.(action, kernel) && !protocol.script?.checkPreconditions?.(action, kernel).length
     if (isPossible) nearest = kernel.steps
   } while (kernel.steps < MAX_STEPS && run.step())
   return nearest

@@ -1,4 +1,4 @@
-/** Display names of state fields by their raw names; see `Protocol.fieldLabels`. */
+/** Display names of state fields by their raw names; see `Protocol.display.fieldLabels`. */
 export type FieldLabels = Readonly<Record<string, string>>
 
 /** Keys that are data, such as `K14`, `blk_1` or a word of the input, do not match. */

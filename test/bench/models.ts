@@ -85,7 +85,7 @@ export function benchProtocol(model: Model, nodes: number): Protocol<BenchState,
       Array.from({ length: nodes }, (_, node) => ({ do: 'command', node, command: 'start' as const })),
     label: () => 'message',
     result: () => ({}),
-    hasUnfinishedWork: () => true,
+    progress: { hasUnfinishedWork: () => true },
   }
 }
 

@@ -32,7 +32,7 @@ export function* allowedMoves(scenario: Scenario, start = 0): Generator<Scenario
               ? (ACTION_VARIANTS[verb] ?? [{}]).map((variant) => ({ do: verb, node, at_step, ...variant }))
               : [],
           )
-      yield* moves.filter((move) => (protocol.checkPreconditions?.(move, kernel) ?? []).length === 0)
+      yield* moves.filter((move) => (protocol.script?.checkPreconditions?.(move, kernel) ?? []).length === 0)
     }
   } while (run.step())
 }

@@ -82,9 +82,6 @@ export const relay: RelayProtocol = {
       command: { do: verb, ...rest } as unknown as RelayCommand,
     }))
   },
-  evaluateResult: (operation, world) => ({ heardThen: world.state(operation.node)?.heard.length ?? null }),
-  hasUnfinishedWork: (world) =>
-    world.addresses.some((at) => world.status(at) === 'up' && (world.state(at)?.work ?? 0) > 0),
   label: (message) => (message.kind === 'word' ? message.word : message.kind),
   result: (world) => ({
     heard: Object.fromEntries(world.addresses.map((at) => [at, world.state(at)?.heard])),
@@ -94,6 +91,13 @@ export const relay: RelayProtocol = {
       returned_us,
     })),
   }),
+  progress: {
+    hasUnfinishedWork: (world) =>
+      world.addresses.some((at) => world.status(at) === 'up' && (world.state(at)?.work ?? 0) > 0),
+  },
+  checking: {
+    evaluateResult: (operation, world) => ({ heardThen: world.state(operation.node)?.heard.length ?? null }),
+  },
 }
 
 const relayNode: ReturnType<ReturnType<RelayProtocol['behavior']>['role']> = {

@@ -31,7 +31,7 @@ export function diffFrames(runs: BothSides<ComparedRun>, frames: BothSides<Frame
   let isPartial = frames.some((frame) => frame.addresses.length > MAX_NODES)
   for (const node of addresses) {
     let rank = 0
-    for (const value of diffNode(node, frames, isSameLab, runs[0].protocol.fieldLabels)) {
+    for (const value of diffNode(node, frames, isSameLab, runs[0].protocol.display?.fieldLabels)) {
       isPartial ||= rank === MAX_VALUES_PER_NODE
       if (rank === MAX_VALUES_PER_NODE) break
       found.push({ ...value, node, rank: rank++ })

@@ -117,5 +117,5 @@ function findActionStarts(stops: readonly Step<unknown>[], actions: readonly Sce
 function getEventKey(step: Step<unknown>, protocol: AnyProtocol): string {
   const { kind, node, from, input, messageId, lost } = step
   const detail = kind === 'command' ? JSON.stringify(input) : messageId === null ? '' : protocol.label(input)
-  return [kind, node, from, lost, protocol.describeEvent?.(step) ?? detail].join(' ')
+  return [kind, node, from, lost, protocol.narration?.describeEvent?.(step) ?? detail].join(' ')
 }

@@ -19,11 +19,11 @@ export function StuckNotice({ opened, views, presenting }: { opened: OpenRun; vi
   const { scenario } = tree.branch(branch)
   const { complete, length } = recording
   const userError = useMemo(
-    () => (complete ? protocol.userCodeFailure?.(recording.frame(length)) : undefined),
+    () => (complete ? protocol.progress?.userCodeFailure?.(recording.frame(length)) : undefined),
     [complete, protocol, recording, length],
   )
   const atEnd = useMemo(
-    () => (isAtEnd ? (protocol.stuck?.(frame, scenario) ?? []) : []),
+    () => (isAtEnd ? (protocol.progress?.stuck?.(frame, scenario) ?? []) : []),
     [isAtEnd, protocol, frame, scenario],
   )
   const [first, ...others] = userError === undefined ? atEnd : [userError]

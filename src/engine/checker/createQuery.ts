@@ -20,7 +20,9 @@ export function defaultSearchSettings<S, M, T, C>(
   property: string | undefined,
 ): Pick<ModelCheckSpec<S, M, T>, 'may' | 'settles' | 'first' | 'move'> {
   const { may } = scenario
-  return may === undefined ? (protocol.modelCheckSpec?.(scenario, property, DEFAULT_MODEL_CHECK_BOUNDS) ?? {}) : { may }
+  return may === undefined
+    ? (protocol.checking?.modelCheckSpec?.(scenario, property, DEFAULT_MODEL_CHECK_BOUNDS) ?? {})
+    : { may }
 }
 
 /**

@@ -294,7 +294,7 @@ export class ModelChecker<S, M, T, C> {
   /** Whether work is left for periodic timers that the bounds do not let fire again. */
   #needsTimers(row: StateVector): boolean {
     const isStopped = this.#stateCodec.timersOf(row).periodic.length > 0 && !this.#hasBudget(row, 'rounds')
-    return isStopped && this.#query.protocol.hasUnfinishedWork?.(this.#stateCodec.worldOf(row)) === true
+    return isStopped && this.#query.protocol.progress?.hasUnfinishedWork?.(this.#stateCodec.worldOf(row)) === true
   }
 
   #tryAll(row: StateVector, tryOne: (kind: TransitionKind, target: number) => void): void {

@@ -24,7 +24,7 @@ export function describeSearchBounds<S, M, T, C>(
     ownBounds = [],
     restrictions = [],
     move = 'operation',
-  } = protocol.modelCheckSpec?.(scenario, property, bounds) ?? {}
+  } = protocol.checking?.modelCheckSpec?.(scenario, property, bounds) ?? {}
   const { crashes, losses, duplicates, rounds } = bounds
   const atMost = (count: number, one: string, many = `${one}s`) =>
     count === 0 ? `no ${many}` : `at most ${formatCount(count, one, many)}`

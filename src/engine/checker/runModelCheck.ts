@@ -99,7 +99,7 @@ export function describeSearchRules<S, M, T, C>({
     rules = [],
     may: usual,
     mayDescription,
-  } = protocol.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
+  } = protocol.checking?.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
   const { losses, duplicates, crashes, rounds } = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
   const times = (count: number, one: string, many: string) => (count === 1 ? `one ${one}` : `${count} ${many}`)
   const faultLimits = [

@@ -40,7 +40,8 @@ export function createStateSpace<S, M, T, C>(
   memory = new MemoryBudget(),
 ): StateSpace<S, M, T, C> {
   const { protocol, scenario, run, property, bounds, settles = false } = query
-  const spec = protocol.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
+  const spec =
+    protocol.checking?.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
   const { kernel } = run
   // The nodes' startup steps cannot be postponed, so they run before the search.
   while (run.isIntervening) run.step()

@@ -210,7 +210,7 @@ export class SuccessorGenerator<S, M, T, C> {
     const world = this.#stateCodec.worldOf(vector)
     // An action waits until its preconditions hold. For example, a node cannot join through a node that does not exist
     // yet.
-    if ((this.#protocol.checkPreconditions?.(action, world) ?? []).length > 0) return undefined
+    if ((this.#protocol.script?.checkPreconditions?.(action, world) ?? []).length > 0) return undefined
     if (kind === 'may' && this.#spec.allows?.(action, world) === false) return undefined
     const found = [...instructionsForAction(action, this.#protocol, this.#scenario, world)]
     if (world.wasClockRead) this.#stateCodec.timed.add(action)
@@ -292,7 +292,7 @@ export class SuccessorGenerator<S, M, T, C> {
     const before = vector[HISTORY_SLOT] as number
     const known = this.#historyCache.get(before * MAX_NODE_TRANSITIONS + number)
     if (known !== undefined) return known
-    const { evaluateResult } = this.#protocol
+    const evaluateResult = this.#protocol.checking?.evaluateResult
     let dependsOnNodes = false
     const node = this.#stateCodec.address(index)
     const history = this.#stateCodec.histories.after(before, node, effects, (operation, operations) => {

@@ -1,4 +1,4 @@
-import type { LossReason, StepEvent } from '../kernel/observer.ts'
+import type { LossReason } from '../kernel/observer.ts'
 import {
   type Address,
   callSegment,
@@ -9,19 +9,13 @@ import {
   sentenceToText,
 } from '../kernel/role.ts'
 import { brokenLinks, hasOverlappingGroups, type NetworkPartition } from '../network/partition.ts'
-import type { ListingProcedure } from '../run/protocol.ts'
+import type { ListingProcedure, ProtocolNarration } from '../run/protocol.ts'
 import type { MessageRecord, Step } from './step.ts'
 
 /** The parts of a protocol that the narration needs to describe messages and events. */
 export interface NarrationLabels {
   label(message: unknown): string
-  /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
-  describeEvent?(event: StepEvent): string | undefined
-  /**
-   * Returns a clause that explains the effect of a lost message on its sender, or undefined if the sender will detect
-   * the loss.
-   */
-  explainLoss?(message: unknown, from: Address): Sentence | undefined
+  readonly narration?: ProtocolNarration<unknown, unknown>
 }
 
 const LOSS_DESCRIPTIONS: Readonly<Record<LossReason, string>> = {
@@ -99,7 +93,7 @@ function defaultNarration<S>(step: Step<S>, labels: NarrationLabels): Sentence {
 function narrateLoss<S>(step: Step<S>, labels: NarrationLabels): Sentence {
   const from = step.from as Address
   const lost = say`${describeMessage(labels.label(step.input), from)} is lost, because ${describeLossReason(step)}.`
-  const consequence = labels.explainLoss?.(step.input, from)
+  const consequence = labels.narration?.explainLoss?.(step.input, from)
   return consequence === undefined ? lost : [...lost, ' ', ...consequence, '.']
 }
 

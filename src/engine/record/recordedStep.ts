@@ -37,7 +37,7 @@ export class RecordedStep<S> implements Step<S> {
   declare networkPartition: NetworkPartition | undefined
   /** The values that the kernel returned to the handler: random choices and the ids of new operations. */
   declare answers: number[] | undefined
-  /** The text from `Protocol.remark` that is appended to the step's notes. */
+  /** The text from `Protocol.narration.remark` that is appended to the step's notes. */
   declare remark: Sentence | undefined
   #notes: readonly StepNote[] | StepExplainer<S>
 

@@ -70,7 +70,7 @@ export class Recorder<S, M, T, C> {
     this.#explainer = new RerunExplainer(protocol.behavior(scenario))
     const { kernel } = this.#run
     if (fork === undefined) {
-      this.recording = new Recording(protocol.bookkeeping)
+      this.recording = new Recording(protocol.display?.bookkeeping)
       this.recording.config = scenario.config
       kernel.addresses.forEach((address) => {
         this.recording.addNode(address, kernel.state(address) as S, 0)
@@ -236,7 +236,8 @@ export class Recorder<S, M, T, C> {
     const isChanged = this.#touched >= 0 && (before !== after || statusAfter !== undefined)
     if (isChanged) this.recording.changeNode(this.#touched, step)
     step.isRoutine =
-      hasRoutineNote(this.#notes) || (step.kind === 'lost' && this.#protocol.isLossRoutine?.(step.input as M) === true)
+      hasRoutineNote(this.#notes) ||
+      (step.kind === 'lost' && this.#protocol.narration?.isLossRoutine?.(step.input as M) === true)
     // Simultaneous crashes are checked only after the last crash. Operations and lost messages can also change a
     // verdict.
     const verdictsBefore = this.#lastChecked
@@ -260,7 +261,7 @@ export class Recorder<S, M, T, C> {
     if (action !== undefined) step.action = action
     if (kernel.networkPartition !== undefined) step.networkPartition = kernel.networkPartition
     if (this.#answered !== undefined) {
-      const remark = this.#protocol.remark?.(this.#answered, kernel)
+      const remark = this.#protocol.narration?.remark?.(this.#answered, kernel)
       if (remark !== undefined) step.remark = remark
     }
     this.recording.endStep(step)

@@ -60,7 +60,7 @@ export class Recording<S> implements FrameSource<S> {
   /** The positions at which the step controls stop: step 0 and every non-routine step. */
   readonly #stops: number[] = [0]
 
-  /** @param bookkeeping The value of `Protocol.bookkeeping`. */
+  /** @param bookkeeping The value of `Protocol.display.bookkeeping`. */
   constructor(bookkeeping: readonly string[] = []) {
     this.bookkeeping = bookkeeping
   }

@@ -79,7 +79,7 @@ function noteCollectingContext<M, T>(
   }
 }
 
-/** Appends a remark (see `Protocol.remark`) to the last note that has a `says` clause. */
+/** Appends a remark (see `Protocol.narration.remark`) to the last note that has a `says` clause. */
 export function appendRemark(notes: readonly StepNote[], remark: Sentence): StepNote[] {
   const last = notes.findLastIndex(({ says }) => says !== undefined)
   return notes.map((note, i) => (i === last ? { ...note, says: [...(note.says ?? []), ...remark] } : note))

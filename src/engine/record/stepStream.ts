@@ -202,7 +202,7 @@ export class StepStream<S, M, T, C> {
 
   /** Returns the step's notes, with the protocol's remark appended if the step completed an operation. */
   #notesWithRemark(): readonly StepNote[] {
-    const { remark } = this.#protocol
+    const remark = this.#protocol.narration?.remark
     if (this.#answered === undefined || remark === undefined) return this.#notes
     if (!this.#hasRestorable) this.#checkProperties()
     const sentence = remark(this.#answered, this.#run.kernel)

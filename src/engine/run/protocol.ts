@@ -39,41 +39,43 @@ export interface StuckWork {
 }
 
 /**
- * Everything that the runner, the recorder and the views need from a protocol: its roles, and how to turn a scenario
- * into nodes and instructions. `S` is a node's state, `M` a message, `T` a timer and `C` a command.
+ * Everything that the runner, the recorder and the views need from a protocol. The required members are enough to run,
+ * record and model check it. Each optional part, and each member of a part, refines a default.
+ *
+ * `S` is a node's state, `M` a message, `T` a timer and `C` a command.
  */
 export interface Protocol<S, M, T, C> {
+  /** The name that a scenario file gives in its `lab` field. */
   readonly lab: string
+  /** The invariants and eventual properties of the protocol. */
   readonly suite: PropertySuite<S>
-  /** Cheap step-by-step checks of invariants, for runs that are not recorded. */
-  monitors?(world: LiveWorld<S>): InvariantMonitors
-  /** State fields that only track what a node is waiting for. Views omit them when they show a step's changes. */
-  readonly bookkeeping?: readonly string[]
-  /** Display names of the fields of node states, at any depth, such as `votedFor` → "voted for". */
-  readonly fieldLabels?: Readonly<Record<string, string>>
-  /**
-   * Whether a crash or recovery may target a machine that hosts several nodes. `instructions` expands it to those
-   * nodes.
-   */
-  readonly hasMachines?: true
-  /** Returns the pseudocode of the protocol variant that the scenario selects. */
-  listing(scenario: Scenario): readonly ListingProcedure[]
-  /**
-   * Returns the user-adjustable parameters by name, formatted like `W = 3`. They describe how an edited run differs
-   * from the original.
-   */
-  parameters?(scenario: Scenario): Readonly<Record<string, string>>
   /** Returns the code that the nodes run. */
   behavior(scenario: Scenario): Behavior<S, M, T, C>
   /** Returns the nodes that exist at the start, in creation order. */
   initialNodes(scenario: Scenario, workload: RandomStream): Iterable<readonly [Address, S]>
-  /** Returns the instructions that run before the scenario's first action, one step each, in order. */
-  startupInstructions?(scenario: Scenario, world: World<S>): Iterable<KernelInstruction<C>>
   /**
    * Converts a lab-specific action to instructions. Each instruction is requested only after the previous one was
    * executed. So a generator sees the current world, and a long sequence needs no extra memory.
    */
   instructions(action: ScenarioAction, world: World<S>, scenario: Scenario): Iterable<KernelInstruction<C>>
+  /** Returns the pseudocode of the protocol variant that the scenario selects. */
+  listing(scenario: Scenario): readonly ListingProcedure[]
+  /** Returns the short label of a message, such as `notify(50)`. */
+  label(message: M): string
+  /** Returns the lab-specific fields of the result that the command line prints. See docs/scenarios.md. */
+  result(world: World<S>): Record<string, unknown>
+
+  readonly script?: ProtocolScript<S, T, C>
+  readonly progress?: ProtocolProgress<S, C>
+  readonly checking?: ProtocolChecking<S, M, T>
+  readonly narration?: ProtocolNarration<S, M>
+  readonly display?: ProtocolDisplay
+}
+
+/** How the script, which is the scenario's list of actions, is executed. By default, every action is possible. */
+interface ProtocolScript<S, T, C> {
+  /** Returns the instructions that run before the scenario's first action, one step each, in order. */
+  startupInstructions?(scenario: Scenario, world: World<S>): Iterable<KernelInstruction<C>>
   /**
    * Returns the reasons why an action is not possible in the current world, or an empty list if it is possible. The
    * action has already passed schema validation.
@@ -84,18 +86,28 @@ export interface Protocol<S, M, T, C> {
    * default: an action is skipped if it causes no step.
    */
   skipsAction?(action: ScenarioAction, world: World<S>): boolean | undefined
-  /** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
-  evaluateResult?(operation: UserOperation, world: LiveWorld<S>): unknown
   /**
-   * Returns a remark about an operation's result that needs global knowledge, such as ", which is stale". It is
-   * appended to the step's narration. Called after the step's properties have been checked.
+   * Whether a crash or recovery may target a machine that hosts several nodes. `instructions` expands it to those
+   * nodes.
    */
-  remark?(operation: UserOperation, world: World<S>): Sentence | undefined
+  readonly hasMachines?: true
+  /**
+   * Returns the instructions that the scenario gave to all nodes while this node was down. They run when the node
+   * recovers.
+   */
+  missedWhileDown?(node: Address, world: World<S>): readonly KernelInstruction<C>[]
   /**
    * Whether this timer did not exist in the first release. Step and message numbers in links from that release do not
    * count it.
    */
   isTimerAddedAfterRelease?(timer: T): boolean
+}
+
+/**
+ * When a run ends, and which work it leaves unfinished. By default, a run ends when it has settled after its last
+ * action: only background messages and timers remain.
+ */
+interface ProtocolProgress<S, C> {
   /** Whether a settled run must continue, because it has remaining work that only background timers can advance. */
   hasUnfinishedWork?(world: World<S>): boolean
   /**
@@ -105,21 +117,24 @@ export interface Protocol<S, M, T, C> {
   whenSettled?(world: World<S>, scenario: Scenario): KernelInstruction<C> | undefined
   /** For runs that may never settle: whether to stop waiting, given the time since the scenario's last action. */
   shouldStopWaiting?(world: World<S>, waited_us: number, scenario: Scenario): boolean
-  /**
-   * Returns the instructions that the scenario gave to all nodes while this node was down. They run when the node
-   * recovers.
-   */
-  missedWhileDown?(node: Address, world: World<S>): readonly KernelInstruction<C>[]
   /** Returns the unfinished work at the end of a run, most important first. The list is empty if all work is done. */
   stuck?(world: World<S>, scenario: Scenario): readonly StuckWork[]
-  /** Returns the model checker settings for one property, or for all invariants if `property` is undefined. */
-  modelCheckSpec?(scenario: Scenario, property: string | undefined, bounds: ModelCheckBounds): ModelCheckSpec<S, M, T>
   /** Given the final state, returns the failure of the scenario's own code, if any. The page shows it at every step. */
   userCodeFailure?(end: World<S>): StuckWork | undefined
-  /** Returns the label on a message capsule, such as `notify(50)`. */
-  label(message: M): string
-  /** The kind of milestone that ends the setup of a run. Derived key steps start at its first occurrence. */
-  readonly lessonStartsAt?: string
+}
+
+/** Support for checking the properties in `Protocol.suite`, during a run and in the model checker. */
+interface ProtocolChecking<S, M, T> {
+  /** Cheap step-by-step checks of invariants, for runs that are not recorded. */
+  monitors?(world: LiveWorld<S>): InvariantMonitors
+  /** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
+  evaluateResult?(operation: UserOperation, world: LiveWorld<S>): unknown
+  /** Returns the model checker settings for one property, or for all invariants if `property` is undefined. */
+  modelCheckSpec?(scenario: Scenario, property: string | undefined, bounds: ModelCheckBounds): ModelCheckSpec<S, M, T>
+}
+
+/** Narration that a role cannot give with `ctx.explain`, because no handler runs or it needs global knowledge. */
+export interface ProtocolNarration<S, M> {
   /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
   describeEvent?(event: StepEvent): string | undefined
   /** Returns a more detailed narration of a crash, such as which node will detect it and when. */
@@ -133,10 +148,28 @@ export interface Protocol<S, M, T, C> {
    * Whether losing this message is routine, because such messages are sent repeatedly. The step controls skip the loss.
    */
   isLossRoutine?(message: M): boolean
+  /**
+   * Returns a remark about an operation's result that needs global knowledge, such as ", which is stale". It is
+   * appended to the step's narration. Called after the step's properties have been checked.
+   */
+  remark?(operation: UserOperation, world: World<S>): Sentence | undefined
+  /** The kind of milestone that ends the setup of a run. Derived key steps start at its first occurrence. */
+  readonly lessonStartsAt?: string
+}
+
+/** How node states and scenario settings are presented. By default, every state field appears under its own name. */
+interface ProtocolDisplay {
+  /** Display names of the fields of node states, at any depth, such as `votedFor` → "voted for". */
+  readonly fieldLabels?: Readonly<Record<string, string>>
+  /** State fields that only track what a node is waiting for. Views omit them when they show a step's changes. */
+  readonly bookkeeping?: readonly string[]
+  /**
+   * Returns the user-adjustable parameters by name, formatted like `W = 3`. They describe how an edited run differs
+   * from the original.
+   */
+  parameters?(scenario: Scenario): Readonly<Record<string, string>>
   /** Returns result fields that describe the scenario itself, such as the names behind its numeric identifiers. */
   legend?(scenario: Scenario): Record<string, unknown>
-  /** Returns the lab-specific fields of the result that the command line prints. See docs/scenarios.md. */
-  result(world: World<S>): Record<string, unknown>
 }
 
 /** A protocol that has a lab, and therefore also a scenario file format. */

@@ -49,11 +49,11 @@ export function buildRunResult<S, M, T, C>(
     steps: kernel.steps,
     time_us: kernel.now_us,
     hash,
-    ...protocol.legend?.(scenario),
+    ...protocol.display?.legend?.(scenario),
     ...protocol.result(kernel),
     properties: outcomes,
     violations: findViolations(verdicts),
-    stuck: (protocol.stuck?.(kernel, scenario) ?? []).map(({ says, remedy }) => ({
+    stuck: (protocol.progress?.stuck?.(kernel, scenario) ?? []).map(({ says, remedy }) => ({
       says: sentenceToText(says),
       remedy: remedy?.actions ?? [],
     })),

@@ -81,14 +81,14 @@ export class ScenarioRun<S, M, T, C> {
       protocol.behavior(scenario),
       scenario.network,
       scenario.seed,
-      (operation, world) => protocol.evaluateResult?.(operation, world),
+      (operation, world) => protocol.checking?.evaluateResult?.(operation, world),
       scenario.choices,
     )
     this.kernel.config = scenario.config
     for (const [address, state] of protocol.initialNodes(scenario, new RandomStream(scenario.seed, 'workload'))) {
       this.kernel.addNode(address, state)
     }
-    const opening = protocol.startupInstructions?.(scenario, this.kernel) ?? []
+    const opening = protocol.script?.startupInstructions?.(scenario, this.kernel) ?? []
     this.#urgent = Array.from(opening, (instruction) => ({
       instruction,
       label: { mark: undefined, action: undefined },
@@ -178,7 +178,9 @@ export class ScenarioRun<S, M, T, C> {
   }
 
   #startOnDemand(): boolean {
-    const instruction = this.kernel.settled ? this.#protocol.whenSettled?.(this.kernel, this.#scenario) : undefined
+    const instruction = this.kernel.settled
+      ? this.#protocol.progress?.whenSettled?.(this.kernel, this.#scenario)
+      : undefined
     return instruction !== undefined && this.kernel.execute(instruction)
   }
 
@@ -219,13 +221,15 @@ export class ScenarioRun<S, M, T, C> {
     const waitsForTime = this.#until_us !== Number.POSITIVE_INFINITY
     if (waitsForTime && kernel.nextDue_us > this.#until_us) return false
     if (waitsForTime || this.#waits.length > 0 || this.#next < this.#planned.length) return kernel.step()
-    const isDone = kernel.settled && this.#protocol.hasUnfinishedWork?.(kernel) !== true
+    const isDone = kernel.settled && this.#protocol.progress?.hasUnfinishedWork?.(kernel) !== true
     return !isDone && !this.#shouldStopWaiting && kernel.step()
   }
 
   get #shouldStopWaiting(): boolean {
     const { kernel } = this
-    return this.#protocol.shouldStopWaiting?.(kernel, kernel.now_us - this.#lastActed_us, this.#scenario) === true
+    return (
+      this.#protocol.progress?.shouldStopWaiting?.(kernel, kernel.now_us - this.#lastActed_us, this.#scenario) === true
+    )
   }
 
   #perform({ instruction, label }: QueuedInstruction<C>): boolean {
@@ -268,7 +272,7 @@ export class ScenarioRun<S, M, T, C> {
 
   *#instructionsFor({ action, index }: IndexedAction): Generator<QueuedInstruction<C>, undefined> {
     const mark = action.mark === undefined ? undefined : markMilestone(action.mark, action.mark_id)
-    const isSkipped = this.#protocol.skipsAction?.(action, this.kernel)
+    const isSkipped = this.#protocol.script?.skipsAction?.(action, this.kernel)
     if (isSkipped !== false) this.#withoutEffect.set(index, { action, index, step: this.kernel.steps })
     const label = { mark, action: index, awaitsEffect: isSkipped === undefined }
     const instructions = instructionsForAction(action, this.#protocol, this.#scenario, this.kernel)
@@ -287,13 +291,13 @@ export function instructionsForAction<S, M, T, C>(
   if (action.do === 'advance') return [{ do: 'advance', duration_us: fromSeconds(action.seconds as number) }]
   // The lab decides what "all" or a machine name means, unless a node has that name.
   const mayMeanMany =
-    action.node === 'all' || (protocol.hasMachines && action.node !== undefined && action.do !== 'fire')
+    action.node === 'all' || (protocol.script?.hasMachines && action.node !== undefined && action.do !== 'fire')
   const meansMany = mayMeanMany && world.status(action.node) === undefined
   const common = meansMany ? undefined : commonInstruction(action)
   if (common === undefined) return protocol.instructions(action, world, scenario)
-  if (common.do === 'recover') return [common, ...(protocol.missedWhileDown?.(common.node, world) ?? [])]
+  if (common.do === 'recover') return [common, ...(protocol.script?.missedWhileDown?.(common.node, world) ?? [])]
   if (common.do !== 'crash') return [common]
-  const says = protocol.explainCrash?.(common.node, world)
+  const says = protocol.narration?.explainCrash?.(common.node, world)
   return [says === undefined ? common : { ...common, note: { says } }]
 }
 

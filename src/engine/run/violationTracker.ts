@@ -45,7 +45,7 @@ export function trackViolations<S, M, T, C>(
   const monitors = new Map<string, InvariantMonitor>()
   /** The invariants without a monitor, with their positions in the suite. */
   const unmonitored = new Map<string, number>()
-  const available = protocol.monitors?.(kernel) ?? {}
+  const available = protocol.checking?.monitors?.(kernel) ?? {}
   // Suites cache by world, and the cache of this check must not affect the final verdicts.
   const initial = suite.check(viewOf(kernel))
   for (const [index, { name, kind, isViolationPermanent }] of suite.properties.entries()) {

@@ -65,7 +65,7 @@ export function ModelCheckPanel() {
   const { settles } = defaultSearchSettings(opened.protocol, opened.scenario, property.name)
   const isOffered = ({ key, isMessageLevel }: FaultControl) =>
     !(settles && isMessageLevel) &&
-    !(key === 'crashes' && opened.protocol.hasMachines) &&
+    !(key === 'crashes' && opened.protocol.script?.hasMachines) &&
     (key !== 'rounds' || faultBudget.rounds > 0 || found?.waitsForTimers === true)
   const isElsewhere = opened.branch === target.branch && opened.cursor !== target.step
   return (

@@ -42,7 +42,7 @@ export interface QuizQuestion extends QuizQuestionDraft {
 /** The run data from which Predict questions are generated. */
 export interface QuizContext {
   readonly recording: Recording<unknown>
-  readonly names: NarrationLabels & { readonly fieldLabels?: FieldLabels }
+  readonly names: NarrationLabels & { readonly display?: { readonly fieldLabels?: FieldLabels } }
   readonly listing: readonly ListingProcedure[]
   readonly config: unknown
 }

@@ -91,7 +91,9 @@ export const generateValueQuestion: QuestionGenerator = (step, context) => {
 
 export const generateChangeQuestion: QuestionGenerator = (step, context) => {
   const fieldsOf = (one: Step<unknown>) =>
-    visibleChanges(one, context.recording).map(({ field }) => formatFieldName(field, context.names.fieldLabels))
+    visibleChanges(one, context.recording).map(({ field }) =>
+      formatFieldName(field, context.names.display?.fieldLabels),
+    )
   const changed = fieldsOf(step)
   const own = stepsNear(step, context).filter(({ node }) => node === step.node)
   return {

@@ -36,7 +36,7 @@ export function CausalChainList({ opened, question }: { opened: OpenRun; questio
     [word, wordTracing, opened, horizon, length],
   )
   const createChain = useCallback(() => {
-    const run = { causes, recording, names: protocol, fieldLabels: protocol.fieldLabels, listing, horizon }
+    const run = { causes, recording, names: protocol, fieldLabels: protocol.display?.fieldLabels, listing, horizon }
     return wordTrace ?? (step ? (tab === 'causes' ? traceCauses : traceEffects)(run, step) : [])
   }, [wordTrace, step, tab, causes, recording, protocol, listing, horizon])
   const [limit, setLimit] = useState(PAGE_SIZE)
@@ -57,8 +57,8 @@ export function CausalChainList({ opened, question }: { opened: OpenRun; questio
     <>
       {value && (
         <h3>
-          Causes of the value of “{formatFieldPath(value.path, protocol.fieldLabels)}” at {formatNodeName(value.node)}{' '}
-          (step {formatStepNumber(recording, at)})
+          Causes of the value of “{formatFieldPath(value.path, protocol.display?.fieldLabels)}” at{' '}
+          {formatNodeName(value.node)} (step {formatStepNumber(recording, at)})
         </h3>
       )}
       {wordTrace && <h3>Steps that processed “{word}”, latest first</h3>}

@@ -52,7 +52,7 @@ export function WhyValuesTab({ opened }: { opened: OpenRun }) {
         <ButtonGroup title={`Values that have changed at ${formatNodeName(node)}`}>
           {findChangedStatePaths(frame, node).map((path, i) => (
             <Button key={i} onClick={() => askWhy({ value: { node, path } })}>
-              {formatFieldPath(path, protocol.fieldLabels)}{' '}
+              {formatFieldPath(path, protocol.display?.fieldLabels)}{' '}
               <b>{formatShortValue(valueAtStatePath(frame.state(node), path))}</b>
             </Button>
           ))}

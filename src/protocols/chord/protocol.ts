@@ -42,10 +42,7 @@ export const chordProtocol: ChordProtocol = {
   format: chordFormat,
   recordedSteps: 600_000,
   suite: chordProperties,
-  bookkeeping: ['waiting', 'unanswered', 'requests', 'deferred', 'periodic', 'nextFinger', ...SEQUENCE_FIELDS],
-  fieldLabels: chordFieldLabels,
   listing: (scenario) => chordListing(chordSettingsOf(scenario), chordFeaturesUsedBy(scenario.actions)),
-  parameters: describeChordParameters,
   behavior(scenario) {
     const settings = chordSettingsOf(scenario)
     let role = chordNodeRole(settings)
@@ -58,24 +55,35 @@ export const chordProtocol: ChordProtocol = {
     }
   },
   initialNodes: (scenario, workload) => chordInitialNodes(scenario.config as ChordConfig, workload),
-  *startupInstructions(scenario, world) {
-    if (chordSettingsOf(scenario).periods === undefined) return
-    for (const node of world.addresses) yield { do: 'command', node, command: { do: 'start' } }
-  },
   instructions: (action, world, scenario) => instructions(action as unknown as ChordAction, world, scenario),
-  checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.successor !== null, 'ring'),
-  skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.successor !== null),
-  evaluateResult: (operation, world) => ({ ok: isCorrectChordOwner(operation, world) }),
   label: chordMessageLabel,
-  explainLoss: explainChordMessageLoss,
-  modelCheckSpec: chordModelCheckSpec,
-  stuck(world, scenario) {
-    const config = scenario.config as ChordConfig
-    const onCommand = { ...scenario, config: { ...config, maintenance: 'manual' } }
-    return chordStuckWork(world, config, createDhtTrialRun(chordProtocol, world, onCommand, clearChordRequests))
-  },
-  legend: namedIdentifiersLegend,
   result,
+  script: {
+    *startupInstructions(scenario, world) {
+      if (chordSettingsOf(scenario).periods === undefined) return
+      for (const node of world.addresses) yield { do: 'command', node, command: { do: 'start' } }
+    },
+    checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.successor !== null, 'ring'),
+    skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.successor !== null),
+  },
+  progress: {
+    stuck(world, scenario) {
+      const config = scenario.config as ChordConfig
+      const onCommand = { ...scenario, config: { ...config, maintenance: 'manual' } }
+      return chordStuckWork(world, config, createDhtTrialRun(chordProtocol, world, onCommand, clearChordRequests))
+    },
+  },
+  checking: {
+    evaluateResult: (operation, world) => ({ ok: isCorrectChordOwner(operation, world) }),
+    modelCheckSpec: chordModelCheckSpec,
+  },
+  narration: { explainLoss: explainChordMessageLoss },
+  display: {
+    bookkeeping: ['waiting', 'unanswered', 'requests', 'deferred', 'periodic', 'nextFinger', ...SEQUENCE_FIELDS],
+    fieldLabels: chordFieldLabels,
+    parameters: describeChordParameters,
+    legend: namedIdentifiersLegend,
+  },
 }
 
 function* instructions(

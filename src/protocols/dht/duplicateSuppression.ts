@@ -19,7 +19,7 @@ export interface SequenceState {
   receivedSequences?: Record<DhtId, ReceivedSequences>
 }
 
-/** The fields of `SequenceState`, for `Protocol.bookkeeping`. */
+/** The fields of `SequenceState`, for `Protocol.display.bookkeeping`. */
 export const SEQUENCE_FIELDS: readonly (keyof SequenceState)[] = ['sentSequences', 'receivedSequences']
 
 const NOTHING_RECEIVED: ReceivedSequences = { highest: 0, missing: [] }

@@ -51,15 +51,9 @@ type AnyRole = Role<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceC
  */
 export const mapReduceProtocol: MapReduceProtocol = {
   lab: 'mapreduce',
-  lessonStartsAt: 'inputWritten',
   format: mapReduceFormat,
   suite: mapReduceProperties,
-  fieldLabels: mapReduceFieldLabels,
-  skipsAction: mapReduceSkipsAction,
-  monitors: mapReduceMonitors,
-  modelCheckSpec: mapReduceModelCheckSpec,
   listing: ({ config }) => ((config as MapReduceConfig).input === undefined ? HDFS_LISTING : MAPREDUCE_LISTING),
-  parameters: describeMapReduceParameters,
   behavior: (scenario) => {
     const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig, codeVariantOf(scenario))
     // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.
@@ -79,13 +73,6 @@ export const mapReduceProtocol: MapReduceProtocol = {
     }
   },
   initialNodes: (scenario) => mapReduceInitialNodes(scenario.config as MapReduceConfig, scenario.files),
-  // With a job, datanodes send heartbeats in response to the master's pings. Without a job, they must start their own
-  // timers.
-  startupInstructions: ({ config }) => {
-    const { input, workers } = config as MapReduceConfig
-    if (input !== undefined) return []
-    return workerConfigsOf({ workers }).map(({ name }) => ({ do: 'command', node: name, command: { do: 'beat' } }))
-  },
   instructions: (action) => {
     const own = action as unknown as MapReduceAction
     switch (own.do) {
@@ -110,16 +97,31 @@ export const mapReduceProtocol: MapReduceProtocol = {
         return [{ do: 'command', node: NAMENODE, command: { do: 'rebalance' } }]
     }
   },
-  checkPreconditions: mapReducePreconditionErrors,
-  isTimerAddedAfterRelease: ({ kind }) => kind === 'mapped',
-  hasUnfinishedWork: (world) => {
-    const cluster = mapReduceClusterOf(world)
-    return (world.status(MAPREDUCE_MASTER) === 'up' && isJobRunning(cluster)) || isMaintenancePending(world, cluster)
-  },
-  whenSettled: startMaintenanceOnDemand,
-  shouldStopWaiting: isRepairBlocked,
-  stuck: mapReduceStuckWork,
-  userCodeFailure: findUserFunctionFailure,
   label: mapReduceMessageLabel,
   result: mapReduceResult,
+  script: {
+    skipsAction: mapReduceSkipsAction,
+    // With a job, datanodes send heartbeats in response to the master's pings. Without a job, they must start their own
+    // timers.
+    startupInstructions: ({ config }) => {
+      const { input, workers } = config as MapReduceConfig
+      if (input !== undefined) return []
+      return workerConfigsOf({ workers }).map(({ name }) => ({ do: 'command', node: name, command: { do: 'beat' } }))
+    },
+    checkPreconditions: mapReducePreconditionErrors,
+    isTimerAddedAfterRelease: ({ kind }) => kind === 'mapped',
+  },
+  progress: {
+    hasUnfinishedWork: (world) => {
+      const cluster = mapReduceClusterOf(world)
+      return (world.status(MAPREDUCE_MASTER) === 'up' && isJobRunning(cluster)) || isMaintenancePending(world, cluster)
+    },
+    whenSettled: startMaintenanceOnDemand,
+    shouldStopWaiting: isRepairBlocked,
+    stuck: mapReduceStuckWork,
+    userCodeFailure: findUserFunctionFailure,
+  },
+  checking: { monitors: mapReduceMonitors, modelCheckSpec: mapReduceModelCheckSpec },
+  narration: { lessonStartsAt: 'inputWritten' },
+  display: { fieldLabels: mapReduceFieldLabels, parameters: describeMapReduceParameters },
 }

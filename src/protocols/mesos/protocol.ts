@@ -67,15 +67,9 @@ function createDispatchingRole(scenario: Scenario): MesosRole {
 /** The Mesos protocol definition that the engine runs. */
 export const mesosProtocol: MesosProtocol = {
   lab: 'mesos',
-  lessonStartsAt: 'offer',
   format: mesosFormat,
   suite: mesosProperties,
-  monitors: createMesosMonitors,
-  fieldLabels: mesosFieldLabels,
-  skipsAction: skipsMesosAction,
-  modelCheckSpec: mesosModelCheckSpec,
   listing: (scenario) => mesosListing(scenario.config as MesosConfig),
-  parameters: describeMesosParameters,
   behavior: (scenario) => {
     const node = createDispatchingRole(scenario)
     return {
@@ -87,20 +81,27 @@ export const mesosProtocol: MesosProtocol = {
     }
   },
   initialNodes: createMesosNodes,
-  startupInstructions: (scenario) =>
-    createMesosNodes(scenario).map(([address]) => command(String(address), { do: 'start' })),
   instructions: (action, world, { config }) => {
     const mesosAction = parseMesosAction(action)
     return mesosAction === undefined ? [] : instructions(mesosAction, world, config as MesosConfig)
   },
-  checkPreconditions: checkMesosPreconditions,
-  hasUnfinishedWork: mesosHasPendingWork,
-  stuck: diagnoseMesosStuck,
   label: formatMesosMessage,
-  explainCrash: (node, world) => describeMesosCrash(String(node), world),
-  // A new master repeats its announcement to the nodes that have not registered.
-  isLossRoutine: (message) => message.kind === 'newMaster' || isMaintenance(message),
   result: buildMesosResult,
+  script: {
+    skipsAction: skipsMesosAction,
+    startupInstructions: (scenario) =>
+      createMesosNodes(scenario).map(([address]) => command(String(address), { do: 'start' })),
+    checkPreconditions: checkMesosPreconditions,
+  },
+  progress: { hasUnfinishedWork: mesosHasPendingWork, stuck: diagnoseMesosStuck },
+  checking: { monitors: createMesosMonitors, modelCheckSpec: mesosModelCheckSpec },
+  narration: {
+    lessonStartsAt: 'offer',
+    explainCrash: (node, world) => describeMesosCrash(String(node), world),
+    // A new master repeats its announcement to the nodes that have not registered.
+    isLossRoutine: (message) => message.kind === 'newMaster' || isMaintenance(message),
+  },
+  display: { fieldLabels: mesosFieldLabels, parameters: describeMesosParameters },
 }
 
 function isMaintenance(message: MesosMessage): boolean {

@@ -36,24 +36,9 @@ export const overlayProtocol: OverlayProtocol = {
   lab: 'overlays',
   format: overlayFormat,
   suite: overlayProperties,
-  monitors: createOverlayMonitors,
-  fieldLabels: OVERLAY_FIELD_LABELS,
-  bookkeeping: ['rules', 'requests', 'waiting', 'upkeep', 'underWay', 'version', 'spares', ...SEQUENCE_FIELDS],
   listing(scenario) {
     const { listing } = OVERLAYS_BY_NAME[getOverlaySettings(scenario).overlay]
     return hasNetworkDuplication(scenario) ? [...listing, OVERLAY_RECEIVE_PROCEDURE] : listing
-  },
-  parameters(scenario) {
-    const rules = getOverlaySettings(scenario)
-    const overlay = OVERLAYS_BY_NAME[rules.overlay]
-    const { nodes } = scenario.config as OverlayConfig
-    const count = Array.isArray(nodes) ? nodes.length : nodes.count
-    return {
-      overlay: overlay.title,
-      bits: `${rules.bits} bits`,
-      nodes: `${count} ${count === 1 ? 'node' : 'nodes'}`,
-      ...overlay.parameters(rules),
-    }
   },
   behavior(scenario) {
     const behavior = createOverlayBehavior(getOverlaySettings(scenario))
@@ -61,19 +46,44 @@ export const overlayProtocol: OverlayProtocol = {
   },
   initialNodes: createInitialOverlayNodes,
   instructions: (action, world) => instructions(action as unknown as OverlayAction, world),
-  checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.isMember, 'overlay'),
-  skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.isMember),
-  evaluateResult: checkOverlayAnswer,
-  remark: explainWrongOverlayAnswer,
   label: formatOverlayMessage,
-  // The loss of a maintenance message is routine, because the timeout that follows is narrated.
-  isLossRoutine: (message) =>
-    message.kind === 'find_node' ? message.isUpkeep : ['probe', 'survey', 'ping'].includes(message.kind),
-  modelCheckSpec: () => ({ arrivesImmediately: ({ kind }) => kind === 'ack' }),
-  stuck: (world, scenario) =>
-    findOverlayStuckWork(world, createDhtTrialRun(overlayProtocol, world, scenario, clearPendingOverlayWork)),
-  legend: namedIdentifiersLegend,
   result,
+  script: {
+    checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.isMember, 'overlay'),
+    skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.isMember),
+  },
+  progress: {
+    stuck: (world, scenario) =>
+      findOverlayStuckWork(world, createDhtTrialRun(overlayProtocol, world, scenario, clearPendingOverlayWork)),
+  },
+  checking: {
+    monitors: createOverlayMonitors,
+    evaluateResult: checkOverlayAnswer,
+    modelCheckSpec: () => ({ arrivesImmediately: ({ kind }) => kind === 'ack' }),
+  },
+  narration: {
+    remark: explainWrongOverlayAnswer,
+    // The loss of a maintenance message is routine, because the timeout that follows is narrated.
+    isLossRoutine: (message) =>
+      message.kind === 'find_node' ? message.isUpkeep : ['probe', 'survey', 'ping'].includes(message.kind),
+  },
+  display: {
+    fieldLabels: OVERLAY_FIELD_LABELS,
+    bookkeeping: ['rules', 'requests', 'waiting', 'upkeep', 'underWay', 'version', 'spares', ...SEQUENCE_FIELDS],
+    parameters(scenario) {
+      const rules = getOverlaySettings(scenario)
+      const overlay = OVERLAYS_BY_NAME[rules.overlay]
+      const { nodes } = scenario.config as OverlayConfig
+      const count = Array.isArray(nodes) ? nodes.length : nodes.count
+      return {
+        overlay: overlay.title,
+        bits: `${rules.bits} bits`,
+        nodes: `${count} ${count === 1 ? 'node' : 'nodes'}`,
+        ...overlay.parameters(rules),
+      }
+    },
+    legend: namedIdentifiersLegend,
+  },
 }
 
 function* instructions(action: OverlayAction, world: World<OverlayPeer>): Generator<KernelInstruction<OverlayCommand>> {

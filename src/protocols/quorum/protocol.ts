@@ -40,23 +40,22 @@ export const quorumProtocol: QuorumProtocol = {
   lab: 'quorum',
   format: quorumFormat,
   suite: quorumProperties,
-  monitors: createQuorumMonitors,
-  fieldLabels: quorumFieldLabels,
   listing: ({ config, actions }) =>
     createQuorumListing(config as QuorumConfig, new Set(actions.map((action) => action.do))),
-  parameters: describeQuorumParameters,
   behavior: createBehavior,
   initialNodes: (scenario) => createInitialQuorumNodes(scenario.config as QuorumConfig, scenario.actions),
-  startupInstructions: opening,
   instructions: (action, world) => instructions(action as unknown as QuorumAction, world),
-  checkPreconditions: checkQuorumPreconditions,
-  modelCheckSpec: createQuorumModelCheckSpec,
-  hasUnfinishedWork: hasHintToDeliver,
-  stuck: findQuorumStuckWork,
-  evaluateResult: checkQuorumOperation,
-  remark: explainWrongQuorumRead,
   label: formatQuorumMessage,
   result: buildQuorumResult,
+  script: { startupInstructions: opening, checkPreconditions: checkQuorumPreconditions },
+  progress: { hasUnfinishedWork: hasHintToDeliver, stuck: findQuorumStuckWork },
+  checking: {
+    monitors: createQuorumMonitors,
+    modelCheckSpec: createQuorumModelCheckSpec,
+    evaluateResult: checkQuorumOperation,
+  },
+  narration: { remark: explainWrongQuorumRead },
+  display: { fieldLabels: quorumFieldLabels, parameters: describeQuorumParameters },
 }
 
 type QuorumBehavior = Behavior<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>

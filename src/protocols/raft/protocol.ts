@@ -38,37 +38,47 @@ export const raftProtocol: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCo
   lab: 'raft',
   format: raftFormat,
   suite: raftProperties,
-  skipsAction: raftSkipsAction,
-  monitors: raftMonitors,
-  bookkeeping: ['timer', 'loyalty', 'campaign', 'round', 'heardRound', 'isHeld', 'isPaused', 'past', 'tries'],
-  fieldLabels: raftFieldLabels,
   listing: (scenario) => raftListing(configOf(scenario)),
-  parameters: (scenario) => parameters(configOf(scenario)),
   behavior: (scenario) => raftBehavior(configOf(scenario), codeVariantOf(scenario)),
   initialNodes: (scenario) => raftInitialNodes(configOf(scenario)),
-  startupInstructions: (scenario) =>
-    configOf(scenario).held ? [] : configOf(scenario).servers.map((name) => commandTo(name, { do: 'start' })),
   instructions: (action, world, scenario) => instructions(action as RaftAction, world, configOf(scenario)),
-  checkPreconditions: ({ do: verb, node: name, client = name }, world) =>
-    verb !== 'recover' && world.status(client as Address) === 'crashed'
-      ? [{ path: '', text: `${client as string} has crashed or is paused. Recover it first.` }]
-      : [],
-  evaluateResult: (_, { operations }) => operations.length,
-  hasUnfinishedWork: hasRaftPendingWork,
-  shouldStopWaiting: (world, waited_us, scenario) => hasRaftWaitedTooLong(world, waited_us, configOf(scenario)),
-  missedWhileDown: (name, world) =>
-    world.state(name)?.isHeld === areRaftTimersFrozen(world)
-      ? []
-      : [commandTo(name, { do: areRaftTimersFrozen(world) ? 'hold' : 'release' })],
-  stuck: raftStuckWork,
-  modelCheckSpec: raftModelCheckSpec,
   label: raftMessageLabel,
-  isLossRoutine: isBeat,
-  explainCrash: (name, world) =>
-    world.state(name)?.role === 'leader'
-      ? say`Leader ${nodeSegment(name)} crashes. The other servers are not told; they can only notice that its heartbeats stop`
-      : undefined,
   result,
+  script: {
+    skipsAction: raftSkipsAction,
+    startupInstructions: (scenario) =>
+      configOf(scenario).held ? [] : configOf(scenario).servers.map((name) => commandTo(name, { do: 'start' })),
+    checkPreconditions: ({ do: verb, node: name, client = name }, world) =>
+      verb !== 'recover' && world.status(client as Address) === 'crashed'
+        ? [{ path: '', text: `${client as string} has crashed or is paused. Recover it first.` }]
+        : [],
+    missedWhileDown: (name, world) =>
+      world.state(name)?.isHeld === areRaftTimersFrozen(world)
+        ? []
+        : [commandTo(name, { do: areRaftTimersFrozen(world) ? 'hold' : 'release' })],
+  },
+  progress: {
+    hasUnfinishedWork: hasRaftPendingWork,
+    shouldStopWaiting: (world, waited_us, scenario) => hasRaftWaitedTooLong(world, waited_us, configOf(scenario)),
+    stuck: raftStuckWork,
+  },
+  checking: {
+    monitors: raftMonitors,
+    evaluateResult: (_, { operations }) => operations.length,
+    modelCheckSpec: raftModelCheckSpec,
+  },
+  narration: {
+    isLossRoutine: isBeat,
+    explainCrash: (name, world) =>
+      world.state(name)?.role === 'leader'
+        ? say`Leader ${nodeSegment(name)} crashes. The other servers are not told; they can only notice that its heartbeats stop`
+        : undefined,
+  },
+  display: {
+    bookkeeping: ['timer', 'loyalty', 'campaign', 'round', 'heardRound', 'isHeld', 'isPaused', 'past', 'tries'],
+    fieldLabels: raftFieldLabels,
+    parameters: (scenario) => parameters(configOf(scenario)),
+  },
 }
 
 export function raftBehavior(

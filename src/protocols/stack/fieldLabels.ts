@@ -4,7 +4,7 @@ import { STACK_PART_PROTOCOLS } from './parts.ts'
 /** Display names of the state fields of all layers, and of the fields that the stack adds. */
 export const stackFieldLabels: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
-    STACK_PART_NAMES.flatMap((part) => Object.entries(STACK_PART_PROTOCOLS[part].fieldLabels ?? {})),
+    STACK_PART_NAMES.flatMap((part) => Object.entries(STACK_PART_PROTOCOLS[part].display?.fieldLabels ?? {})),
   ),
   slots: 'Mesos allocations',
   slotsAsked: 'resource requests',

@@ -90,7 +90,7 @@ export function* stackStartInstructions(
   world: World<unknown>,
 ): Generator<KernelInstruction<unknown>> {
   for (const part of STACK_PART_NAMES)
-    for (const one of STACK_PART_PROTOCOLS[part].startupInstructions?.(
+    for (const one of STACK_PART_PROTOCOLS[part].script?.startupInstructions?.(
       stackPartScenario(scenario, part),
       worldOfPart(STACK_PARTS[part], world),
     ) ?? [])

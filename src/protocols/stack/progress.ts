@@ -35,7 +35,7 @@ export function stackHasPendingWork(world: World<unknown>): boolean {
   if (live.length === 0) return false
   return (
     (['mapreduce', 'mesos'] as const).some((part) =>
-      STACK_PART_PROTOCOLS[part].hasUnfinishedWork?.(worldOfPart(STACK_PARTS[part], world)),
+      STACK_PART_PROTOCOLS[part].progress?.hasUnfinishedWork?.(worldOfPart(STACK_PARTS[part], world)),
     ) ||
     live.some((name) => !layerConsidersAlive(world, 'hdfs', name)) ||
     !stackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES.chord).holds ||

@@ -39,78 +39,90 @@ import { stackProperties } from './properties.ts'
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
 export const stackProtocol: LabProtocol<unknown, PartEnvelope, unknown, unknown> = {
   lab: 'stack',
-  lessonStartsAt: 'inputWritten',
   format: stackFormat,
   suite: stackProperties,
-  hasMachines: true,
-  bookkeeping: [
-    ...STACK_PART_NAMES.flatMap((part) => STACK_PART_PROTOCOLS[part].bookkeeping ?? []),
-    'slotsAsked',
-    'patience',
-    'lookupTimer',
-  ],
-  fieldLabels: stackFieldLabels,
   listing: (scenario) =>
     STACK_PART_NAMES.flatMap((part) => prefixListing(STACK_PARTS[part], stackPartListing(scenario, part))),
-  parameters({ config }) {
-    const {
-      machines,
-      parts: {
-        mapreduce,
-        quorum: { n, w, r },
-      },
-    } = config as StackConfig
-    return {
-      machines: `${machines.count} machines`,
-      replication: `replication factor ${mapreduce.replication}`,
-      N: `N = ${n}`,
-      W: `W = ${w}`,
-      R: `R = ${r}`,
-    }
-  },
   behavior: createStackBehavior,
   initialNodes: createStackNodes,
-  startupInstructions: stackStartInstructions,
   instructions,
-  checkPreconditions(action, world) {
-    if (action.do === 'submit')
-      return STACK_PART_PROTOCOLS.mapreduce.checkPreconditions?.(action, worldOfPart(MAPREDUCE_PART, world)) ?? []
-    const isRedundant =
-      ['crash', 'fail', 'recover'].includes(action.do) &&
-      isStackMachineUp(world, action.node as string) === (action.do === 'recover')
-    return isRedundant
-      ? [
-          {
-            path: '',
-            text: `Machine ${action.node} is already ${action.do === 'recover' ? 'running' : 'down'}.`,
-          },
-        ]
-      : []
-  },
-  skipsAction: (action, world) =>
-    action.do === 'submit'
-      ? STACK_PART_PROTOCOLS.mapreduce.skipsAction?.(action, worldOfPart(MAPREDUCE_PART, world))
-      : undefined,
-  evaluateResult: checkOperation,
-  hasUnfinishedWork: stackHasPendingWork,
-  shouldStopWaiting: shouldStopAwaitingRepairs,
-  stuck: diagnoseStackStuck,
-  modelCheckSpec: () => ({
-    allows: (action) => action.do !== 'crash',
-    classifyTimer: (timer) => (['mapped', 'worked'].includes(Object(timer).kind) ? 'work' : 'periodic'),
-    rules: [
-      'The model checker does not try timeouts or additional crashes here. To check those cases, open each layer in its own lab.',
-    ],
-  }),
   label: ({ part, body, isHandover }) =>
     isHandover ? formatLayerRequest(body as LayerRequest) : STACK_PART_PROTOCOLS[part as StackPartName].label(body),
-  isLossRoutine: ({ kind, part, body, isHandover }) =>
-    isHandover
-      ? isMaintenanceRequest(body)
-      : kind === 'ping' ||
-        (part === 'chord' && kind !== 'query' && kind !== 'notify') ||
-        STACK_PART_PROTOCOLS[part as StackPartName].isLossRoutine?.(body) === true,
   result,
+  script: {
+    hasMachines: true,
+    startupInstructions: stackStartInstructions,
+    checkPreconditions(action, world) {
+      if (action.do === 'submit')
+        return (
+          STACK_PART_PROTOCOLS.mapreduce.script?.checkPreconditions?.(action, worldOfPart(MAPREDUCE_PART, world)) ?? []
+        )
+      const isRedundant =
+        ['crash', 'fail', 'recover'].includes(action.do) &&
+        isStackMachineUp(world, action.node as string) === (action.do === 'recover')
+      return isRedundant
+        ? [
+            {
+              path: '',
+              text: `Machine ${action.node} is already ${action.do === 'recover' ? 'running' : 'down'}.`,
+            },
+          ]
+        : []
+    },
+    skipsAction: (action, world) =>
+      action.do === 'submit'
+        ? STACK_PART_PROTOCOLS.mapreduce.script?.skipsAction?.(action, worldOfPart(MAPREDUCE_PART, world))
+        : undefined,
+  },
+  progress: {
+    hasUnfinishedWork: stackHasPendingWork,
+    shouldStopWaiting: shouldStopAwaitingRepairs,
+    stuck: diagnoseStackStuck,
+  },
+  checking: {
+    evaluateResult: checkOperation,
+    modelCheckSpec: () => ({
+      allows: (action) => action.do !== 'crash',
+      classifyTimer: (timer) => (['mapped', 'worked'].includes(Object(timer).kind) ? 'work' : 'periodic'),
+      rules: [
+        'The model checker does not try timeouts or additional crashes here. To check those cases, open each layer in its own lab.',
+      ],
+    }),
+  },
+  narration: {
+    lessonStartsAt: 'inputWritten',
+    isLossRoutine: ({ kind, part, body, isHandover }) =>
+      isHandover
+        ? isMaintenanceRequest(body)
+        : kind === 'ping' ||
+          (part === 'chord' && kind !== 'query' && kind !== 'notify') ||
+          STACK_PART_PROTOCOLS[part as StackPartName].narration?.isLossRoutine?.(body) === true,
+  },
+  display: {
+    bookkeeping: [
+      ...STACK_PART_NAMES.flatMap((part) => STACK_PART_PROTOCOLS[part].display?.bookkeeping ?? []),
+      'slotsAsked',
+      'patience',
+      'lookupTimer',
+    ],
+    fieldLabels: stackFieldLabels,
+    parameters({ config }) {
+      const {
+        machines,
+        parts: {
+          mapreduce,
+          quorum: { n, w, r },
+        },
+      } = config as StackConfig
+      return {
+        machines: `${machines.count} machines`,
+        replication: `replication factor ${mapreduce.replication}`,
+        N: `N = ${n}`,
+        W: `W = ${w}`,
+        R: `R = ${r}`,
+      }
+    },
+  },
 }
 
 function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {

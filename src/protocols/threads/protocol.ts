@@ -36,9 +36,6 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
   lab: 'threads',
   format: threadsFormat,
   suite: threadsProperties,
-  skipsAction: skipsThreadsAction,
-  bookkeeping: ['setup', 'gaveWay', 'scheduler', 'isTakenOver'],
-  fieldLabels: threadsFieldLabels,
   listing: (scenario) =>
     ThreadProgramCode.of(programSetupOf(scenario)).routines.map((routine) =>
       defineProcedure(
@@ -47,20 +44,6 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
         Object.fromEntries(routineLinesOf(routine).map(([name, { text }]) => [name, text])),
       ),
     ),
-  parameters(scenario) {
-    const { program, variant, threads: count, rounds } = programSetupOf(scenario)
-    const {
-      title,
-      variants,
-      threads: { noun, singular = noun },
-    } = THREAD_PROGRAMS[program]
-    return {
-      program: title,
-      variant: variants[variant] as string,
-      threads: `${count} ${count === 1 ? singular : noun}`,
-      rounds: rounds === 1 ? '1 round' : `${rounds} rounds`,
-    }
-  },
   behavior(scenario) {
     const code = ThreadProgramCode.of(programSetupOf(scenario))
     const [memory, thread] = [createSharedMemoryRole(code), createThreadRole(code)]
@@ -77,38 +60,65 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
     }
   },
   initialNodes: population,
-  startupInstructions: (scenario) =>
-    ThreadProgramCode.of(programSetupOf(scenario)).threads.map((name) => ({
-      do: 'command',
-      node: name,
-      command: { do: 'start' },
-    })),
   instructions,
-  checkPreconditions: ({ do: verb, node: name }, world) =>
-    verb === 'run' && !new ThreadsSnapshot(world).ready.includes(name as string)
-      ? [{ path: '', text: `Thread ${name} cannot run now.` }]
-      : [],
-  hasUnfinishedWork(world) {
-    const { memory, ready } = new ThreadsSnapshot(world)
-    return memory.scheduler === 'chance' && ready.length > 0 && world.now_us < MAX_RUN_TIME_us
-  },
-  stuck: diagnoseThreadsStuck,
-  modelCheckSpec: () => ({
-    classifyTimer: () => 'work',
-    settles: true,
-    move: 'turn',
-    arrivesImmediately: ({ kind }) => kind !== 'mail',
-    isOrderingOnly: (action) => action.do === 'run' || action.do === 'chance',
-    allows: (action) => action.node !== SHARED_MEMORY_ADDRESS,
-    rules: [
-      'The model checker ignores the order of threads in the scenario: any thread that is not blocked may run next.',
-    ],
-  }),
-  explainCrash: (name) => say`Thread ${nodeSegment(name)} is killed. Any locks that it holds are never released`,
   label: formatThreadsMessage,
-  describeEvent: ({ kind, node: name, from }) =>
-    kind === 'timer' || (kind === 'message' && from === SHARED_MEMORY_ADDRESS) ? `${name} runs a line` : undefined,
   result,
+  script: {
+    skipsAction: skipsThreadsAction,
+    startupInstructions: (scenario) =>
+      ThreadProgramCode.of(programSetupOf(scenario)).threads.map((name) => ({
+        do: 'command',
+        node: name,
+        command: { do: 'start' },
+      })),
+    checkPreconditions: ({ do: verb, node: name }, world) =>
+      verb === 'run' && !new ThreadsSnapshot(world).ready.includes(name as string)
+        ? [{ path: '', text: `Thread ${name} cannot run now.` }]
+        : [],
+  },
+  progress: {
+    hasUnfinishedWork(world) {
+      const { memory, ready } = new ThreadsSnapshot(world)
+      return memory.scheduler === 'chance' && ready.length > 0 && world.now_us < MAX_RUN_TIME_us
+    },
+    stuck: diagnoseThreadsStuck,
+  },
+  checking: {
+    modelCheckSpec: () => ({
+      classifyTimer: () => 'work',
+      settles: true,
+      move: 'turn',
+      arrivesImmediately: ({ kind }) => kind !== 'mail',
+      isOrderingOnly: (action) => action.do === 'run' || action.do === 'chance',
+      allows: (action) => action.node !== SHARED_MEMORY_ADDRESS,
+      rules: [
+        'The model checker ignores the order of threads in the scenario: any thread that is not blocked may run next.',
+      ],
+    }),
+  },
+  narration: {
+    explainCrash: (name) => say`Thread ${nodeSegment(name)} is killed. Any locks that it holds are never released`,
+    describeEvent: ({ kind, node: name, from }) =>
+      kind === 'timer' || (kind === 'message' && from === SHARED_MEMORY_ADDRESS) ? `${name} runs a line` : undefined,
+  },
+  display: {
+    bookkeeping: ['setup', 'gaveWay', 'scheduler', 'isTakenOver'],
+    fieldLabels: threadsFieldLabels,
+    parameters(scenario) {
+      const { program, variant, threads: count, rounds } = programSetupOf(scenario)
+      const {
+        title,
+        variants,
+        threads: { noun, singular = noun },
+      } = THREAD_PROGRAMS[program]
+      return {
+        program: title,
+        variant: variants[variant] as string,
+        threads: `${count} ${count === 1 ? singular : noun}`,
+        rounds: rounds === 1 ? '1 round' : `${rounds} rounds`,
+      }
+    },
+  },
 }
 
 function* population(scenario: Scenario): Generator<[string, ThreadsNodeState]> {

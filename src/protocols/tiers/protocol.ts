@@ -34,26 +34,28 @@ export const tiersProtocol: LabProtocol<TiersState, TiersMessage, TiersTimer, Ti
   lab: 'tiers',
   format: tiersFormat,
   suite: tiersProperties,
-  fieldLabels: tiersFieldLabels,
   listing: ({ config }) => createTiersListing(config as TiersConfig),
-  parameters: describeTiersParameters,
   behavior: createTiersBehavior,
   initialNodes: ({ config }) => createInitialTiersNodes(config as TiersConfig),
   instructions: (action) => instructions(action as TiersAction),
-  checkPreconditions(action, world) {
-    const target = action.do === 'rebuild' ? JOBS_NODE : ((action.user as Address | undefined) ?? action.node)
-    const needed = action.do === 'recover' ? 'crashed' : 'up'
-    return target === undefined || world.status(target) === needed
-      ? []
-      : [validationError('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', target)]
-  },
-  evaluateResult: checkPageIsStale,
-  remark: (one) =>
-    say` after ${Math.round(getTiersLatency(one) ?? 0)} ms${isStalePage(one) ? say`. This is ${errorSegment('a stale read')}: a newer version was confirmed before the request` : ''}`,
-  modelCheckSpec: () => tiersModelCheckSpec,
-  stuck: findTiersStuckWork,
   label: formatTiersMessage,
   result: buildTiersResult,
+  script: {
+    checkPreconditions(action, world) {
+      const target = action.do === 'rebuild' ? JOBS_NODE : ((action.user as Address | undefined) ?? action.node)
+      const needed = action.do === 'recover' ? 'crashed' : 'up'
+      return target === undefined || world.status(target) === needed
+        ? []
+        : [validationError('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', target)]
+    },
+  },
+  progress: { stuck: findTiersStuckWork },
+  checking: { evaluateResult: checkPageIsStale, modelCheckSpec: () => tiersModelCheckSpec },
+  narration: {
+    remark: (one) =>
+      say` after ${Math.round(getTiersLatency(one) ?? 0)} ms${isStalePage(one) ? say`. This is ${errorSegment('a stale read')}: a newer version was confirmed before the request` : ''}`,
+  },
+  display: { fieldLabels: tiersFieldLabels, parameters: describeTiersParameters },
 }
 
 export function createTiersBehavior(

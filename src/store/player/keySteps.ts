@@ -75,7 +75,7 @@ function adaptKeySteps(opened: OpenRun, written: readonly LocatedKeyStep[]): rea
   )
   const start =
     written.find(({ beat }) => beat === scenario.beats?.[0])?.step ??
-    recording.milestones.find(({ kind }) => kind === protocol.lessonStartsAt)?.step ??
+    recording.milestones.find(({ kind }) => kind === protocol.narration?.lessonStartsAt)?.step ??
     0
   const minimum = length > MAX_SHORT_RUN_STEPS ? MIN_KEY_STEPS : 0
   const steps = deriveKeySteps(recording, {

@@ -68,7 +68,7 @@ function parametersOf(protocol: AnyProtocol, scenario: Scenario): Readonly<Recor
   const { latency_ms: delay } = scenario.network
   const mean = typeof delay === 'number' ? delay : delay.kind === 'exponential' ? delay.mean : undefined
   return {
-    ...protocol.parameters?.(scenario),
+    ...protocol.display?.parameters?.(scenario),
     ...(mean === undefined ? {} : { delay: `a delay of ${mean} ms` }),
     seed: `seed ${scenario.seed}`,
     ...mutatedLines(protocol, scenario),

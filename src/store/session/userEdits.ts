@@ -84,7 +84,7 @@ export function applyUserActions(
   if (first === undefined) return { ok: true, next: opened }
   const refused = validateChallengeMoves(opened, actions)
   if (refused.length > 0) return { ok: false, faults: refused }
-  const preconditionErrors = protocol.checkPreconditions?.(first, frame) ?? []
+  const preconditionErrors = protocol.script?.checkPreconditions?.(first, frame) ?? []
   if (isAtEndOfScenario(opened)) {
     if (preconditionErrors.length > 0) return { ok: false, faults: preconditionErrors }
     const added = [scheduleAtEnd(first, opened), ...others]
@@ -120,7 +120,7 @@ function actWhenSettled(next: SessionSnapshot, actions: readonly ScenarioAction[
     const before = tree.branch(branch).scenario.actions
     const checked = validateAction(scenario, before, placed)
     if (!checked.ok) return checked
-    const faults = protocol.checkPreconditions?.(placed, run.kernel) ?? []
+    const faults = protocol.script?.checkPreconditions?.(placed, run.kernel) ?? []
     if (faults.length > 0) return { ok: false, faults }
     run.add(checked.action, before.length)
     run.step()
@@ -255,5 +255,7 @@ function isAtEndOfBranch({ branch, recording, cursor }: OpenRun): boolean {
  */
 function scheduleAtEnd(action: ScenarioAction, { protocol, frame, cursor, recording }: OpenRun): ScenarioAction {
   if (cursor < recording.length) return withEventNames({ ...action, at_step: cursor }, recording)
-  return protocol.hasUnfinishedWork === undefined ? action : { ...action, at_ms: Math.ceil(frame.now_us / 1000) }
+  return protocol.progress?.hasUnfinishedWork === undefined
+    ? action
+    : { ...action, at_ms: Math.ceil(frame.now_us / 1000) }
 }

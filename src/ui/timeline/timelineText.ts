@@ -49,7 +49,7 @@ const MAX_BRIEF_LENGTH = 40
 /** Describes the kind of event in a step and the node at which it happens. */
 export function describeStepEvent(step: Step<unknown>, names: NarrationLabels): string {
   const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
-  const customText = names.describeEvent?.(step)
+  const customText = names.narration?.describeEvent?.(step)
   if (customText !== undefined) return customText
   switch (step.kind) {
     case 'message':

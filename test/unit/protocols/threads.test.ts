@@ -205,7 +205,7 @@ test('a thread that is killed keeps its lock', () => {
       { waitsAt: 'm', waitsFor: ['A'] },
     ],
   })
-  expect(sentenceToText(threadsProtocol.stuck(run.kernel, scenario)[0].says)).toMatchInlineSnapshot(
+  expect(sentenceToText(threadsProtocol.progress?.stuck(run.kernel, scenario)[0].says)).toMatchInlineSnapshot(
     `"Deadlock: B waits for m (held by A)"`,
   )
 })

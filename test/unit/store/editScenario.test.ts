@@ -22,7 +22,7 @@ const titleAndSummary = () => [opened()?.scenario.title, opened()?.scenario.summ
 const marks = () => opened()?.recording.milestones.map(({ id }) => id)
 const actionsOnMessages = () => opened()?.scenario.actions.filter(({ message }) => message !== undefined)
 /** Returns the text for a parameter of the open scenario, such as `W = 3`. */
-const parameterText = (name) => opened().protocol.parameters(opened().scenario)[name]
+const parameterText = (name) => opened().protocol.display?.parameters(opened().scenario)[name]
 const setW = (w) => editScenario('W', (old) => withQuorumSizes(old, { w }))
 
 /** Waits for the recording to finish, because a busy machine records a run in several time slices. */

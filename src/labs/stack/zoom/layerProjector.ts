@@ -37,9 +37,14 @@ export function createLayerProjector(layer: StackLayer): (full: OpenRun) => Open
   const protocol: AnyProtocol = {
     ...(stackProtocol as AnyProtocol),
     label: (message) => lab.label(message),
-    describeEvent: (event) =>
-      isOtherPartEvent(event) ? 'event in another layer' : (describeHandover(event) ?? lab.describeEvent?.(event)),
-    stuck: () => [],
+    narration: {
+      ...stackProtocol.narration,
+      describeEvent: (event) =>
+        isOtherPartEvent(event)
+          ? 'event in another layer'
+          : (describeHandover(event) ?? lab.narration?.describeEvent?.(event)),
+    },
+    progress: { ...stackProtocol.progress, stuck: () => [] },
   }
   const projectionOf = memoizeByIdentity((full: Recording<unknown>) => new PartProjection(full, share, stackProtocol))
   const recordingOf = (full: Recording<unknown>) => projectionOf(full).recording()

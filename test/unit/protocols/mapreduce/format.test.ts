@@ -111,6 +111,8 @@ describe('an action from the page that omits optional fields', () => {
       { do: 'command', node: 'client', command: { do: 'read', file: 'input', offset: 0, length: 5 } },
     ])
     const recording = record(scenario)
-    expect(mapReduceProtocol.checkPreconditions?.(action as never, recording.frame(recording.length))).toEqual([])
+    expect(mapReduceProtocol.script?.checkPreconditions?.(action as never, recording.frame(recording.length))).toEqual(
+      [],
+    )
   })
 })
