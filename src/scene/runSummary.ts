@@ -2,11 +2,10 @@ import { isPropertyViolated, type Property } from '../engine/checker/property.ts
 import { findListingLine } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { formatGroupedCount } from '../engine/text/plural.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 
 const LIST = new Intl.ListFormat('en-US')
-
-const formatCount = (count: number, noun: string) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 
 /** Lab-specific options for the summary. */
 interface SummaryOptions {
@@ -43,15 +42,15 @@ function formatFaults({ steps, messages }: Recording<unknown>): string[] {
   const crashed = new Set(steps.filter(({ kind }) => kind === 'crash').map(({ node }) => node)).size
   const lost = messages.filter((message) => message.lost !== undefined).length
   const faults = [
-    ...(crashed > 0 ? [`${formatCount(crashed, 'node')} crashed`] : []),
-    ...(lost > 0 ? [`${formatCount(lost, 'message')} ${lost === 1 ? 'was' : 'were'} lost`] : []),
+    ...(crashed > 0 ? [`${formatGroupedCount(crashed, 'node')} crashed`] : []),
+    ...(lost > 0 ? [`${formatGroupedCount(lost, 'message')} ${lost === 1 ? 'was' : 'were'} lost`] : []),
   ]
   return faults.length === 0 ? [] : [`In this run, ${LIST.format(faults)}.`]
 }
 
 function formatOperations({ operationRecords, length }: Recording<unknown>): string[] {
   const pending = operationRecords.filter(({ returnedStep }) => returnedStep > length).length
-  return pending === 0 ? [] : [`${formatCount(pending, 'operation')} had not finished when the run ended.`]
+  return pending === 0 ? [] : [`${formatGroupedCount(pending, 'operation')} had not finished when the run ended.`]
 }
 
 function formatInvariants(

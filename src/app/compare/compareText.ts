@@ -1,3 +1,4 @@
+import { formatGroupedCount } from '../../engine/text/plural.ts'
 import { findParameterChanges, serializeRunParameters } from '../../store/session/editDescription.ts'
 import { describeBranch } from '../../ui/timeline/controls/BranchMenuItems.tsx'
 import { formatGroupedNumber } from '../../ui/timeline/timelineText.ts'
@@ -68,5 +69,4 @@ function describeDivergence(divergence: number | undefined, position: number, re
     : `The runs will diverge at step ${formatGroupedNumber(divergence)}.`
 }
 
-const formatNonzeroCount = (count: number, word: string) =>
-  count === 0 ? [] : [`${formatGroupedNumber(count)} ${word}${count === 1 ? '' : 's'}`]
+const formatNonzeroCount = (count: number, word: string) => (count === 0 ? [] : [formatGroupedCount(count, word)])

@@ -1,6 +1,6 @@
 import pictures from 'virtual:lecture-pictures'
 import { Play, Search } from 'lucide-react'
-import { formatCount } from '../../engine/checker/formatResult.ts'
+import { formatGroupedCount } from '../../engine/text/plural.ts'
 import { useStepKeys } from '../../ui/page/useStepKeys.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { useDialogs } from '../dialogs/dialogStore.ts'
@@ -90,7 +90,7 @@ function StopCard({ stop, isNow, onOpen }: { stop: LectureStopSpec; isNow: boole
         ))}
       </span>
       <span className={styles.question}>
-        {question} {picture && <small>{formatCount(picture.beats, 'key step')}</small>}
+        {question} {picture && <small>{formatGroupedCount(picture.beats, 'key step')}</small>}
       </span>
     </>
   )

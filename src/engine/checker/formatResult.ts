@@ -1,7 +1,5 @@
+import { formatGroupedCount } from '../text/plural.ts'
 import type { ModelCheckResult, SearchLimit } from './modelChecker.ts'
-
-export const formatCount = (count: number, one: string, many = `${one}s`): string =>
-  `${count.toLocaleString('en')} ${count === 1 ? one : many}`
 
 const LIMIT_REASONS: Readonly<Record<SearchLimit, string>> = {
   states: 'the search reached its state limit',
@@ -19,9 +17,9 @@ export function formatNoViolation(explored: ModelCheckResult): string {
     const finding = temporarilyFalse
       ? 'The invariant can become false, and it is not known whether it always becomes true again'
       : 'The result is unknown'
-    return `${finding}: ${reason} (${formatCount(states, 'state')} checked).`
+    return `${finding}: ${reason} (${formatGroupedCount(states, 'state')} checked).`
   }
-  const reachable = formatCount(states, 'reachable state')
+  const reachable = formatGroupedCount(states, 'reachable state')
   if (temporarilyFalse) return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`
   return `No violation in the ${reachable}.${waitsForTimers ? ' The search limits the number of timeouts, so some runs were not checked.' : ''}`
 }

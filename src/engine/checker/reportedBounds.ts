@@ -1,4 +1,4 @@
-import { formatCount } from './formatResult.ts'
+import { formatGroupedCount } from '../text/plural.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
 
@@ -27,7 +27,7 @@ export function describeSearchBounds<S, M, T, C>(
   } = protocol.checking?.modelCheckSpec?.(scenario, property, bounds) ?? {}
   const { crashes, losses, duplicates, rounds } = bounds
   const atMost = (count: number, one: string, many = `${one}s`) =>
-    count === 0 ? `no ${many}` : `at most ${formatCount(count, one, many)}`
+    count === 0 ? `no ${many}` : `at most ${formatGroupedCount(count, one, many)}`
   const canCrashFreely = scenario.may?.some((action) => CRASH_VERBS.includes(action.do))
   const extra = scenario.actions.some((action) => CRASH_VERBS.includes(action.do)) ? 'extra ' : ''
   const parts = [

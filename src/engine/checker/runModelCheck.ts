@@ -1,6 +1,7 @@
 import { isSameData } from '../record/difference.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../scenario/scenario.ts'
-import { formatCount, formatNoViolation } from './formatResult.ts'
+import { formatGroupedCount } from '../text/plural.ts'
+import { formatNoViolation } from './formatResult.ts'
 import { MemoryLimitError } from './memoryBudget.ts'
 import { ModelChecker, type ModelCheckResult } from './modelChecker.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS } from './modelCheckSpec.ts'
@@ -33,7 +34,7 @@ export function runModelCheck<S, M, T, C>(
   const bounds = describeSearchBounds(query)
   const finding =
     outcome === 'violated'
-      ? `${explored.property} is violated after ${formatCount(explored.depth, 'transition')}.`
+      ? `${explored.property} is violated after ${formatGroupedCount(explored.depth, 'transition')}.`
       : formatNoViolation(explored)
   return {
     outcome,

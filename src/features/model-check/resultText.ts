@@ -1,5 +1,6 @@
-import { formatCount, formatNoViolation } from '../../engine/checker/formatResult.ts'
+import { formatNoViolation } from '../../engine/checker/formatResult.ts'
 import type { Property } from '../../engine/checker/property.ts'
+import { formatGroupedCount } from '../../engine/text/plural.ts'
 import type { ModelCheckProgress } from './counterexampleSearch.ts'
 
 /** Formats the answer to "Can this break?", based on the search so far. */
@@ -10,7 +11,7 @@ export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Prop
     return kind === 'always'
       ? 'Yes, it is already violated at this step.'
       : 'Yes, it is false at this step and can never hold again.'
-  const length = way.move ? formatCount(depth, way.move) : formatCount(way.steps.length, 'step')
+  const length = way.move ? formatGroupedCount(depth, way.move) : formatGroupedCount(way.steps.length, 'step')
   return kind === 'always'
     ? `Yes, it can be violated in ${length}.`
     : `Yes, it can become permanently false in ${length}.`
@@ -19,4 +20,4 @@ export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Prop
 export const formatModelCheckProgress = (found: ModelCheckProgress | undefined): string =>
   found === undefined
     ? 'Searching for a counterexample…'
-    : `Searching… Checked ${formatCount(found.states, 'state')}, up to ${formatCount(found.depth, 'event')} after this step`
+    : `Searching… Checked ${formatGroupedCount(found.states, 'state')}, up to ${formatGroupedCount(found.depth, 'event')} after this step`

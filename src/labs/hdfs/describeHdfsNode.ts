@@ -1,6 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { formatGroupedCount } from '../../engine/text/plural.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { describeMapReduceNode, formatCountWithUnit } from '../mapreduce/text/statusText.ts'
+import { describeMapReduceNode } from '../mapreduce/text/statusText.ts'
 import type { HdfsViewModel } from './model/hdfsViewModel.ts'
 
 /** Returns a one-line summary of a node for the HDFS view. */
@@ -8,7 +9,7 @@ export function describeHdfsNode(node: string, world: World<MapReduceState>, { r
   const datanode = racks.flatMap(({ datanodes }) => datanodes).find(({ name }) => name === node)
   if (datanode === undefined) return describeMapReduceNode(world, node)
   const { blocks, used, disk, missed, silent_s } = datanode
-  const stored = formatCountWithUnit(blocks.filter(({ status }) => status !== 'coming').length, 'block')
+  const stored = formatGroupedCount(blocks.filter(({ status }) => status !== 'coming').length, 'block')
   const fill = disk === undefined ? '' : `, ${used.toLocaleString('en')} of ${disk.toLocaleString('en')} bytes used`
   return `${stored}${fill}${missed > 0 ? `; no heartbeat for ${silent_s} s` : ''}`
 }

@@ -1,3 +1,4 @@
+import { formatCount } from '../../engine/text/plural.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
 import { formatResources, resourceKindsOf } from '../../protocols/mesos/resources.ts'
@@ -27,17 +28,17 @@ export function describeFrameworkStatus(
     return `${placed.length} tasks on ${formatShortList([...agents])}${rest}`
   }
   if (placed.length > 0 && queue.length === 0)
-    return `${formatMesosCount(placed.length, 'task')}: ${formatShortList(placed)}`
+    return `${formatCount(placed.length, 'task')}: ${formatShortList(placed)}`
   if (placed.length > 0) return `${placed.length} launched, ${queue.length} waiting`
   if (next !== undefined) {
     // More than CPU and memory would not fit in the framework's box.
-    if (resourceKindsOf(next).length > 2) return `${formatMesosCount(queue.length, 'task')} waiting`
+    if (resourceKindsOf(next).length > 2) return `${formatCount(queue.length, 'task')} waiting`
     return queue.length === 1
       ? `${first} waiting: ${formatResources(next)}`
       : `${queue.length} waiting, next: ${formatResources(next)}`
   }
   const done = Object.values(tasks).filter(({ state }) => state === 'finished').length
-  return done === 0 ? 'no tasks' : `${formatMesosCount(done, 'task')} finished`
+  return done === 0 ? 'no tasks' : `${formatCount(done, 'task')} finished`
 }
 
 /**
@@ -51,7 +52,7 @@ function formatJobCounts(tasks: FrameworkState['tasks']): string | undefined {
     if (job === null) return undefined
     counts.set(job, (counts.get(job) ?? 0) + 1)
   }
-  return formatShortList([...counts].map(([job, count]) => `${job}: ${formatMesosCount(count, 'task')}`))
+  return formatShortList([...counts].map(([job, count]) => `${job}: ${formatCount(count, 'task')}`))
 }
 
 const isPlaced = (state: FrameworkTask['state']) => state === 'staging' || state === 'running'
@@ -68,7 +69,7 @@ export function formatShortMesosMessage(message: MesosMessage): string {
       const [first] = message.launches
       return message.launches.length === 1
         ? `accept ${first?.task}`
-        : `accept ${formatMesosCount(message.launches.length, 'task')}`
+        : `accept ${formatCount(message.launches.length, 'task')}`
     }
     case 'decline':
       return 'decline'
@@ -87,10 +88,6 @@ export function formatShortMesosMessage(message: MesosMessage): string {
     default:
       return message.kind
   }
-}
-
-export function formatMesosCount(count: number, noun: string): string {
-  return count === 1 ? `1 ${noun}` : `${count} ${noun}s`
 }
 
 /** Truncates a text to at most `maxLength` characters, including the ellipsis. */
@@ -116,7 +113,7 @@ export function describeRunningTasks(tasks: AgentState['tasks']): string {
   const [first] = tasks
   return tasks.length === 1 && first !== undefined
     ? `${first.framework}’s ${first.task}`
-    : formatMesosCount(tasks.length, 'task')
+    : formatCount(tasks.length, 'task')
 }
 
 /** Lists the tasks of each executor on an agent: "Hadoop: task 1, task 4; MPI: idle". */

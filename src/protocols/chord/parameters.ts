@@ -1,4 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import type { ChordConfig } from './config.ts'
 
 const VARIANTS = {
@@ -20,8 +21,8 @@ export function describeChordParameters({ config }: Scenario): Record<string, st
     variant: VARIANTS[variant],
     routing: ROUTINGS[routing],
     mode: MODES[mode],
-    successors: `${successors} ${successors === 1 ? 'successor' : 'successors'} per node`,
-    replicas: `${replicas} ${replicas === 1 ? 'replica' : 'replicas'} per key`,
+    successors: `${formatCount(successors, 'successor')} per node`,
+    replicas: `${formatCount(replicas, 'replica')} per key`,
     virtualNodes: `${virtualNodes} virtual ${virtualNodes === 1 ? 'node' : 'nodes'} per machine`,
   }
 }

@@ -1,4 +1,5 @@
 import type { UserOperation } from '../../engine/kernel/world.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import type { DhtId } from './identifiers.ts'
 
 /** A user's request to a node of a distributed hash table. */
@@ -66,5 +67,5 @@ export function countLookupHops(owner: DhtId, { path, skipped }: LookupPath): nu
 
 /** "3 hops", "1 hop". */
 export function formatHopCount(hops: number): string {
-  return `${hops} ${hops === 1 ? 'hop' : 'hops'}`
+  return formatCount(hops, 'hop')
 }

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import { type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
 import { countInputSplits } from './data/inputSplits.ts'
@@ -9,8 +10,6 @@ const PARTITIONERS = {
   firstLetter: 'partitioning by first letter',
 } as const
 
-const counted = (count: number, thing: string) => `${count} ${thing}${count === 1 ? '' : 's'}`
-
 /** Returns a short description of each job parameter that a user can set. */
 export function describeMapReduceParameters({ config, files }: Scenario): Record<string, string> {
   const job = config as MapReduceConfig
@@ -19,15 +18,15 @@ export function describeMapReduceParameters({ config, files }: Scenario): Record
   return {
     functions: job.job === 'wordcount' ? 'built-in functions' : 'custom functions',
     words: job.words === 'plain' ? 'case and punctuation ignored' : 'case and punctuation kept',
-    mappers: counted(mappers, 'mapper'),
-    reducers: counted(job.reducers, 'reducer'),
-    workers: counted(workerConfigsOf(job).length, 'worker'),
-    racks: counted(new Set(workerConfigsOf(job).map(({ rack }) => rack)).size, 'rack'),
+    mappers: formatCount(mappers, 'mapper'),
+    reducers: formatCount(job.reducers, 'reducer'),
+    workers: formatCount(workerConfigsOf(job).length, 'worker'),
+    racks: formatCount(new Set(workerConfigsOf(job).map(({ rack }) => rack)).size, 'rack'),
     combiner: job.combiner ? 'a combiner' : 'no combiner',
     partitioner: PARTITIONERS[job.partitioner],
     speculative: job.speculative ? 'backup tasks' : 'no backup tasks',
     slowstart: `reducers starting after ${Math.round(job.slowstart * 100)}% of the map tasks`,
-    replication: `${counted(job.replication, 'replica')} per block`,
+    replication: `${formatCount(job.replication, 'replica')} per block`,
     heartbeat: `a heartbeat every ${job.heartbeat_s} s`,
   }
 }

@@ -1,5 +1,6 @@
 import type { HandlerContext } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import type { RoleQuota } from './allocator/quota.ts'
 import { type AgentResources, formatResources, type Resources } from './resources.ts'
 import type { AgentSpec, FrameworkSpec, MesosTaskSpec } from './scenario/specs.ts'
@@ -200,7 +201,7 @@ export function formatMesosMessage(message: MesosMessage): string {
     case 'frameworkRegistered':
       return 'registered'
     case 'report':
-      return message.tasks.length === 1 ? 'report: 1 task' : `report: ${message.tasks.length} tasks`
+      return `report: ${formatCount(message.tasks.length, 'task')}`
     case 'offer':
       return `offer(${formatAgentList(message.parts)})`
     case 'accept':
@@ -210,7 +211,7 @@ export function formatMesosMessage(message: MesosMessage): string {
     case 'rescind':
       return 'rescind'
     case 'handOver':
-      return message.tasks.length === 1 ? 'jobs: 1 task' : `jobs: ${message.tasks.length} tasks`
+      return `jobs: ${formatCount(message.tasks.length, 'task')}`
     case 'conflict':
       return `conflict(${formatShortList(message.tasks)})`
     case 'runTask':

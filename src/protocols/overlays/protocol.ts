@@ -1,6 +1,7 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import { SEQUENCE_FIELDS } from '../dht/duplicateSuppression.ts'
 import { namedIdentifiersLegend } from '../dht/hashedNames.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
@@ -78,7 +79,7 @@ export const overlayProtocol: OverlayProtocol = {
       return {
         overlay: overlay.title,
         bits: `${rules.bits} bits`,
-        nodes: `${count} ${count === 1 ? 'node' : 'nodes'}`,
+        nodes: formatCount(count, 'node'),
         ...overlay.parameters(rules),
       }
     },

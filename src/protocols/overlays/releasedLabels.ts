@@ -1,8 +1,10 @@
+import { formatCount } from '../../engine/text/plural.ts'
+
 /** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
 export const RELEASED_OVERLAY_LABELS = {
   sendJoin: (node: number, via: number) => `${node} asks ${via}`,
   hopTimeout: (node: number) => `${node} is silent`,
-  findOwner: (owner: number, hops: number) => `${owner} found, ${hops} ${hops === 1 ? 'hop' : 'hops'}`,
+  findOwner: (owner: number, hops: number) => `${owner} found, ${formatCount(hops, 'hop')}`,
   store: (key: number) => `${key} is put`,
   read: (node: number, key: number) => `${key} read at ${node}`,
   readMissing: (key: number) => `${key} not found`,

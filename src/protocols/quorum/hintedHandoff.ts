@@ -8,6 +8,7 @@ import {
 } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { partitionSeparates } from '../../engine/network/partition.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import {
   formatReplicaValue,
   type HandoffHint,
@@ -18,7 +19,7 @@ import {
   type QuorumTimer,
 } from './messages.ts'
 import { quorumMilestones } from './milestones.ts'
-import { formatQuorumCount, mentionReplicas } from './narrationText.ts'
+import { mentionReplicas } from './narrationText.ts'
 import type { QuorumSettings } from './settings.ts'
 import {
   cloneReplicaValue,
@@ -107,11 +108,11 @@ export function attemptHintedHandoff(n: QuorumReplicaState, quorum: QuorumSettin
   } else ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} tries to deliver its hints (hinted handoff)` })
   ctx.announce?.({
     line: 'handoff.send',
-    value: formatQuorumCount(pending.length, 'hint'),
+    value: formatCount(pending.length, 'hint'),
     sends:
       pending.length === 1
         ? say`sends the stored value ${callSegment(formatReplicaValue(first.copy))} to replica ${nodeSegment(first.home)}`
-        : say`sends ${formatQuorumCount(pending.length, 'hint')} to the intended replicas`,
+        : say`sends ${formatCount(pending.length, 'hint')} to the intended replicas`,
     ...getHandoffAnnouncement(ctx.self as QuorumNodeName, first, exhausted.length),
   })
 }

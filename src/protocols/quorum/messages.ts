@@ -1,4 +1,5 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import type { AntiEntropyCommand, AntiEntropyMessage, MerkleComparison } from './anti-entropy/messages.ts'
 import { truncateQuorumLabel } from './narrationText.ts'
 import type { KeyLeaderState, LeaderSchemeMessage } from './scheme/messages.ts'
@@ -282,7 +283,7 @@ export function formatQuorumMessage(message: QuorumMessage): string {
     case 'tree':
       return message.level === 0 ? 'root hash' : `${Object.keys(message.hashes).length} hashes`
     case 'copies':
-      return message.copies.length === 1 ? '1 value' : `${message.copies.length} values`
+      return formatCount(message.copies.length, 'value')
     case 'inSync':
       return 'in sync'
     default:

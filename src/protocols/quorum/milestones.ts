@@ -1,6 +1,7 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import { formatQuorumCount, formatReplyProgress, truncateQuorumLabel } from './narrationText.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import { formatReplyProgress, truncateQuorumLabel } from './narrationText.ts'
 import { RELEASED_LEADER_LABELS, RELEASED_QUORUM_LABELS } from './releasedLabels.ts'
 
 /** A get returns no value (NIL), one value, or several siblings. */
@@ -9,11 +10,11 @@ const formatValues = (values: readonly string[]) => (values.length === 0 ? 'NIL'
 export const quorumMilestones = defineMilestones(
   {
     putSent: (value: string) => `put(${truncateQuorumLabel(value)}) sent`,
-    putOk: (value: string, acks: number) => `put(${truncateQuorumLabel(value)}) ok, ${formatQuorumCount(acks, 'ack')}`,
+    putOk: (value: string, acks: number) => `put(${truncateQuorumLabel(value)}) ok, ${formatCount(acks, 'ack')}`,
     putOkBelowQuorum: (value: string, acks: number, needed: number) =>
       `put(${truncateQuorumLabel(value)}) ok, ${formatReplyProgress(acks, needed, 'ack')}`,
     putOkViaLeader: (value: string, replicas: number) =>
-      `put(${truncateQuorumLabel(value)}) ok, ${formatQuorumCount(replicas, 'ack')}`,
+      `put(${truncateQuorumLabel(value)}) ok, ${formatCount(replicas, 'ack')}`,
     putFailed: (value: string) => `put(${truncateQuorumLabel(value)}) fails`,
     putUnavailable: (value: string) => `put(${truncateQuorumLabel(value)}) unavailable`,
     putSloppy: () => 'Write uses a fallback node',
@@ -34,7 +35,7 @@ export const quorumMilestones = defineMilestones(
     standIn: (node: Address, home: Address) => `${node} stores a hint for ${home}`,
     storeHint: (node: Address) => `${node} stores a hint`,
     startHandoff: (node: Address) => `${node} starts the handoff`,
-    abandonHints: (node: Address, count: number) => `${node} stops retrying ${formatQuorumCount(count, 'hint')}`,
+    abandonHints: (node: Address, count: number) => `${node} stops retrying ${formatCount(count, 'hint')}`,
     handoffDone: (home: Address) => `Handoff to ${home} done`,
     startSync: (node: Address, other: Address) => `${node} compares with ${other}`,
     inSync: (node: Address, other: Address) => `${node} is in sync with ${other}`,

@@ -1,4 +1,5 @@
 import { type Address, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 
 /** More names than these make a sentence too long. */
 const MAX_NAMES = 5
@@ -10,11 +11,6 @@ export function mentionReplicas(names: readonly Address[]): Sentence {
     const before = i === 0 ? '' : i === names.length - 1 ? ' and ' : ', '
     return before === '' ? [nodeSegment(name)] : [before, nodeSegment(name)]
   })
-}
-
-/** Formats a count with its noun: "1 ack", "3 acks". */
-export function formatQuorumCount(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`
 }
 
 /** Clients that are named after their role take an article. */
@@ -36,7 +32,7 @@ export function mentionClient(name: Address): Sentence {
 
 /** Formats progress toward a quorum: "1 of 2 acks". */
 export function formatReplyProgress(have: number, need: number, noun: string): string {
-  return `${have} of ${formatQuorumCount(need, noun)}`
+  return `${have} of ${formatCount(need, noun)}`
 }
 
 /** Returns a sentence about the replicas that keep the value of an unsuccessful put, as far as the client knows. */

@@ -1,17 +1,17 @@
 // The milestone labels of release c050a76. Stored key steps contain them, so this file never changes.
 import type { Address } from '../../engine/kernel/role.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 
 const brief = (text: string) => (text.length <= 24 ? text : `${text.slice(0, 23)}…`)
-const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
 const formatValues = (values: readonly string[]) => (values.length === 0 ? 'NIL' : values.join(' | '))
 
 export const RELEASED_QUORUM_LABELS = {
   putSent: (value: string) => `put(${brief(value)}) sent`,
-  putOk: (value: string, acks: number) => `${brief(value)} put, ${counted(acks, 'ack')}`,
+  putOk: (value: string, acks: number) => `${brief(value)} put, ${formatCount(acks, 'ack')}`,
   putOkBelowQuorum: (value: string, acks: number, needed: number) =>
-    `${brief(value)} put, ${acks} of ${counted(needed, 'ack')}`,
+    `${brief(value)} put, ${acks} of ${formatCount(needed, 'ack')}`,
   putOkViaLeader: (value: string, replicas: number) =>
-    `${brief(value)} put, ${replicas} ${replicas === 1 ? 'copy' : 'copies'}`,
+    `${brief(value)} put, ${formatCount(replicas, 'copy', 'copies')}`,
   putFailed: (value: string) => `put(${brief(value)}) fails`,
   putUnavailable: (value: string) => `put(${brief(value)}) unavailable`,
   putSloppy: () => 'put asks stand-ins',
@@ -32,7 +32,7 @@ export const RELEASED_QUORUM_LABELS = {
   standIn: (node: Address, home: Address) => `${node} stands in for ${home}`,
   storeHint: (node: Address) => `${node} keeps a hint`,
   startHandoff: (node: Address) => `${node} offers its hints`,
-  abandonHints: (node: Address, count: number) => `${node} gives up ${counted(count, 'hint')}`,
+  abandonHints: (node: Address, count: number) => `${node} gives up ${formatCount(count, 'hint')}`,
   handoffDone: (home: Address) => `${home} has its copy`,
   startSync: (node: Address, other: Address) => `${node} compares with ${other}`,
   inSync: (node: Address, other: Address) => `${node} has the hash of ${other}`,

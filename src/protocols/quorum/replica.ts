@@ -7,6 +7,7 @@ import {
   type Role,
   say,
 } from '../../engine/kernel/role.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import {
   handleAntiEntropyValues,
   handleInSyncReply,
@@ -24,7 +25,7 @@ import {
   type QuorumTimer,
 } from './messages.ts'
 import { quorumMilestones } from './milestones.ts'
-import { formatQuorumCount, mentionClient } from './narrationText.ts'
+import { mentionClient } from './narrationText.ts'
 import { applyUnorderedUpdate } from './scheme/unordered.ts'
 import type { QuorumSettings } from './settings.ts'
 import {
@@ -84,7 +85,7 @@ export function refuseNextWrites(n: QuorumReplicaState, count: number, ctx: Repl
     says:
       count === 0
         ? say`Replica ${nodeSegment(ctx.self)} accepts writes again`
-        : say`Replica ${nodeSegment(ctx.self)} is set to ${changeSegment(`refuse its next ${count === 1 ? 'write' : formatQuorumCount(count, 'write')}`)}, to simulate a storage failure`,
+        : say`Replica ${nodeSegment(ctx.self)} is set to ${changeSegment(`refuse its next ${count === 1 ? 'write' : formatCount(count, 'write')}`)}, to simulate a storage failure`,
     milestone: count === 0 ? quorumMilestones.acceptWrites(ctx.self) : quorumMilestones.startRefusing(ctx.self),
   })
 }
@@ -99,7 +100,7 @@ export function wipeReplicaDisk(n: QuorumReplicaState, ctx: ReplicaContext): voi
   if (n.handoffTimer !== null) ctx.cancelTimer(n.handoffTimer)
   n.handoffTimer = null
   ctx.announce?.({
-    says: say`Replica ${nodeSegment(ctx.self)} loses its disk, and with it ${changeSegment(formatQuorumCount(count, 'stored value'))}`,
+    says: say`Replica ${nodeSegment(ctx.self)} loses its disk, and with it ${changeSegment(formatCount(count, 'stored value'))}`,
     milestone: quorumMilestones.wipe(ctx.self),
   })
 }

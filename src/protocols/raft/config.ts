@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 
 export const MAX_RAFT_SERVERS = 9
 
@@ -11,7 +12,7 @@ const name = v.pipe(
 const names = (min: number, max: number) =>
   v.pipe(
     v.array(name),
-    v.minLength(min, `at least ${min} name${min === 1 ? '' : 's'}`),
+    v.minLength(min, `at least ${formatCount(min, 'name')}`),
     v.maxLength(max, `at most ${max} names`),
   )
 const text = v.pipe(v.string(), v.minLength(1, 'at least one character'), v.maxLength(100, 'at most 100 characters'))

@@ -1,4 +1,5 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import { RAFT_RELEASED_LABELS } from './releasedLabels.ts'
 
 export const raftMilestones = defineMilestones(
@@ -13,7 +14,7 @@ export const raftMilestones = defineMilestones(
     appendNewConfig: () => 'C(new) appended',
     putOk: (key: string, value: string) => `put(${key}, ${value}) succeeds`,
     getOk: (key: string, value: string | null) => `get(${key}) returns ${value ?? 'NIL'}`,
-    changeOk: (members: number) => `Cluster has ${members} member${members === 1 ? '' : 's'}`,
+    changeOk: (members: number) => `Cluster has ${formatCount(members, 'member')}`,
     abandonRequest: (client: string) => `Client ${client} gives up`,
   },
   RAFT_RELEASED_LABELS,

@@ -5,6 +5,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import { areRaftTimersFrozen, findRaftLeader, raftServersOf } from './cluster.ts'
 import type { RaftAction, RaftConfig } from './config.ts'
 import { raftFieldLabels } from './fieldLabels.ts'
@@ -168,7 +169,7 @@ function parameters({
   membership,
 }: RaftConfig): Record<string, string> {
   return {
-    servers: servers.length === 1 ? '1 server' : `${servers.length} servers`,
+    servers: formatCount(servers.length, 'server'),
     timeouts: `election timeouts of ${timeout_ms} to ${timeout_ms + spread_ms} ms`,
     preVote: preVote ? 'pre-vote' : 'no pre-vote',
     readIndex: readIndex ? 'reads that use the read index' : 'reads through the log',

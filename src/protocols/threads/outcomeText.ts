@@ -1,3 +1,4 @@
+import { formatCount } from '../../engine/text/plural.ts'
 import { type FixedThreadsOutcome, parseThreadsOutcome } from './releasedCodes.ts'
 
 export const THREADS_OUTCOME_TEXTS: Readonly<Record<FixedThreadsOutcome, string>> = {
@@ -31,7 +32,7 @@ export function formatThreadsOutcome(code: string): string {
     case 'counter':
       return `counter is ${outcome.count}`
     case 'haircuts':
-      return `${outcome.count} ${outcome.count === 1 ? 'haircut' : 'haircuts'}`
+      return formatCount(outcome.count, 'haircut')
     default:
       return THREADS_OUTCOME_TEXTS[outcome.kind]
   }

@@ -3,6 +3,7 @@ import { nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import { programSetupOf, routineLinesOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
 import type { ThreadsConfig } from './config.ts'
@@ -114,8 +115,8 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
       return {
         program: title,
         variant: variants[variant] as string,
-        threads: `${count} ${count === 1 ? singular : noun}`,
-        rounds: rounds === 1 ? '1 round' : `${rounds} rounds`,
+        threads: formatCount(count, singular, noun),
+        rounds: formatCount(rounds, 'round'),
       }
     },
   },

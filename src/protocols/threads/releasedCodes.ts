@@ -1,3 +1,5 @@
+import { formatCount } from '../../engine/text/plural.ts'
+
 // These strings look like English, but they are codes. A thread's state contains them, so they affect the run's hash,
 // and scenario files compare the result's `outcome` with them. Never reword them. The page shows
 // `formatThreadsOutcome(code)` instead.
@@ -38,7 +40,7 @@ export type FixedThreadsOutcome = keyof typeof THREADS_OUTCOME_CODES
 
 export const counterOutcomeCode = (count: number): string => `counter is ${count}`
 
-export const haircutsOutcomeCode = (count: number): string => `${count} ${count === 1 ? 'haircut' : 'haircuts'}`
+export const haircutsOutcomeCode = (count: number): string => formatCount(count, 'haircut')
 
 export type ThreadsOutcome =
   | { readonly kind: FixedThreadsOutcome }

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import type { TiersConfig } from './config.ts'
 
 /** Formats a probability as `1 in 100`. */
@@ -8,8 +9,8 @@ export const formatOneInN = (share: number): string =>
 export function describeTiersParameters({ config }: Scenario): Record<string, string> {
   const { shards, replicas, fanOut, cacheSize, warm, skew, slow, hedge_ms, updates } = config as TiersConfig
   return {
-    shards: shards === 1 ? '1 shard' : `${shards} shards`,
-    replicas: replicas === 1 ? '1 replica per shard' : `${replicas} replicas per shard`,
+    shards: formatCount(shards, 'shard'),
+    replicas: `${formatCount(replicas, 'replica')} per shard`,
     fanOut: `a fan-out of ${fanOut}`,
     cacheSize: `a cache size of ${cacheSize}`,
     warm: warm ? 'warm caches' : 'cold caches',

@@ -1,5 +1,5 @@
+import { formatGroupedCount } from '../../../engine/text/plural.ts'
 import { fitText } from '../../../scene/graphics/fitText.ts'
-import { formatCountWithUnit } from '../../mapreduce/text/statusText.ts'
 import type { DatanodeShape, DiskBlockShape } from '../layout/diskBlocks.ts'
 import type { HdfsFrameLayout } from '../layout/hdfsFrameLayout.ts'
 import { DatanodeHeartbeats } from './DatanodeHeartbeats.tsx'
@@ -59,7 +59,7 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
       ))}
       {count !== undefined && (
         <text className={styles.plain} x={disk.x} y={disk.y + disk.height / 2} dy="0.35em" fontSize={fontSizes.text}>
-          {mark.isTiny || disk.width < 70 * zoom ? count : formatCountWithUnit(count, 'block')}
+          {mark.isTiny || disk.width < 70 * zoom ? count : formatGroupedCount(count, 'block')}
         </text>
       )}
       {mark.heartbeatY !== undefined && (

@@ -1,6 +1,6 @@
+import { formatGroupedCount } from '../../../engine/text/plural.ts'
 import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
-import { formatCountWithUnit } from '../../mapreduce/text/statusText.ts'
 import type {
   BlockReplicaLocation,
   HdfsBlockViewModel,
@@ -269,7 +269,7 @@ function layOutInLines(
     const top = y
     y += square?.heights[i] ?? textHeight
     const name = fitText(file.name, nameWidth, fontSizes.text)
-    const caption = square === undefined ? formatCountWithUnit(file.blocks.length, 'block') : ''
+    const caption = square === undefined ? formatGroupedCount(file.blocks.length, 'block') : ''
     const at = {
       file,
       name,

@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { formatGroupedCount } from '../../../engine/text/plural.ts'
 import { blockLeaseHolder } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
@@ -9,7 +10,6 @@ import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { formatCountWithUnit } from '../../mapreduce/text/statusText.ts'
 import { hdfsMenuItems } from '../controls/menuItems.ts'
 import { describeHdfsNode } from '../describeHdfsNode.ts'
 import { buildHdfsViewModel, type HdfsBlockViewModel, type HdfsViewModel } from '../model/hdfsViewModel.ts'
@@ -95,7 +95,7 @@ function BlockDetails({
         <h2>Block {id}</h2>
         <span>
           {file}
-          {bytes !== undefined && `, ${formatCountWithUnit(bytes, 'byte')}`}
+          {bytes !== undefined && `, ${formatGroupedCount(bytes, 'byte')}`}
         </span>
       </header>
       <dl className={shared.fields}>

@@ -1,9 +1,10 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { decodeUtf8, displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
-import { formatKeyValuePair, formatNounCount } from '../../../protocols/mapreduce/text/phrases.ts'
+import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import { type BezierCurve, pointOnCurve } from '../../../scene/graphics/geometry.ts'
 import { byMessageImportance, type MessageAppearance, visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
@@ -113,7 +114,7 @@ function capsuleLabel(message: MapReduceMessage): string {
     formatKeyValuePair(decodeUtf8(word), displayPairValue(value)),
   )
   const all = words.join(', ')
-  return all.length <= MAX_LABEL_LENGTH ? all : formatNounCount(message.piece.records, 'pair')
+  return all.length <= MAX_LABEL_LENGTH ? all : formatCount(message.piece.records, 'pair')
 }
 
 /** Returns the boxes that contain text. A capsule should avoid covering them. */

@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { formatGroupedCount } from '../../../engine/text/plural.ts'
 import {
   MAPREDUCE_MASTER,
   type MapReduceMasterState,
@@ -54,11 +55,6 @@ function formatAttemptName(master: MapReduceMasterState | undefined, id: TaskAtt
   return `${name.kind === 'map' ? 'map task' : 'reducer'} ${name.task}${backup ? ' backup' : ''}`
 }
 
-/** Formats a count with its unit: "1 block", "3 blocks". */
-export function formatCountWithUnit(count: number, unit: string): string {
-  return `${count.toLocaleString('en')} ${unit}${count === 1 ? '' : 's'}`
-}
-
 /** Returns a one-line summary of a node's state. */
 export function describeMapReduceNode(world: World<MapReduceState>, address: string): string {
   const state = world.state(address)
@@ -67,7 +63,7 @@ export function describeMapReduceNode(world: World<MapReduceState>, address: str
       const blocks = Object.keys(state.blocks).length
       const outputs = Object.values(state.maps).filter(({ phase }) => phase === 'done').length
       const slow = state.slow > 1 ? `, ${state.slow}× slower` : ''
-      return `${formatCountWithUnit(blocks, 'block')}, ${formatCountWithUnit(outputs, 'map output')}${slow}`
+      return `${formatGroupedCount(blocks, 'block')}, ${formatGroupedCount(outputs, 'map output')}${slow}`
     }
     case 'master': {
       const { job } = state
@@ -79,7 +75,7 @@ export function describeMapReduceNode(world: World<MapReduceState>, address: str
     case 'namenode': {
       const files = Object.values(state.files)
       const blocks = files.reduce((sum, list) => sum + list.length, 0)
-      return `metadata for ${formatCountWithUnit(files.length, 'file')} and ${formatCountWithUnit(blocks, 'block')}`
+      return `metadata for ${formatGroupedCount(files.length, 'file')} and ${formatGroupedCount(blocks, 'block')}`
     }
     case 'client':
       return state.input.length === 0 ? 'reads and writes HDFS files' : CLIENT_PHASE_LABELS[state.phase]

@@ -1,11 +1,11 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkState, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import { formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getMesosParticipants } from '../model/participants.ts'
-import { formatMesosCount } from '../text.ts'
 import { findAgentsThatFit, type OfferAnswerDraft } from './draft.ts'
 
 /** One condition of a good answer to an offer, with feedback on the user's placement. */
@@ -65,7 +65,7 @@ function checkLaunches(tasks: readonly PlacedTask[]): PlacementGoalPart {
     id: 'launch',
     label: 'Place all your tasks',
     status: statusOfProgress(tasks),
-    feedback: `You have placed ${countPlaced(tasks)} of ${formatMesosCount(tasks.length, 'task')}.`,
+    feedback: `You have placed ${countPlaced(tasks)} of ${formatCount(tasks.length, 'task')}.`,
   }
 }
 
@@ -80,7 +80,7 @@ function checkLocality(tasks: readonly PlacedTask[]): PlacementGoalPart | undefi
       status: 'violated',
       feedback: `Agent ${remote.agent} does not store ${remote.label}’s input.`,
     }
-  const feedback = `Local input for ${countPlaced(readers)} of ${formatMesosCount(readers.length, 'task')}.`
+  const feedback = `Local input for ${countPlaced(readers)} of ${formatCount(readers.length, 'task')}.`
   return { ...part, status: statusOfProgress(readers), feedback }
 }
 

@@ -1,4 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   formatReplicaValue,
@@ -6,7 +7,6 @@ import {
   type QuorumReplicaState,
   type QuorumState,
 } from '../../../protocols/quorum/messages.ts'
-import { formatQuorumCount } from '../../../protocols/quorum/narrationText.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { MerkleComparisonTable } from '../merkle/MerkleComparisonTable.tsx'
 import type { MerkleComparisonView } from '../merkle/merkleComparison.ts'
@@ -93,7 +93,7 @@ export function QuorumTable({
             <td>
               put({put.key}, {put.value})
             </td>
-            <td>{formatQuorumCount(put.need, 'ack')} (W)</td>
+            <td>{formatCount(put.need, 'ack')} (W)</td>
             <td>{put.acks.join(', ')}</td>
             <td>{formatPutStatus(put.status)}</td>
           </tr>
@@ -102,7 +102,7 @@ export function QuorumTable({
           <tr>
             <th scope="row">{get.client}</th>
             <td>get({get.key})</td>
-            <td>{formatQuorumCount(get.need, 'response')} (R)</td>
+            <td>{formatCount(get.need, 'response')} (R)</td>
             <td>{get.answers.map(({ from, copy }) => `${formatReplicaValue(copy)} from ${from}`).join(', ')}</td>
             <td>
               {formatGetResult(get.status, get.copy)}

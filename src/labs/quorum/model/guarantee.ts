@@ -1,9 +1,9 @@
 import { findOperationById, type UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { getPutVersion, type QuorumOperationVerdict } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumPutResult, QuorumReadResponse, QuorumRequest } from '../../../protocols/quorum/messages.ts'
-import { formatQuorumCount } from '../../../protocols/quorum/narrationText.ts'
 import { isSamePut } from '../../../protocols/quorum/versions.ts'
 import { truncateLabel } from '../text.ts'
 import type { DisplayedOperations } from './displayedOperations.ts'
@@ -106,7 +106,7 @@ const isPut = ({ description }: UserOperation) => (description as QuorumRequest)
 function leaderGuarantee(n: number, followers: number): ReplicationGuarantee {
   const on = `F = ${followers}`
   if (followers > 0) {
-    const text = `A completed write is on at least ${followers + 1} of ${formatQuorumCount(n, 'replica')}, so it survives a leader crash.`
+    const text = `A completed write is on at least ${followers + 1} of ${formatCount(n, 'replica')}, so it survives a leader crash.`
     return { on, text, kept: true }
   }
   const text =

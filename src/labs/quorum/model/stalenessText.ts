@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { countQuorumPairs, quorumMissProbability } from '../../../protocols/quorum/combinatorics.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { formatQuorumCount } from '../../../protocols/quorum/narrationText.ts'
 
 /** Up to this N, all quorum pairs are enumerated. For larger N, the formula gives the same result. */
 const MAX_ENUMERATED_N = 7
@@ -22,7 +22,7 @@ export function overlapGuaranteeConditions({ config, actions }: Pick<Scenario, '
 export function describeQuorumGuarantee(n: number, w: number, r: number, conditions: readonly string[] = []): string {
   const shared = w + r - n
   if (shared > 0 && conditions.length > 0) return `W + R > N: reads see the latest write if ${LIST.format(conditions)}.`
-  if (shared > 0) return `W + R > N: the quorums overlap in at least ${formatQuorumCount(shared, 'replica')}.`
+  if (shared > 0) return `W + R > N: the quorums overlap in at least ${formatCount(shared, 'replica')}.`
   return 'W + R ≤ N: overlap is not guaranteed, so a read can be stale.'
 }
 

@@ -1,5 +1,6 @@
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   formatReplicaValue,
@@ -10,7 +11,7 @@ import {
   type QuorumReplicaState,
   type QuorumState,
 } from '../../../protocols/quorum/messages.ts'
-import { formatQuorumCount, formatReplyProgress } from '../../../protocols/quorum/narrationText.ts'
+import { formatReplyProgress } from '../../../protocols/quorum/narrationText.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import { type FrameFocus, findFocusedChange, frameFocus } from '../../../scene/frameFocus.ts'
 import { useSession } from '../../../store/session/session.ts'
@@ -110,7 +111,7 @@ function ReplicaFields({ name, state, focus }: { name: QuorumNodeName; state: Qu
       })}
       {keys.length > MAX_LISTED_ITEMS && (
         <InspectorField title="" name="more">
-          <span className={pane.none}>and {formatQuorumCount(keys.length - MAX_LISTED_ITEMS, 'more key')}</span>
+          <span className={pane.none}>and {formatCount(keys.length - MAX_LISTED_ITEMS, 'more key')}</span>
         </InspectorField>
       )}
       {keys.length === 0 && (
@@ -133,14 +134,12 @@ function ReplicaFields({ name, state, focus }: { name: QuorumNodeName; state: Qu
           <b>
             {truncateLabel(key, 8)}: {truncateLabel(formatReplicaValue(copy), 10)}
           </b>
-          <small className={pane.none}>
-            {tries === 0 ? 'not sent yet' : `sent ${formatQuorumCount(tries, 'time')}`}
-          </small>
+          <small className={pane.none}>{tries === 0 ? 'not sent yet' : `sent ${formatCount(tries, 'time')}`}</small>
         </InspectorField>
       ))}
       {state.refusing > 0 && (
         <InspectorField title="Will refuse" name="refusing">
-          <span>its next {state.refusing === 1 ? 'write' : formatQuorumCount(state.refusing, 'write')}</span>
+          <span>its next {state.refusing === 1 ? 'write' : formatCount(state.refusing, 'write')}</span>
         </InspectorField>
       )}
     </>
@@ -185,8 +184,8 @@ function OperationOutcome({ one, frame }: { one: QuorumPutState | QuorumGetState
         {missed
           ? `stale: ${summarizeMissedPut(missed)}`
           : isPut
-            ? `${truncateLabel(one.value, 10)}, ${formatQuorumCount(have, 'ack')}`
-            : formatQuorumCount(have, 'response')}
+            ? `${truncateLabel(one.value, 10)}, ${formatCount(have, 'ack')}`
+            : formatCount(have, 'response')}
       </small>
     </>
   )

@@ -1,6 +1,6 @@
+import { formatCount } from '../../../engine/text/plural.ts'
 import { toleratedFailures } from '../../../protocols/quorum/combinatorics.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { formatQuorumCount } from '../../../protocols/quorum/narrationText.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { editQuorumSizes } from '../actions/editSizes.ts'
 import { explainNoStalenessTable } from '../model/guarantee.ts'
@@ -28,7 +28,7 @@ export function StalenessPane() {
             <StalenessGrid sizes={config} onChoose={editQuorumSizes} />
             <p className={styles.caption}>{explainStaleReadChance(n, w, r)}</p>
             <p className={styles.caption}>
-              Writes tolerate {formatQuorumCount(toleratedFailures(n, w), 'failure')}, and reads tolerate{' '}
+              Writes tolerate {formatCount(toleratedFailures(n, w), 'failure')}, and reads tolerate{' '}
               {toleratedFailures(n, r)}.
             </p>
             <p className={`${styles.caption} ${styles.more}`}>Scroll down for latency and freshness charts</p>

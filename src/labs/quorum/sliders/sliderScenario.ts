@@ -6,8 +6,8 @@ import {
   type ScenarioKeyStep,
 } from '../../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { quorumFormat } from '../../../protocols/quorum/format.ts'
-import { formatQuorumCount } from '../../../protocols/quorum/narrationText.ts'
 import { formatReplicaIndices, replicaNameAt } from '../pages/explore/quorumPair.ts'
 import {
   type QuorumSizes,
@@ -75,7 +75,7 @@ function keyStepsFor(sizes: QuorumSizes): ScenarioKeyStep[] {
     {
       at: 'start',
       label: 'Sliders',
-      claim: `Key ${WORST_CASE_KEY} has N = ${formatQuorumCount(n, 'replica')}. A write needs a *quorum* of W = ${w}, and a read needs a quorum of R = ${r}.`,
+      claim: `Key ${WORST_CASE_KEY} has N = ${formatCount(n, 'replica')}. A write needs a *quorum* of W = ${w}, and a read needs a quorum of R = ${r}.`,
       check: [{ path: 'operations.length', equals: 0 }],
       question: 'For which values of W and R can a read miss the latest write?',
     },
@@ -88,7 +88,7 @@ function keyStepsFor(sizes: QuorumSizes): ScenarioKeyStep[] {
     {
       at: `putSent(${WORST_CASE_NEW_VALUE})`,
       label: 'Write begins',
-      claim: `The writer sends the *new value ${WORST_CASE_NEW_VALUE}* to every replica. It will wait for W = ${formatQuorumCount(w, 'acknowledgment')}.`,
+      claim: `The writer sends the *new value ${WORST_CASE_NEW_VALUE}* to every replica. It will wait for W = ${formatCount(w, 'acknowledgment')}.`,
       check: [{ path: 'operations.1.status', equals: 'pending' }],
     },
     {

@@ -1,6 +1,6 @@
 import { changeSegment, errorSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
-import { formatQuorumCount } from '../../../protocols/quorum/narrationText.ts'
 import { formatReplicaIndices } from '../pages/explore/quorumPair.ts'
 import { type QuorumSizes, sizesWithOppositeOutcome, worstCaseQuorums } from './worstCase.ts'
 
@@ -54,5 +54,5 @@ export const describeMajorityRule = (sizes: QuorumSizes): string =>
 export function describeWorstCaseFigure(sizes: QuorumSizes): string {
   const { write, read, overlap, isStale, result } = worstCaseQuorums(sizes)
   const outcome = isStale ? 'They do not overlap' : `They overlap in ${formatReplicaIndices(overlap)}`
-  return `${formatQuorumCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaIndices(write)}. The worst-case read quorum is ${formatReplicaIndices(read)}. ${outcome}, so the read returns ${result}.`
+  return `${formatCount(sizes.n, 'replica')}. The write quorum is ${formatReplicaIndices(write)}. The worst-case read quorum is ${formatReplicaIndices(read)}. ${outcome}, so the read returns ${result}.`
 }

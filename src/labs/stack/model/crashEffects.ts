@@ -1,5 +1,6 @@
 import { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import {
@@ -12,7 +13,7 @@ import { stackRingId } from '../../../protocols/stack/parts.ts'
 import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
 import { stepIfReached } from './outages.ts'
 import { buildStackViewModel, type StackViewModel } from './stackViewModel.ts'
-import { formatStackCount, roundedSumBy } from './statusText.ts'
+import { roundedSumBy } from './statusText.ts'
 
 type Failure = NonNullable<StackViewModel['failure']>
 
@@ -115,7 +116,7 @@ function losses(
     mesos: `${machines.cpus} of ${machines.count * machines.cpus} CPUs`,
     hdfs: lost.blocks.length > 0 && `${lost.blocks.length} of ${copies} replicas`,
     chord: `node ${stackRingId(lost.name)}`,
-    quorum: lost.words.size > 0 && `a replica of ${formatStackCount(lost.words.size, 'key')}`,
+    quorum: lost.words.size > 0 && `a replica of ${formatCount(lost.words.size, 'key')}`,
   }
 }
 

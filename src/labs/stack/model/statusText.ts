@@ -1,3 +1,4 @@
+import { formatCount } from '../../../engine/text/plural.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { mapReduceClusterIn, type StackLayer, writtenWordCounts } from '../../../protocols/stack/layers.ts'
 import { stackRingId } from '../../../protocols/stack/parts.ts'
@@ -5,8 +6,6 @@ import type { StackStoreRequest } from './currentActivity.ts'
 import type { StackMachineContents } from './machineContents.ts'
 import type { StackViewModel } from './stackViewModel.ts'
 
-export const formatStackCount = (count: number, one: string, many = `${one}s`): string =>
-  `${count} ${count === 1 ? one : many}`
 export const roundedSumBy = <T>(items: readonly T[], amount: (one: T) => number): number =>
   Number(items.reduce((sum, one) => sum + amount(one), 0).toFixed(3))
 
@@ -61,22 +60,19 @@ export function describeLayerStatuses(model: StackViewModel): Readonly<Record<St
       `${roundedSumBy(rooms, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
       `open offers: ${formatShortList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'none'}`,
     ],
-    hdfs: [
-      formatStackCount(new Set(copies).size, 'block'),
-      `${formatStackCount(copies.length, 'replica')} on live machines`,
-    ],
+    hdfs: [formatCount(new Set(copies).size, 'block'), `${formatCount(copies.length, 'replica')} on live machines`],
     chord: request
       ? [
           `“${request.word}” hashes to ${stackRingId(request.word)}`,
           `so its replicas are on ${request.replicas.join(', ') || 'no machine'}`,
         ]
-      : [`A ring of ${formatStackCount(live.length, 'node')}`, 'the columns are in ring order'],
+      : [`A ring of ${formatCount(live.length, 'node')}`, 'the columns are in ring order'],
     quorum: request
       ? [
           `${formatStoreCall(request)} ${formatStoreResult(request)}`,
           request.responders.length > 0
             ? `replies from ${request.responders.join(', ')}; quorum is ${request.need} of ${n}`
-            : `${formatStackCount(writtenWordCounts(frame).size, 'word')} written so far`,
+            : `${formatCount(writtenWordCounts(frame).size, 'word')} written so far`,
         ]
       : ['No counts yet', `N = ${n}, W = ${w}, R = ${r}`],
     ...describeCurrentTask(model),

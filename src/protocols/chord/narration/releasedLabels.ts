@@ -1,3 +1,5 @@
+import { formatCount } from '../../../engine/text/plural.ts'
+
 /** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
 export const CHORD_RELEASED_LABELS = {
   createRing: (node: number) => `${node} starts a ring`,
@@ -9,7 +11,7 @@ export const CHORD_RELEASED_LABELS = {
   adopt: (node: number, other: number) => `${node} adopts ${other}`,
   drop: (node: number, dead: number) => `${node} drops ${dead}`,
   ringRepaired: () => 'ring repaired',
-  findOwner: (owner: number, hops: number) => `${owner} found, ${hops} ${hops === 1 ? 'hop' : 'hops'}`,
+  findOwner: (owner: number, hops: number) => `${owner} found, ${formatCount(hops, 'hop')}`,
   store: (node: number, key: number) => `${node} stores ${key}`,
   read: (node: number, key: number) => `${node} has ${key}`,
   readMissing: (node: number, key: number) => `${node} has no ${key}`,

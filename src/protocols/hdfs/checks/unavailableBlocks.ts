@@ -1,7 +1,8 @@
 import { nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { StuckWork } from '../../../engine/run/protocol.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
-import { formatNounCount, formatTruncatedList } from '../../mapreduce/text/phrases.ts'
+import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import { formatBlockOrdinal } from '../text/blockOrdinal.ts'
 
 /** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
@@ -18,7 +19,7 @@ export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluste
   for (const { replicas } of lost) {
     if (!replicas.some((name) => needed.includes(name))) needed.push(replicas[0] as string)
   }
-  const others = lost.length > 1 ? `. The same is true of ${formatNounCount(lost.length - 1, 'other block')}` : ''
+  const others = lost.length > 1 ? `. The same is true of ${formatCount(lost.length - 1, 'other block')}` : ''
   return [
     {
       says: say`The ${formatBlockOrdinal(first.index)} of ${first.file} is unavailable: it is stored only on ${nodes(first.replicas)}, which ${first.replicas.length > 1 ? 'are' : 'is'} down${others}`,

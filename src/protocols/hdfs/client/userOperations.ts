@@ -1,10 +1,10 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
 import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
-import { formatNounCount } from '../../mapreduce/text/phrases.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
 import { userWriterId } from '../namenode/writeLeases.ts'
 import type { BlockId, FileAppend, FileRead, FileWrite, HdfsClientState, StoredBlock } from '../state.ts'
@@ -61,7 +61,7 @@ export function startHdfsOperation(
       const { offset, length } = command
       const reader = `read ${operation}`
       ctx.explain?.({
-        says: say`${nodeAsSubject(ctx.self)} starts to read ${formatNounCount(length, 'byte')} at offset ${offset}`,
+        says: say`${nodeAsSubject(ctx.self)} starts to read ${formatCount(length, 'byte')} at offset ${offset}`,
       })
       u.reads ??= {}
       u.reads[reader] = startFileRead(reader, file, offset, offset + length, settings, ctx)
@@ -71,7 +71,7 @@ export function startHdfsOperation(
       const { bytes } = command
       const writer = userWriterId(operation)
       ctx.explain?.({
-        says: say`${nodeAsSubject(ctx.self)} starts to write a new file of ${formatNounCount(bytes, 'byte')}`,
+        says: say`${nodeAsSubject(ctx.self)} starts to write a new file of ${formatCount(bytes, 'byte')}`,
       })
       u.writes ??= {}
       u.writes[writer] = startFileWrite(writer, file, sampleFileText(file, bytes), settings, ctx)
@@ -198,7 +198,7 @@ function replyIfReadEnded(read: FileRead, ctx: MapReduceContext): void {
   ctx.explain?.({
     says:
       phase === 'done'
-        ? say`${changeSegment('The read is complete')}: it returned ${formatNounCount(data.length, 'byte')} of ${file}${read.isPartial ? ', which is still being written' : ''}`
+        ? say`${changeSegment('The read is complete')}: it returned ${formatCount(data.length, 'byte')} of ${file}${read.isPartial ? ', which is still being written' : ''}`
         : say`${nodeAsSubject(ctx.self)} cannot read ${file}: ${why ? formatHdfsFailure(why) : ''}`,
   })
 }

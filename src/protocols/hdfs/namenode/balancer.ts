@@ -1,8 +1,8 @@
 import { type Address, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { MapReduceOperation } from '../../mapreduce/messages.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
-import { formatNounCount } from '../../mapreduce/text/phrases.ts'
 import type { BalancerOutcome, BalancerRun, BlockId, BlockInfo, BlockMove, NamenodeState } from '../state.ts'
 import { formatBalancerOutcome, formatBlockMoveReason, formatDiskUsage } from '../text/reasonTexts.ts'
 import { blockLeaseHolder, blockStampsField, liveReplicasOf, updateBlockInfos } from './blockMetadata.ts'
@@ -154,7 +154,7 @@ function nextRound(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): voi
     line: 'balance.pair',
     value: `round ${b.round}`,
     ...(b.round === 1 && {
-      says: say`The ${nodeSegment(ctx.self)} ${changeSegment('starts rebalancing')}, with ${formatNounCount(moves.length, 'block')} to move in the first round`,
+      says: say`The ${nodeSegment(ctx.self)} ${changeSegment('starts rebalancing')}, with ${formatCount(moves.length, 'block')} to move in the first round`,
     }),
   })
   startMoves(n, b, ctx)
@@ -180,7 +180,7 @@ function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): vo
       sends: say`moves ${block} from ${nodeSegment(from)} (${formatDiskUsage(move.reason.sourceUse)} full) to ${nodeSegment(to)} (${formatDiskUsage(move.reason.targetUse)} full)`,
     })
   }
-  if (others > 1) ctx.explain?.({ sends: say`starts ${formatNounCount(others - 1, 'more move')}` })
+  if (others > 1) ctx.explain?.({ sends: say`starts ${formatCount(others - 1, 'more move')}` })
 }
 
 const infoOf = (n: NamenodeState, { file, block }: BlockMove) => n.files[file]?.find(({ id }) => id === block)
@@ -245,7 +245,7 @@ function end(b: BalancerRun, outcome: BalancerOutcome, ctx: MapReduceContext): v
   ctx.reply(b.operation, { rounds: b.round, moves, why })
   ctx.announce?.({
     line: 'balance.end',
-    value: formatNounCount(moves.length, 'move'),
+    value: formatCount(moves.length, 'move'),
     says: say`The ${nodeSegment(ctx.self)} ${changeSegment('stops rebalancing')}: ${why}`,
     milestone: moves.length > 0 ? mapReduceMilestones.balanced() : mapReduceMilestones.nothingToBalance(),
   })

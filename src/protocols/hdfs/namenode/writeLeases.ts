@@ -1,9 +1,9 @@
 // A file exists from its first block request on, and its writer holds a lease on it (Shvachko et al., MSST 2010, section
 // III.A). Only users' writes have leases. A job writes temporary files, which get their names when they are complete.
 import { type Address, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
-import { formatNounCount } from '../../mapreduce/text/phrases.ts'
 import type { HdfsFailure } from '../failures.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, OpenHdfsFile, WriteLease } from '../state.ts'
@@ -134,12 +134,12 @@ function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: M
   n.files[open.file] = Object.freeze(blocks)
   n.revokedLeases ??= {}
   n.revokedLeases[writer] = { cause: 'expired', bytes }
-  const stored = formatNounCount(blocks.length, 'stored block')
+  const stored = formatCount(blocks.length, 'stored block')
   ctx.explain?.({ line: 'expire.writer', value: open.file, outcome: true })
   ctx.announce?.({
     line: 'expire.close',
-    value: formatNounCount(blocks.length, 'block'),
-    says: say`The lease of ${nodeAsObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeSegment(ctx.self)} ${changeSegment(`closes the file with its ${stored}`)} (${formatNounCount(bytes, 'byte')})`,
+    value: formatCount(blocks.length, 'block'),
+    says: say`The lease of ${nodeAsObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeSegment(ctx.self)} ${changeSegment(`closes the file with its ${stored}`)} (${formatCount(bytes, 'byte')})`,
     milestone: mapReduceMilestones.leaseRecovered(open.file),
   })
 }

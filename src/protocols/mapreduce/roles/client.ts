@@ -1,4 +1,5 @@
 import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
 import {
   onBlockAllocated,
@@ -15,7 +16,6 @@ import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from
 import { type JobInputFile, MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceClientState } from '../state.ts'
 import { decodeFailure, encodeFailure, formatFailureCode } from '../text/failureCodes.ts'
 import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
-import { formatNounCount } from '../text/phrases.ts'
 
 /**
  * The user program: writes the input to HDFS, submits the job and waits for the result. It also performs users' HDFS
@@ -79,7 +79,7 @@ function run(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduc
   }
   ctx.explain?.({
     line: 'submit.write',
-    value: formatNounCount(c.input.length, 'file'),
+    value: formatCount(c.input.length, 'file'),
     says: say`The ${nodeSegment(ctx.self)} starts to ${changeSegment('write the input to HDFS')}`,
   })
   c.phase = 'writing'

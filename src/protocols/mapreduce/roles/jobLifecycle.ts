@@ -1,4 +1,5 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { hadoopTaskCounters } from '../counters.ts'
 import { inputSplitRanges } from '../data/inputSplits.ts'
 import type { FileBlockLocations, JobMessage, MapReduceOperation } from '../messages.ts'
@@ -18,7 +19,6 @@ import {
 } from '../state.ts'
 import { encodeFailure, formatFailureCode } from '../text/failureCodes.ts'
 import type { JobFailure } from '../text/failures.ts'
-import { formatNounCount } from '../text/phrases.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
 export function onJobSubmitted(
@@ -64,7 +64,7 @@ export function onJobSubmitted(
   }
   ctx.explain?.({
     line: 'run.splits',
-    value: formatNounCount(files.length, 'file'),
+    value: formatCount(files.length, 'file'),
     says: say`The ${nodeSegment(ctx.self)} ${changeSegment('accepts the job')}`,
     sends: say`asks the ${nodeSegment(NAMENODE)} where the input blocks are stored`,
   })
@@ -103,7 +103,7 @@ export function createJobTasks(
   ctx.explain?.({
     line: 'run.tasks',
     value: `M = ${job.maps.length}, R = ${reducers}`,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`creates ${formatNounCount(job.maps.length, 'map task')}`)}, one per input split, and ${formatNounCount(reducers, 'reducer')}`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`creates ${formatCount(job.maps.length, 'map task')}`)}, one per input split, and ${formatCount(reducers, 'reducer')}`,
   })
 }
 
@@ -178,7 +178,7 @@ export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): 
     ...(isLate ? { routine: true } : {}),
     says:
       job.why === null
-        ? say`The ${nodeSegment(ctx.self)} has finished the job. The shuffle moved ${formatNounCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatNounCount(REDUCE_OUTPUT_RECORDS, 'key')}`
+        ? say`The ${nodeSegment(ctx.self)} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatCount(REDUCE_OUTPUT_RECORDS, 'key')}`
         : say`The ${nodeSegment(ctx.self)} has ended the job, which failed: ${formatFailureCode(job.why)}`,
   })
 }

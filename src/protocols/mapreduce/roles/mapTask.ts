@@ -1,4 +1,5 @@
 import { changeSegment, nodeSegment, type Sentence, type StepExplanation, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { extendFileRead, startFileRead, stopFileRead } from '../../hdfs/client/reader.ts'
 import { PREVIEW_LINES } from '../constants.ts'
 import { endsWithinRecord, readSplitRecords } from '../data/recordReader.ts'
@@ -14,7 +15,7 @@ import {
 } from '../state.ts'
 import { encodeFailure } from '../text/failureCodes.ts'
 import type { JobFailure } from '../text/failures.ts'
-import { formatEmittedPairs, formatNounCount } from '../text/phrases.ts'
+import { formatEmittedPairs } from '../text/phrases.ts'
 import { checkMapOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
 import { reportAttemptFailure } from './reportAttemptFailure.ts'
@@ -116,7 +117,7 @@ function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: M
     }
   }
   if (records.length > PREVIEW_LINES.counted) {
-    const lines = formatNounCount(records.length, 'line')
+    const lines = formatCount(records.length, 'line')
     const first = formatEmittedPairs(pairs.slice(0, 3))
     return {
       line: 'map.map',
@@ -127,8 +128,8 @@ function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: M
   const says =
     pairs.length === 0
       ? say`Worker ${nodeSegment(ctx.self)} runs map task ${a.task}, which ${changeSegment('emits no pairs')}${records.length === 0 ? ', because no line starts in its input split' : ''}`
-      : say`Map task ${a.task} on worker ${nodeSegment(ctx.self)} ${changeSegment(`emits ${formatNounCount(pairs.length, 'pair')}`)}: ${formatEmittedPairs(pairs)}`
-  return { line: 'map.map', value: formatNounCount(pairs.length, 'pair'), says }
+      : say`Map task ${a.task} on worker ${nodeSegment(ctx.self)} ${changeSegment(`emits ${formatCount(pairs.length, 'pair')}`)}: ${formatEmittedPairs(pairs)}`
+  return { line: 'map.map', value: formatCount(pairs.length, 'pair'), says }
 }
 
 /** Combines, partitions and sorts the pairs, and performs step (4), the local write. */
@@ -144,10 +145,10 @@ export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx
   a.report = report
   const written = output.reduce((sum, partition) => sum + partition.records, 0)
   if (settings.shape.combiner)
-    ctx.explain?.({ line: 'map.combine', value: `${report.outputRecords} → ${formatNounCount(written, 'pair')}` })
+    ctx.explain?.({ line: 'map.combine', value: `${report.outputRecords} → ${formatCount(written, 'pair')}` })
   ctx.explain?.({
     line: 'map.write',
-    value: formatNounCount(written, 'pair'),
+    value: formatCount(written, 'pair'),
     says: describeLocalWrite(report.outputRecords, written, settings, ctx),
   })
   reportMapDone(a, ctx)
@@ -163,12 +164,12 @@ function describeLocalWrite(
   if (emitted === 0)
     return say`Worker ${nodeSegment(ctx.self)} has no pairs, so it ${changeSegment('writes empty partitions')} to its local disk`
   if (!settings.shape.combiner) {
-    return say`Worker ${nodeSegment(ctx.self)} partitions ${formatNounCount(written, 'pair')} by key and ${changeSegment('writes the partitions')} to its local disk`
+    return say`Worker ${nodeSegment(ctx.self)} partitions ${formatCount(written, 'pair')} by key and ${changeSegment('writes the partitions')} to its local disk`
   }
   if (written === emitted) {
-    return say`Worker ${nodeSegment(ctx.self)} has no repeated keys to combine and ${changeSegment(`writes ${formatNounCount(written, 'pair')}`)} to its local disk`
+    return say`Worker ${nodeSegment(ctx.self)} has no repeated keys to combine and ${changeSegment(`writes ${formatCount(written, 'pair')}`)} to its local disk`
   }
-  return say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`combines ${formatNounCount(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
+  return say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`combines ${formatCount(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
 }
 
 /** Reports to the master that the map task is done. The report is repeated if a ping still lists the attempt. */

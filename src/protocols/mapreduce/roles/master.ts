@@ -1,4 +1,5 @@
 import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { JobMessage, MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
@@ -11,7 +12,7 @@ import {
   type TaskAttemptId,
   type TrackedWorker,
 } from '../state.ts'
-import { formatNounCount, formatTruncatedList } from '../text/phrases.ts'
+import { formatTruncatedList } from '../text/phrases.ts'
 import { mapOutputLocations, resendAssignment } from './assignTasks.ts'
 import { createJobTasks, endJob, onJobEndAcknowledged, onJobSubmitted } from './jobLifecycle.ts'
 import { scheduleWaitingTasks, startBackupTasks } from './scheduler.ts'
@@ -125,7 +126,7 @@ function checkWorkers(
     line: 'tick.ping',
     routine: true,
     says: say`The ${nodeSegment(ctx.self)} checks that its workers are alive`,
-    sends: say`pings ${formatNounCount(live.length, 'worker')}`,
+    sends: say`pings ${formatCount(live.length, 'worker')}`,
   })
 }
 

@@ -1,4 +1,5 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { startFileWrite, stopFileWrite } from '../../hdfs/client/writer.ts'
 import { formatOutputFile, numericStringLines } from '../data/outputFile.ts'
 import { serializeKeyGroups, serializePairs } from '../data/pairs.ts'
@@ -18,7 +19,7 @@ import {
 } from '../state.ts'
 import { encodeFailure } from '../text/failureCodes.ts'
 import type { JobFailure } from '../text/failures.ts'
-import { formatMapReduceTasks, formatNounCount, formatPartitionBriefly } from '../text/phrases.ts'
+import { formatMapReduceTasks, formatPartitionBriefly } from '../text/phrases.ts'
 import { checkReduceOutputSize } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
 import { reportAttemptFailure } from './reportAttemptFailure.ts'
@@ -43,7 +44,7 @@ export function startReduceAttempt(
   }
   ctx.explain?.({
     line: 'reduce.for',
-    value: formatNounCount(sources.length, 'map task'),
+    value: formatCount(sources.length, 'map task'),
     says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`starts reducer ${task}`)}`,
   })
   const started: ReduceAttempt = {
@@ -168,7 +169,7 @@ function fetchNextPartition(
   ctx.send(MAPREDUCE_MASTER, { kind: 'copied', attempt: a.id })
   ctx.explain?.({
     line: 'reduce.sort',
-    value: formatNounCount(bytes, 'byte'),
+    value: formatCount(bytes, 'byte'),
     says: say`It ${changeSegment('has all its input')} and starts to sort`,
   })
 }
@@ -203,7 +204,7 @@ export function serveMapOutput(
   ctx.send(from, { kind: 'piece', map, attempt, reducer, piece })
   ctx.explain?.({
     line: 'fetch.return',
-    value: piece === null ? 'none' : formatNounCount(piece.records, 'pair'),
+    value: piece === null ? 'none' : formatCount(piece.records, 'pair'),
     says:
       piece === null
         ? say`Worker ${nodeSegment(ctx.self)} no longer has the output of map task ${map}`
@@ -242,7 +243,7 @@ export function onPartitionFetched(
     storePartition(a, map, attempt, worker, piece)
     ctx.explain?.({
       line: 'reduce.fetch',
-      value: formatNounCount(piece.records, 'pair'),
+      value: formatCount(piece.records, 'pair'),
       says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} receives ${changeSegment(formatPartitionBriefly(piece))} from map task ${map}`,
     })
   }
@@ -325,11 +326,11 @@ export function sortAndReduce(a: ReduceAttempt, settings: MapReduceSettings, ctx
   a.grouped = serializeKeyGroups(groups)
   a.output = serializePairs(output)
   a.report = { ...report, ...numericStringLines(output) }
-  ctx.explain?.({ line: 'reduce.sort', value: formatNounCount(groups.length, 'key') })
+  ctx.explain?.({ line: 'reduce.sort', value: formatCount(groups.length, 'key') })
   ctx.explain?.({
     line: 'reduce.emit',
     value: formatPartitionBriefly({ data: a.output, records: output.length }),
-    says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} groups ${formatNounCount(report.inputRecords, 'pair')} by key and ${changeSegment(`reduces them to ${formatNounCount(output.length, 'pair')}`)}`,
+    says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} groups ${formatCount(report.inputRecords, 'pair')} by key and ${changeSegment(`reduces them to ${formatCount(output.length, 'pair')}`)}`,
   })
   a.write = startFileWrite(a.id, outputFileName(a.task), formatOutputFile(output), settings, ctx)
 }

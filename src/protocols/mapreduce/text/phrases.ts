@@ -1,3 +1,4 @@
+import { formatCount } from '../../../engine/text/plural.ts'
 import { decodeUtf8, displayPairValue } from '../data/byteStrings.ts'
 import { parsePairs } from '../data/pairs.ts'
 import type { KeyValuePair, MapOutputPartition } from '../state.ts'
@@ -33,7 +34,7 @@ export function formatEmittedPairs(pairs: readonly KeyValuePair[]): string {
 /** Lists the pairs if the text is short, and otherwise gives their number. Used inside longer sentences. */
 export function formatPartitionBriefly(piece: Pick<MapOutputPartition, 'data' | 'records'>): string {
   const text = formatPartitionPreview(piece)
-  return text.length > MAX_BRIEF_LENGTH ? formatNounCount(piece.records, 'pair') : text
+  return text.length > MAX_BRIEF_LENGTH ? formatCount(piece.records, 'pair') : text
 }
 
 /** "map tasks 0 and 2", "map task 1 and reducer 0". */
@@ -44,11 +45,6 @@ export function formatMapReduceTasks(ids: readonly string[], shown = 3): string 
       return `${noun}${numbers.length === 1 ? '' : 's'} ${formatTruncatedList(numbers, shown)}`
     })
     .join(' and ')
-}
-
-/** "1 pair", "3 pairs". */
-export function formatNounCount(count: number, singular: string, plural = `${singular}s`): string {
-  return `${count} ${count === 1 ? singular : plural}`
 }
 
 /** "m0", "m0 and m2", "m0, m1, m2 and 4 more". */

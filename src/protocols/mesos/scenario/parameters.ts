@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { ALLOCATION_MODULES } from '../allocator/modules.ts'
 import { formatResources } from '../resources.ts'
 import type { MesosConfig } from './config.ts'
@@ -9,8 +10,6 @@ const POLICIES = {
   delay: 'using delay scheduling',
   manual: 'scheduled manually',
 } as const
-
-const formatCount = (count: number, thing: string) => `${count} ${thing}${count === 1 ? '' : 's'}`
 
 /** Returns a short description of each cluster setting that the user can change. */
 export function describeMesosParameters({ config }: Scenario): Record<string, string> {

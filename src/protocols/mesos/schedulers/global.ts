@@ -1,4 +1,5 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { onClusterChanged } from '../master/allocation.ts'
 import { isFrameworkActive } from '../master/allocationState.ts'
 import { masterAsSubject } from '../masterSubject.ts'
@@ -93,7 +94,7 @@ export function onGlobalJobDecided(
   for (const one of scheduler.waiting) if (tasks.includes(frameworkTaskKey(one.framework, one.name))) one.decided = true
   ctx.explain?.({
     line: 'handOver.decide',
-    value: tasks.length === 1 ? '1 task' : `${tasks.length} tasks`,
+    value: formatCount(tasks.length, 'task'),
     says: say`${masterAsSubject(ctx.self)} has ${changeSegment(`finished planning ${tasks.length === 1 ? (tasks[0] as string) : `${tasks.length} tasks`}`)}`,
   })
   startNextDecision(scheduler, ctx)

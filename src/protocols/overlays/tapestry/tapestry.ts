@@ -1,3 +1,4 @@
+import { formatCount } from '../../../engine/text/plural.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { handleQueryTimeout, sendOverlayJoinQuery } from '../forwarding.ts'
 import { countIdsInRange } from '../idRanges.ts'
@@ -23,7 +24,7 @@ export const tapestryOverlay: OverlayAlgorithm<TapestryState> = {
   readsAnyReplica: true,
   parameters: ({ digitBits, backups }) => ({
     digitBits: `b = ${digitBits}`,
-    backups: `${backups} ${backups === 1 ? 'backup' : 'backups'} per entry`,
+    backups: `${formatCount(backups, 'backup')} per entry`,
   }),
   initialState: (rules) => ({ ...createOverlayPeer(rules), table: EMPTY_LIST, pointers: Object.freeze({}) }),
   *computeStates(ids, rules, random) {

@@ -1,7 +1,7 @@
 import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { formatQuorumCount } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import {
   cloneReplicaValue,
@@ -45,7 +45,7 @@ export function startAntiEntropy(
   ctx.announce?.({
     line: 'sync.start',
     value: comparison.tree[MERKLE_ROOT_PATH] as string,
-    says: say`Replica ${nodeSegment(ctx.self)} starts anti-entropy with ${nodeSegment(other)} for ${formatQuorumCount(comparison.keys, 'key')}`,
+    says: say`Replica ${nodeSegment(ctx.self)} starts anti-entropy with ${nodeSegment(other)} for ${formatCount(comparison.keys, 'key')}`,
     sends: say`sends the ${callSegment('root hash')} of its Merkle tree`,
     ...(periodic ? {} : { milestone: quorumMilestones.startSync(ctx.self, other) }),
   })
@@ -100,12 +100,12 @@ export function handleMerkleHashes(
   const leaves = different.length === 1 ? 'that leaf' : 'those leaves'
   ctx.explain?.({
     line: 'sync.leaf',
-    value: formatQuorumCount(copies.length, 'key'),
+    value: formatCount(copies.length, 'key'),
     says,
     sends:
       copies.length === 0
         ? say`replies that it has ${callSegment('no values')} in ${leaves}`
-        : say`sends its ${formatQuorumCount(copies.length, 'value')} in ${leaves}`,
+        : say`sends its ${formatCount(copies.length, 'value')} in ${leaves}`,
   })
 }
 
@@ -182,7 +182,7 @@ export function handleAntiEntropyValues(
   if (message.reply) {
     ctx.announce?.({
       line: 'sync.merge',
-      value: formatQuorumCount(changes.length, 'key'),
+      value: formatCount(changes.length, 'key'),
       says: say`${says}. ${describeTraffic(comparison)}`,
       milestone: quorumMilestones.syncDone(ctx.self, from),
     })
@@ -197,11 +197,11 @@ export function handleAntiEntropyValues(
   else ctx.send(from, { kind: 'inSync', by, round, periodic, spent: countAntiEntropyMessage(comparison, 0, 0) })
   ctx.explain?.({
     line: 'sync.merge',
-    value: formatQuorumCount(changes.length, 'key'),
+    value: formatCount(changes.length, 'key'),
     says,
     sends:
       missing.length > 0
-        ? say`sends ${callSegment(formatQuorumCount(missing.length, 'newer value'))} back to ${nodeSegment(from)}`
+        ? say`sends ${callSegment(formatCount(missing.length, 'newer value'))} back to ${nodeSegment(from)}`
         : say`has no newer values for ${nodeSegment(from)}, so it replies ${callSegment('“in sync”')}`,
   })
 }
@@ -260,6 +260,6 @@ function sendValues(
 
 /** Compares the data that anti-entropy sent with the data that a full transfer would send. */
 function describeTraffic({ spent, keys }: MerkleComparison): string {
-  const hashes = `${spent.hashes} ${spent.hashes === 1 ? 'hash' : 'hashes'}`
-  return `Anti-entropy sent ${hashes} and ${formatQuorumCount(spent.copies, 'value')}; a full transfer would send ${formatQuorumCount(keys, 'value')}`
+  const hashes = formatCount(spent.hashes, 'hash', 'hashes')
+  return `Anti-entropy sent ${hashes} and ${formatCount(spent.copies, 'value')}; a full transfer would send ${formatCount(keys, 'value')}`
 }

@@ -6,6 +6,7 @@ import {
   type Role,
   say,
 } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import {
   formatQuorumMessage,
   type QuorumClientState,
@@ -15,7 +16,7 @@ import {
   type QuorumTimer,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { formatQuorumCount, mentionClient, mentionClientAtStart } from '../narrationText.ts'
+import { mentionClient, mentionClientAtStart } from '../narrationText.ts'
 import { createLeaderClientHandlers, startLeaderOperation } from '../scheme/leaderClient.ts'
 import type { QuorumSettings } from '../settings.ts'
 import {
@@ -96,7 +97,7 @@ export function createQuorumClientRole(
       client.returned = []
       if (pending === 0) return
       ctx.explain?.({
-        says: say`${mentionClientAtStart(ctx.self)} recovers, but it ${changeSegment(`has lost track of ${formatQuorumCount(pending, 'pending operation')}`)}`,
+        says: say`${mentionClientAtStart(ctx.self)} recovers, but it ${changeSegment(`has lost track of ${formatCount(pending, 'pending operation')}`)}`,
       })
     },
   }

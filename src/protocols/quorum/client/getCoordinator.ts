@@ -7,6 +7,7 @@ import {
   type Sentence,
   say,
 } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import {
   formatReplicaValue,
   type QuorumClientState,
@@ -20,7 +21,7 @@ import {
   type QuorumTimer,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { formatQuorumCount, formatReplyProgress, mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
+import { formatReplyProgress, mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import {
   cloneReplicaValue,
@@ -93,7 +94,7 @@ export function startQuorumGet(
     line: 'get.send',
     value: asked.length <= 4 ? asked.join(', ') : `${asked.length} replicas`,
     says: say`${mentionClientAtStart(ctx.self)} calls ${callSegment(`get(${key})`)}`,
-    sends: say`sends a read request to ${mentionReplicas(asked)} and waits for ${formatQuorumCount(answers, 'response')}`,
+    sends: say`sends a read request to ${mentionReplicas(asked)} and waits for ${formatCount(answers, 'response')}`,
     milestone: from.length === 0 ? quorumMilestones.getSent(ctx.self) : quorumMilestones.getSentTo(...asked),
   })
 }
@@ -280,7 +281,7 @@ function afterRepair(
     finish(client, op, 'failed', null, ctx)
     ctx.announce?.({
       line: 'get.acks',
-      says: say`${mentionClientAtStart(ctx.self)} can no longer store the value ${formatReplicaValue(repair.copy)} on ${formatQuorumCount(repair.need, 'replica')}, because too many refused it, so ${formatCall(op)} ${errorSegment('fails')}`,
+      says: say`${mentionClientAtStart(ctx.self)} can no longer store the value ${formatReplicaValue(repair.copy)} on ${formatCount(repair.need, 'replica')}, because too many refused it, so ${formatCall(op)} ${errorSegment('fails')}`,
       milestone: quorumMilestones.getFailed(op.key),
     })
     return
@@ -392,7 +393,7 @@ function handleRepairTimeout(client: QuorumClientState, op: QuorumGetState, ctx:
   ctx.announce?.({
     line: 'get.unavailable',
     value: formatReplyProgress(acks.length, need, 'replica'),
-    says: say`${mentionClientAtStart(ctx.self)} times out before ${formatQuorumCount(need, 'replica')} ${need === 1 ? 'confirms' : 'confirm'} the value ${formatReplicaValue(copy)}, so ${formatCall(op)} ${errorSegment('is unavailable')}`,
+    says: say`${mentionClientAtStart(ctx.self)} times out before ${formatCount(need, 'replica')} ${need === 1 ? 'confirms' : 'confirm'} the value ${formatReplicaValue(copy)}, so ${formatCall(op)} ${errorSegment('is unavailable')}`,
     milestone: quorumMilestones.getUnavailable(op.key),
   })
 }

@@ -6,6 +6,7 @@ import {
   nodeSegment,
   say,
 } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type {
   FallbackAssignment,
   QuorumClientState,
@@ -18,13 +19,7 @@ import type {
   QuorumTimer,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import {
-  describePartialWrite,
-  formatQuorumCount,
-  formatReplyProgress,
-  mentionClientAtStart,
-  mentionReplicas,
-} from '../narrationText.ts'
+import { describePartialWrite, formatReplyProgress, mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, formatVectorClock, type ReplicaValue, type WriteVersion } from '../versions.ts'
 import {
@@ -85,7 +80,7 @@ export function startQuorumPut(
     line: 'put.send',
     value: replicas.length <= 3 ? replicas.join(', ') : `${replicas.length} replicas`,
     says: say`${mentionClientAtStart(ctx.self)} calls ${formatCall(command)}${clock}`,
-    sends: say`sends the write to ${replicas.length > 3 ? `all ${replicas.length} replicas` : mentionReplicas(replicas)} and waits for ${formatQuorumCount(acks, version.clock === undefined ? 'acknowledgment' : 'ack')}`,
+    sends: say`sends the write to ${replicas.length > 3 ? `all ${replicas.length} replicas` : mentionReplicas(replicas)} and waits for ${formatCount(acks, version.clock === undefined ? 'acknowledgment' : 'ack')}`,
     milestone: quorumMilestones.putSent(op.value),
   })
 }
@@ -189,13 +184,13 @@ export function handlePutRefusal(
     ctx.explain?.({
       line: 'put.wait',
       value: formatReplyProgress(op.acks.length, op.need, 'ack'),
-      says: say`${mentionClientAtStart(ctx.self)} learns that ${nodeSegment(from)} refused the write. It keeps waiting, because ${formatQuorumCount(candidateCount - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
+      says: say`${mentionClientAtStart(ctx.self)} learns that ${nodeSegment(from)} refused the write. It keeps waiting, because ${formatCount(candidateCount - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
     })
     return
   }
   finish(client, op, 'failed', ctx)
   ctx.announce?.({
-    says: say`${mentionClientAtStart(ctx.self)} can no longer get ${formatQuorumCount(op.need, 'acknowledgment')}, so ${formatCall(op)} ${errorSegment('fails')}${describePartialWrite(storedAt(op))}`,
+    says: say`${mentionClientAtStart(ctx.self)} can no longer get ${formatCount(op.need, 'acknowledgment')}, so ${formatCall(op)} ${errorSegment('fails')}${describePartialWrite(storedAt(op))}`,
     milestone: quorumMilestones.putFailed(op.value),
   })
 }

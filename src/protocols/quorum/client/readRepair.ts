@@ -1,7 +1,8 @@
 import { callSegment, changeSegment, type HandlerContext, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumGetState, QuorumMessage, QuorumNodeName, QuorumTimer, ReadRepairState } from '../messages.ts'
 import { formatReplicaValue } from '../messages.ts'
-import { formatQuorumCount, formatReplyProgress, mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
+import { formatReplyProgress, mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
 import {
   cloneReplicaValue,
   hasNewerVersion,
@@ -60,7 +61,7 @@ export function startBlockingReadRepair(
   sendRepair(op, copy, to, ctx)
   const waits =
     acks.length < need
-      ? ` and waits until ${formatQuorumCount(need, 'replica')} ${need === 1 ? 'has' : 'have'} the value`
+      ? ` and waits until ${formatCount(need, 'replica')} ${need === 1 ? 'has' : 'have'} the value`
       : ''
   ctx.explain?.({
     line: 'get.repair',

@@ -1,7 +1,8 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { formatReplicaValue, type QuorumMessage, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { formatQuorumCount, mentionClient, mentionReplicas } from '../narrationText.ts'
+import { mentionClient, mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { mergeNewestVersions, type ReplicaValue } from '../versions.ts'
 import {
@@ -141,7 +142,7 @@ export function handleFailoverReply(
   if (best !== null) n.copies[k] = best
   ctx.explain?.({
     line: 'take.adopt',
-    value: `${order.heard.length + 1} of ${formatQuorumCount(getFailoverQuorum(quorum), 'replica')}`,
+    value: `${order.heard.length + 1} of ${formatCount(getFailoverQuorum(quorum), 'replica')}`,
     says: say`Replica ${nodeSegment(ctx.self)} receives the value ${formatReplicaValue(copy)} from ${nodeSegment(from)} and keeps the newest, ${formatReplicaValue(best)}`,
   })
   return advanceFailover(n, order, k, quorum, ctx) ? order : undefined

@@ -1,4 +1,5 @@
 import { callSegment, changeSegment, keySegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import {
   formatReplicaValue,
   type QuorumCommand,
@@ -8,7 +9,7 @@ import {
   type QuorumTimer,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { formatQuorumCount, mentionClient } from '../narrationText.ts'
+import { mentionClient } from '../narrationText.ts'
 import { refuseNextWrites, simulateWriteFailure, wipeReplicaDisk } from '../replica.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, hasNewerVersion, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
@@ -260,7 +261,7 @@ function handleStored(
     const isEnough = followers >= quorum.ackAfter
     ctx.explain?.({
       line: 'lead.wait',
-      value: `${followers} of ${formatQuorumCount(quorum.ackAfter, 'follower')}`,
+      value: `${followers} of ${formatCount(quorum.ackAfter, 'follower')}`,
       outcome: isEnough,
     })
     if (isEnough) {

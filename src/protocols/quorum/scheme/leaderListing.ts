@@ -1,4 +1,5 @@
 import type { ListingLine, ListingProcedure } from '../../../engine/run/protocol.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 
 const line = (id: string, text: string, indent = 1): ListingLine => ({ id, indent, text })
 
@@ -7,7 +8,7 @@ const line = (id: string, text: string, indent = 1): ListingLine => ({ id, inden
  * it.
  */
 export function createLeaderSchemeListing(ackAfter: number): readonly ListingProcedure[] {
-  const followers = `${ackAfter} ${ackAfter === 1 ? 'follower' : 'followers'}`
+  const followers = formatCount(ackAfter, 'follower')
   return [
     {
       name: 'ask',

@@ -1,10 +1,10 @@
+import { formatGroupedCount } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
 import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
 import { boxPadding, boxTitleBaseline, layOutEmittedPairs } from '../../layout/text/boxText.ts'
 import { truncateUiText, uiCharsThatFit } from '../../layout/text/fitText.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
-import { formatCountWithUnit } from '../../text/statusText.ts'
 import { ColumnArrow } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
@@ -181,6 +181,6 @@ function statusLinesOf({
   if (byBackup) lines.push({ text: 'backup', tone: 'greenInk' })
   else if (backup !== undefined) lines.push({ text: `backup ${backup}`, tone: 'greenInk' })
   else if (activity !== undefined && pairs === undefined) lines.push({ text: activity, tone: 'plain' })
-  else if (pairs !== undefined) lines.push({ text: formatCountWithUnit(pairs, 'pair'), tone: 'plain' })
+  else if (pairs !== undefined) lines.push({ text: formatGroupedCount(pairs, 'pair'), tone: 'plain' })
   return lines
 }

@@ -1,4 +1,5 @@
 import { useContext } from 'react'
+import { formatGroupedCount } from '../../../../engine/text/plural.ts'
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
 import { FollowedWordContext, FollowWordTarget, rowHighlightBox } from '../../follow-word/FollowableWords.tsx'
 import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
@@ -6,7 +7,6 @@ import { layOutOutputRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
 import { monoCharsThatFit, monoTextWidth, truncateToCharCount } from '../../layout/text/fitText.ts'
 import type { OutputFileViewModel } from '../../model/outputFiles.ts'
-import { formatCountWithUnit } from '../../text/statusText.ts'
 import { DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
@@ -49,7 +49,7 @@ export function OutputFileBox({
 }
 
 function summaryOf(pairs: readonly KeyValuePair[]): string {
-  if (pairs.length > 12) return formatCountWithUnit(pairs.length, 'word')
+  if (pairs.length > 12) return formatGroupedCount(pairs.length, 'word')
   return pairs.map(([word, count]) => `${word}\u00a0${count}`).join(', ')
 }
 

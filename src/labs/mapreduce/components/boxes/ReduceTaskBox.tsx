@@ -1,8 +1,8 @@
+import { formatGroupedCount } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
 import type { ReduceTaskViewModel } from '../../model/reduceTasks.ts'
-import { formatCountWithUnit } from '../../text/statusText.ts'
 import { ColumnArrow, ReducerSwatch } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
@@ -96,6 +96,6 @@ function summaryOf({ status, pieces, rows }: ReduceTaskViewModel): string {
     return `fetched ${pieces.filter((piece) => piece === 'here').length} of ${wanted}`
   }
   const sums = rows.filter(({ sum }) => sum !== undefined)
-  if (sums.length === 0 || sums.length > 12) return formatCountWithUnit(rows.length, 'word')
+  if (sums.length === 0 || sums.length > 12) return formatGroupedCount(rows.length, 'word')
   return sums.map(({ word, sum }) => `${word}\u00a0${sum}`).join(', ')
 }

@@ -1,3 +1,4 @@
+import { formatCount } from '../../../../engine/text/plural.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import { SCHEDULER_LOADS, WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import { partitionAgents } from '../../../../protocols/mesos/schedulers/staticPartition.ts'
@@ -5,8 +6,6 @@ import { getSchedulerRunLabels, SCHEDULER_RUN_LABELS } from './labels.ts'
 import { getSchedulerSnapshot, type SchedulerSnapshot } from './snapshot.ts'
 
 type Scheduler = SchedulerRunResult['scheduler']
-
-const formatCount = (count: number, item: string, more = `${item}s`) => `${count} ${count === 1 ? item : more}`
 
 /** Describes the runs at a point in time, in at most two sentences. */
 export function narrateSchedulerRuns(outcomes: readonly SchedulerRunResult[], now_us: number): string {

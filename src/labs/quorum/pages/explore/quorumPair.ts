@@ -1,5 +1,5 @@
+import { formatCount } from '../../../../engine/text/plural.ts'
 import { clearHighestBits, maskToIndices } from '../../../../protocols/quorum/combinatorics.ts'
-import { formatQuorumCount } from '../../../../protocols/quorum/narrationText.ts'
 import type { QuorumSystemParameters } from './metrics.ts'
 
 /** One write quorum and one read quorum. Replicas are zero-based indices. */
@@ -67,7 +67,7 @@ export function describeOverlapGuarantee({ n, w, r, lost }: QuorumSystemParamete
     const after = lost === 0 ? '' : ` with ${lostDisks}`
     return `W + R ≤ N, so the quorums are not guaranteed to overlap. The chance of a stale read${after} is ${staleChance}.`
   }
-  const all = `W + R > N, so every read quorum overlaps every write quorum in at least ${formatQuorumCount(minOverlap, 'replica')}`
+  const all = `W + R > N, so every read quorum overlaps every write quorum in at least ${formatCount(minOverlap, 'replica')}`
   if (lost === 0) return `${all}. A read sees every completed write, unless a replica loses its data.`
   if (lost < minOverlap)
     return `${all}. With ${lostDisks}, the value survives on at least ${minOverlap - lost} of the shared replicas, so no read is stale.`

@@ -1,0 +1,9 @@
+/** Formats a count with its noun: "1 ack", "3 acks", "2 hashes". */
+export function formatCount(count: number, singular: string, plural = `${singular}s`): string {
+  return `${count} ${count === 1 ? singular : plural}`
+}
+
+/** Like `formatCount`, with thousands separators: "12,000 states". */
+export function formatGroupedCount(count: number, singular: string, plural?: string): string {
+  return formatCount(count, singular, plural).replace(String(count), count.toLocaleString('en'))
+}
