@@ -36,7 +36,7 @@ export function withDuplicateSuppression<S extends SequenceState, M extends Sequ
   isRelayed: (message: M) => boolean,
   discardNote?: StepNote,
 ): Role<S, M, T, C> {
-  const numbering = (n: S, ctx: HandlerContext<M, T>): HandlerContext<M, T> => ({
+  const withSequenceNumbers = (n: S, ctx: HandlerContext<M, T>): HandlerContext<M, T> => ({
     ...forwardingContext(ctx),
     send: (to, message) =>
       ctx.send(to, isRelayed(message) ? { ...message, sequence: nextSequence(n, to as DhtId) } : message),
@@ -44,16 +44,16 @@ export function withDuplicateSuppression<S extends SequenceState, M extends Sequ
   return {
     onMessage(n, message, from, ctx) {
       if (message.sequence === undefined || acceptSequence(n, from as DhtId, message.sequence)) {
-        return role.onMessage(n, message, from, numbering(n, ctx))
+        return role.onMessage(n, message, from, withSequenceNumbers(n, ctx))
       }
       if (discardNote !== undefined) ctx.announce?.(discardNote)
       ctx.explain?.({
         says: say`Node ${nodeSegment(ctx.self)} discards the duplicate, because it has already received this message from node ${nodeSegment(from)}`,
       })
     },
-    onTimer: (n, timer, ctx) => role.onTimer(n, timer, numbering(n, ctx)),
-    onCommand: (n, command, ctx) => role.onCommand(n, command, numbering(n, ctx)),
-    onRecover: (n, ctx) => role.onRecover?.(n, numbering(n, ctx)),
+    onTimer: (n, timer, ctx) => role.onTimer(n, timer, withSequenceNumbers(n, ctx)),
+    onCommand: (n, command, ctx) => role.onCommand(n, command, withSequenceNumbers(n, ctx)),
+    onRecover: (n, ctx) => role.onRecover?.(n, withSequenceNumbers(n, ctx)),
   }
 }
 

@@ -31,12 +31,12 @@ const SCRIPTS = ['actions', 'may', 'solution'] as const
  * have any shape.
  */
 export function mapNodesAndKeys(part: Fields, replace: Replace): Fields {
-  const each = (found: unknown, kind: Kind): unknown =>
-    Array.isArray(found) ? found.map((item) => each(item, kind)) : replace(found, kind)
+  const replaceAll = (found: unknown, kind: Kind): unknown =>
+    Array.isArray(found) ? found.map((item) => replaceAll(item, kind)) : replace(found, kind)
   const result = { ...part }
   for (const [field, kind] of Object.entries(NAMEABLE_FIELDS))
     if (field === 'nodes' || field === 'groups' ? Array.isArray(part[field]) : field in part)
-      result[field] = each(part[field], kind)
+      result[field] = replaceAll(part[field], kind)
   if (isObject(part.keys)) {
     result.keys = Object.fromEntries(Object.entries(part.keys).map(([one, value]) => [replace(one, 'keys'), value]))
   }

@@ -7,35 +7,36 @@ import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from './state.ts'
 
 /** Returns the reasons why a user action is not possible in the current state of the cluster. */
 export function mapReducePreconditionErrors(action: ScenarioAction, world: World<MapReduceState>): ValidationError[] {
-  const because = (text: string): ValidationError[] => [{ path: '', text }]
+  const errorWith = (text: string): ValidationError[] => [{ path: '', text }]
   if (action.do === 'submit' || action.do === 'resubmit') {
-    if (world.status(MAPREDUCE_CLIENT) !== 'up') return because('The client is down.')
+    if (world.status(MAPREDUCE_CLIENT) !== 'up') return errorWith('The client is down.')
     const { client } = mapReduceClusterOf(world)
-    if (client.input.length === 0) return because('This scenario has no job, because it has no input.')
-    if (action.do === 'submit' && client.phase !== 'idle') return because('The job has already been submitted.')
+    if (client.input.length === 0) return errorWith('This scenario has no job, because it has no input.')
+    if (action.do === 'submit' && client.phase !== 'idle') return errorWith('The job has already been submitted.')
     if (action.do === 'resubmit' && !['idle', 'failed', 'waiting'].includes(client.phase)) {
-      return because('Only a failed job can be run again.')
+      return errorWith('Only a failed job can be run again.')
     }
     return []
   }
   if (action.do === 'rebalance') {
-    return world.status(NAMENODE) === 'up' ? [] : because('The namenode is down.')
+    return world.status(NAMENODE) === 'up' ? [] : errorWith('The namenode is down.')
   }
   if (action.do === 'read' || action.do === 'write' || action.do === 'delete' || action.do === 'append') {
     const { client = MAPREDUCE_CLIENT, file = '' } = action as { client?: string; file?: string }
-    if (world.status(client) !== 'up') return because(`${client === MAPREDUCE_CLIENT ? 'The client' : client} is down.`)
+    if (world.status(client) !== 'up')
+      return errorWith(`${client === MAPREDUCE_CLIENT ? 'The client' : client} is down.`)
     const { namenode } = mapReduceClusterOf(world)
     const fileExists = allHdfsFileNames(namenode).includes(file)
     // Allow a second writer on an open file, so that the user can see the namenode refuse the write.
     if (action.do === 'write' && Object.hasOwn(namenode.files, file))
-      return because(`A file named ${file} already exists in HDFS.`)
-    if (action.do !== 'write' && !fileExists) return because(`HDFS has no file named ${file}.`)
+      return errorWith(`A file named ${file} already exists in HDFS.`)
+    if (action.do !== 'write' && !fileExists) return errorWith(`HDFS has no file named ${file}.`)
     return []
   }
   const { node } = action
   if (node === undefined) return []
   const status = world.status(node)
-  if (status === undefined) return because(`There is no node named ${node}.`)
-  if (action.do === 'recover') return status === 'up' ? because(`Node ${node} is already running.`) : []
-  return status === 'up' ? [] : because(`Node ${node} is down.`)
+  if (status === undefined) return errorWith(`There is no node named ${node}.`)
+  if (action.do === 'recover') return status === 'up' ? errorWith(`Node ${node} is already running.`) : []
+  return status === 'up' ? [] : errorWith(`Node ${node} is down.`)
 }

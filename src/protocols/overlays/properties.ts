@@ -83,7 +83,7 @@ const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableProper
  * apply.
  */
 type CheckedProperty = Property & {
-  readonly against: (view: OverlayGlobalView) => ReadonlySet<DhtId> | PropertyVerdict
+  readonly checkView: (view: OverlayGlobalView) => ReadonlySet<DhtId> | PropertyVerdict
 }
 
 const NO_LIVE_NODES = vacuousVerdict('no live nodes')
@@ -92,7 +92,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
   ...TABLE_PROPERTIES.map(
     (property): CheckedProperty => ({
       ...property,
-      against(view) {
+      checkView(view) {
         if (!view.overlay.properties.includes(property.name)) return VERDICT_NOT_APPLICABLE
         if (property.name === 'OneRoot' && !view.keyStatus.hasKeys) return vacuousVerdict('no objects')
         return view.members.size === 0 ? NO_LIVE_NODES : view.violatorsOf(property.name)
@@ -104,7 +104,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
     label: 'Tables list only live nodes',
     meaning: 'No routing table contains a node that has crashed or is not a member.',
     kind: 'eventually',
-    against: (view) => (view.members.size === 0 ? NO_LIVE_NODES : view.violatorsOf('NoDeadEntries')),
+    checkView: (view) => (view.members.size === 0 ? NO_LIVE_NODES : view.violatorsOf('NoDeadEntries')),
   },
   {
     name: 'KeysAtOwners',
@@ -112,7 +112,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
     label: 'Keys are on the responsible nodes',
     meaning: 'If a key exists on any live node, the node responsible for that key has the key or a pointer to it.',
     kind: 'eventually',
-    against: (view) =>
+    checkView: (view) =>
       view.keyStatus.hasKeys ? new Set(view.keyStatus.misplacedKeyHolders) : vacuousVerdict('no keys'),
   },
   {
@@ -122,7 +122,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
     meaning:
       'Each of the k live nodes closest to a stored key has its latest value (Maymounkov and Mazières 2002, section 2.5).',
     kind: 'eventually',
-    against({ groundTruth, keyStatus }) {
+    checkView({ groundTruth, keyStatus }) {
       if (groundTruth.holdersOf === undefined) return VERDICT_NOT_APPLICABLE
       return keyStatus.hasKeys ? new Set(keyStatus.missingReplicas) : vacuousVerdict('no keys')
     },
@@ -134,7 +134,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
     meaning:
       'Every stored key is still on at least one live node. If all nodes with a key crash, repair cannot restore it.',
     kind: 'eventually',
-    against: ({ keyStatus: { hasKeys, lostKeyHolders } }) =>
+    checkView: ({ keyStatus: { hasKeys, lostKeyHolders } }) =>
       hasKeys || lostKeyHolders.length > 0 ? new Set(lostKeyHolders) : vacuousVerdict('no keys'),
   },
   {
@@ -144,7 +144,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
       'Every lookup returns the live node that is responsible for the key at the time of the reply. In Tapestry and Kademlia, a read may return any replica.',
     kind: 'always',
     isViolationPermanent: true,
-    against({ world: { operations } }) {
+    checkView({ world: { operations } }) {
       const hasAnswers = operations.some(
         ({ result }) => result !== undefined && (result as DhtLookupResult).owner !== null,
       )
@@ -157,10 +157,10 @@ const PROPERTIES: readonly CheckedProperty[] = [
 
 export const overlayProperties: PropertySuite<OverlayPeer> = createPropertySuite(
   (world) => new OverlayGlobalView(world),
-  PROPERTIES.map(({ against, ...property }) => ({
+  PROPERTIES.map(({ checkView, ...property }) => ({
     ...property,
     check(view: OverlayGlobalView) {
-      const found = against(view)
+      const found = checkView(view)
       return 'holds' in found ? found : holdsUnless(sortIdsAscending(found))
     },
   })),
@@ -169,7 +169,7 @@ export const overlayProperties: PropertySuite<OverlayPeer> = createPropertySuite
     ended() {},
     verdicts() {
       const view = getOverlayGlobalView(world)
-      return PROPERTIES.map(({ against }) => against(view)).map((found) =>
+      return PROPERTIES.map(({ checkView }) => checkView(view)).map((found) =>
         'holds' in found ? found : { holds: found.size === 0 },
       )
     },

@@ -31,8 +31,10 @@ export function formatRaftRequest(asked: RaftClientRequest): string {
 
 /** `3 of 5 servers`; in a joint configuration, `1 of 3 old and 3 of 5 new servers`. */
 export function describeMajorityTally({ members, old }: RaftConfiguration, counts: (name: string) => boolean): string {
-  const share = (group: readonly string[]) => `${group.filter(counts).length} of ${group.length}`
-  return old ? `${share(old)} old and ${share(members)} new servers` : `${share(members)} servers`
+  const formatFraction = (group: readonly string[]) => `${group.filter(counts).length} of ${group.length}`
+  return old
+    ? `${formatFraction(old)} old and ${formatFraction(members)} new servers`
+    : `${formatFraction(members)} servers`
 }
 
 export const formatLogEntryRange = (first: number, last: number): string =>

@@ -192,7 +192,7 @@ function findSmallestRemedy(
   repaired: Repair,
 ): Remedy | undefined {
   const { live, states, members } = view
-  const helps = ({ actions }: Remedy) => {
+  const isEffective = ({ actions }: Remedy) => {
     const after = trial(actions)
     return after !== undefined && isIdeal(surveyRing(after))
   }
@@ -214,7 +214,7 @@ function findSmallestRemedy(
   if (wrong.length <= MAX_SINGLE_NODE_TRIALS) {
     const one = wrong
       .map((id): Remedy => ({ label: `Stabilize node ${id}`, actions: [{ do: 'stabilize', node: id }] }))
-      .find(helps)
+      .find(isEffective)
     if (one !== undefined) return one
   }
   if (wrong.length <= MAX_NODES_FOR_PAIR_TRIALS) {
@@ -224,7 +224,7 @@ function findSmallestRemedy(
         const actions = [a, b].map((id): ScenarioAction => ({ do: 'stabilize', node: id }))
         return { label: `Stabilize node ${a}, then node ${b}`, actions }
       })
-      .find(helps)
+      .find(isEffective)
     if (two !== undefined) return two
   }
   return (

@@ -83,7 +83,7 @@ export function createCorrectedMaintenance(
     })
   }
 
-  const predecessorTold: ChordMaintenanceRules['predecessorTold'] = (n, message, from, ctx) => {
+  const onPredecessorReply: ChordMaintenanceRules['onPredecessorReply'] = (n, message, from, ctx) => {
     if (endDhtRequest(n, message.request, ctx) === undefined) return
     const x = message.predecessor
     adoptList(n, [from, ...(message.successors ?? [])], 'sfs.copy', ctx)
@@ -100,7 +100,7 @@ export function createCorrectedMaintenance(
   }
 
   /** Stabilize from the successor's predecessor: that node has replied, so it becomes the new successor. */
-  const successorsTold: ChordMaintenanceRules['successorsTold'] = (n, message, from, ctx) => {
+  const onSuccessorListReply: ChordMaintenanceRules['onSuccessorListReply'] = (n, message, from, ctx) => {
     if (endDhtRequest(n, message.request, ctx) === undefined) return
     adoptList(n, [from, ...message.successors], 'sfp.adopt', ctx)
     finish(n, ctx)
@@ -146,8 +146,8 @@ export function createCorrectedMaintenance(
     for (const { from, about, request, isAwaited } of waiting) {
       // A reply belongs to the operation that sent the request, not to the operation that has just ended.
       const answering = contextAwaitedIf(isAwaited, ctx)
-      if (about === 'predecessor') rules.tellPredecessor(n, from, request, answering)
-      else if (about === 'successors') rules.tellSuccessors(n, from, request, answering)
+      if (about === 'predecessor') rules.sendPredecessor(n, from, request, answering)
+      else if (about === 'successors') rules.sendSuccessorList(n, from, request, answering)
       else resumeJoin(n, from, answering)
     }
   }
@@ -171,14 +171,14 @@ export function createCorrectedMaintenance(
     answerDeferred(n, ctx)
   }
 
-  const tellPredecessor: ChordMaintenanceRules['tellPredecessor'] = (n, to, request, ctx) => {
+  const sendPredecessor: ChordMaintenanceRules['sendPredecessor'] = (n, to, request, ctx) => {
     if (isBusy(n) && to !== ctx.self) defer(n, { from: to, about: 'predecessor', request }, ctx)
-    else rules.tellPredecessor(n, to, request, ctx)
+    else rules.sendPredecessor(n, to, request, ctx)
   }
 
-  const tellSuccessors: ChordMaintenanceRules['tellSuccessors'] = (n, to, request, ctx) => {
+  const sendSuccessorList: ChordMaintenanceRules['sendSuccessorList'] = (n, to, request, ctx) => {
     if (isBusy(n) && to !== ctx.self) defer(n, { from: to, about: 'successors', request }, ctx)
-    else rules.tellSuccessors(n, to, request, ctx)
+    else rules.sendSuccessorList(n, to, request, ctx)
   }
 
   /** Rectify: adopts the candidate as predecessor if it is closer, or if the current predecessor is dead. */
@@ -206,7 +206,7 @@ export function createCorrectedMaintenance(
     })
   }
 
-  function timedOut(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
+  function onTimeout(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
     const { to } = waiting
     const says = say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)}`
     switch (waiting.for) {
@@ -276,12 +276,12 @@ export function createCorrectedMaintenance(
     reconcile: skipProcedure('reconcile()'),
     update: skipProcedure('update()'),
     checkPredecessor: skipProcedure('check_predecessor()'),
-    tellPredecessor,
-    tellSuccessors,
-    predecessorTold,
-    successorsTold,
+    sendPredecessor,
+    sendSuccessorList,
+    onPredecessorReply,
+    onSuccessorListReply,
     notify: rectify,
-    timedOut,
+    onTimeout,
     isBusy,
     defer,
     dropUntil,

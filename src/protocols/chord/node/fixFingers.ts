@@ -91,7 +91,7 @@ export function createFingerMaintenance(
   }
 
   /** Handles the result of find_successor for a finger. */
-  function found(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void {
+  function onFingerFound(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void {
     const i = query.finger as number
     if (i > n.fingers.length) {
       ctx.explain?.({
@@ -104,5 +104,5 @@ export function createFingerMaintenance(
     if (query.pass && next < bits) fix(n, next, true, ctx)
   }
 
-  return { fixAll, fixNext, found }
+  return { fixAll, fixNext, onFingerFound }
 }

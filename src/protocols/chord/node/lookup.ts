@@ -44,9 +44,9 @@ import { forwardKeyToOwner, replicateChordKeys } from './storage.ts'
  */
 export interface InternalQueryHandlers {
   /** Sends a joining node its successor. Runs on the node that precedes the joining node. */
-  welcome(n: ChordState, query: ChordQuery, successor: DhtId, ctx: ChordContext): void
+  answerJoin(n: ChordState, query: ChordQuery, successor: DhtId, ctx: ChordContext): void
   /** Delivers the result of a finger lookup to the node that started it. */
-  fingerFound(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void
+  onFingerFound(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void
 }
 
 const NONE: readonly DhtId[] = []
@@ -63,7 +63,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   const routingOptions = { successor: { routing: 'successor', bits }, finger: { routing: 'finger', bits } } as const
 
   /** Starts a user's lookup, get or put at this node. */
-  function ask(n: ChordState, command: UserCommand, ctx: ChordContext): void {
+  function startUserQuery(n: ChordState, command: UserCommand, ctx: ChordContext): void {
     const { do: verb, key: sought } = command
     const routing = command.do === 'lookup' ? command.routing : undefined
     const asked: ChordOperation = { do: verb, key: sought, from: ownDhtId(ctx), ...(routing ? { routing } : {}) }
@@ -78,7 +78,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     lookup(n, query, false, ctx)
   }
 
-  function arrives(n: ChordState, { query, owner, request }: Message<'query'>, from: DhtId, ctx: ChordContext): void {
+  function onQuery(n: ChordState, { query, owner, request }: Message<'query'>, from: DhtId, ctx: ChordContext): void {
     if (request !== undefined) ctx.send(from, { kind: 'ack', request })
     lookup(n, query, owner, ctx)
   }
@@ -122,7 +122,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
       explainChordHop(n, query, hop, { asks, dead, routing: routingOf(query).routing }, ctx)
     }
     if (hop.owner && query.do === 'finger') return replyWithFinger(n, query, hop.next, ctx)
-    if (hop.owner && query.do === 'join') return internalQueries.welcome(n, query, hop.next, ctx)
+    if (hop.owner && query.do === 'join') return internalQueries.answerJoin(n, query, hop.next, ctx)
     if (asks) askNext(n, query, hop, ownDhtId(ctx), dead, ctx)
     else send(n, query, hop, ownDhtId(ctx), dead, ctx)
   }
@@ -165,7 +165,12 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 
   /** Iterative lookup: answers another node's request for the next hop. */
-  function tellNext(n: ChordState, { query, dead, request }: Message<'ask'>, from: DhtId, ctx: ChordContext): void {
+  function onNextHopRequest(
+    n: ChordState,
+    { query, dead, request }: Message<'ask'>,
+    from: DhtId,
+    ctx: ChordContext,
+  ): void {
     const k = query.key
     const isOwner = owns(n, k, ctx)
     const ways = routingOf(query)
@@ -194,9 +199,9 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 
   /** Iterative lookup: handles the reply that names the next hop. */
-  function toldNext(n: ChordState, message: Message<'next'>, from: DhtId, ctx: ChordContext): void {
+  function onNextHopReply(n: ChordState, message: Message<'next'>, from: DhtId, ctx: ChordContext): void {
     const waiting = endDhtRequest(n, message.request, ctx)
-    if (message.request !== undefined && waiting?.for !== 'hop') return late(from, ctx)
+    if (message.request !== undefined && waiting?.for !== 'hop') return ignoreLateReply(from, ctx)
     const asked = waiting?.for === 'hop' ? waiting : undefined
     const isAskedAgain = asked?.via === from
     const query = isAskedAgain ? message.query : addNodeToQueryPath(message.query, from)
@@ -206,7 +211,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     const told = asked?.dead ?? NONE
     const dead = isAskedAgain ? told : told.filter((id) => inOpenInterval(id, from, ownDhtId(ctx)))
     if (owner && query.do === 'finger') {
-      internalQueries.fingerFound(n, query, next, ctx)
+      internalQueries.onFingerFound(n, query, next, ctx)
       return
     }
     if (owner) send(n, query, { next, owner }, from, dead, ctx)
@@ -222,14 +227,14 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 
   /** Handles the acknowledgment of a request, and returns the request that it ends. */
-  function accepted(
+  function onAck(
     n: ChordState,
     { request }: Message<'ack'>,
     from: DhtId,
     ctx: ChordContext,
   ): PendingChordRequest | undefined {
     const waiting = endDhtRequest(n, request, ctx)
-    if (waiting === undefined) late(from, ctx)
+    if (waiting === undefined) ignoreLateReply(from, ctx)
     else {
       ctx.announce?.({ says: describeChordAck(waiting, from, ctx), routine: true })
     }
@@ -237,7 +242,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 
   /** Handles a timeout of the next hop by trying the next best node. */
-  function hopTimedOut(n: ChordState, waiting: Extract<PendingChordRequest, { for: 'hop' }>, ctx: ChordContext): void {
+  function onHopTimeout(n: ChordState, waiting: Extract<PendingChordRequest, { for: 'hop' }>, ctx: ChordContext): void {
     const { to, via, query } = waiting
     const dead = [...waiting.dead, to]
     const counted = { ...query, lastTimeouts: (query.lastTimeouts ?? 0) + 1 }
@@ -263,7 +268,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 
   /** Fails a user's operation that got no result in time. A node may have crashed while it held the query. */
-  function unanswered(n: ChordState, operation: OperationId, ctx: ChordContext): void {
+  function onOperationTimeout(n: ChordState, operation: OperationId, ctx: ChordContext): void {
     if (n.unanswered?.[operation] === undefined) return
     cancelChordOperationTimeout(n, operation, ctx)
     ctx.reply(operation, { owner: null, path: [ownDhtId(ctx)], value: null } satisfies DhtLookupResult)
@@ -273,9 +278,9 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     })
   }
 
-  function failed(n: ChordState, { query, request }: Message<'failed'>, from: DhtId, ctx: ChordContext): void {
+  function onFailed(n: ChordState, { query, request }: Message<'failed'>, from: DhtId, ctx: ChordContext): void {
     const isLate = request !== undefined && endDhtRequest(n, request, ctx) === undefined
-    if (isLate) return late(from, ctx)
+    if (isLate) return ignoreLateReply(from, ctx)
     const k = query.do === 'join' ? `identifier ${query.key}` : keySegment(query.key)
     fail(n, query, say`Node ${nodeSegment(ctx.self)} learns that there is no route to ${k}, so its request fails`, ctx)
   }
@@ -314,7 +319,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 
   function replyWithFinger(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void {
-    if (query.origin === ctx.self) return internalQueries.fingerFound(n, query, finger, ctx)
+    if (query.origin === ctx.self) return internalQueries.onFingerFound(n, query, finger, ctx)
     ctx.send(query.origin, { kind: 'answer', query, owner: finger, value: null })
     ctx.explain?.({
       line: 'lookup.last',
@@ -324,9 +329,9 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     })
   }
 
-  function answered(n: ChordState, answer: Message<'answer'>, ctx: ChordContext): void {
+  function onAnswer(n: ChordState, answer: Message<'answer'>, ctx: ChordContext): void {
     const { query, owner, value } = answer
-    if (query.do === 'finger') return internalQueries.fingerFound(n, query, owner, ctx)
+    if (query.do === 'finger') return internalQueries.onFingerFound(n, query, owner, ctx)
     ctx.explain?.({
       line: 'lookup.forward',
       value: `${owner}`,
@@ -335,7 +340,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     finish(n, query, answer, ctx)
   }
 
-  function late(from: DhtId, ctx: ChordContext): void {
+  function ignoreLateReply(from: DhtId, ctx: ChordContext): void {
     ctx.announce?.({
       says: say`Node ${nodeSegment(ctx.self)} ignores the reply from node ${nodeSegment(from)}, because the reply arrived too late`,
       routine: true,
@@ -343,17 +348,17 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 
   return {
-    ask,
+    startUserQuery,
     start,
-    arrives,
-    tellNext,
-    toldNext,
-    accepted,
-    answered,
-    failed,
-    unanswered,
-    hopTimedOut,
-    late,
+    onQuery,
+    onNextHopRequest,
+    onNextHopReply,
+    onAck,
+    onAnswer,
+    onFailed,
+    onOperationTimeout,
+    onHopTimeout,
+    ignoreLateReply,
   }
 }
 

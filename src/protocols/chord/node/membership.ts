@@ -110,7 +110,7 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
    * Runs on the node that precedes a joining node. Sends the new node its successor or, in the `corrected` variant, the
    * whole successor list.
    */
-  function welcome(n: ChordState, { key: joining }: ChordQuery, found: DhtId, ctx: ChordContext): void {
+  function answerJoin(n: ChordState, { key: joining }: ChordQuery, found: DhtId, ctx: ChordContext): void {
     if (corrected?.isBusy(n)) return corrected.defer(n, { from: joining, about: 'join' }, ctx)
     if (corrected !== undefined) corrected.dropUntil(n, found, ctx)
     const list = successorListOf(n).filter((id) => id !== joining)
@@ -131,7 +131,7 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
   }
 
   /** Handles the reply to a join request. Returns whether the join is now complete. */
-  function joined(n: ChordState, message: Message<'joined'>, ctx: ChordContext): boolean {
+  function onJoinReply(n: ChordState, message: Message<'joined'>, ctx: ChordContext): boolean {
     const { successor, backups = [], predecessor } = message
     if (n.successor !== null || hasPendingChordRequest(n, ['takeOver'])) {
       ctx.explain?.({
@@ -163,7 +163,12 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
   }
 
   /** Completes a join by copying the successor's list, as in the authors' simulator. */
-  function takeOver(n: ChordState, successor: DhtId, successorsList: readonly DhtId[], ctx: ChordContext): void {
+  function adoptSuccessorList(
+    n: ChordState,
+    successor: DhtId,
+    successorsList: readonly DhtId[],
+    ctx: ChordContext,
+  ): void {
     const others = successorsList.filter((id) => id !== successor && id !== ctx.self)
     setSuccessorList(n, [successor, ...others], length)
     const list = successorListOf(n)
@@ -179,7 +184,7 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
   }
 
   /** Fails a join because the successor is dead. The node stays outside the ring and may try again. */
-  function joinFails(successor: DhtId, ctx: ChordContext): void {
+  function failJoin(successor: DhtId, ctx: ChordContext): void {
     ctx.announce?.({
       line: 'join.list',
       says: say`Node ${nodeSegment(ctx.self)} gets no reply from its successor, node ${nodeSegment(successor)}, so the join fails`,
@@ -224,7 +229,7 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
   }
 
   /** Retries the transfer with the next successor, because the first one is dead or is also leaving. */
-  function leavesInVain(n: ChordState, dead: DhtId, ctx: ChordContext): void {
+  function retryLeave(n: ChordState, dead: DhtId, ctx: ChordContext): void {
     ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}` })
     const next = successorListOf(n).find((id, i, list) => i > list.indexOf(dead) && id !== ctx.self)
     if (next === undefined) return depart(n, ctx)
@@ -255,7 +260,7 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
     ctx.stop()
   }
 
-  function neighbourLeaves(n: ChordState, message: Message<'leaving'>, ctx: ChordContext): void {
+  function onNeighborLeave(n: ChordState, message: Message<'leaving'>, ctx: ChordContext): void {
     const changes: Sentence[] = []
     const { node: gone, backups = [] } = message
     if (gone === n.predecessor) {
@@ -297,13 +302,13 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
     create,
     join,
     find,
-    welcome,
-    joined,
-    takeOver,
-    joinFails,
+    answerJoin,
+    onJoinReply,
+    adoptSuccessorList,
+    failJoin,
     leave,
-    leavesInVain,
+    retryLeave,
     departAfter,
-    neighbourLeaves,
+    onNeighborLeave,
   }
 }

@@ -32,7 +32,7 @@ export function createPeriodicMaintenance({ periods }: ChordSettings) {
       })
     },
 
-    again(kind: Kind, ctx: ChordContext): void {
+    reschedule(kind: Kind, ctx: ChordContext): void {
       ctx.setTimer(
         TIMERS[kind],
         fromMilliseconds(randomInterval(periods?.[kind] as MaintenanceInterval, ctx)),

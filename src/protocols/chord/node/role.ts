@@ -42,8 +42,8 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
   const rules = corrected ?? standardRules
   const members = createChordMembership(settings, corrected)
   const lookup = createLookupHandlers(settings, {
-    welcome: members.welcome,
-    fingerFound: (n, query, id, ctx) => fingers.found(n, query, id, ctx),
+    answerJoin: members.answerJoin,
+    onFingerFound: (n, query, id, ctx) => fingers.onFingerFound(n, query, id, ctx),
   })
   const fingers = createFingerMaintenance(settings, lookup.start)
   const periodic = createPeriodicMaintenance(settings)
@@ -78,18 +78,18 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
     if (waiting?.for === 'leave') members.departAfter(n, waiting.keys, ctx)
   }
 
-  function requestTimedOut(n: ChordState, request: number, ctx: ChordContext): void {
+  function onRequestTimeout(n: ChordState, request: number, ctx: ChordContext): void {
     const waiting = endDhtRequest(n, request, ctx)
-    if (waiting?.for === 'hop') lookup.hopTimedOut(n, waiting, ctx)
-    else if (waiting?.for === 'leave') members.leavesInVain(n, waiting.to, ctx)
-    else if (waiting?.for === 'takeOver') members.joinFails(waiting.to, ctx)
-    else if (waiting !== undefined) rules.timedOut(n, waiting, ctx)
+    if (waiting?.for === 'hop') lookup.onHopTimeout(n, waiting, ctx)
+    else if (waiting?.for === 'leave') members.retryLeave(n, waiting.to, ctx)
+    else if (waiting?.for === 'takeOver') members.failJoin(waiting.to, ctx)
+    else if (waiting !== undefined) rules.onTimeout(n, waiting, ctx)
   }
 
   /** Extends the timeout of a request whose receiver is alive but will reply later. */
   function onReplyDeferred(n: ChordState, request: number | undefined, from: DhtId, ctx: ChordContext): void {
     const waiting = findPendingRequest(n, request)
-    if (waiting === undefined) return lookup.late(from, ctx)
+    if (waiting === undefined) return lookup.ignoreLateReply(from, ctx)
     ctx.cancelTimer(waiting.timer)
     // Randomize the delay, so that nodes that wait for each other in a cycle do not all give up at once.
     const delay_us = settings.timeout_us * (DEFERRED_REPLY_TIMEOUTS + ctx.choose(DEFERRED_REPLY_TIMEOUTS))
@@ -113,9 +113,9 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
     ctx: ChordContext,
   ): void {
     const waiting = findPendingRequest(n, message.request)
-    if (waiting?.for !== 'takeOver') return rules.successorsTold(n, message, from, ctx)
+    if (waiting?.for !== 'takeOver') return rules.onSuccessorListReply(n, message, from, ctx)
     endDhtRequest(n, message.request, ctx)
-    members.takeOver(n, from, message.successors, ctx)
+    members.adoptSuccessorList(n, from, message.successors, ctx)
     rules.stabilize(n, ctx)
     periodic.start(n, ctx)
   }
@@ -156,7 +156,7 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
         case 'leave':
           return members.leave(n, ctx)
         default:
-          return lookup.ask(n, command, ctx)
+          return lookup.startUserQuery(n, command, ctx)
       }
     },
 
@@ -164,36 +164,36 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
       const from = sender as DhtId
       switch (message.kind) {
         case 'query':
-          return isOutside(n) ? ignoreMessage(message, ctx) : lookup.arrives(n, message, from, ctx)
+          return isOutside(n) ? ignoreMessage(message, ctx) : lookup.onQuery(n, message, from, ctx)
         case 'answer':
-          return lookup.answered(n, message, ctx)
+          return lookup.onAnswer(n, message, ctx)
         case 'join':
           return members.find(n, message.node, ctx)
         case 'joined':
-          if (members.joined(n, message, ctx)) periodic.start(n, ctx)
+          if (members.onJoinReply(n, message, ctx)) periodic.start(n, ctx)
           return
         case 'askPredecessor':
-          return isOutside(n) ? ignoreMessage(message, ctx) : rules.tellPredecessor(n, from, message.request, ctx)
+          return isOutside(n) ? ignoreMessage(message, ctx) : rules.sendPredecessor(n, from, message.request, ctx)
         case 'predecessor':
-          return rules.predecessorTold(n, message, from, ctx)
+          return rules.onPredecessorReply(n, message, from, ctx)
         case 'notify':
           return rules.notify(n, message.node, ctx)
         case 'askSuccessors':
-          return isOutside(n) ? ignoreMessage(message, ctx) : rules.tellSuccessors(n, from, message.request, ctx)
+          return isOutside(n) ? ignoreMessage(message, ctx) : rules.sendSuccessorList(n, from, message.request, ctx)
         case 'successors':
           return onSuccessorList(n, message, from, ctx)
         case 'ping':
           return isOutside(n) ? ignoreMessage(message, ctx) : rules.pong(from, message.request, ctx)
         case 'ack':
-          return onTransferAcknowledged(n, lookup.accepted(n, message, from, ctx), ctx)
+          return onTransferAcknowledged(n, lookup.onAck(n, message, from, ctx), ctx)
         case 'wait':
           return onReplyDeferred(n, message.request, from, ctx)
         case 'ask':
-          return isOutside(n) ? ignoreMessage(message, ctx) : lookup.tellNext(n, message, from, ctx)
+          return isOutside(n) ? ignoreMessage(message, ctx) : lookup.onNextHopRequest(n, message, from, ctx)
         case 'next':
-          return lookup.toldNext(n, message, from, ctx)
+          return lookup.onNextHopReply(n, message, from, ctx)
         case 'failed':
-          return lookup.failed(n, message, from, ctx)
+          return lookup.onFailed(n, message, from, ctx)
         case 'transfer':
           if (!acceptKeys(n, message, from, ctx)) return
           return receiveTransferredKeys(n, message.keys, from, settings, ctx)
@@ -203,20 +203,20 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
           return releaseKeyReplicas(n, message.keys, from, ctx)
         case 'leaving':
           if (!acceptKeys(n, message, from, ctx)) return
-          return members.neighbourLeaves(n, message, ctx)
+          return members.onNeighborLeave(n, message, ctx)
       }
     },
 
     onTimer(n, timer, ctx) {
       switch (timer.kind) {
         case 'timeout':
-          return requestTimedOut(n, timer.request, ctx)
+          return onRequestTimeout(n, timer.request, ctx)
         case 'patience':
           return onDeferredReplyTimeout(n, timer.request, ctx)
         case 'unanswered':
-          return lookup.unanswered(n, timer.operation, ctx)
+          return lookup.onOperationTimeout(n, timer.operation, ctx)
         default:
-          periodic.again(timer.kind, ctx)
+          periodic.reschedule(timer.kind, ctx)
           if (n.successor !== null) runMaintenance(n, timer.kind, ctx)
       }
     },

@@ -60,7 +60,7 @@ export function createChordMaintenance(settings: ChordSettings) {
     })
   }
 
-  function tellPredecessor(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
+  function sendPredecessor(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
     const list = length > 1 && variant !== 'paper' ? successorListOf(n).slice(0, length - 1) : undefined
     ctx.send(to, { kind: 'predecessor', predecessor: n.predecessor, successors: list, request })
     const pred = n.predecessor ?? 'nil'
@@ -165,10 +165,10 @@ export function createChordMaintenance(settings: ChordSettings) {
   function reconcile(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null || length === 1) return skipProcedure('reconcile', ctx)
     ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs reconcile()`, ...routine })
-    askForList(n, n.successor, { for: 'reconcile' }, ctx)
+    requestSuccessorList(n, n.successor, { for: 'reconcile' }, ctx)
   }
 
-  function askForList(
+  function requestSuccessorList(
     n: ChordState,
     successor: DhtId,
     request: Extract<ChordRequestPurpose, { for: 'reconcile' }>,
@@ -184,7 +184,7 @@ export function createChordMaintenance(settings: ChordSettings) {
     })
   }
 
-  function tellSuccessors(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
+  function sendSuccessorList(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
     const list = successorListOf(n)
     ctx.send(to, { kind: 'successors', successors: list, request })
     ctx.announce?.({
@@ -313,14 +313,14 @@ export function createChordMaintenance(settings: ChordSettings) {
     })
   }
 
-  function timedOut(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
+  function onTimeout(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
     switch (waiting.for) {
       case 'stabilize':
         if (!dropHead(n, waiting.to, ctx)) return
         replicateOwnedKeys(n, settings, ctx)
         return stabilizeWithNextSuccessor(n, waiting.tries + 1, ctx)
       case 'reconcile':
-        if (waiting.tries === undefined) return noAnswer(waiting, ctx)
+        if (waiting.tries === undefined) return explainNoReply(waiting, ctx)
         if (dropHead(n, waiting.to, ctx)) stabilizeWithNextSuccessor(n, waiting.tries + 1, ctx)
         return
       case 'update':
@@ -329,11 +329,11 @@ export function createChordMaintenance(settings: ChordSettings) {
       case 'checkPredecessor':
         return dropPredecessor(n, waiting.to, ctx)
       default:
-        noAnswer(waiting, ctx)
+        explainNoReply(waiting, ctx)
     }
   }
 
-  function noAnswer({ to }: PendingChordRequest, ctx: ChordContext): void {
+  function explainNoReply({ to }: PendingChordRequest, ctx: ChordContext): void {
     ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)}` })
   }
 
@@ -344,12 +344,12 @@ export function createChordMaintenance(settings: ChordSettings) {
    */
   function stabilizeWithNextSuccessor(n: ChordState, tries: number, ctx: ChordContext): void {
     const successor = n.successor as DhtId
-    if (variant === 'paper' && length > 1) askForList(n, successor, { for: 'reconcile', tries }, ctx)
+    if (variant === 'paper' && length > 1) requestSuccessorList(n, successor, { for: 'reconcile', tries }, ctx)
     else askSuccessor(n, successor, tries, ctx)
   }
 
   /** Handles the reply to `askPredecessor`. A reply that arrives after its timeout is ignored. */
-  function predecessorTold(
+  function onPredecessorReply(
     n: ChordState,
     message: {
       readonly predecessor: DhtId | null
@@ -369,7 +369,7 @@ export function createChordMaintenance(settings: ChordSettings) {
     adoptSuccessor(n, message.predecessor, message.successors ?? [], ctx)
   }
 
-  function successorsTold(
+  function onSuccessorListReply(
     n: ChordState,
     message: { readonly successors: readonly DhtId[]; readonly request?: number },
     from: DhtId,
@@ -395,15 +395,15 @@ export function createChordMaintenance(settings: ChordSettings) {
     reconcile,
     update,
     checkPredecessor,
-    tellPredecessor,
-    tellSuccessors,
-    predecessorTold,
-    successorsTold,
+    sendPredecessor,
+    sendSuccessorList,
+    onPredecessorReply,
+    onSuccessorListReply,
     notify,
     adoptPredecessor,
     ping,
     pong,
-    timedOut,
+    onTimeout,
   }
 }
 

@@ -162,12 +162,13 @@ function nextRound(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): voi
 
 /** Starts the waiting moves whose datanodes are not busy with other moves. */
 function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): void {
-  const busy = (datanode: string) =>
+  const activeMovesOf = (datanode: string) =>
     b.moves.filter(({ phase, from, to }) => phase === 'copying' && (from === datanode || to === datanode)).length
   let others = 0
   for (const move of b.moves) {
     const { block, from, to, phase } = move
-    if (phase !== 'waiting' || busy(from) >= MAX_CONCURRENT_MOVES || busy(to) >= MAX_CONCURRENT_MOVES) continue
+    if (phase !== 'waiting' || activeMovesOf(from) >= MAX_CONCURRENT_MOVES || activeMovesOf(to) >= MAX_CONCURRENT_MOVES)
+      continue
     move.phase = 'copying'
     move.tick = n.tick
     const stamp = infoOf(n, move)?.stamp

@@ -307,8 +307,8 @@ function onHeartbeat(
 function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   n.tick++
   const names = Object.keys(n.datanodes)
-  const missed = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) - 1
-  const hasRecentHeartbeat = names.some((name) => missed(name) < settings.patience)
+  const missedHeartbeatsOf = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) - 1
+  const hasRecentHeartbeat = names.some((name) => missedHeartbeatsOf(name) < settings.patience)
   if (!hasRecentHeartbeat) {
     // If all datanodes are silent, nothing is pinging them anymore, so their silence does not indicate a failure.
     n.ticking = false
@@ -319,7 +319,7 @@ function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapR
     return
   }
   ctx.setTimer({ kind: 'datanodeTick' }, settings.heartbeat_us, 'background')
-  const silent = names.filter((name) => n.datanodes[name]?.alive && missed(name) >= settings.patience)
+  const silent = names.filter((name) => n.datanodes[name]?.alive && missedHeartbeatsOf(name) >= settings.patience)
   for (const name of silent) (n.datanodes[name] as { alive: boolean }).alive = false
   const orders = reReplicateBlocks(n, settings, ctx)
   expireBlockMoves(n, settings, ctx)

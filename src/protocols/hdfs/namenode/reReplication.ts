@@ -89,7 +89,7 @@ export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduc
 export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): number {
   updateUnderReplicatedBlocks(n, settings)
   if (n.lacking === undefined || n.lacking.length === 0) return 0
-  const sending = (datanode: string) => n.lacking?.filter(({ copy }) => copy?.from === datanode).length ?? 0
+  const outgoingStreamsOf = (datanode: string) => n.lacking?.filter(({ copy }) => copy?.from === datanode).length ?? 0
   const live = Object.values(n.datanodes).filter(({ alive }) => alive).length
   let transfers = 0
   let first: { lack: (typeof n.lacking)[number]; from: string; to: string } | undefined
@@ -105,7 +105,9 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
     const info = n.files[lack.file]?.[lack.index] as BlockInfo
     const holders = liveReplicasOf(n, info)
     const maxStreams = lack.queue === 0 ? MAX_URGENT_STREAMS : MAX_STREAMS
-    const from = holders.filter((datanode) => sending(datanode) < maxStreams).sort((a, b) => sending(a) - sending(b))[0]
+    const from = holders
+      .filter((datanode) => outgoingStreamsOf(datanode) < maxStreams)
+      .sort((a, b) => outgoingStreamsOf(a) - outgoingStreamsOf(b))[0]
     if (from === undefined) continue
     const request = { source: from, has: holders, count: holders.length + 1, bytes: info.bytes, excluded: [] }
     const [choice] = chooseReplicaTargets(n, request)

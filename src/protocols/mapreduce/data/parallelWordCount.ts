@@ -126,21 +126,21 @@ export async function processTextInChunks<R>(
   pieceBytes = TEXT_CHUNK_BYTES,
 ): Promise<boolean> {
   const reader = new ChunkReader(source, pieceBytes)
-  const early = new Map<number, { readonly done: ChunkResult<R>; goOn(): void }>()
+  const early = new Map<number, { readonly done: ChunkResult<R>; resume(): void }>()
   let added = 0
   let shouldContinue = true
   // A worker that finishes early waits for the earlier chunks, so that results do not pile up behind the slowest
   // worker.
   const addInOrder = (done: ChunkResult<R>) =>
     new Promise<void>((resume) => {
-      early.set(done.index, { done, goOn: resume })
+      early.set(done.index, { done, resume: resume })
       for (let next = early.get(added); next !== undefined && shouldContinue; next = early.get(added)) {
         early.delete(added++)
         const { offset, bytes } = next.done.piece
         shouldContinue = add(next.done, (offset + bytes.length) / source.size)
-        next.goOn()
+        next.resume()
       }
-      if (!shouldContinue) for (const other of early.values()) other.goOn()
+      if (!shouldContinue) for (const other of early.values()) other.resume()
     })
   let reading: Promise<unknown> = Promise.resolve()
   // Read the chunks sequentially, because each chunk begins where the previous chunk ends.

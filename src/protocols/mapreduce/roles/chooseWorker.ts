@@ -63,13 +63,13 @@ function eligibleWorkers(
   if (free.length === 0) return free
   const attempts = attemptsOfTask(job, kind, task)
   if (attempts.length === 0) return free
-  const ran = (name: string, ...states: AttemptRecord['state'][]) =>
+  const hasAttempt = (name: string, ...states: AttemptRecord['state'][]) =>
     attempts.some(({ worker, state }) => worker === name && states.includes(state))
-  const fresh = free.filter((name) => !ran(name, 'running', 'failed'))
+  const fresh = free.filter((name) => !hasAttempt(name, 'running', 'failed'))
   const live = Object.keys(m.workers).filter((name) => m.workers[name]?.alive)
   // If the task has been tried on every live worker, a worker on which it failed may try again.
-  const allTried = live.every((name) => ran(name, 'running', 'failed'))
-  return allTried ? free.filter((name) => !ran(name, 'running')) : fresh
+  const allTried = live.every((name) => hasAttempt(name, 'running', 'failed'))
+  return allTried ? free.filter((name) => !hasAttempt(name, 'running')) : fresh
 }
 
 /** Removes a worker from `free` if its last slot has just been filled. */

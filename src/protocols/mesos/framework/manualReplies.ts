@@ -61,15 +61,15 @@ export function declineOffersManually(
   { agents, refuse_us }: Extract<MesosCommand, { do: 'decline' }>,
   ctx: MesosContext,
 ): void {
-  const refused = (part: AgentResources) => agents === null || agents.includes(part.agent)
-  const affected = f.offers.filter(({ parts }) => parts.some(refused))
+  const isDeclined = (part: AgentResources) => agents === null || agents.includes(part.agent)
+  const affected = f.offers.filter(({ parts }) => parts.some(isDeclined))
   if (affected.length === 0) return explainNoOpenOffer(ctx)
   const offers = affected.map(({ id }) => id)
   sendOfferReply(f, { kind: 'decline', offers, agents, refuse_us: refuse_us ?? f.refuse_us, again: false }, ctx)
-  discardOffers(f, ({ parts }) => parts.every(refused), ctx)
+  discardOffers(f, ({ parts }) => parts.every(isDeclined), ctx)
   f.offers = f.offers.map((offer) => ({
     ...offer,
-    parts: offer.parts.filter((part) => !refused(part)).map((part) => ({ ...part })),
+    parts: offer.parts.filter((part) => !isDeclined(part)).map((part) => ({ ...part })),
   }))
   const what = agents === null ? 'decline' : `decline(${formatShortList(agents)})`
   ctx.announce?.({

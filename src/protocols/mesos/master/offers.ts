@@ -26,11 +26,11 @@ export function sendResourceOffer(
     m.offerTimeout_us === null
       ? null
       : ctx.setTimer({ kind: 'offerTimeout', offer: id }, m.offerTimeout_us, 'background')
-  const copies = () => parts.map((part) => ({ ...part }))
+  const copyParts = () => parts.map((part) => ({ ...part }))
   const again = areOffersFutile(m)
-  m.offers.push({ id, framework, operation, parts: copies(), timer, tasks, again })
+  m.offers.push({ id, framework, operation, parts: copyParts(), timer, tasks, again })
   const placements = tasks?.map((task) => ({ ...task }))
-  ctx.send(framework, { kind: 'offer', offer: id, parts: copies(), tasks: placements, again })
+  ctx.send(framework, { kind: 'offer', offer: id, parts: copyParts(), tasks: placements, again })
   return id
 }
 

@@ -86,18 +86,18 @@ export const canOverlay: OverlayAlgorithm<CanState> = {
 function* computeStates(ids: readonly DhtId[], rules: OverlaySettings): Generator<readonly [DhtId, CanState]> {
   const tree = CanZoneTree.of([], rules.dimensions)
   const holdings = new Map<DhtId, CanZoneOwner>()
-  const give = (id: DhtId, zone: CanZone) => {
+  const assignZone = (id: DhtId, zone: CanZone) => {
     tree.getOrCreateSubtree(zone).holders.push(id)
     holdings.set(id, { id, zones: Object.freeze([zone]) })
   }
   for (const id of ids) {
     const point = getCanPoint(id, rules)
     const subtree = tree.findOwnedZone(point)
-    if (subtree === undefined) give(id, tree.zone)
+    if (subtree === undefined) assignZone(id, tree.zone)
     else {
       const [given, kept] = splitZoneAroundPoint(subtree.zone, point)
-      give(subtree.holders.pop() as DhtId, kept)
-      give(id, given)
+      assignZone(subtree.holders.pop() as DhtId, kept)
+      assignZone(id, given)
     }
   }
   const views = new Map<DhtId, CanNeighbor>()

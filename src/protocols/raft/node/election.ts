@@ -231,7 +231,7 @@ export function initialLeaderProgress(
   self: string,
   servers: readonly string[],
 ): Pick<RaftServerState, 'nextIndex' | 'matchIndex'> {
-  const each = (index: number) =>
+  const forEveryPeer = (index: number) =>
     Object.fromEntries(servers.filter((name) => name !== self).map((name) => [name, index]))
-  return { nextIndex: each(lastLogIndex(s) + 1), matchIndex: each(0) }
+  return { nextIndex: forEveryPeer(lastLogIndex(s) + 1), matchIndex: forEveryPeer(0) }
 }
