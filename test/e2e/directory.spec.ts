@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { parseDirectoryState } from '../../src/labs/chord/pages/directory/directoryState.ts'
+import { directoryUrl } from '../../src/labs/chord/pages/directory/directoryState.ts'
 import { computeKeyPlacement, narrateKeyPlacement } from '../../src/labs/chord/pages/directory/keys/keyPlacement.ts'
 import { LOOKUP_DESIGN_STEPS, narrateLookupDesign } from '../../src/labs/chord/pages/directory/queries/designSteps.ts'
 import { measureLookupSystem } from '../../src/labs/chord/pages/directory/queries/measureLookupSystem.ts'
@@ -18,7 +18,7 @@ const expectMeasured = (page: Page) => expect(page.locator('[data-measured="true
 
 /** Expects the narration that the model gives for `route`, the part of the URL after `directory/`. */
 async function expectKeysNarration(page: Page, route: string) {
-  const { keys } = parseDirectoryState(route).place
+  const { keys } = directoryUrl.read(route)
   await expect(plainNarration(page)).toHaveText(
     sentenceToText(narrateKeyPlacement(computeKeyPlacement(keys), keys.key)),
   )

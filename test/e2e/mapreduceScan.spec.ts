@@ -3,14 +3,14 @@ import {
   randomAccessSeconds,
   sequentialScanSeconds,
 } from '../../src/labs/mapreduce/pages/sequential-access/accessTimes.ts'
-import { DEFAULT_UPDATE_WORKLOAD } from '../../src/labs/mapreduce/pages/sequential-access/urlState.ts'
+import { updateWorkloadUrl } from '../../src/labs/mapreduce/pages/sequential-access/urlState.ts'
 import { formatHumanDuration } from '../../src/ui/page/formatQuantities.ts'
 import { scan } from './locators/mapreduce.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { openFromPicker } from './support/mapreduce.ts'
 
 const method = (page: Page, name: string) => page.locator(`[data-way="${name}"]`)
-const seekTime = (change) => formatHumanDuration(randomAccessSeconds({ ...DEFAULT_UPDATE_WORKLOAD, ...change }))
+const seekTime = (change) => formatHumanDuration(randomAccessSeconds({ ...updateWorkloadUrl.defaults, ...change }))
 
 test('R7: the picker opens the page, its chart responds to keys and drags, and its fields are validated', async ({
   page,
@@ -18,7 +18,9 @@ test('R7: the picker opens the page, its chart responds to keys and drags, and i
   await open(page, '#/mapreduce/mapreduce-hdfs-write')
   await openFromPicker(page, 'scan')
   await expect(method(page, 'seek')).toContainText(seekTime({}))
-  await expect(method(page, 'scan')).toContainText(formatHumanDuration(sequentialScanSeconds(DEFAULT_UPDATE_WORKLOAD)))
+  await expect(method(page, 'scan')).toContainText(
+    formatHumanDuration(sequentialScanSeconds(updateWorkloadUrl.defaults)),
+  )
   await scan.chart(page).focus()
   await page.keyboard.press('ArrowRight')
   await expect(scan.percentField(page)).toHaveValue('1.5')

@@ -4,11 +4,10 @@ import {
   canApplyMembershipChange,
   DIRECTORY_KEY_LIMITS,
   DIRECTORY_RING_SIZE,
-  formatDirectoryState,
+  directoryUrl,
   MAX_DIRECTORY_SEED,
   NODE_COUNT_EXPONENTS,
   nodesAfterChanges,
-  parseDirectoryState,
 } from '../../src/labs/chord/pages/directory/directoryState.ts'
 import {
   keysMovedByConsistentHashing,
@@ -83,12 +82,12 @@ const urlStates = fc.oneof(
         changes: fc.constant(made),
         cursor: fc.nat({ max: made.length }),
       }),
-      queries: fc.constant(parseDirectoryState('').place.queries),
+      queries: fc.constant(directoryUrl.read('').queries),
     }),
   ),
   fc.record({
     part: fc.constant('queries' as const),
-    keys: fc.constant(parseDirectoryState('').place.keys),
+    keys: fc.constant(directoryUrl.read('').keys),
     queries: fc.record({
       power: fc.integer(NODE_COUNT_EXPONENTS),
       design: fc.constantFrom('directory' as const, 'successors' as const, 'fingers' as const),
@@ -100,7 +99,7 @@ const urlStates = fc.oneof(
 test('the page’s state survives a round trip through the URL', () => {
   fc.assert(
     fc.property(urlStates, (state) => {
-      expect(parseDirectoryState(formatDirectoryState(state))).toEqual({ place: state, faults: [] })
+      expect(directoryUrl.parse(directoryUrl.format(state))).toEqual({ state: state, errors: [] })
     }),
   )
 })
@@ -118,12 +117,12 @@ test('any URL parses to a valid state that survives a round trip', () => {
   )
   fc.assert(
     fc.property(hostile, (rest) => {
-      const { place } = parseDirectoryState(rest)
+      const place = directoryUrl.read(rest)
       const { keys } = place
       keys.changes.forEach((change, i) => {
         expect(canApplyMembershipChange(nodesAfterChanges(keys.changes, i), change)).toBe(true)
       })
-      expect(parseDirectoryState(formatDirectoryState(place))).toEqual({ place, faults: [] })
+      expect(directoryUrl.parse(directoryUrl.format(place))).toEqual({ state: place, errors: [] })
     }),
   )
 })

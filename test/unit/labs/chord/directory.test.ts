@@ -3,12 +3,11 @@ import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import {
   canApplyMembershipChange,
   DEFAULT_DIRECTORY_STATE,
-  formatDirectoryState,
+  directoryUrl,
   LECTURE_NODES,
   type LookupDesign,
   type LookupFault,
   nodesAfterChanges,
-  parseDirectoryState,
 } from '../../../../src/labs/chord/pages/directory/directoryState.ts'
 import {
   hashRingKeyRadius,
@@ -269,13 +268,13 @@ describe('the URL state', () => {
     ['queries/13/fingers', 1, 'queries/8/fingers/none'],
     ['queries/6/pastry/none/more', 2, 'queries/6/directory/none'],
   ])('the invalid state %s is reported and repaired', (rest, errorCount, repaired) => {
-    const { place, faults } = parseDirectoryState(rest)
-    expect([faults.length, formatDirectoryState(place)]).toEqual([errorCount, repaired])
+    const { state: place, errors: faults } = directoryUrl.parse(rest)
+    expect([faults.length, directoryUrl.format(place)]).toEqual([errorCount, repaired])
     expect(faults).toMatchSnapshot()
   })
 
   test('the changes before an invalid change are kept', () => {
-    const { place } = parseDirectoryState('keys/32/1/14/1/+50+50-15')
+    const place = directoryUrl.read('keys/32/1/14/1/+50+50-15')
     expect(place.keys.changes).toEqual([{ do: 'add', id: 50 }])
     expect(place.keys.cursor).toBe(1)
   })

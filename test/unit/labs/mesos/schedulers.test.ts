@@ -10,7 +10,7 @@ import {
   getSchedulerEventTimes,
   getSchedulerSnapshot,
 } from '../../../../src/labs/mesos/pages/schedulers/snapshot.ts'
-import { formatSchedulersUrl, parseSchedulersUrl } from '../../../../src/labs/mesos/pages/schedulers/urlState.ts'
+import { schedulersUrl } from '../../../../src/labs/mesos/pages/schedulers/urlState.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 
 const outcomesOf = (load) =>
@@ -19,7 +19,7 @@ const outcomesOf = (load) =>
 describe('the URL state of the scheduler architectures page', () => {
   test('survives a round trip', () => {
     const place = { load: 'slow', now_us: 17e6 } as const
-    expect(parseSchedulersUrl(formatSchedulersUrl(place))).toEqual({ place, faults: [] })
+    expect(schedulersUrl.parse(schedulersUrl.format(place))).toEqual({ state: place, errors: [] })
   })
 
   test.each([
@@ -27,10 +27,10 @@ describe('the URL state of the scheduler architectures page', () => {
     ['even/-1', { load: 'even', now_us: 0 }],
     ['even/x', { load: 'even', now_us: 0 }],
   ])('%s: an invalid value is reported and replaced by its default', (rest, place) => {
-    const read = parseSchedulersUrl(rest)
-    expect(read.place).toEqual(place)
-    expect(read.faults).toHaveLength(1)
-    expect(read.faults[0]).toMatchSnapshot()
+    const read = schedulersUrl.parse(rest)
+    expect(read.state).toEqual(place)
+    expect(read.errors).toHaveLength(1)
+    expect(read.errors[0]).toMatchSnapshot()
   })
 })
 

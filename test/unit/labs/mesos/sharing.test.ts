@@ -6,11 +6,7 @@ import {
   simulateSharing,
 } from '../../../../src/labs/mesos/pages/sharing/history.ts'
 import { narrateSharingSnapshot } from '../../../../src/labs/mesos/pages/sharing/text.ts'
-import {
-  DEFAULT_SHARING_URL_STATE,
-  formatSharingUrl,
-  parseSharingUrl,
-} from '../../../../src/labs/mesos/pages/sharing/urlState.ts'
+import { sharingUrl } from '../../../../src/labs/mesos/pages/sharing/urlState.ts'
 import { STARVATION_REMEDIES } from '../../../../src/labs/mesos/pages/sharing/workload.ts'
 
 const alwaysContinue = async () => true
@@ -70,8 +66,8 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
 describe('the URL state', () => {
   test('survives a round trip', () => {
     const place = { now_s: 200, tried: 'quota', applied: [{ remedy: 'refuse', at_s: 180 }] } as const
-    expect(parseSharingUrl(formatSharingUrl(place))).toEqual(place)
-    expect(parseSharingUrl('')).toEqual(DEFAULT_SHARING_URL_STATE)
+    expect(sharingUrl.read(sharingUrl.format(place))).toEqual(place)
+    expect(sharingUrl.read('')).toEqual(sharingUrl.defaults)
   })
 
   test.each([
@@ -82,6 +78,6 @@ describe('the URL state', () => {
       { now_s: 10, tried: undefined, applied: [{ remedy: 'refuse', at_s: 200 }] },
     ],
   ])('ignores invalid values: %s', (rest, place) => {
-    expect(parseSharingUrl(rest)).toEqual(place)
+    expect(sharingUrl.read(rest)).toEqual(place)
   })
 })

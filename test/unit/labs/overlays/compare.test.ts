@@ -19,12 +19,7 @@ import {
   narrateDhtComparison,
 } from '../../../../src/labs/overlays/pages/compare/model/narration.ts'
 import { getPrefixRoutingChoice } from '../../../../src/labs/overlays/pages/compare/model/routingChoice.ts'
-import {
-  DEFAULT_DHT_COMPARE_STATE,
-  formatDhtCompareUrl,
-  parseDhtCompareUrl,
-  withDhtCompareNodeCount,
-} from '../../../../src/labs/overlays/pages/compare/urlState.ts'
+import { dhtCompareUrl, withDhtCompareNodeCount } from '../../../../src/labs/overlays/pages/compare/urlState.ts'
 import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { read } from '../../../support/scenarios.ts'
@@ -61,8 +56,8 @@ test('with 64 nodes and a third of them failed, each column matches the run in i
 
 test('the default lookup: Pastry goes from node 46 to node 43, and the five overlays name two owners', async () => {
   const race = compareDhtLookups(
-    await buildDhtNetworks(DEFAULT_DHT_COMPARE_STATE.nodes, DEFAULT_DHT_COMPARE_STATE.fail, NEVER_YIELD),
-    DEFAULT_DHT_COMPARE_STATE,
+    await buildDhtNetworks(dhtCompareUrl.defaults.nodes, dhtCompareUrl.defaults.fail, NEVER_YIELD),
+    dhtCompareUrl.defaults,
   )
   const pastry = race.runs.find(({ name }) => name === 'pastry')
   expect(getLookupHopsAtStep(pastry, 2)).toMatchObject([{ from: 46, to: 43 }])
@@ -89,7 +84,7 @@ test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups corre
   const [chordMeans] = await measureDhtMeans(field, NEVER_YIELD)
   expect([field.live.length, getPercentCorrect(chordMeans)]).toEqual([500, 98])
   expect(
-    sentenceToText(narrateDhtComparison(compareDhtLookups(field, DEFAULT_DHT_COMPARE_STATE), 0)),
+    sentenceToText(narrateDhtComparison(compareDhtLookups(field, dhtCompareUrl.defaults), 0)),
   ).toMatchInlineSnapshot(
     `"Node 541 looks up key 2587 in five DHTs with the same 1,000 nodes. 500 nodes have crashed, and no routing table has been repaired."`,
   )
@@ -130,8 +125,8 @@ test.each([16, 256])(
 
 test('the URL keeps any key name, and invalid values fall back to their defaults', () => {
   const place = { nodes: 1000, fail: 33, key: 'a/b & 100% ü~41', from: '4095', step: 3 }
-  expect(parseDhtCompareUrl(decodeURIComponent(formatDhtCompareUrl(place)))).toEqual({ place, faults: [] })
+  expect(dhtCompareUrl.parse(decodeURIComponent(dhtCompareUrl.format(place)))).toEqual({ state: place, errors: [] })
   expect(withDhtCompareNodeCount(place, 16).from).toBe('63')
-  const bad = parseDhtCompareUrl(`nodes=1e9&fail=constructor&key=64&from=${'x'.repeat(41)}&step=-1`)
-  expect([bad.place, bad.faults.length]).toEqual([DEFAULT_DHT_COMPARE_STATE, 5])
+  const bad = dhtCompareUrl.parse(`nodes=1e9&fail=constructor&key=64&from=${'x'.repeat(41)}&step=-1`)
+  expect([bad.state, bad.errors.length]).toEqual([dhtCompareUrl.defaults, 5])
 })

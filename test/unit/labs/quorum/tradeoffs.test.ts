@@ -1,10 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import {
-  DEFAULT_EXPLORE_SETTINGS,
-  formatExploreSettings,
-  parseExploreSettings,
-  withExploreSizes,
-} from '../../../../src/labs/quorum/pages/explore/exploreSettings.ts'
+import { quorumExploreUrl, withExploreSizes } from '../../../../src/labs/quorum/pages/explore/exploreSettings.ts'
 import { gridCellAfterKey } from '../../../../src/labs/quorum/pages/explore/gridNavigation.ts'
 import {
   formatPreciseChance,
@@ -100,15 +95,18 @@ describe('the metrics for a choice of N, W and R', () => {
 describe('the URL state of the page', () => {
   test('contains every value and survives a round trip', () => {
     const choice = { n: 100, w: 30, r: 31, lost: 2, p: 0.013, figure: 'load' } as const
-    expect(formatExploreSettings(choice)).toBe('n=100&w=30&r=31&p=0.013&lost=2&show=load')
-    expect(parseExploreSettings(formatExploreSettings(choice))).toEqual({ choice, faults: [] })
-    expect(parseExploreSettings('')).toEqual({ choice: DEFAULT_EXPLORE_SETTINGS, faults: [] })
-    expect(parseExploreSettings('n=3&w=2&r=2&p=0.01&lost=0')).toEqual({ choice: DEFAULT_EXPLORE_SETTINGS, faults: [] })
+    expect(quorumExploreUrl.format(choice)).toBe('n=100&w=30&r=31&p=0.013&lost=2&show=load')
+    expect(quorumExploreUrl.parse(quorumExploreUrl.format(choice))).toEqual({ state: choice, errors: [] })
+    expect(quorumExploreUrl.parse('')).toEqual({ state: quorumExploreUrl.defaults, errors: [] })
+    expect(quorumExploreUrl.parse('n=3&w=2&r=2&p=0.01&lost=0')).toEqual({
+      state: quorumExploreUrl.defaults,
+      errors: [],
+    })
   })
 
   test('is validated: invalid values are reported, and the other values are used', () => {
-    const { settings, faults } = parseExploreSettings('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
-    expect(settings).toEqual({ ...DEFAULT_EXPLORE_SETTINGS, n: 5 })
+    const { state: settings, errors: faults } = quorumExploreUrl.parse('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
+    expect(settings).toEqual({ ...quorumExploreUrl.defaults, n: 5 })
     expect(faults).toHaveLength(6)
     expect(faults).toMatchInlineSnapshot(`
       [
@@ -121,14 +119,14 @@ describe('the URL state of the page', () => {
       ]
     `)
     for (const rest of ['n=', 'n=101', 'n=1e3', 'n=2.5', 'w=0', 'p=NaN', '%%%', '/'.repeat(5)]) {
-      expect(parseExploreSettings(rest).settings, rest).toEqual(DEFAULT_EXPLORE_SETTINGS)
-      expect(parseExploreSettings(rest).faults, rest).toHaveLength(1)
+      expect(quorumExploreUrl.read(rest), rest).toEqual(quorumExploreUrl.defaults)
+      expect(quorumExploreUrl.parse(rest).errors, rest).toHaveLength(1)
     }
-    expect(parseExploreSettings('n=1').settings).toMatchObject({ n: 1, w: 1, r: 1 })
+    expect(quorumExploreUrl.read('n=1')).toMatchObject({ n: 1, w: 1, r: 1 })
   })
 
   test('reducing N also reduces W, R and the number of lost replicas', () => {
-    const choice = { ...DEFAULT_EXPLORE_SETTINGS, n: 7, w: 5, r: 6, lost: 4 }
+    const choice = { ...quorumExploreUrl.defaults, n: 7, w: 5, r: 6, lost: 4 }
     expect(withExploreSizes(choice, { n: 3 })).toMatchObject({ n: 3, w: 3, r: 3, lost: 3 })
     expect(withExploreSizes(choice, { w: 2 })).toMatchObject({ n: 7, w: 2, r: 6, lost: 2 })
   })

@@ -15,7 +15,7 @@ import {
   describeFigure8EntryStatus,
   narrateFigure8Panel,
 } from '../../../../src/labs/raft/pages/figure-8/text.ts'
-import { FIGURE8_PARTS, parseFigure8Url } from '../../../../src/labs/raft/pages/figure-8/urlState.ts'
+import { FIGURE8_PARTS, figure8Url } from '../../../../src/labs/raft/pages/figure-8/urlState.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 let stories: Figure8RunsByRule
@@ -69,7 +69,7 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
 })
 
 test('valid values in the URL are kept, and invalid values are reported', () => {
-  const { place, faults } = parseFigure8Url('part=z&line=out')
+  const { state: place, errors: faults } = figure8Url.parse('part=z&line=out')
   expect(place).toEqual({ part: 'a', line: 'out' })
   expect(faults).toHaveLength(1)
   expect(faults).toMatchInlineSnapshot(`

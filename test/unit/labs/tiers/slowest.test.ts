@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { formatSlowChance, slowestPageHeadline } from '../../../../src/labs/tiers/pages/slowest/headline.ts'
 import { pickExampleRequest, sampleRequests } from '../../../../src/labs/tiers/pages/slowest/sampleRequests.ts'
-import { FAN_OUT_SLIDER_STOPS, parseSlowestPageUrl } from '../../../../src/labs/tiers/pages/slowest/urlState.ts'
+import { FAN_OUT_SLIDER_STOPS, slowestServerUrl } from '../../../../src/labs/tiers/pages/slowest/urlState.ts'
 import { tiersProtocol } from '../../../../src/protocols/tiers/protocol.ts'
 import { getTiersLatency } from '../../../../src/protocols/tiers/result.ts'
 import { recorded } from '../../../support/scenarios.ts'
@@ -30,6 +30,6 @@ test('the simulated request is the request that is drawn', () => {
 })
 
 test('a link sets k, and a value that is not on the slider is reported', () => {
-  expect(parseSlowestPageUrl('k=10')).toEqual({ fanOut: 10, faults: [] })
-  expect(parseSlowestPageUrl('k=1e9')).toEqual({ fanOut: 100, faults: [expect.stringContaining('1e9')] })
+  expect(slowestServerUrl.parse('k=10')).toEqual({ state: { fanOut: 10 }, errors: [] })
+  expect(slowestServerUrl.parse('k=1e9')).toEqual({ state: { fanOut: 100 }, errors: [expect.stringContaining('1e9')] })
 })

@@ -1,4 +1,5 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { createUrlCodec, type ParsedUrlState } from '../../../../ui/page/urlCodec.ts'
 
 /** The ring of CS162 slide 10 has m = 6 and eight nodes. */
 export const DIRECTORY_RING_SIZE = 64
@@ -93,7 +94,7 @@ export function canApplyMembershipChange(nodes: readonly DhtId[], { do: verb, id
 }
 
 /** Formats the state for the URL: `keys/32/1/14/0/+50-15` or `queries/6/fingers/wrecked`. */
-export function formatDirectoryState({ part, keys, queries }: DirectoryPageState): string {
+function formatDirectoryState({ part, keys, queries }: DirectoryPageState): string {
   if (part === 'queries') {
     return `queries/${queries.power}/${queries.design}/${queries.trouble}`
   }
@@ -101,21 +102,18 @@ export function formatDirectoryState({ part, keys, queries }: DirectoryPageState
   return `keys/${keys.keys}/${keys.seed}/${keys.key}/${keys.cursor}/${changes}`
 }
 
-/** The state parsed from an untrusted URL, with the validation errors. */
-export interface ParsedDirectoryState {
-  readonly place: DirectoryPageState
-  /** Error messages for a notice. Empty if the URL is valid. */
-  readonly faults: readonly string[]
-}
+type ParsedDirectoryState = ParsedUrlState<DirectoryPageState>
 
-export function parseDirectoryState(rest: string): ParsedDirectoryState {
-  if (rest === '') return { place: DEFAULT_DIRECTORY_STATE, faults: [] }
+export const directoryUrl = createUrlCodec(parseDirectoryState, formatDirectoryState)
+
+function parseDirectoryState(rest: string): ParsedDirectoryState {
+  if (rest === '') return { state: DEFAULT_DIRECTORY_STATE, errors: [] }
   const [part, ...values] = rest.split('/')
   if (part === 'keys') return parseKeysSection(values)
   if (part === 'queries') return parseQueriesSection(values)
   return {
-    place: DEFAULT_DIRECTORY_STATE,
-    faults: ['The link does not lead to any section of this page, so the first section is shown.'],
+    state: DEFAULT_DIRECTORY_STATE,
+    errors: ['The link does not lead to any section of this page, so the first section is shown.'],
   }
 }
 
@@ -127,10 +125,10 @@ function parseInteger(text: string | undefined, min: number, max: number): numbe
 }
 
 function parseKeysSection([count, seed, key, cursor, script = '', ...more]: readonly string[]): ParsedDirectoryState {
-  const faults: string[] = []
+  const errors: string[] = []
   const number = (name: string, text: string | undefined, min: number, max: number, fallback: number) => {
     const value = parseInteger(text, min, max)
-    if (value === undefined) faults.push(`The ${name} in the link must be a number from ${min} to ${max}.`)
+    if (value === undefined) errors.push(`The ${name} in the link must be a number from ${min} to ${max}.`)
     return value ?? fallback
   }
   const { keys } = DEFAULT_DIRECTORY_STATE
@@ -139,17 +137,17 @@ function parseKeysSection([count, seed, key, cursor, script = '', ...more]: read
     seed: number('seed', seed, 0, MAX_DIRECTORY_SEED, keys.seed),
     key: number('key', key, 0, DIRECTORY_RING_SIZE - 1, keys.key),
   }
-  const changes = parseChanges(script, faults)
+  const changes = parseChanges(script, errors)
   const at = number('step', cursor, 0, changes.length, 0)
-  if (more.length > 0) faults.push('The link has extra text at the end, which was ignored.')
-  return { place: { ...DEFAULT_DIRECTORY_STATE, part: 'keys', keys: { ...place, changes, cursor: at } }, faults }
+  if (more.length > 0) errors.push('The link has extra text at the end, which was ignored.')
+  return { state: { ...DEFAULT_DIRECTORY_STATE, part: 'keys', keys: { ...place, changes, cursor: at } }, errors }
 }
 
 /** Parses the joins and leaves, and stops at the first invalid change. */
-function parseChanges(script: string, faults: string[]): readonly RingMembershipChange[] {
+function parseChanges(script: string, errors: string[]): readonly RingMembershipChange[] {
   const tokens = script.match(/[+-]\d{1,2}/g) ?? []
   if (tokens.join('') !== script || tokens.length > MAX_MEMBERSHIP_CHANGES) {
-    faults.push('The list of joins and leaves in the link is not valid.')
+    errors.push('The list of joins and leaves in the link is not valid.')
     return []
   }
   const changes: RingMembershipChange[] = []
@@ -157,7 +155,7 @@ function parseChanges(script: string, faults: string[]): readonly RingMembership
   for (const token of tokens) {
     const change: RingMembershipChange = { do: token.startsWith('+') ? 'add' : 'remove', id: Number(token.slice(1)) }
     if (!canApplyMembershipChange(nodes, change)) {
-      faults.push(
+      errors.push(
         `The join or leave “${token}” in the link is not possible. It was skipped, and so were all later changes.`,
       )
       break
@@ -169,20 +167,20 @@ function parseChanges(script: string, faults: string[]): readonly RingMembership
 }
 
 function parseQueriesSection([power, design, state = 'none', ...more]: readonly string[]): ParsedDirectoryState {
-  const faults: string[] = []
+  const errors: string[] = []
   const { queries } = DEFAULT_DIRECTORY_STATE
   const exponent = parseInteger(power, NODE_COUNT_EXPONENTS.min, NODE_COUNT_EXPONENTS.max)
   if (exponent === undefined)
-    faults.push(
+    errors.push(
       `The ring size in the link must be from 2^${NODE_COUNT_EXPONENTS.min} to 2^${NODE_COUNT_EXPONENTS.max} nodes.`,
     )
   const parsedDesign = LOOKUP_DESIGNS.find((candidate) => candidate === design)
-  if (parsedDesign === undefined) faults.push(`The design in the link must be one of: ${LOOKUP_DESIGNS.join(', ')}.`)
+  if (parsedDesign === undefined) errors.push(`The design in the link must be one of: ${LOOKUP_DESIGNS.join(', ')}.`)
   const trouble = FAULTS.find((fault) => fault === state)
   if (trouble === undefined || more.length > 0)
-    faults.push('The end of the link is not valid. Check that you copied the whole link.')
+    errors.push('The end of the link is not valid. Check that you copied the whole link.')
   return {
-    place: {
+    state: {
       ...DEFAULT_DIRECTORY_STATE,
       part: 'queries',
       queries: {
@@ -191,6 +189,6 @@ function parseQueriesSection([power, design, state = 'none', ...more]: readonly 
         trouble: trouble ?? queries.trouble,
       },
     },
-    faults,
+    errors,
   }
 }

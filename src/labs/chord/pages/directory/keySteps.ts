@@ -1,11 +1,11 @@
 import { nodeByModuloHashing } from '../../../../protocols/chord/keyAssignment.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import {
+  directoryUrl,
   type KeyPlacementState,
   LOOKUP_DESIGNS,
   type LookupDesign,
   type LookupDesignState,
-  parseDirectoryState,
 } from './directoryState.ts'
 import { computeKeyPlacement } from './keys/keyPlacement.ts'
 import { measureLookupSystem } from './queries/measureLookupSystem.ts'
@@ -91,7 +91,7 @@ export const directoryKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawDirectoryThumbnail(...of),
   async facts(rest) {
-    const { part, keys, queries } = parseDirectoryState(rest).place
+    const { part, keys, queries } = directoryUrl.read(rest)
     return part === 'keys' ? keyPlacementFacts(keys) : queryFacts(queries)
   },
 }

@@ -2,8 +2,9 @@ import { useId, useMemo, useState } from 'react'
 import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { typedKeys } from '../../../../ui/page/collections.ts'
 import { formatByteSize, formatHumanDuration, formatLargeNumber } from '../../../../ui/page/formatQuantities.ts'
-import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import {
   countUpdatedRecords,
@@ -15,23 +16,27 @@ import {
 import { buildAccessTimeChart } from './chart.ts'
 import { describeAccessTimes } from './comparisonText.ts'
 import styles from './SequentialAccessPage.module.css'
-import { formatUpdateWorkload, parseUpdateWorkload, parseWorkloadField, UPDATE_WORKLOAD_FIELDS } from './urlState.ts'
+import { UPDATE_WORKLOAD_FIELDS, updateWorkloadUrl } from './urlState.ts'
 
 /**
  * Compares sequential with random access (R7): updating some records in place, or reading and rewriting all of them.
  */
-export function SequentialAccessPage({ urlState, saveUrlState }: LabPageProps) {
-  const [update, change] = useUrlState(urlState, saveUrlState, parseUpdateWorkload, formatUpdateWorkload)
-  const picture = useMemo(() => buildAccessTimeChart(update), [update])
-  const set = (name: keyof UpdateWorkload, value: number) => change((old) => ({ ...old, [name]: value }))
+export function SequentialAccessPage(props: LabPageProps) {
+  const [update, set] = usePageState(props, updateWorkloadUrl, 'silent')
+  const chart = useMemo(() => buildAccessTimeChart(update), [update])
   const { records, bytes, seek_ms, rate_mb_s, percent } = update
   const all = formatByteSize(records * bytes)
   return (
     <div className={styles.page} data-projected>
       <form data-aside className={styles.setup} aria-label="Parameters" noValidate onSubmit={(e) => e.preventDefault()}>
         <h1>Sequential vs. random access</h1>
-        {UPDATE_WORKLOAD_FIELDS.map((value) => (
-          <NumberField key={value.name} value={value} now={update[value.name]} onChange={(to) => set(value.name, to)} />
+        {typedKeys(UPDATE_WORKLOAD_FIELDS).map((name) => (
+          <NumberField
+            key={name}
+            field={UPDATE_WORKLOAD_FIELDS[name]}
+            value={update[name]}
+            onChange={(to) => set({ [name]: to })}
+          />
         ))}
         <p className={styles.note}>
           {formatLargeNumber(records)} records, {all} in total, on one disk.
@@ -40,10 +45,10 @@ export function SequentialAccessPage({ urlState, saveUrlState }: LabPageProps) {
       <div className={styles.result} data-percent={percent}>
         <PageNarration sentence={[describeAccessTimes(update).join(' ')]} />
         <ChartPanel
-          chart={picture}
+          chart={chart}
           height={380}
           fileName="seek-against-scan"
-          choice={{ x: percent, choose: (to) => set('percent', to) }}
+          choice={{ x: percent, choose: (to) => set({ percent: to }) }}
         />
         <table className={styles.ways} data-aside>
           <tbody>
@@ -75,38 +80,38 @@ export function SequentialAccessPage({ urlState, saveUrlState }: LabPageProps) {
 
 /** An input for a number. An invalid value changes nothing and shows the allowed range. */
 function NumberField({
+  field,
   value,
-  now,
   onChange,
 }: {
-  value: (typeof UPDATE_WORKLOAD_FIELDS)[number]
-  now: number
+  field: (typeof UPDATE_WORKLOAD_FIELDS)[keyof UpdateWorkload]
+  value: number
   onChange(to: number): void
 }) {
   const id = useId()
   const [typed, setTyped] = useState<string>()
-  const isBad = typed !== undefined && parseWorkloadField(value, typed) === undefined
+  const isBad = typed !== undefined && field.parse(typed) === undefined
   return (
     <div className={styles.field}>
-      <label htmlFor={id}>{value.title}</label>
+      <label htmlFor={id}>{field.title}</label>
       <input
         id={id}
         type="text"
         inputMode="decimal"
         autoComplete="off"
-        value={typed ?? now.toLocaleString('en', { maximumSignificantDigits: 12 })}
+        value={typed ?? value.toLocaleString('en', { maximumSignificantDigits: 12 })}
         aria-invalid={isBad}
         aria-describedby={isBad ? `${id}-fault` : undefined}
         onChange={(event) => {
           setTyped(event.target.value)
-          const to = parseWorkloadField(value, event.target.value)
+          const to = field.parse(event.target.value)
           if (to !== undefined) onChange(to)
         }}
         onBlur={() => setTyped(undefined)}
       />
       {isBad && (
         <p id={`${id}-fault`} className={styles.fault}>
-          Enter a number from {formatChartNumber(value.min)} to {formatChartNumber(value.max)}.
+          Enter a number from {formatChartNumber(field.min)} to {formatChartNumber(field.max)}.
         </p>
       )}
     </div>

@@ -1,16 +1,13 @@
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { breakEvenPercent, randomAccessSeconds, sequentialScanSeconds, type UpdateWorkload } from './accessTimes.ts'
+import { breakEvenPercent, randomAccessSeconds, sequentialScanSeconds } from './accessTimes.ts'
 import { buildAccessTimeChart } from './chart.ts'
-import { DEFAULT_UPDATE_WORKLOAD, formatUpdateWorkload, parseUpdateWorkload } from './urlState.ts'
-
-const urlStateWith = (update: Partial<UpdateWorkload>) =>
-  formatUpdateWorkload({ ...DEFAULT_UPDATE_WORKLOAD, ...update })
+import { updateWorkloadUrl } from './urlState.ts'
 
 /** The key steps that explain why MapReduce reads all its input sequentially. */
 export const sequentialAccessKeySteps: LabPageKeySteps = {
   beats: [
     {
-      rest: urlStateWith({}),
+      rest: updateWorkloadUrl.formatWith({}),
       claim:
         'With random access, updating 1% of the records in a 1 TB database takes *35 days*, because every update needs disk seeks.',
       check: [
@@ -21,12 +18,12 @@ export const sequentialAccessKeySteps: LabPageKeySteps = {
       question: 'Is it faster to rewrite all the records?',
     },
     {
-      rest: urlStateWith({ percent: 100 }),
+      rest: updateWorkloadUrl.formatWith({ percent: 100 }),
       claim: 'Sequential access avoids the seeks: a scan that rewrites the whole database takes only *5.6 hours*.',
       check: [{ path: 'scanning_hours', equals: 5.6 }],
     },
     {
-      rest: urlStateWith({ percent: 0.1 }),
+      rest: updateWorkloadUrl.formatWith({ percent: 0.1 }),
       claim:
         'Even if only one record in 1,000 changes, random access takes *3.5 days*, so the sequential scan still wins.',
       check: [
@@ -35,13 +32,13 @@ export const sequentialAccessKeySteps: LabPageKeySteps = {
       ],
     },
     {
-      rest: urlStateWith({ percent: 0.0067 }),
+      rest: updateWorkloadUrl.formatWith({ percent: 0.0067 }),
       claim:
         'Random access and sequential access *take the same time* when 0.0067% of the records change. That is one record in 15,000.',
       check: [{ path: 'turning_percent', equals: 0.0067 }],
     },
     {
-      rest: urlStateWith({ seek_ms: 0.1, rate_mb_s: 500 }),
+      rest: updateWorkloadUrl.formatWith({ seek_ms: 0.1, rate_mb_s: 500 }),
       claim:
         'A solid-state drive seeks much faster, but the sequential scan still wins if more than *0.13%* of the records change.',
       check: [{ path: 'turning_percent', equals: 0.13 }],
@@ -51,11 +48,11 @@ export const sequentialAccessKeySteps: LabPageKeySteps = {
   ],
   draw: async (rest, size) =>
     (await import('../../../../ui/chart/drawChartThumbnail.tsx')).drawChartThumbnail(
-      buildAccessTimeChart(parseUpdateWorkload(rest)),
+      buildAccessTimeChart(updateWorkloadUrl.read(rest)),
       size,
     ),
   async facts(rest) {
-    const update = parseUpdateWorkload(rest)
+    const update = updateWorkloadUrl.read(rest)
     return {
       bytes: update.records * update.bytes,
       percent: update.percent,

@@ -2,7 +2,7 @@ import type { SchedulerRunResult } from '../../../../experiments/mesos/runSchedu
 import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { getSchedulerSnapshot } from './snapshot.ts'
-import { parseSchedulersTime, parseSchedulersUrl } from './urlState.ts'
+import { schedulersUrl, taskGranularityUrl } from './urlState.ts'
 import { GRANULARITY_RUNS, getSchedulerOutcome, SCHEDULER_RUNS_BY_WORKLOAD } from './useSchedulerOutcomes.ts'
 
 /** The key steps of the schedulers page: first the cost of static partitioning, then the alternatives. */
@@ -112,7 +112,7 @@ export const schedulersKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./thumbnails.tsx')).drawSchedulersThumbnail(...of),
   async facts(rest) {
-    const { load, now_us } = parseSchedulersUrl(rest).place
+    const { load, now_us } = schedulersUrl.read(rest)
     return factsOf(SCHEDULER_RUNS_BY_WORKLOAD[load].map(getSchedulerOutcome), now_us, ({ scheduler }) => scheduler)
   },
 }
@@ -169,7 +169,7 @@ export const granularityKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./thumbnails.tsx')).drawGranularityThumbnail(...of),
   facts: async (rest) =>
-    factsOf(GRANULARITY_RUNS.map(getSchedulerOutcome), parseSchedulersTime(rest) ?? 0, ({ load }) => load),
+    factsOf(GRANULARITY_RUNS.map(getSchedulerOutcome), taskGranularityUrl.read(rest).now_us, ({ load }) => load),
 }
 
 /** Returns the values that key steps check, keyed by run: its status at `now_us` and its final metrics. */

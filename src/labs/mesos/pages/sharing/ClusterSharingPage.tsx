@@ -2,7 +2,7 @@ import { useRef, useState } from 'react'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { useAutoplay } from '../../../../ui/page/useAutoplay.ts'
-import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { AgentMap } from '../../components/agent-map/AgentMap.tsx'
 import { describeAgentCell } from '../../components/agent-map/summary.ts'
@@ -14,7 +14,7 @@ import { SharingAreaChart } from './SharingAreaChart.tsx'
 import { SharingTimeline } from './SharingTimeline.tsx'
 import { getAgentUseFill, SHARING_FRAMEWORK_STYLES } from './styles.ts'
 import { AGENT_USE_LABELS, narrateSharingSnapshot } from './text.ts'
-import { EARLIEST_REMEDY_s, formatSharingUrl, parseSharingUrl } from './urlState.ts'
+import { EARLIEST_REMEDY_s, sharingUrl } from './urlState.ts'
 import { useRemedyForecasts, useSharingHistory } from './useHistories.ts'
 import { SHARING_AGENT_COUNT, SHARING_END_s, type StarvationRemedy } from './workload.ts'
 
@@ -25,16 +25,11 @@ const SECOND_ms = 120
  * Shows 100 agents that three kinds of frameworks share over time (CS162 slide 62). Hadoop starves, and applying a
  * remedy recomputes the rest of the run.
  */
-export function ClusterSharingPage({ urlState, saveUrlState }: LabPageProps) {
-  const [{ now_s, tried, applied }, setUrlState] = useUrlState(
-    urlState,
-    saveUrlState,
-    parseSharingUrl,
-    formatSharingUrl,
-  )
+export function ClusterSharingPage(props: LabPageProps) {
+  const [{ now_s, tried, applied }, set] = usePageState(props, sharingUrl)
   const history = useSharingHistory(applied)
   const [playing, play] = useAutoplay(SECOND_ms, () => {
-    setUrlState((old) => ({ ...old, now_s: Math.min(SHARING_END_s, old.now_s + 1) }))
+    set((old) => ({ now_s: Math.min(SHARING_END_s, old.now_s + 1) }))
     return now_s + 1 < SHARING_END_s
   })
   // Remedies must be applied in chronological order.
@@ -43,14 +38,10 @@ export function ClusterSharingPage({ urlState, saveUrlState }: LabPageProps) {
   const forecasts = useRemedyForecasts(applied, now_s, tried, canTry && history !== undefined)
   const go = (to_s: number) => {
     play(false)
-    setUrlState((old) => ({ ...old, now_s: to_s }))
+    set({ now_s: to_s })
   }
   const apply = (remedy: StarvationRemedy) =>
-    setUrlState((old) => ({
-      ...old,
-      tried: undefined,
-      applied: [...old.applied, { remedy, at_s: old.now_s }],
-    }))
+    set((old) => ({ tried: undefined, applied: [...old.applied, { remedy, at_s: old.now_s }] }))
   const snapshot = history?.[now_s]
   const counts = snapshot?.counts
   const done = tried === undefined || forecasts[tried] !== undefined || !canTry
@@ -73,9 +64,9 @@ export function ClusterSharingPage({ urlState, saveUrlState }: LabPageProps) {
               earliest_s={earliest_s}
               tried={tried}
               applied={applied}
-              onTry={(remedy) => setUrlState((old) => ({ ...old, tried: remedy }))}
+              onTry={(remedy) => set({ tried: remedy })}
               onApply={apply}
-              onUndo={() => setUrlState((old) => ({ ...old, applied: old.applied.slice(0, -1) }))}
+              onUndo={() => set((old) => ({ applied: old.applied.slice(0, -1) }))}
             />
             <SharingAgentMap moment={snapshot} now_s={now_s} />
           </div>
@@ -106,7 +97,7 @@ export function ClusterSharingPage({ urlState, saveUrlState }: LabPageProps) {
             applied_s={applied.map(({ at_s }) => at_s)}
             onGo={go}
             onPlay={() => {
-              if (now_s === SHARING_END_s) setUrlState((old) => ({ ...old, now_s: 0 }))
+              if (now_s === SHARING_END_s) set({ now_s: 0 })
               play(!playing)
             }}
           />

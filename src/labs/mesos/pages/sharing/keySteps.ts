@@ -1,5 +1,5 @@
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { parseSharingUrl } from './urlState.ts'
+import { sharingUrl } from './urlState.ts'
 import { loadSharingHistory } from './useHistories.ts'
 
 /** The key steps of the sharing page: how the 100 agents are shared, how Hadoop starves, and what helps. */
@@ -49,7 +49,7 @@ export const sharingKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawSharingThumbnail(...of),
   async facts(rest) {
-    const { now_s, applied } = parseSharingUrl(rest)
+    const { now_s, applied } = sharingUrl.read(rest)
     const snapshot = (await loadSharingHistory(applied, () => true))?.[now_s]
     return { ...snapshot?.counts, waiting: snapshot?.waiting }
   },

@@ -1,3 +1,4 @@
+import { createUrlCodec } from '../../../../ui/page/urlCodec.ts'
 import {
   type AppliedRemedy,
   SHARING_END_s,
@@ -16,7 +17,7 @@ export interface SharingUrlState {
 }
 
 /** The page opens at a time when Hadoop is starving and no remedy has been applied. */
-export const DEFAULT_SHARING_URL_STATE: SharingUrlState = { now_s: 180, tried: 'refuse', applied: [] }
+const DEFAULT_SHARING_URL_STATE: SharingUrlState = { now_s: 180, tried: 'refuse', applied: [] }
 /** A remedy can be applied only after all frameworks have joined. */
 export const EARLIEST_REMEDY_s = Math.max(...SHARING_EVENTS.map(({ at_s }) => at_s)) + 1
 
@@ -24,7 +25,7 @@ const remedyOf = (word: string) => STARVATION_REMEDIES.find((remedy) => remedy =
 const isTime = (text: string) => /^\d{1,3}$/.test(text) && Number(text) <= SHARING_END_s
 
 /** Parses an untrusted URL path such as `200/quota/refuse@180`. Invalid parts are ignored. */
-export function parseSharingUrl(rest: string): SharingUrlState {
+function parseSharingUrl(rest: string): SharingUrlState {
   if (rest === '') return DEFAULT_SHARING_URL_STATE
   const [time = '', tried = '', done = ''] = rest.split('/')
   const applied: AppliedRemedy[] = []
@@ -37,8 +38,10 @@ export function parseSharingUrl(rest: string): SharingUrlState {
   return { now_s: isTime(time) ? Number(time) : DEFAULT_SHARING_URL_STATE.now_s, tried: remedyOf(tried), applied }
 }
 
-export const formatSharingUrl = ({ now_s, tried, applied }: SharingUrlState): string =>
+const formatSharingUrl = ({ now_s, tried, applied }: SharingUrlState): string =>
   `${now_s}/${tried ?? 'nothing'}/${formatAppliedRemedies(applied)}`.replace(/\/$/, '')
 
 export const formatAppliedRemedies = (applied: readonly AppliedRemedy[]): string =>
   applied.map(({ remedy, at_s }) => `${remedy}@${at_s}`).join(',')
+
+export const sharingUrl = createUrlCodec((text) => ({ state: parseSharingUrl(text), errors: [] }), formatSharingUrl)

@@ -3,8 +3,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { createYieldControl, ExperimentCanceledError } from '../../../../experiments/experiment.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
-import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
-import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { DhtColumn } from './DhtColumn.tsx'
 import styles from './DhtComparePage.module.css'
@@ -15,7 +14,7 @@ import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
 import { buildDhtNetworks, type DhtMeanMetrics, type DhtNetworks, measureDhtMeans } from './model/dhtNetworks.ts'
 import { compareDhtLookups } from './model/lookupComparison.ts'
 import { narrateDhtComparison } from './model/narration.ts'
-import { type DhtCompareState, formatDhtCompareUrl, parseDhtCompareUrl, withDhtCompareNodeCount } from './urlState.ts'
+import { type DhtCompareState, dhtCompareUrl, withDhtCompareNodeCount } from './urlState.ts'
 
 const MANY_NODES = 1000
 
@@ -38,12 +37,9 @@ function DhtCompareSuggestion({ place, onPlace }: { place: DhtCompareState; onPl
   )
 }
 
-const parseState = (rest: string): DhtCompareState => parseDhtCompareUrl(rest).place
-
 /** Steps through the same lookup in Chord, CAN, Pastry, Tapestry and Kademlia side by side (CS162 slide 12). */
-export function DhtComparePage({ urlState, saveUrlState }: LabPageProps) {
-  const [state, setState] = useUrlState(urlState, saveUrlState, parseState, formatDhtCompareUrl)
-  useUrlErrorNotice(urlState, parseDhtCompareUrl)
+export function DhtComparePage(props: LabPageProps) {
+  const [state, set] = usePageState(props, dhtCompareUrl)
   const { nodes, fail, key, from } = state
   const { field, means, share } = useDhtNetworks(nodes, fail)
   const race = useMemo(() => field && compareDhtLookups(field, { key, from }), [field, key, from])
@@ -54,7 +50,7 @@ export function DhtComparePage({ urlState, saveUrlState }: LabPageProps) {
   const isBuilt = field?.workload.nodes === nodes && field.fail === fail
   const go = (to: number) => {
     setStepped(to === step + 1)
-    setState((old) => ({ ...old, step: to }))
+    set({ step: to })
   }
   return (
     <div
@@ -84,7 +80,7 @@ export function DhtComparePage({ urlState, saveUrlState }: LabPageProps) {
           ))}
         </div>
       )}
-      <DhtCompareSettings place={state} race={race} onPlace={(next) => setState(() => next)}>
+      <DhtCompareSettings place={state} race={race} onPlace={set}>
         <label>
           <input type="checkbox" checked={asTable} onChange={() => setAsTable(!asTable)} />
           Table view
@@ -92,7 +88,7 @@ export function DhtComparePage({ urlState, saveUrlState }: LabPageProps) {
       </DhtCompareSettings>
       {race && (
         <DhtCompareTimeline race={race} step={step} onGo={go}>
-          {step === race.end && <DhtCompareSuggestion place={state} onPlace={(next) => setState(() => next)} />}
+          {step === race.end && <DhtCompareSuggestion place={state} onPlace={set} />}
         </DhtCompareTimeline>
       )}
     </div>

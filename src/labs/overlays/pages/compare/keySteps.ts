@@ -4,10 +4,8 @@ import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
 import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeans } from './model/dhtNetworks.ts'
 import { compareDhtLookups, type DhtLookupComparison } from './model/lookupComparison.ts'
 import { getPercentCorrect } from './model/lookupMetrics.ts'
-import { DEFAULT_DHT_COMPARE_STATE, type DhtCompareState, formatDhtCompareUrl, parseDhtCompareUrl } from './urlState.ts'
+import { dhtCompareUrl } from './urlState.ts'
 
-const urlFor = (place: Partial<DhtCompareState>): string =>
-  formatDhtCompareUrl({ ...DEFAULT_DHT_COMPARE_STATE, ...place })
 const expectFacts = (facts: Readonly<Record<string, number | string | boolean>>) =>
   Object.entries(facts).map(([path, equals]) => ({ path, equals }))
 
@@ -17,7 +15,7 @@ const LAST_STEP = 9999
 const NO_PROGRESS_REPORTS = { progress: () => {}, cancelled: () => false }
 
 async function loadComparison(rest: string): Promise<{ race: DhtLookupComparison; step: number }> {
-  const { place } = parseDhtCompareUrl(rest)
+  const place = dhtCompareUrl.read(rest)
   const comparison = compareDhtLookups(
     await buildDhtNetworks(place.nodes, place.fail, createYieldControl(NO_PROGRESS_REPORTS)),
     place,
@@ -29,19 +27,19 @@ async function loadComparison(rest: string): Promise<{ race: DhtLookupComparison
 export const dhtCompareKeySteps: LabPageKeySteps = {
   beats: [
     {
-      rest: urlFor({}),
+      rest: dhtCompareUrl.formatWith({}),
       claim: 'Five DHTs have the same 16 nodes and look up key 40. Each DHT *arranges the IDs in its own way*.',
       check: expectFacts({ 'chord.key': '40', 'pastry.key': '220', 'kademlia.key': '101000' }),
       notes: 'Key 40 is the hash of “tulip”. In all five DHTs, a node knows only some of the other nodes.',
     },
     {
-      rest: urlFor({ step: 1 }),
+      rest: dhtCompareUrl.formatWith({ step: 1 }),
       claim: 'Each lookup moves to a node that is closer to the key, but *each DHT measures distance differently*.',
       check: expectFacts({ 'chord.distance': 15, 'can.distance': 13, 'pastry.distance': 1, 'kademlia.distance': 6 }),
       question: 'Will all five lookups end at the same node?',
     },
     {
-      rest: urlFor({ step: LAST_STEP }),
+      rest: dhtCompareUrl.formatWith({ step: LAST_STEP }),
       claim:
         'Four lookups end at node 43, but *the CAN lookup ends at node 12*. All are correct: each DHT assigns keys by its own rule.',
       check: expectFacts({
@@ -55,7 +53,7 @@ export const dhtCompareKeySteps: LabPageKeySteps = {
       question: 'How many hops will a lookup take with 1,000 nodes?',
     },
     {
-      rest: urlFor({ nodes: 1000, key: 'rose', step: LAST_STEP }),
+      rest: dhtCompareUrl.formatWith({ nodes: 1000, key: 'rose', step: LAST_STEP }),
       claim:
         'With 1,000 nodes, a lookup takes about *13 hops* in CAN and *2 hops* in Kademlia, where each node knows many more nodes.',
       check: expectFacts({
@@ -68,7 +66,7 @@ export const dhtCompareKeySteps: LabPageKeySteps = {
         'On average, a CAN node knows 5 nodes and a Kademlia node knows 63. Larger routing tables give shorter paths. However, Kademlia queries several nodes per hop, so compare the message counts too.',
     },
     {
-      rest: urlFor({ nodes: 1000, fail: 50, key: 'rose', step: LAST_STEP }),
+      rest: dhtCompareUrl.formatWith({ nodes: 1000, fail: 50, key: 'rose', step: LAST_STEP }),
       claim:
         'Half of the nodes crash. Before any repair, *98%* of the lookups are correct in Chord, but only *3%* in CAN.',
       check: expectFacts({ 'chord.mean.right': 98, 'can.mean.right': 3 }),

@@ -1,5 +1,6 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { hashNameToId, isNumeral } from '../../../../protocols/dht/nameHashing.ts'
+import { createUrlCodec, defineUrlState, type UrlField } from '../../../../ui/page/urlCodec.ts'
 import { createDhtCompareWorkload, DHT_COMPARE_NODE_COUNTS, DHT_FAILURE_LABELS } from './model/networkSizes.ts'
 
 /** The state of the comparison page, which is stored in the URL. */
@@ -14,7 +15,6 @@ export interface DhtCompareState {
   readonly step: number
 }
 
-export const DEFAULT_DHT_COMPARE_STATE: DhtCompareState = { nodes: 16, fail: 0, key: 'tulip', from: 'node 2', step: 0 }
 export const MAX_ID_NAME_LENGTH = 40
 
 export const parseIdOrHashName = (text: string, bits: number): DhtId =>
@@ -38,38 +38,35 @@ export function withDhtCompareNodeCount(place: DhtCompareState, nodes: number): 
   return { ...place, nodes, key: fitted(place.key), from: fitted(place.from), step: 0 }
 }
 
-/**
- * Parses the page's part of the URL, which is untrusted input. Each invalid value is reported and replaced by its
- * default.
- */
-export function parseDhtCompareUrl(rest: string): {
-  readonly place: DhtCompareState
-  readonly faults: readonly string[]
-} {
-  const given = new URLSearchParams(rest.replace(/~(?=[0-9A-F]{2})/g, '%'))
-  const faults: string[] = []
-  function read(name: keyof DhtCompareState, validate: (text: string) => string | undefined): string {
-    const text = given.get(name)?.trim() ?? String(DEFAULT_DHT_COMPARE_STATE[name])
-    const expected = validate(text)
-    if (expected !== undefined) faults.push(`“${name}” must be ${expected}, not “${text.slice(0, 30)}”.`)
-    return expected === undefined ? text : String(DEFAULT_DHT_COMPARE_STATE[name])
+/** @param validate returns a description of the expected input, or undefined if the text is valid. */
+function validatedField<Value>(
+  defaultValue: Value,
+  convert: (text: string) => Value,
+  validate: (text: string) => string | undefined,
+): UrlField<Value> {
+  return {
+    default: defaultValue,
+    parse: (text) => (validate(text.trim()) === undefined ? convert(text.trim()) : undefined),
+    error: (quoted, name, text) => `“${name}” must be ${validate(text.trim())}, not “${quoted.trim()}”.`,
   }
-  const oneOf = (all: readonly string[]) => (text: string) =>
-    all.includes(text) ? undefined : `one of ${all.join(', ')}`
-  const nodes = Number(read('nodes', oneOf(DHT_COMPARE_NODE_COUNTS.map(String))))
-  const place = {
-    nodes,
-    fail: Number(read('fail', oneOf(Object.keys(DHT_FAILURE_LABELS)))),
-    key: read('key', (text) => validateIdOrName(text, nodes)),
-    from: read('from', (text) => validateIdOrName(text, nodes)),
-    step: Number(read('step', (text) => (/^\d{1,4}$/.test(text) ? undefined : 'a number from 0 to 9999'))),
-  }
-  return { place, faults }
 }
 
+const oneOf = (all: readonly string[]) => (text: string) =>
+  all.includes(text) ? undefined : `one of ${all.join(', ')}`
+
+const query = defineUrlState<DhtCompareState>({
+  nodes: validatedField(16, Number, oneOf(DHT_COMPARE_NODE_COUNTS.map(String))),
+  fail: validatedField(0, Number, oneOf(Object.keys(DHT_FAILURE_LABELS))),
+  key: ({ nodes }) => validatedField('tulip', String, (text) => validateIdOrName(text, nodes)),
+  from: ({ nodes }) => validatedField('node 2', String, (text) => validateIdOrName(text, nodes)),
+  step: validatedField(0, Number, (text) => (/^\d{1,4}$/.test(text) ? undefined : 'a number from 0 to 9999')),
+})
+
 /**
- * Formats the state for the URL. Escapes start with ~ instead of %, because % escapes are decoded before the page
- * receives its URL, which would cut off a name that contains &.
+ * Escapes start with ~ instead of %, because % escapes are decoded before the page receives its URL, which would cut
+ * off a name that contains &.
  */
-export const formatDhtCompareUrl = ({ nodes, fail, key, from, step }: DhtCompareState): string =>
-  String(new URLSearchParams({ nodes: `${nodes}`, fail: `${fail}`, key, from, step: `${step}` })).replaceAll('%', '~')
+export const dhtCompareUrl = createUrlCodec(
+  (text) => query.parse(text.replace(/~(?=[0-9A-F]{2})/g, '%')),
+  (state) => query.format(state).replaceAll('%', '~'),
+)

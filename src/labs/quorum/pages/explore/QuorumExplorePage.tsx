@@ -1,16 +1,9 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { computeQuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
-import { useNotices } from '../../../../store/notices.ts'
-import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { QuorumExploreControls } from './ExploreControls.tsx'
-import {
-  EXPLORE_N_LIMITS,
-  formatExploreSettings,
-  parseExploreSettings,
-  type QuorumExploreSettings,
-  withExploreSizes,
-} from './exploreSettings.ts'
+import { EXPLORE_N_LIMITS, type QuorumExploreSettings, quorumExploreUrl, withExploreSizes } from './exploreSettings.ts'
 import type { GridCellPosition } from './gridNavigation.ts'
 import { QuorumMetricTable } from './MetricTable.tsx'
 import { formatPreciseChance, type QuorumSystemParameters, quorumMetricById } from './metrics.ts'
@@ -27,23 +20,11 @@ import {
 } from './quorumPair.ts'
 import { StalenessEstimates } from './StalenessEstimates.tsx'
 
-const settingsFromUrl = (rest: string) => parseExploreSettings(rest).settings
+const INVALID_URL_NOTICE = { title: 'This link has invalid settings' }
 
 /** A page with sliders for N, W and R that shows the resulting overlap, staleness and availability. */
-export function QuorumExplorePage({ urlState, saveUrlState }: LabPageProps) {
-  const [choice, change] = useUrlState<QuorumExploreSettings>(
-    urlState,
-    saveUrlState,
-    settingsFromUrl,
-    formatExploreSettings,
-  )
-  useEffect(() => {
-    const { faults } = parseExploreSettings(urlState)
-    if (faults.length === 0) return
-    useNotices
-      .getState()
-      .show({ kind: 'error', clearsOnNavigation: true, title: 'This link has invalid settings', lines: faults })
-  }, [urlState])
+export function QuorumExplorePage(props: LabPageProps) {
+  const [choice, change] = usePageState(props, quorumExploreUrl, INVALID_URL_NOTICE)
   const set = (sizes: Partial<QuorumSystemParameters>) => change((old) => withExploreSizes(old, sizes))
   const { n, w, r, lost } = choice
   const staleChance = formatPreciseChance(quorumMetricById('stale').of(choice))
@@ -57,9 +38,9 @@ export function QuorumExplorePage({ urlState, saveUrlState }: LabPageProps) {
     <div className={styles.page} data-projected>
       <div className={styles.setup} data-aside>
         <h1>Explore N, W and R</h1>
-        <QuorumExploreControls choice={choice} onChange={(next) => change(() => next)} />
+        <QuorumExploreControls choice={choice} onChange={change} />
       </div>
-      <div className={styles.result} data-choice={formatExploreSettings(choice)}>
+      <div className={styles.result} data-choice={quorumExploreUrl.format(choice)}>
         <p className={styles.voice} aria-live="polite">
           {describeOverlapGuarantee(choice, staleChance)}
         </p>

@@ -3,9 +3,8 @@ import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.
 import { useNotices } from '../../../../store/notices.ts'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { useStepKeys } from '../../../../ui/page/useStepKeys.ts'
-import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
-import { useUrlState } from '../../../../ui/page/useUrlState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import styles from './Figure8.module.css'
 import { Figure8Outcomes } from './Figure8Outcomes.tsx'
@@ -14,20 +13,12 @@ import { Figure8Sidebar } from './Figure8Sidebar.tsx'
 import { buildFigure8Panel } from './panelModel.ts'
 import { FIGURE8_SCENARIOS, type Figure8RunsByRule, recordFigure8Runs } from './runs.ts'
 import { narrateFigure8Panel } from './text.ts'
-import {
-  FIGURE8_PARTS,
-  FIGURE8_RULE_LABELS,
-  type Figure8Part,
-  formatFigure8Url,
-  parseFigure8Url,
-  readFigure8State,
-} from './urlState.ts'
+import { FIGURE8_PARTS, FIGURE8_RULE_LABELS, type Figure8Part, figure8Url } from './urlState.ts'
 
 /** Figure 8 of the Raft paper, built from four runs: two endings, each with and without the current-term rule. */
-export function Figure8Page({ urlState, saveUrlState }: LabPageProps) {
-  const [state, change] = useUrlState(urlState, saveUrlState, readFigure8State, formatFigure8Url)
-  useUrlErrorNotice(urlState, parseFigure8Url)
-  const goTo = (part: Figure8Part) => () => change((old) => ({ ...old, part }))
+export function Figure8Page(props: LabPageProps) {
+  const [state, set] = usePageState(props, figure8Url)
+  const goTo = (part: Figure8Part) => () => set({ part })
   const [back, forward] = [-1, 1]
     .map((by) => FIGURE8_PARTS[FIGURE8_PARTS.indexOf(state.part) + by])
     .map((part) => part && goTo(part))
@@ -75,7 +66,7 @@ export function Figure8Page({ urlState, saveUrlState }: LabPageProps) {
             label="Current-term rule"
             options={FIGURE8_RULE_LABELS}
             value={state.line}
-            onChange={(line) => change((old) => ({ ...old, line }))}
+            onChange={(line) => set({ line })}
           />
         </div>
       }

@@ -3,28 +3,18 @@ import { ChartTable } from '../../../../ui/chart/ChartTable.tsx'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
-import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
-import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { dataGrowthChart } from './chart.ts'
 import { DataGrowthSidebar } from './DataGrowthSidebar.tsx'
 import { annualGrowthPercent } from './growth.ts'
 import { dataGrowthHeadline } from './headline.ts'
-import {
-  DATA_GROWTH_CHARTS,
-  type DataGrowthSettings,
-  DEFAULT_DATA_GROWTH,
-  dataGrowthSettingsFromUrl,
-  formatDataGrowthUrl,
-  parseDataGrowthUrl,
-} from './urlState.ts'
+import { DATA_GROWTH_CHARTS, dataGrowthUrl } from './urlState.ts'
 
 /** The data deluge (S1). Shows when one machine can no longer store the data, or read it within a day. */
-export function DataGrowthPage({ urlState, saveUrlState }: LabPageProps) {
-  const [settings, change] = useUrlState(urlState, saveUrlState, dataGrowthSettingsFromUrl, formatDataGrowthUrl)
-  useUrlErrorNotice(urlState, parseDataGrowthUrl)
+export function DataGrowthPage(props: LabPageProps) {
+  const [settings, set] = usePageState(props, dataGrowthUrl)
   const chart = useMemo(() => dataGrowthChart(settings), [settings])
-  const set = (to: Partial<DataGrowthSettings>) => change((old) => ({ ...old, ...to }))
   return (
     <CalculatorPage
       title="Data growth"
@@ -59,9 +49,9 @@ function DataGrowthSources() {
         <p>
           In 1990 a typical disk stored 1,370 MB and read 4.4 MB/s. About 20 years later, it stored 1 TB and read 100
           MB/s (Tom White, <cite>Hadoop: The Definitive Guide</cite>). So capacity grew by{' '}
-          {DEFAULT_DATA_GROWTH.disk_percent}% per year and read speed by {DEFAULT_DATA_GROWTH.rate_percent}%. IDC
+          {dataGrowthUrl.defaults.disk_percent}% per year and read speed by {dataGrowthUrl.defaults.rate_percent}%. IDC
           forecast that the world’s data would grow tenfold from 2006 to 2011, which is{' '}
-          {DEFAULT_DATA_GROWTH.data_percent}% per year.
+          {dataGrowthUrl.defaults.data_percent}% per year.
         </p>
       </CalculatorSection>
       <CalculatorSection title="Assumptions">

@@ -1,4 +1,4 @@
-import { integersBetween } from '../../../../ui/page/queryParser.ts'
+import { integersBetween } from '../../../../ui/page/collections.ts'
 
 /** The base year of the chart on slide 37. */
 export const GROWTH_FIRST_YEAR = 2010

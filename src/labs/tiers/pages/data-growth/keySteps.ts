@@ -1,20 +1,13 @@
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { dataGrowthChart } from './chart.ts'
 import { firstYearWithTooFewMachines, growthFactorByYear, MOORES_LAW_percent, projectDataGrowth } from './growth.ts'
-import {
-  type DataGrowthSettings,
-  DEFAULT_DATA_GROWTH,
-  dataGrowthSettingsFromUrl,
-  formatDataGrowthUrl,
-} from './urlState.ts'
-
-const urlWith = (settings: Partial<DataGrowthSettings>) => formatDataGrowthUrl({ ...DEFAULT_DATA_GROWTH, ...settings })
+import { dataGrowthUrl } from './urlState.ts'
 
 /** The key steps that show why one machine is not enough. */
 export const dataGrowthKeySteps: LabPageKeySteps = {
   beats: [
     {
-      rest: urlWith({ show: 'growth', year: 2015 }),
+      rest: dataGrowthUrl.formatWith({ show: 'growth', year: 2015 }),
       claim:
         'The *data deluge*: in five years, data grows 10×, but the number of transistors on a chip (Moore’s law) grows only 5.7×.',
       check: [
@@ -25,21 +18,21 @@ export const dataGrowthKeySteps: LabPageKeySteps = {
         'The market research firm IDC forecast this tenfold growth for 2006 to 2011. All curves assume a constant growth rate; they are not measurements.',
     },
     {
-      rest: urlWith({ show: 'size', year: 2016, machines: 1 }),
+      rest: dataGrowthUrl.formatWith({ show: 'size', year: 2016, machines: 1 }),
       claim:
         'Data grows faster than disks. A data set that filled half a disk in 2010 *no longer fits on one disk* in 2016.',
       check: [{ path: 'full_year', equals: 2016 }],
       question: 'Would a larger disk solve the problem?',
     },
     {
-      rest: urlWith({ machines: 1 }),
+      rest: dataGrowthUrl.formatWith({ machines: 1 }),
       claim:
         'Disk read speed grows even more slowly than capacity. From 2020 on, one machine needs *more than a day* to read all the data.',
       check: [{ path: 'day_year', equals: 2020 }],
       question: 'How long would 100 machines need?',
     },
     {
-      rest: urlWith({}),
+      rest: dataGrowthUrl.formatWith({}),
       claim:
         'A cluster of 100 machines scans the same data in *17 minutes*, because each machine reads 1% of it in parallel.',
       check: [{ path: 'together_minutes', equals: 17 }],
@@ -49,11 +42,11 @@ export const dataGrowthKeySteps: LabPageKeySteps = {
   ],
   draw: async (rest, size) =>
     (await import('../../../../ui/chart/drawChartThumbnail.tsx')).drawChartThumbnail(
-      dataGrowthChart({ ...dataGrowthSettingsFromUrl(rest), show: 'growth' }),
+      dataGrowthChart({ ...dataGrowthUrl.read(rest), show: 'growth' }),
       size,
     ),
   async facts(rest) {
-    const settings = dataGrowthSettingsFromUrl(rest)
+    const settings = dataGrowthUrl.read(rest)
     return {
       data_times: growthFactorByYear(settings.data_percent, settings.year),
       moore_times: growthFactorByYear(MOORES_LAW_percent, settings.year),

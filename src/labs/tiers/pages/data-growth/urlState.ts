@@ -1,4 +1,5 @@
-import { integersBetween, QueryParser, typedKeys } from '../../../../ui/page/queryParser.ts'
+import { integersBetween, typedKeys } from '../../../../ui/page/collections.ts'
+import { choiceField, defineUrlState } from '../../../../ui/page/urlCodec.ts'
 import { annualGrowthPercent, type DataGrowthParameters, GROWTH_YEARS } from './growth.ts'
 
 export const DATA_GROWTH_CHARTS = { growth: 'Growth', size: 'Data size', pass: 'Scan time' } as const
@@ -6,19 +7,6 @@ export const DATA_GROWTH_CHARTS = { growth: 'Growth', size: 'Data size', pass: '
 export interface DataGrowthSettings extends DataGrowthParameters {
   readonly year: number
   readonly show: keyof typeof DATA_GROWTH_CHARTS
-}
-
-/** `DataGrowthSources.tsx` explains where these values come from. */
-export const DEFAULT_DATA_GROWTH: DataGrowthSettings = {
-  show: 'pass',
-  year: 2020,
-  machines: 100,
-  data_tb: 0.5,
-  data_percent: Math.round(annualGrowthPercent(10, 5)),
-  disk_tb: 1,
-  disk_percent: Math.round(annualGrowthPercent(1e6 / 1370, 20)),
-  rate_mb_s: 100,
-  rate_percent: Math.round(annualGrowthPercent(100 / 4.4, 20)),
 }
 
 /** Returns 1, 2, 5, 10, … from one power of ten to another. */
@@ -41,23 +29,18 @@ export const DATA_GROWTH_SLIDER_STOPS: Readonly<Record<DataGrowthSliderName, rea
   rate_percent: integersBetween(0, 60),
 }
 
-export function parseDataGrowthUrl(rest: string): {
-  readonly place: DataGrowthSettings
-  readonly faults: readonly string[]
-} {
-  const query = new QueryParser(rest)
-  const settings = {
-    ...DEFAULT_DATA_GROWTH,
-    show: query.oneOf('show', typedKeys(DATA_GROWTH_CHARTS)) ?? DEFAULT_DATA_GROWTH.show,
-  }
-  for (const name of typedKeys(DATA_GROWTH_SLIDER_STOPS))
-    settings[name] = query.oneOf(name, DATA_GROWTH_SLIDER_STOPS[name]) ?? DEFAULT_DATA_GROWTH[name]
-  return { place: settings, faults: query.faults }
-}
+const sliderField = (name: DataGrowthSliderName, defaultValue: number) =>
+  choiceField(DATA_GROWTH_SLIDER_STOPS[name], defaultValue)
 
-export const dataGrowthSettingsFromUrl = (rest: string): DataGrowthSettings => parseDataGrowthUrl(rest).place
-
-export const formatDataGrowthUrl = (settings: DataGrowthSettings): string =>
-  typedKeys(DEFAULT_DATA_GROWTH)
-    .map((name) => `${name}=${settings[name]}`)
-    .join('&')
+/** `DataGrowthSources` explains where the default values come from. */
+export const dataGrowthUrl = defineUrlState<DataGrowthSettings>({
+  show: choiceField(typedKeys(DATA_GROWTH_CHARTS), 'pass'),
+  year: sliderField('year', 2020),
+  machines: sliderField('machines', 100),
+  data_tb: sliderField('data_tb', 0.5),
+  data_percent: sliderField('data_percent', Math.round(annualGrowthPercent(10, 5))),
+  disk_tb: sliderField('disk_tb', 1),
+  disk_percent: sliderField('disk_percent', Math.round(annualGrowthPercent(1e6 / 1370, 20))),
+  rate_mb_s: sliderField('rate_mb_s', 100),
+  rate_percent: sliderField('rate_percent', Math.round(annualGrowthPercent(100 / 4.4, 20))),
+})

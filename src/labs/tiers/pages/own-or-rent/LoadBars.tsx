@@ -3,7 +3,7 @@ import { patternTileAttributes } from '../../../../ui/dom/patternTile.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { computeCapacityCosts } from './costs.ts'
 import { type LoadProfile, MAX_LOAD_MACHINES } from './loadProfiles.ts'
-import { ownOrRentSettingsFromUrl } from './urlState.ts'
+import { ownOrRentUrl } from './urlState.ts'
 
 /**
  * Draws a load against the line of owned machines. The hatched area below the line is idle capacity, and the red bars
@@ -53,7 +53,7 @@ export function MachineLoadBars({
 }
 
 export function drawOwnOrRentThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
-  const settings = ownOrRentSettingsFromUrl(rest)
+  const settings = ownOrRentUrl.read(rest)
   return (
     <g transform="translate(16 16)">
       <MachineLoadBars

@@ -4,8 +4,7 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
-import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
-import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { breakEvenChart } from './breakEvenChart.ts'
@@ -23,13 +22,7 @@ import { OwnOrRentSidebar } from './OwnOrRentSidebar.tsx'
 import { ServiceModelStacks } from './ServiceModelStacks.tsx'
 import { CLOUD_SERVICE_MODELS, formatProviderManagedLayers, formatUserManagedLayers } from './serviceModels.ts'
 import { describeBreakEven, describeLoadProfile, describeUtilization } from './text.ts'
-import {
-  formatOwnOrRentUrl,
-  OWN_OR_RENT_CHARTS,
-  type OwnOrRentSettings,
-  ownOrRentSettingsFromUrl,
-  parseOwnOrRentUrl,
-} from './urlState.ts'
+import { OWN_OR_RENT_CHARTS, ownOrRentUrl } from './urlState.ts'
 
 const TITLES = {
   day: { sale: 'Ticket sale', office: 'Office', steady: 'Steady' },
@@ -37,11 +30,9 @@ const TITLES = {
 } satisfies Record<string, Partial<Record<LoadPresetName, string>>>
 
 /** Utility computing (K1). Compares owning enough machines for the peak with renting machines as needed. */
-export function OwnOrRentPage({ urlState, saveUrlState }: LabPageProps) {
-  const [settings, change] = useUrlState(urlState, saveUrlState, ownOrRentSettingsFromUrl, formatOwnOrRentUrl)
-  useUrlErrorNotice(urlState, parseOwnOrRentUrl)
+export function OwnOrRentPage(props: LabPageProps) {
+  const [settings, set] = usePageState(props, ownOrRentUrl)
   const presenting = useView((view) => view.presenting)
-  const set = (to: Partial<OwnOrRentSettings>) => change((old) => ({ ...old, ...to }))
   const choose = (name: LoadPresetName) => set({ load: LOAD_PRESETS[name], owned: 'peak' })
   const { load } = settings
   const costs = computeCapacityCosts(settings)
@@ -62,7 +53,7 @@ export function OwnOrRentPage({ urlState, saveUrlState }: LabPageProps) {
         load={load}
         costs={costs}
         room={size}
-        onStroke={(from, to) => change((old) => ({ ...old, load: applyLoadStroke(old.load, from, to) }))}
+        onStroke={(from, to) => set((old) => ({ load: applyLoadStroke(old.load, from, to) }))}
         onOwn={(owned) => set({ owned })}
       />
     )

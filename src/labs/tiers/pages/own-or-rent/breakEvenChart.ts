@@ -1,5 +1,5 @@
 import type { ChartCurve, ChartModel } from '../../../../ui/chart/chartModel.ts'
-import { integersBetween } from '../../../../ui/page/queryParser.ts'
+import { integersBetween } from '../../../../ui/page/collections.ts'
 import type { CapacityCosts, CapacityPlan } from './costs.ts'
 import { formatCentsAsDollars } from './text.ts'
 

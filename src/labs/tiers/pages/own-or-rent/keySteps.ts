@@ -2,20 +2,13 @@ import type { LabPageKeySteps } from '../../../lab.ts'
 import { computeCapacityCosts } from './costs.ts'
 import { LOAD_PRESETS } from './loadProfiles.ts'
 import { CLOUD_SERVICE_MODELS } from './serviceModels.ts'
-import {
-  DEFAULT_OWN_OR_RENT,
-  formatOwnOrRentUrl,
-  type OwnOrRentSettings,
-  ownOrRentSettingsFromUrl,
-} from './urlState.ts'
-
-const urlWith = (settings: Partial<OwnOrRentSettings>) => formatOwnOrRentUrl({ ...DEFAULT_OWN_OR_RENT, ...settings })
+import { ownOrRentUrl } from './urlState.ts'
 
 /** The key steps that show when renting is cheaper than owning. */
 export const ownOrRentKeySteps: LabPageKeySteps = {
   beats: [
     {
-      rest: urlWith({}),
+      rest: ownOrRentUrl.formatWith({}),
       claim:
         'The peak load is ten times the average load. If you buy enough machines for the peak, they are *idle 90% of the time*.',
       check: [
@@ -28,26 +21,26 @@ export const ownOrRentKeySteps: LabPageKeySteps = {
         'The loads and prices are examples. You pay for owned machines in advance, and for rented machines as you use them. Per hour, a rented machine costs 2.5 times as much as an owned machine, but renting is still cheaper here.',
     },
     {
-      rest: urlWith({ owned: 24 }),
+      rest: ownOrRentUrl.formatWith({ owned: 24 }),
       claim:
         'Owned machines have no *elasticity*: you cannot add more for the peak. With 24 machines, 32% of the requests are rejected.',
       check: [{ path: 'turnedAway', equals: 0.32 }],
     },
     {
-      rest: urlWith({ show: 'even' }),
+      rest: ownOrRentUrl.formatWith({ show: 'even' }),
       claim:
         '*Utility computing* means “pay as you go”: you rent by the hour. Here, owning a machine is cheaper only if it is busy over 40% of the time.',
       check: [{ path: 'breakEven', equals: 0.4 }],
       question: 'For which kinds of load are the machines busy more than 40% of the time?',
     },
     {
-      rest: urlWith({ load: LOAD_PRESETS.shop }),
+      rest: ownOrRentUrl.formatWith({ load: LOAD_PRESETS.shop }),
       claim:
         'A gift shop’s load changes with the season. The cheapest plan is to *own 20 machines* and rent more on demand.',
       check: [{ path: 'cheapest.owned', equals: 20 }],
     },
     {
-      rest: urlWith({ load: LOAD_PRESETS.steady }),
+      rest: ownOrRentUrl.formatWith({ load: LOAD_PRESETS.steady }),
       claim:
         'With a steady load, the machines are busy 93% of the time. This is far above 40%, so *owning is cheaper* than renting.',
       check: [
@@ -56,7 +49,7 @@ export const ownOrRentKeySteps: LabPageKeySteps = {
       ],
     },
     {
-      rest: urlWith({ show: 'layers' }),
+      rest: ownOrRentUrl.formatWith({ show: 'layers' }),
       claim:
         '*Virtualization*: a hypervisor runs virtual machines. The provider manages some layers in IaaS, more in PaaS, and all in SaaS.',
       check: [{ path: 'yours', equals: [3, 4, 2, 1, 0] }],
@@ -64,7 +57,7 @@ export const ownOrRentKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./LoadBars.tsx')).drawOwnOrRentThumbnail(...of),
   async facts(rest) {
-    const costs = computeCapacityCosts(ownOrRentSettingsFromUrl(rest))
+    const costs = computeCapacityCosts(ownOrRentUrl.read(rest))
     return {
       ...costs,
       owningIsCheaper: costs.use > costs.breakEven,

@@ -1,4 +1,5 @@
-import { integersBetween, QueryParser, typedKeys } from '../../../../ui/page/queryParser.ts'
+import { integersBetween, typedKeys } from '../../../../ui/page/collections.ts'
+import { choiceField, defineUrlState } from '../../../../ui/page/urlCodec.ts'
 import type { CapacityPlan } from './costs.ts'
 import {
   findLoadPresetName,
@@ -15,13 +16,6 @@ export interface OwnOrRentSettings extends CapacityPlan {
   readonly show: keyof typeof OWN_OR_RENT_CHARTS
 }
 
-export const DEFAULT_OWN_OR_RENT: OwnOrRentSettings = {
-  load: LOAD_PRESETS.sale,
-  owned: 'peak',
-  own_ct: 4,
-  rent_ct: 10,
-  show: 'load',
-}
 export const MAX_HOURLY_PRICE_ct = 20
 
 /** Parses a preset's name, or 24 or 12 numbers separated by dots. */
@@ -33,25 +27,12 @@ function parseLoad(text: string): LoadProfile | undefined {
   return load.length === timeSpanOfLoad(load).slots.length && Math.max(...load) <= MAX_LOAD_MACHINES ? load : undefined
 }
 
-export function parseOwnOrRentUrl(rest: string): {
-  readonly place: OwnOrRentSettings
-  readonly faults: readonly string[]
-} {
-  const query = new QueryParser(rest)
-  const prices = integersBetween(1, MAX_HOURLY_PRICE_ct)
-  const settings: OwnOrRentSettings = {
-    load: query.read('load', parseLoad) ?? DEFAULT_OWN_OR_RENT.load,
-    owned:
-      query.oneOf<CapacityPlan['owned']>('owned', ['peak', ...integersBetween(0, MAX_LOAD_MACHINES)]) ??
-      DEFAULT_OWN_OR_RENT.owned,
-    own_ct: query.oneOf('own_ct', prices) ?? DEFAULT_OWN_OR_RENT.own_ct,
-    rent_ct: query.oneOf('rent_ct', prices) ?? DEFAULT_OWN_OR_RENT.rent_ct,
-    show: query.oneOf('show', typedKeys(OWN_OR_RENT_CHARTS)) ?? DEFAULT_OWN_OR_RENT.show,
-  }
-  return { place: settings, faults: query.faults }
-}
+const PRICES_ct = integersBetween(1, MAX_HOURLY_PRICE_ct)
 
-export const ownOrRentSettingsFromUrl = (rest: string): OwnOrRentSettings => parseOwnOrRentUrl(rest).place
-
-export const formatOwnOrRentUrl = ({ load, owned, own_ct, rent_ct, show }: OwnOrRentSettings): string =>
-  `load=${findLoadPresetName(load) ?? load.join('.')}&owned=${owned}&own_ct=${own_ct}&rent_ct=${rent_ct}&show=${show}`
+export const ownOrRentUrl = defineUrlState<OwnOrRentSettings>({
+  load: { default: LOAD_PRESETS.sale, parse: parseLoad, format: (load) => findLoadPresetName(load) ?? load.join('.') },
+  owned: choiceField<CapacityPlan['owned']>(['peak', ...integersBetween(0, MAX_LOAD_MACHINES)], 'peak'),
+  own_ct: choiceField(PRICES_ct, 4),
+  rent_ct: choiceField(PRICES_ct, 10),
+  show: choiceField(typedKeys(OWN_OR_RENT_CHARTS), 'load'),
+})

@@ -6,8 +6,7 @@ import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import buttons from '../../../../ui/controls/Button.module.css'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
-import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
-import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { PlainDataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { formatSlowChance, slowestPageHeadline } from './headline.ts'
@@ -21,7 +20,7 @@ import {
   sampleRequests,
 } from './sampleRequests.ts'
 import { slowChanceChart } from './slowChanceChart.ts'
-import { FAN_OUT_SLIDER_STOPS, fanOutFromUrl, formatFanOutUrl, parseSlowestPageUrl } from './urlState.ts'
+import { FAN_OUT_SLIDER_STOPS, slowestServerUrl } from './urlState.ts'
 
 const pathOf = (scenario: Scenario) =>
   formatLink(
@@ -37,9 +36,8 @@ const pathOf = (scenario: Scenario) =>
   )
 
 /** The first lesson of the lab: the more servers a request needs, the more often one of them is slow. */
-export function SlowestServerPage({ urlState, saveUrlState }: LabPageProps) {
-  const [chosenFanOut, setFanOut] = useUrlState(urlState, saveUrlState, fanOutFromUrl, formatFanOutUrl)
-  useUrlErrorNotice(urlState, parseSlowestPageUrl)
+export function SlowestServerPage(props: LabPageProps) {
+  const [{ fanOut: chosenFanOut }, set] = usePageState(props, slowestServerUrl)
   // Deferred, so that simulating the sample does not block the slider.
   const fanOut = useDeferredValue(chosenFanOut)
   const requests = useMemo(() => sampleRequests(fanOut), [fanOut])
@@ -70,7 +68,7 @@ export function SlowestServerPage({ urlState, saveUrlState }: LabPageProps) {
               max={FAN_OUT_SLIDER_STOPS.length - 1}
               value={FAN_OUT_SLIDER_STOPS.indexOf(chosenFanOut)}
               text={String(chosenFanOut)}
-              onChange={(stop) => setFanOut((old) => FAN_OUT_SLIDER_STOPS[stop] ?? old)}
+              onChange={(stop) => set({ fanOut: FAN_OUT_SLIDER_STOPS[stop] ?? chosenFanOut })}
             />
           </div>
           <a

@@ -1,5 +1,5 @@
 import { Equal, Layers2, Play, X } from 'lucide-react'
-import { typedKeys } from '../../../../ui/page/queryParser.ts'
+import { typedKeys } from '../../../../ui/page/collections.ts'
 import { componentGridArea } from './componentGrid.ts'
 import { type ComponentRelation, relationToSelection, type StackComponentSelection } from './dependencies.ts'
 import styles from './SoftwareStacks.module.css'

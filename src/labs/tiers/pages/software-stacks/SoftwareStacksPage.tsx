@@ -1,9 +1,8 @@
 import buttons from '../../../../ui/controls/Button.module.css'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
-import { typedKeys } from '../../../../ui/page/queryParser.ts'
-import { useUrlErrorNotice } from '../../../../ui/page/useUrlErrorNotice.ts'
-import { useUrlState } from '../../../../ui/page/useUrlState.ts'
+import { typedKeys } from '../../../../ui/page/collections.ts'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import {
@@ -22,25 +21,22 @@ import {
   formatComponentNames,
   softwareStacksHeadline,
 } from './text.ts'
-import { formatSoftwareStacksUrl, parseSoftwareStacksUrl, stackSelectionFromUrl } from './urlState.ts'
+import { softwareStacksUrl } from './urlState.ts'
 
 /**
  * Big data stacks (S2). Shows each component's purpose, its dependencies, and the components that stop working without
  * it.
  */
-export function SoftwareStacksPage({ urlState, saveUrlState }: LabPageProps) {
-  const [selection, change] = useUrlState(urlState, saveUrlState, stackSelectionFromUrl, formatSoftwareStacksUrl)
-  useUrlErrorNotice(urlState, parseSoftwareStacksUrl)
+export function SoftwareStacksPage(props: LabPageProps) {
+  const [selection, set] = usePageState(props, softwareStacksUrl)
   const { part, without } = selection
   const isRemoved = without.includes(part)
-  const setRemoved = (parts: readonly BigDataComponent[]) => change((old) => ({ ...old, without: parts }))
+  const setRemoved = (parts: readonly BigDataComponent[]) => set({ without: parts })
   return (
     <CalculatorPage
       title="Software stacks"
       sentence={softwareStacksHeadline(selection)}
-      figure={() => (
-        <SoftwareStacksFigure place={selection} onChoose={(to) => change((old) => ({ ...old, part: to }))} />
-      )}
+      figure={() => <SoftwareStacksFigure place={selection} onChoose={(to) => set({ part: to })} />}
       table={<SoftwareStacksTables place={selection} />}
       tools={
         <>

@@ -1,7 +1,7 @@
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { componentDependsOn, equivalentComponents, stoppedComponents } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS, type BigDataComponent } from './stackComponents.ts'
-import { stackSelectionFromUrl } from './urlState.ts'
+import { softwareStacksUrl } from './urlState.ts'
 
 const ids = (parts: readonly BigDataComponent[]) => parts.map(({ id }) => id)
 
@@ -47,7 +47,7 @@ export const softwareStacksKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawSoftwareStacksThumbnail(...of),
   async facts(rest) {
-    const { part, without } = stackSelectionFromUrl(rest)
+    const { part, without } = softwareStacksUrl.read(rest)
     return {
       base: ids(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(part, component))),
       counterparts: ids(equivalentComponents(part)),

@@ -1,0 +1,6 @@
+/** Returns the integers from `from` to `to`, inclusive. */
+export const integersBetween = (from: number, to: number): readonly number[] =>
+  Array.from({ length: to - from + 1 }, (_, i) => from + i)
+
+export const typedKeys = <N extends string>(record: Readonly<Record<N, unknown>>): readonly N[] =>
+  Object.keys(record) as N[]

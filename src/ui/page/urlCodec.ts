@@ -1,0 +1,96 @@
+/** The state in an untrusted URL. Each invalid value is replaced by its default and adds a message to `errors`. */
+export interface ParsedUrlState<State> {
+  readonly state: State
+  readonly errors: readonly string[]
+}
+
+/** Converts between the state of a page and the page's part of the URL. */
+export interface UrlCodec<State> {
+  /** The state of an empty URL. */
+  readonly defaults: State
+  parse(text: string): ParsedUrlState<State>
+  /** Like `parse`, but ignores the errors. */
+  read(text: string): State
+  format(state: State): string
+  /** Formats the default state with some values changed. */
+  formatWith(changes: Partial<State>): string
+}
+
+/** One value in a URL. */
+export interface UrlField<Value> {
+  readonly default: Value
+  /** The name in the URL, if it differs from the name in the state. */
+  readonly urlName?: string
+  /** Returns undefined if the text is invalid. */
+  parse(text: string): Value | undefined
+  /** Defaults to `String`. Returns undefined to leave the field out of a query. */
+  format?(value: Value): string | undefined
+  /** The message for an invalid value. `quoted` is the text, shortened to fit in a notice. */
+  error?(quoted: string, name: string, text: string): string
+}
+
+/** The fields in URL order. A field whose range depends on earlier fields is a function of their values. */
+type UrlFields<State> = {
+  readonly [Name in keyof State]-?: UrlField<State[Name]> | ((earlier: State) => UrlField<State[Name]>)
+}
+
+const MAX_QUOTED_LENGTH = 30
+
+const describeInvalidValue = (text: string, name: string) => `“${text}” is not a valid value for “${name}”.`
+
+/** Declares a page's URL state. The layout is a query such as `part=d&line=out`, or a path such as `bursts/10`. */
+export function defineUrlState<State extends object>(
+  fields: UrlFields<State>,
+  layout: 'query' | 'path' = 'query',
+): UrlCodec<State> {
+  const names = Object.keys(fields) as (keyof State & string)[]
+  const fieldOf = <Name extends keyof State>(name: Name, state: State) => {
+    const field = fields[name]
+    return (typeof field === 'function' ? field(state) : field) as UrlField<State[Name]>
+  }
+
+  function parse(url: string): ParsedUrlState<State> {
+    const [query, segments] = [new URLSearchParams(url), url.split('/')]
+    const state = {} as State
+    const errors: string[] = []
+    for (const [i, name] of names.entries()) {
+      const { urlName = name, error = describeInvalidValue, ...field } = fieldOf(name, state)
+      const text = layout === 'query' ? query.get(urlName) : segments[i] || null
+      const value = text === null ? undefined : field.parse(text)
+      if (text !== null && value === undefined) errors.push(error(text.slice(0, MAX_QUOTED_LENGTH), urlName, text))
+      state[name] = value ?? field.default
+    }
+    return { state, errors }
+  }
+
+  function format(state: State): string {
+    const query = new URLSearchParams()
+    for (const name of names) {
+      const { urlName = name, format = String } = fieldOf(name, state)
+      const text = format(state[name])
+      if (text !== undefined) query.set(urlName, text)
+    }
+    return layout === 'query' ? String(query) : [...query.values()].join('/')
+  }
+
+  return createUrlCodec(parse, format)
+}
+
+/** Creates the codec for a URL that is more than a list of fields. */
+export function createUrlCodec<State>(
+  parse: (text: string) => ParsedUrlState<State>,
+  format: (state: State) => string,
+): UrlCodec<State> {
+  const read = (text: string) => parse(text).state
+  const defaults = read('')
+  return { defaults, parse, read, format, formatWith: (changes) => format({ ...defaults, ...changes }) }
+}
+
+/** A field that takes one of the listed values. */
+export function choiceField<Value extends string | number>(
+  allowed: readonly Value[],
+  defaultValue: NoInfer<Value>,
+  options?: Pick<UrlField<Value>, 'urlName' | 'error'>,
+): UrlField<Value> {
+  return { default: defaultValue, parse: (text) => allowed.find((value) => String(value) === text), ...options }
+}

@@ -1,0 +1,39 @@
+import { useEffect } from 'react'
+import { useNotices } from '../../store/notices.ts'
+import type { UrlCodec } from './urlCodec.ts'
+import { useUrlState } from './useUrlState.ts'
+
+/** Merges changes into the state of a page. */
+export type UpdatePageState<State> = (changes: Partial<State> | ((old: State) => Partial<State>)) => void
+
+/** The notice for an invalid URL. `advice` follows the error messages. */
+interface InvalidUrlNotice {
+  readonly title?: string
+  readonly advice?: string
+}
+
+const DEFAULT_NOTICE: InvalidUrlNotice = { advice: 'The rest of the link was used as usual.' }
+
+/**
+ * The state of a lab page, stored in its URL. Shows an error notice if the URL contains invalid values.
+ *
+ * @param notice must keep its identity between renders.
+ */
+export function usePageState<State>(
+  { urlState, saveUrlState }: { readonly urlState: string; saveUrlState(text: string): void },
+  codec: UrlCodec<State>,
+  notice: InvalidUrlNotice | 'silent' = DEFAULT_NOTICE,
+): [State, UpdatePageState<State>] {
+  const [state, setState] = useUrlState(urlState, saveUrlState, codec.read, codec.format)
+  useEffect(() => {
+    const { errors } = codec.parse(urlState)
+    if (errors.length === 0 || notice === 'silent') return
+    const { title = 'Part of this link is invalid', advice } = notice
+    const lines = advice === undefined ? errors : [...errors, advice]
+    useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, title, lines })
+  }, [urlState, codec, notice])
+  return [
+    state,
+    (changes) => setState((old) => ({ ...old, ...(typeof changes === 'function' ? changes(old) : changes) })),
+  ]
+}
