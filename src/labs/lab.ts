@@ -2,12 +2,12 @@ import type { ComponentType, ReactNode } from 'react'
 import type { Frame } from '../engine/record/frame.ts'
 import type { RunFacts } from '../engine/run/runFacts.ts'
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
-import type { QuestionGenerator } from '../features/predict/question.ts'
+import type { LabQuestions } from '../features/predict/question.ts'
 import type { LabExplanations } from '../features/why/labExplanations.ts'
 import type { LaneSource } from '../scene/timeline/spaceTimeLayout.ts'
 import type { LayerLens } from '../store/layerLens.ts'
-import type { PaneId } from '../store/paneId.ts'
 import type { OpenRun } from '../store/session/openRun.ts'
+import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
 import type { LabLessons } from './lesson.ts'
 
 /** A built-in scenario: a file in `public/scenarios`. */
@@ -133,7 +133,7 @@ export interface LabRemedy {
 }
 
 /** The components and settings that a lab provides for showing a run. */
-export interface LabViews extends LabExplanations, LaneSource {
+export interface LabViews extends LabExplanations, LabQuestions, LaneSource {
   /** The figure with its actions and layer switches, shown below the narration. */
   readonly Stage: ComponentType
   /** The content of the header's Settings menu. On a narrow screen it is a pane. */
@@ -166,8 +166,6 @@ export interface LabViews extends LabExplanations, LaneSource {
     isFor(opened: OpenRun): boolean
     readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
   }
-  /** Loads the lab's own Predict questions, which take precedence over the generic questions. */
-  readonly loadQuestions?: () => Promise<{ questionGenerators: readonly QuestionGenerator[] }>
   /**
    * Returns a clause that explains a property violation, for a lab whose figure does not show the violation. It appears
    * below the narration.
@@ -193,29 +191,6 @@ export interface LegendEntry {
   readonly drawing: ReactNode
   readonly name: string
   readonly meaning: string
-}
-
-/** One section of the sidebar. */
-export interface SidebarPane {
-  readonly id: PaneId
-  /** The tab's label, which should be one short word. */
-  readonly label: string
-  readonly Content: ComponentType
-  /** Returns whether the pane is relevant to a scenario. By default, it is shown for every scenario. */
-  appliesTo?(scenario: Scenario): boolean
-  /**
-   * Decides how the pane is sized. A `code` pane fills the remaining height, and a `state` pane keeps its own height.
-   * Presenter mode shows the code only on request.
-   */
-  readonly kind: 'code' | 'state'
-  /** Shows the pane only as a tab on narrow screens. On wide screens, the stage shows the same content. */
-  readonly onlyNarrow?: true
-  /** On a wide screen, all tabbed panes share one area of the sidebar, which shows one of them at a time. */
-  readonly tabbed?: true
-  /** Until the user has chosen a pane, this pane's button replaces the whole row of tabs and has this label. */
-  readonly collapsedLabel?: string
-  /** Whether presenter mode shows the pane beside the figure when the user has selected it. */
-  readonly showsInPresenterMode?: true
 }
 
 /** A small drawing of a frame without text, for lecture pages and the scenario picker. It is rendered at build time. */

@@ -23,7 +23,7 @@ function onSessionChange({ opened }: SessionState, { opened: before }: SessionSt
 }
 
 function onViewChange(view: ViewState, before: ViewState): void {
-  if (view.predicting !== before.predicting) mainSession.getState().refreshFrame()
+  if (view.revealsFuture !== before.revealsFuture) mainSession.getState().refreshFrame()
   // The animation targets a stop of the previous layer.
   if (view.lens !== before.lens) abortPlayback()
 }

@@ -29,8 +29,8 @@ export interface ViewState {
   /** The messages related to the item that is hovered in a pane. Both the stage and the timeline highlight them. */
   readonly markedMessages: ReadonlySet<MessageId>
   readonly presenting: boolean
-  /** Whether Predict mode is on. The next step is then hidden so that the user can predict it. */
-  readonly predicting: boolean
+  /** Whether the page may show the steps after the cursor. Views read the copy in `Frame.revealsFuture`. */
+  readonly revealsFuture: boolean
   /** The step that the narration asks about, and the user's answer once it is given. */
   readonly posedQuestion: { readonly step: number; readonly guess?: string } | undefined
   /** Undefined while the run is shown. */
@@ -41,6 +41,8 @@ export interface ViewState {
   readonly pane: PaneId | undefined
   /** Replaces the narration while the user prepares an action that is not part of the run yet. */
   readonly narrationOverride: Sentence | undefined
+  /** A question to the user, or its resolution. It replaces the narration unless `narrationOverride` is set. */
+  readonly narrationPrompt: Sentence | undefined
   /** The word that the user follows through a run, such as a key of a job. */
   readonly followedWord: string | undefined
   /** The figure layers that the user switched on or off, by lab-specific name. */
@@ -49,7 +51,6 @@ export interface ViewState {
   hoverMessage: (id: MessageId | undefined) => void
   markMessages: (ids: readonly MessageId[]) => void
   present: (on: boolean) => void
-  predict: (on: boolean) => void
   showPane: (pane: PaneId | undefined) => void
   overrideNarration: (sentence: Sentence | undefined) => void
   followWord: (word: string | undefined) => void
@@ -66,19 +67,19 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
     hoveredMessage: undefined,
     markedMessages: NONE,
     presenting: false,
-    predicting: false,
+    revealsFuture: true,
     posedQuestion: undefined,
     page: undefined,
     lens: undefined,
     pane: undefined,
     narrationOverride: undefined,
+    narrationPrompt: undefined,
     followedWord: undefined,
     layers: {},
     select: (selected) => set({ selected }),
     hoverMessage: (hoveredMessage) => set({ hoveredMessage }),
     markMessages: (ids) => set({ markedMessages: ids.length === 0 ? NONE : new Set(ids) }),
     present: (presenting) => set({ presenting }),
-    predict: (predicting) => set({ predicting }),
     showPane: (pane) => set({ pane }),
     overrideNarration: (said) => set({ narrationOverride: said }),
     // Stay in presenter mode for lab pages, because a lecture stop can be such a page.

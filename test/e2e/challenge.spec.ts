@@ -1,4 +1,4 @@
-import { describeAllowedMoves } from '../../src/features/challenge/allowedMoves.ts'
+import { describeAllowedMoves } from '../../src/store/session/allowedMoves.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { challenge } from './locators/exercises.ts'

@@ -1,6 +1,7 @@
-import { CHOICE_LETTERS, useQuizControls } from '../../features/predict/quizControls.ts'
-import { isWhatIfAvailable, useWhatIfStore } from '../../features/what-if/whatIfStore.ts'
-import { closeWhyPanel, isWhyPanelOpen, toggleWhyPanel } from '../../features/why/whyStore.ts'
+import type { FeatureCommand } from '../../features/featureCommand.ts'
+import { QUIZ_COMMANDS, TOGGLE_PREDICT_COMMAND } from '../../features/predict/quizControls.ts'
+import { WHAT_IF_COMMANDS } from '../../features/what-if/whatIfStore.ts'
+import { WHY_COMMANDS } from '../../features/why/whyStore.ts'
 import { getVisibleRun, setActiveLayer } from '../../store/activeLayer.ts'
 import { useCamera, ZOOM_STEP_FACTOR } from '../../store/cameraStore.ts'
 import { openComparePage } from '../../store/compareSide.ts'
@@ -114,6 +115,14 @@ function withLectureNavigation(
   }
 }
 
+const toAppCommand = (command: FeatureCommand): AppCommand => ({
+  ...command,
+  enabled() {
+    const run = getActiveRun()
+    return run !== undefined && (command.enabled?.(run) ?? true)
+  },
+})
+
 /** The commands that have keyboard shortcuts. The help dialog lists them in this order. */
 export const keyCommands: readonly AppCommand[] = [
   {
@@ -148,24 +157,7 @@ export const keyCommands: readonly AppCommand[] = [
     enabled: () => isRunActive() && canShowSummary(),
   },
   // These commands come first, so they take priority over other commands with the same keys.
-  ...CHOICE_LETTERS.map(
-    (letter, index): AppCommand => ({
-      id: `answer-${letter}`,
-      title: `Choose answer ${letter} in Predict`,
-      group: 'steps',
-      keys: [letter.toLowerCase()],
-      run: () => useQuizControls.getState().choose?.(index),
-      enabled: () => useQuizControls.getState().choose !== undefined,
-    }),
-  ),
-  {
-    id: 'next-question',
-    title: 'Next question',
-    group: 'steps',
-    keys: ['n'],
-    run: () => useQuizControls.getState().goToNextQuestion?.(),
-    enabled: () => useQuizControls.getState().goToNextQuestion !== undefined,
-  },
+  ...QUIZ_COMMANDS.map(toAppCommand),
   {
     id: 'pace',
     title: 'Switch mode: Key steps or All messages',
@@ -282,27 +274,7 @@ export const keyCommands: readonly AppCommand[] = [
     run: redoLastAction,
     enabled: () => isRunActive() && entryToRedo(useSession.getState().undoHistory) !== undefined,
   },
-  {
-    id: 'futures',
-    title: 'What if? Try every delivery order of the messages in flight',
-    group: 'actions',
-    keys: ['w'],
-    keywords: 'futures could happen arrive permute race',
-    run: () =>
-      useWhatIfStore.getState().isOpen ? useWhatIfStore.getState().close() : useWhatIfStore.getState().open(),
-    enabled: () => {
-      const run = getActiveRun()
-      return run !== undefined && isWhatIfAvailable(run)
-    },
-  },
-  {
-    id: 'close-futures',
-    title: 'Close “What if?”',
-    group: 'actions',
-    keys: ['Escape'],
-    run: () => useWhatIfStore.getState().close(),
-    enabled: () => isRunActive() && useWhatIfStore.getState().isOpen,
-  },
+  ...WHAT_IF_COMMANDS.map(toAppCommand),
   {
     id: 'versus',
     title: 'Compare with another run',
@@ -312,23 +284,7 @@ export const keyCommands: readonly AppCommand[] = [
     run: () => openComparePage(getActiveRun()?.scenario.lab ?? ''),
     enabled: () => isRunActive() && !isEmbedded,
   },
-  {
-    id: 'why',
-    title: 'Why? Show causes, effects and glossary',
-    group: 'view',
-    keys: ['y'],
-    keywords: 'terms explain',
-    run: toggleWhyPanel,
-    enabled: () => isRunActive() && !isEmbedded,
-  },
-  {
-    id: 'close-why',
-    title: 'Close “Why?”',
-    group: 'actions',
-    keys: ['Escape'],
-    run: closeWhyPanel,
-    enabled: () => isRunActive() && isWhyPanelOpen(),
-  },
+  ...WHY_COMMANDS.map(toAppCommand),
   {
     id: 'present',
     title: 'Present',
@@ -396,15 +352,7 @@ export const keyCommands: readonly AppCommand[] = [
     run: () => useView.getState().present(false),
     enabled: () => useView.getState().presenting,
   },
-  {
-    id: 'predict',
-    title: 'Turn Predict on or off',
-    group: 'view',
-    keys: ['q'],
-    keywords: 'quiz question',
-    run: () => useView.getState().predict(!useView.getState().predicting),
-    enabled: isRunActive,
-  },
+  toAppCommand(TOGGLE_PREDICT_COMMAND),
   {
     id: 'qr',
     title: 'Show a QR code for this step',

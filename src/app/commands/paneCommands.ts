@@ -1,7 +1,8 @@
-import type { LabCommand, SidebarPane } from '../../labs/lab.ts'
+import type { LabCommand } from '../../labs/lab.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
+import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 
 /** Below this width, the panes are tabs that are all visible, so they need no commands. */
 const MIN_WIDTH_px = 900

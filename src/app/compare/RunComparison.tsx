@@ -22,7 +22,7 @@ interface Props {
 
 /** Shows two recorded runs side by side at one position of their shared timeline. */
 export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Props) {
-  const revealsFuture = useView((view) => !view.predicting)
+  const revealsFuture = useView((view) => view.revealsFuture)
   const pairing = useMemo(() => pairRuns(sides), [sides])
   const { alignment } = pairing
   const position = Math.min(alignment.length, requestedPosition ?? alignment.positionOf(1, sides[1].opened.cursor))

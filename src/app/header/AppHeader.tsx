@@ -1,4 +1,5 @@
 import { MessageCircleQuestion, Monitor, Settings2 } from 'lucide-react'
+import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
 import type { LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useSession } from '../../store/session/session.ts'
 import { type PageRoute, useView } from '../../store/view.ts'
@@ -51,13 +52,13 @@ export function AppHeader({ lab, page, views }: Props) {
 }
 
 function PredictButton() {
-  const predicting = useView((view) => view.predicting)
+  const predicting = useIsPredicting()
   return (
     <Button
       weight="quiet"
       aria-pressed={predicting}
       title="Predict the next step before you see it (Q)"
-      onClick={() => useView.getState().predict(!predicting)}
+      onClick={() => setPredicting(!predicting)}
     >
       <MessageCircleQuestion size={18} aria-hidden="true" />
       <span className={styles.label}>Predict</span>

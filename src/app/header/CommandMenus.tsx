@@ -1,5 +1,6 @@
 import { Menu, Share } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
+import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
 import type { Lab } from '../../labs/lab.ts'
 import { openComparePage } from '../../store/compareSide.ts'
 import { useView } from '../../store/view.ts'
@@ -65,8 +66,8 @@ export function ShareMenu() {
  * a phone.
  */
 export function MainMenu({ lab }: { lab: Lab | undefined }) {
-  const { present, predict } = useView.getState()
-  const predicting = useView((view) => view.predicting)
+  const { present } = useView.getState()
+  const predicting = useIsPredicting()
   return (
     <HeaderMenu label={<Menu size={18} aria-hidden="true" />} name="More" align="end">
       {renderItems(PAGE_ITEMS)}
@@ -78,7 +79,7 @@ export function MainMenu({ lab }: { lab: Lab | undefined }) {
             { label: 'Present (P)', run: () => present(true) },
             {
               label: predicting ? 'Stop predicting (Q)' : 'Predict the next step (Q)',
-              run: () => predict(!predicting),
+              run: () => setPredicting(!predicting),
             },
             { label: 'Compare with another run (D)', run: () => openComparePage(lab.id) },
           ])}

@@ -1,11 +1,11 @@
 import { FolderOpen, Pencil, Table2, Target } from 'lucide-react'
-import { useView } from '../../store/view.ts'
+import { setPredicting } from '../../features/predict/quizControls.ts'
 import { openBuiltInScenario } from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
 import { openFilePicker } from '../routing/scenarioFiles.ts'
 
 function startPredicting(): void {
-  useView.getState().predict(true)
+  setPredicting(true)
   openBuiltInScenario('chord', 'chord-lookup-37')
 }
 

@@ -1,12 +1,7 @@
 import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMemo, useRef } from 'react'
 import { createPortal } from 'react-dom'
-import { LazyPredictView } from '../../features/predict/LazyPredictView.tsx'
-import { WHAT_IF_PANE } from '../../features/what-if/whatIfPane.ts'
-import { useWhatIfStore } from '../../features/what-if/whatIfStore.ts'
-import { WhyButton } from '../../features/why/WhyThisStep.tsx'
-import { WHY_PANE } from '../../features/why/whyPane.ts'
-import { useWhyStore } from '../../features/why/whyStore.ts'
 import type { Lab, LabContents, LabViews } from '../../labs/lab.ts'
+import { useOpenPanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { usePresenterZoom } from '../../store/presenterZoom.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -14,11 +9,12 @@ import { useView } from '../../store/view.ts'
 import { HoverHighlight } from '../../ui/highlight/HoverHighlight.tsx'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
 import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { FeaturesContext, Slot } from '../../ui/slots.tsx'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
-import { PresenterBar } from '../../ui/timeline/PresenterBar.tsx'
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
+import { FEATURES } from '../features.ts'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import sidebar from '../sidebar/Sidebar.module.css'
 import { Sidebar } from '../sidebar/Sidebar.tsx'
@@ -27,22 +23,23 @@ import { SummaryCard } from '../summary/SummaryCard.tsx'
 import { SUMMARY_PANE, useSummaryTarget } from '../summary/useSummaryTarget.ts'
 import styles from './LabRunPage.module.css'
 import { LabContext } from './labContext.ts'
+import { PresenterBar } from './PresenterBar.tsx'
 import { StuckNotice } from './StuckNotice.tsx'
 import { TopicLine } from './TopicLine.tsx'
 import { useKeyStepNotice } from './useKeyStepNotice.ts'
 import { usePrintScaling } from './usePrintScaling.ts'
 
-export { GOAL_PANE } from '../../features/challenge/goalPane.ts'
+export { FEATURES }
 
 /** In presenter mode, a figure without a sidebar is this many times larger than a figure beside the code. */
 const FULL_WIDTH_ZOOM = 1.433
-/** The What if? thumbnails need less height than the code, so the figure beside them keeps almost its full size. */
-const ZOOM_BESIDE_WHAT_IF = 1.29
+/** A panel needs less height than the code, so the figure beside it keeps almost its full size. */
+const ZOOM_BESIDE_PANEL = 1.29
 
 interface Props {
   readonly lab: Pick<Lab, 'id' | 'title'> & Partial<Pick<LabContents, 'scenarios'>>
   readonly views: LabViews
-  /** Set when a single layer is shown. Wraps the Why? and What if? panes, which refer to the whole run. */
+  /** Set when a single layer is shown. Wraps the open panel, which refers to the whole run. */
   readonly WholeRunScope?: ComponentType<{ children: ReactNode }>
   /** Content shown above the stage and the sidebar. */
   readonly children?: ReactNode
@@ -52,7 +49,6 @@ interface Props {
 export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: Props) {
   const opened = useSession((session) => session.opened)
   const presenting = useView((view) => view.presenting)
-  const predicting = useView((view) => view.predicting)
   const said = useView((view) => view.narrationOverride)
   const pane = useView((view) => view.pane)
   // In presenter mode, a key step shows only its headline. The stuck notice is for All messages mode.
@@ -61,8 +57,7 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
   const figure = useRef<HTMLDivElement>(null)
   usePrintScaling(figure)
   const run = useInertWhileNavigating()
-  const isWhatIfOpen = useWhatIfStore((asked) => asked.isOpen)
-  const isWhyOpen = useWhyStore((why) => why.questions.length > 0)
+  const panel = useOpenPanel(({ id }) => FEATURES.find((feature) => id && feature.panel?.id === id)?.panel)
   const isLayer = WholeRunScope !== Fragment
   // A single layer of the stack has only some of the milestones.
   useKeyStepNotice(isLayer ? undefined : opened)
@@ -73,92 +68,82 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
   const labPanes = selectSidebarPanes(views, scenario, presenting, pane, isLayer)
   // In presenter mode, the last step keeps the full width. The summary appears after one more key press.
   const hasSummary = summaryTarget === 'sidebar' && (!presenting || pane === 'Summary')
-  const panes = isWhyOpen
-    ? [WHY_PANE]
-    : isWhatIfOpen
-      ? [WHAT_IF_PANE]
-      : hasSummary
-        ? [SUMMARY_PANE, ...labPanes]
-        : labPanes
-  const showsPredict = predicting && !isWhatIfOpen && !isWhyOpen
-  const SidebarWrapper = isWhyOpen || isWhatIfOpen ? WholeRunScope : Fragment
+  const panes = panel ? [panel] : hasSummary ? [SUMMARY_PANE, ...labPanes] : labPanes
+  const { revealsFuture } = opened.frame
+  // The lab's panes would give away later steps.
+  const showsSidebar = revealsFuture || presenting || panel !== undefined
+  const SidebarWrapper = panel ? WholeRunScope : Fragment
   const isFullWidth = panes.length === 0
-  const zoom =
-    pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && (isWhatIfOpen || isWhyOpen) ? ZOOM_BESIDE_WHAT_IF : 1)
-  const hasIntro = opened.cursor === 0 && !predicting && !isWhyOpen && !isWhatIfOpen && views.intro?.isFor(opened)
+  const zoom = pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && panel ? ZOOM_BESIDE_PANEL : 1)
+  const hasIntro = opened.cursor === 0 && revealsFuture && !panel && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
   const topicLine = <TopicLine opened={opened} lessons={views.lessons} />
   return (
     <LaneSourceContext value={views}>
       <LabContext value={currentLab}>
-        <main
-          ref={run}
-          className={`${styles.page} ${presenting ? styles.presenting : ''}`}
-          tabIndex={-1}
-          data-ready="true"
-          data-lab={lab.id}
-          data-presenting={presenting || undefined}
-          data-recording={opened.isRecording}
-          data-step={opened.cursor}
-          data-steps={opened.length}
-        >
-          <h1 className="visually-hidden">
-            {lab.title}: {scenario.title}
-          </h1>
-          <p className={styles.printed}>
-            {lab.title}: {scenario.title}, {formatStepPosition(opened).toLowerCase()}
-          </p>
-          {children}
-          <SharedSvgDefs />
-          {Intro ? (
-            <Intro topicLine={topicLine} />
-          ) : (
-            <section className={styles.stage} aria-label="Figure" data-stage>
-              <div className={styles.voice}>
-                <div className={styles.topic}>
-                  {topicLine}
-                  {!presenting && <WhyButton label="Why this step?" />}
+        <FeaturesContext value={FEATURES}>
+          <main
+            ref={run}
+            className={`${styles.page} ${presenting ? styles.presenting : ''}`}
+            tabIndex={-1}
+            data-ready="true"
+            data-lab={lab.id}
+            data-presenting={presenting || undefined}
+            data-recording={opened.isRecording}
+            data-step={opened.cursor}
+            data-steps={opened.length}
+          >
+            <h1 className="visually-hidden">
+              {lab.title}: {scenario.title}
+            </h1>
+            <p className={styles.printed}>
+              {lab.title}: {scenario.title}, {formatStepPosition(opened).toLowerCase()}
+            </p>
+            {children}
+            <SharedSvgDefs />
+            {Intro ? (
+              <Intro topicLine={topicLine} />
+            ) : (
+              <section className={styles.stage} aria-label="Figure" data-stage>
+                <div className={styles.voice}>
+                  <div className={styles.topic}>
+                    {topicLine}
+                    {!presenting && <Slot name="NarrationAction" />}
+                  </div>
+                  <div className={styles.sentence}>
+                    <StepNarration opened={opened} />
+                  </div>
+                  {said === undefined && !(presenting && isKeyStepMode) && (
+                    <StuckNotice opened={opened} views={views} presenting={presenting} />
+                  )}
                 </div>
-                <div className={styles.sentence}>
-                  <StepNarration opened={opened} />
+                <div
+                  className={styles.figure}
+                  ref={figure}
+                  data-figure={isFullWidth ? 'alone' : ''}
+                  style={{ '--zoom': zoom } as CSSProperties}
+                >
+                  <FigureZoomContext value={zoom}>
+                    <views.Stage />
+                  </FigureZoomContext>
                 </div>
-                {said === undefined && !(presenting && isKeyStepMode) && (
-                  <StuckNotice opened={opened} views={views} presenting={presenting} />
-                )}
+              </section>
+            )}
+            {summaryTarget instanceof HTMLElement && createPortal(<SummaryCard />, summaryTarget)}
+            <Slot name="PageOverlay" opened={opened} figure={figure} sidebarClass={sidebar.rail} />
+            {!Intro && !isFullWidth && showsSidebar && (
+              <SidebarWrapper>
+                <Sidebar panes={panes} presenting={presenting} QuickSettings={views.QuickSettings} />
+              </SidebarWrapper>
+            )}
+            {(presenting || !Intro) && (
+              <div className={styles.timeline} data-part="timeline">
+                {presenting ? <PresenterBar /> : <Timeline lab={views} />}
               </div>
-              <div
-                className={styles.figure}
-                ref={figure}
-                data-figure={isFullWidth ? 'alone' : ''}
-                style={{ '--zoom': zoom } as CSSProperties}
-              >
-                <FigureZoomContext value={zoom}>
-                  <views.Stage />
-                </FigureZoomContext>
-              </div>
-            </section>
-          )}
-          {summaryTarget instanceof HTMLElement && createPortal(<SummaryCard />, summaryTarget)}
-          {showsPredict && (
-            <LazyPredictView
-              opened={opened}
-              figure={figure}
-              sidebarClass={sidebar.rail}
-              loadQuestions={views.loadQuestions}
-            />
-          )}
-          {!Intro && !isFullWidth && (presenting || !showsPredict) && (
-            <SidebarWrapper>
-              <Sidebar panes={panes} presenting={presenting} QuickSettings={views.QuickSettings} />
-            </SidebarWrapper>
-          )}
-          {(presenting || !Intro) && (
-            <div className={styles.timeline} data-part="timeline">
-              {presenting ? <PresenterBar /> : <Timeline lab={views} />}
-            </div>
-          )}
-          <HoverHighlight opened={opened} />
-        </main>
+            )}
+            <HoverHighlight opened={opened} />
+          </main>
+        </FeaturesContext>
       </LabContext>
     </LaneSourceContext>
   )

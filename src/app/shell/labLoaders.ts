@@ -28,8 +28,8 @@ class LazyLabResource<Part> {
 }
 
 const viewsResource = new LazyLabResource<LabViews>(async (lab) => {
-  const [loaded, { GOAL_PANE }] = await Promise.all([lab.load(), loadLabRunPage()])
-  return { ...loaded, panes: [GOAL_PANE, ...loaded.panes] }
+  const [loaded, { FEATURES }] = await Promise.all([lab.load(), loadLabRunPage()])
+  return { ...loaded, panes: [...FEATURES.flatMap(({ pane }) => pane ?? []), ...loaded.panes] }
 })
 const COMPARE_PAGE_ENTRY = {
   id: COMPARE_PAGE_ID,

@@ -1,11 +1,10 @@
 import { type ComponentType, Fragment, useEffect, useMemo, useState } from 'react'
-import { useModelCheckStore } from '../../features/model-check/modelCheckStore.ts'
-import { WhyThisStep } from '../../features/why/WhyThisStep.tsx'
-import type { SidebarPane } from '../../labs/lab.ts'
 import type { PaneId } from '../../store/paneId.ts'
 import { sidebarTabOf, useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
 import { InvariantSlotsContext } from '../../ui/invariants/InvariantSummary.tsx'
+import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
+import { Slot } from '../../ui/slots.tsx'
 import styles from './Sidebar.module.css'
 import { SidebarTabs } from './SidebarTabs.tsx'
 
@@ -22,18 +21,9 @@ interface Props {
 export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   const { tab: chosenTab, pane: chosen, reveal } = useSidebar()
   const has = (pane: PaneId) => panes.some(({ id }) => id === pane)
-  // The model checker's result appears in the invariants pane, wherever the user started the search.
-  useEffect(
-    () =>
-      useModelCheckStore.subscribe(({ target }, before) => {
-        if (target && !before.target) useSidebar.getState().reveal('Checks')
-      }),
-    [],
-  )
   const [badge, setBadge] = useState<HTMLElement | null>(null)
   const [alert, setAlert] = useState<HTMLElement | null>(null)
   const slots = useMemo(() => ({ badge, alert }), [badge, alert])
-  // Why? and What if? take over the whole sidebar.
   const tabs = [...new Set(panes.map(({ id }) => sidebarTabOf(id)))]
   const openTab = presenting || !has('Checks') ? undefined : tabs.includes(chosenTab) ? chosenTab : 'step'
   const tabPanes = openTab === undefined ? panes : panes.filter(({ id }) => sidebarTabOf(id) === openTab)
@@ -95,7 +85,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
       </InvariantSlotsContext>
       {openTab === 'step' && (
         <div className={styles.why}>
-          <WhyThisStep />
+          <Slot name="SidebarFooter" />
         </div>
       )}
       {openTab && openTab !== 'invariants' && <div ref={setAlert} className={styles.alert} />}

@@ -1,6 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { LabViews, SidebarPane } from '../../labs/lab.ts'
+import type { LabViews } from '../../labs/lab.ts'
 import type { PaneId } from '../../store/paneId.ts'
+import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { TRY_IT_PANE } from '../try-it/TryItPane.tsx'
 
 /**

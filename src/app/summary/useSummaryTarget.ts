@@ -1,8 +1,8 @@
 import { useEffect } from 'react'
-import type { SidebarPane } from '../../labs/lab.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { useRunSummary } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
+import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { isAtEndOfRun, useSummarySlot } from '../../ui/stage/SummarySlot.tsx'
 import { useCaptureState } from '../export/useCaptureState.ts'
 import { SummaryCard } from './SummaryCard.tsx'
@@ -14,10 +14,10 @@ export const SUMMARY_PANE: SidebarPane = { id: 'Summary', label: 'Summary', Cont
  */
 export function useSummaryTarget(opened: OpenRun | undefined): HTMLElement | 'sidebar' | undefined {
   const slot = useSummarySlot(({ element }) => element)
-  const predicting = useView((view) => view.predicting)
+  const revealsFuture = useView((view) => view.revealsFuture)
   const isExporting = useCaptureState((walk) => walk.isCapturing)
   const isDue =
-    opened !== undefined && isAtEndOfRun(opened) && opened.scenario.goal === undefined && !predicting && !isExporting
+    opened !== undefined && isAtEndOfRun(opened) && opened.scenario.goal === undefined && revealsFuture && !isExporting
   const isForSidebar = isDue && slot === null
   useEffect(() => {
     if (!isForSidebar) return

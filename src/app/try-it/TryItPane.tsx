@@ -1,7 +1,7 @@
 import { use } from 'react'
-import type { SidebarPane } from '../../labs/lab.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useSidebar } from '../../store/sidebar.ts'
+import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { LabContext } from '../run-page/labContext.ts'
 import { planTryItEntry } from './planTryItEntry.ts'
 import styles from './TryItPane.module.css'

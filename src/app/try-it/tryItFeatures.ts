@@ -1,6 +1,6 @@
 import { CircleX, Columns2, Flag, ListX, type LucideIcon, MailX, Search, Split } from 'lucide-react'
 import { useModelCheckStore } from '../../features/model-check/modelCheckStore.ts'
-import { isWhatIfAvailable, useWhatIfStore } from '../../features/what-if/whatIfStore.ts'
+import { isWhatIfAvailable, openWhatIfPanel } from '../../features/what-if/whatIfStore.ts'
 import { findTopic } from '../../labs/topics.ts'
 import {
   findFromCursor,
@@ -123,7 +123,7 @@ function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItConte
   return {
     start() {
       seek(point.step)
-      useWhatIfStore.getState().open()
+      openWhatIfPanel()
     },
   }
 }

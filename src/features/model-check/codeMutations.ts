@@ -1,24 +1,11 @@
 import { eventNames } from '../../engine/run/eventNames.ts'
 import { traceScenario } from '../../engine/run/runTrace.ts'
-import { type CodeMutation, codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
+import { currentBranchScenario } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
-
-/** The state of a pseudocode line: original (`originalText`), disabled (`out`), or replaced by a named alternative. */
-export type LineVariant = 'own' | 'out' | { readonly as: string }
-
-export function getLineVariant(scenario: Pick<Scenario, 'without' | 'instead'>, line: string): LineVariant {
-  const code = codeVariantOf(scenario)
-  const variant = code.formOf(line)
-  if (!code.has(line)) return 'out'
-  return variant === undefined ? 'own' : { as: variant }
-}
-
-/** Returns the text that the listing shows for a variant of a line. */
-export const lineVariantText = (mutation: CodeMutation, variant: LineVariant, originalText: string): string =>
-  typeof variant === 'string' ? originalText : (mutation.instead?.[variant.as] ?? originalText)
+import type { LineVariant } from '../../ui/panes/lineVariant.ts'
 
 /** Switches a line to another variant and recomputes the run. The view stays at the same event. */
 export function setLineVariant(line: string, text: string, variant: LineVariant): void {
@@ -27,8 +14,6 @@ export function setLineVariant(line: string, text: string, variant: LineVariant)
   const change = (scenario: Scenario) => withLineVariant(scenario, line, variant)
   editScenario(`“${text}”`, change, stepOfSameEvent(opened, change(currentBranchScenario(opened))))
 }
-
-export const currentBranchScenario = ({ tree, branch }: OpenRun): Scenario => tree.branch(branch).scenario
 
 export function withLineVariant(
   { without = [], instead = {}, ...rest }: Scenario,

@@ -3,6 +3,7 @@ import type { ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { BranchId } from '../../store/session/branchTree.ts'
 import { useSession } from '../../store/session/session.ts'
+import { useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
 import { listenToWorker } from '../../store/worker/runWorkerTask.ts'
 import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from './modelCheckWorker.ts'
@@ -45,6 +46,7 @@ interface ModelCheckState {
 /** The state of "Can this break?", which runs the model checker on the current run. */
 export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
   let worker: Worker | undefined
+  let stopWatching: (() => void) | undefined
   const postCommand = (command: ModelCheckWorkerCommand) => worker?.postMessage(command)
 
   function search(target: CheckTarget, faultBudget: FaultBudget): void {
@@ -73,7 +75,13 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
 
     startCheck(property) {
       const { opened } = useSession.getState()
-      if (opened !== undefined) search({ property, branch: opened.branch, step: opened.cursor }, get().faultBudget)
+      if (opened === undefined) return
+      if (get().target === undefined) {
+        stopWatching = watchOpenCheck()
+        // The result appears in the Invariants pane, wherever the user started the search.
+        useSidebar.getState().reveal('Checks')
+      }
+      search({ property, branch: opened.branch, step: opened.cursor }, get().faultBudget)
     },
 
     setFaultBudget(change) {
@@ -105,22 +113,29 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
     close() {
       worker?.terminate()
       worker = undefined
+      stopWatching?.()
       set({ target: undefined, report: undefined })
     },
   }
 })
 
-/** The result applies only to one run. Restart the check after an edit, and close it when another scenario opens. */
-useSession.subscribe(({ opened, undoHistory }, before) => {
-  const { target, startCheck, close } = useModelCheckStore.getState()
-  if (target === undefined) return
-  const branchExists = opened?.tree.branches[target.branch] !== undefined
-  if (branchExists && opened.scenario === before.opened?.scenario) return
-  if (undoHistory.entries.length > 0 && opened?.protocol === before.opened?.protocol) startCheck(target.property)
-  else close()
-})
-
-/** If a check is open when presenter mode starts, keep it visible beside the figure. */
-useView.subscribe(({ presenting, showPane }, before) => {
-  if (presenting && !before.presenting && useModelCheckStore.getState().target !== undefined) showPane('Checks')
-})
+/** Keeps an open check in step with the page. Returns a function that stops watching. */
+function watchOpenCheck(): () => void {
+  // The result applies only to one run. Restart the check after an edit, and close it when another scenario opens.
+  const stopSession = useSession.subscribe(({ opened, undoHistory }, before) => {
+    const { target, startCheck, close } = useModelCheckStore.getState()
+    if (target === undefined) return
+    const branchExists = opened?.tree.branches[target.branch] !== undefined
+    if (branchExists && opened.scenario === before.opened?.scenario) return
+    if (undoHistory.entries.length > 0 && opened?.protocol === before.opened?.protocol) startCheck(target.property)
+    else close()
+  })
+  // When presenter mode starts, keep the check visible beside the figure.
+  const stopView = useView.subscribe(({ presenting, showPane }, before) => {
+    if (presenting && !before.presenting) showPane('Checks')
+  })
+  return () => {
+    stopSession()
+    stopView()
+  }
+}

@@ -1,7 +1,6 @@
-import type { RefObject } from 'react'
 import { createPortal } from 'react-dom'
-import type { OpenRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
+import type { SlotProps } from '../../ui/slots.tsx'
 import { QuizChoiceOverlay } from './ChoiceOverlay.tsx'
 import { PresenterQuizBar } from './PresenterQuizBar.tsx'
 import { QuizPane } from './QuizPane.tsx'
@@ -17,12 +16,7 @@ export function PredictView({
   questionGenerators,
   figure,
   sidebarClass,
-}: {
-  opened: OpenRun
-  questionGenerators: readonly QuestionGenerator[]
-  figure: RefObject<HTMLElement | null>
-  sidebarClass: string | undefined
-}) {
+}: SlotProps['PageOverlay'] & { questionGenerators: readonly QuestionGenerator[] }) {
   const quiz = useQuiz(opened, questionGenerators)
   const presenting = useView((view) => view.presenting)
   return (

@@ -1,11 +1,15 @@
 import { X } from 'lucide-react'
-import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { setPredicting } from './quizControls.ts'
 
 export function StopPredictingButton() {
-  const predict = useView((view) => view.predict)
   return (
-    <Button weight="quiet" aria-label="Stop predicting" title="Stop predicting (Q)" onClick={() => predict(false)}>
+    <Button
+      weight="quiet"
+      aria-label="Stop predicting"
+      title="Stop predicting (Q)"
+      onClick={() => setPredicting(false)}
+    >
       <X size="1.25em" aria-hidden="true" />
     </Button>
   )

@@ -2,7 +2,6 @@ import { create } from 'zustand'
 import type { Recording } from '../../engine/record/recording.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import type { QuizAnswer } from './answers.ts'
 
@@ -47,16 +46,3 @@ export function poseNextStepQuestion(): void {
   // Keep an existing question, because the speaker window's mirror receives its question from the main window.
   if (step !== undefined) useView.setState(({ posedQuestion }) => ({ posedQuestion: posedQuestion ?? { step } }))
 }
-
-// A question stays open until the user moves to another step, even while the "Why?" panel covers it.
-useSession.subscribe(({ opened }, { opened: before }) => {
-  const { posedQuestion } = useView.getState()
-  const isSameRun = opened?.recording === before?.recording
-  if (posedQuestion === undefined || (isSameRun && opened?.cursor === before?.cursor)) return
-  const questionStep = posedQuestion.guess === undefined ? getVisibleRun()?.frame.next?.index : opened?.cursor
-  if (!isSameRun || questionStep !== posedQuestion.step) useView.setState({ posedQuestion: undefined })
-})
-
-useView.subscribe(({ predicting }, before) => {
-  if (before.predicting && !predicting) useView.setState({ posedQuestion: undefined })
-})

@@ -89,3 +89,9 @@ export function limitChoices(choices: readonly QuizChoice[], max: number, step: 
   const first = choices.findIndex(({ isRight }) => isRight) - position
   return choices.filter((_, i) => (i - first + choices.length) % choices.length < max)
 }
+
+/** The lab-specific part of Predict. */
+export interface LabQuestions {
+  /** Loads the lab's own questions, which take precedence over the generic questions. */
+  readonly loadQuestions?: () => Promise<{ default: readonly QuestionGenerator[] }>
+}

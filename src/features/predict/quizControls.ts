@@ -1,19 +1,54 @@
 import { create } from 'zustand'
-import type { Sentence } from '../../engine/kernel/role.ts'
+import { closePanel } from '../../store/panel.ts'
+import { useView } from '../../store/view.ts'
+import type { FeatureCommand } from '../featureCommand.ts'
 
 export const CHOICE_LETTERS = ['A', 'B', 'C'] as const
 
-/**
- * The part of the quiz that keyboard shortcuts and the narration use. The rest of the quiz code is loaded only in
- * Predict mode.
- */
+/** The part of the quiz that keyboard shortcuts use. The rest of the quiz code is loaded only in Predict mode. */
 interface QuizControls {
-  /** Replaces the narration: first the question, and after the answer a description of the step. */
-  readonly sentence?: Sentence | undefined
   /** Picks a lettered choice by its index. Defined only while a question is open. */
-  readonly choose?: ((place: number) => void) | undefined
+  readonly choose?: ((index: number) => void) | undefined
   /** Undefined if there are no more questions. */
   readonly goToNextQuestion?: (() => void) | undefined
 }
 
 export const useQuizControls = create<QuizControls>()(() => ({}))
+
+export const useIsPredicting = (): boolean => useView((view) => !view.revealsFuture)
+
+/** Turns Predict mode on or off. The quiz needs the sidebar, so starting it closes any open panel. */
+export function setPredicting(on: boolean): void {
+  if (on) closePanel()
+  useView.setState({ revealsFuture: !on })
+}
+
+export const TOGGLE_PREDICT_COMMAND: FeatureCommand = {
+  id: 'predict',
+  title: 'Turn Predict on or off',
+  group: 'view',
+  keys: ['q'],
+  keywords: 'quiz question',
+  run: () => setPredicting(useView.getState().revealsFuture),
+}
+
+export const QUIZ_COMMANDS: readonly FeatureCommand[] = [
+  ...CHOICE_LETTERS.map(
+    (letter, index): FeatureCommand => ({
+      id: `answer-${letter}`,
+      title: `Choose answer ${letter} in Predict`,
+      group: 'steps',
+      keys: [letter.toLowerCase()],
+      run: () => useQuizControls.getState().choose?.(index),
+      enabled: () => useQuizControls.getState().choose !== undefined,
+    }),
+  ),
+  {
+    id: 'next-question',
+    title: 'Next question',
+    group: 'steps',
+    keys: ['n'],
+    run: () => useQuizControls.getState().goToNextQuestion?.(),
+    enabled: () => useQuizControls.getState().goToNextQuestion !== undefined,
+  },
+]

@@ -54,12 +54,12 @@ function useQuestions(
     () => (isRecording ? [] : selectQuizSteps(context, labGenerators)),
     [context, labGenerators, isRecording],
   )
-  return { trace: context, series: quizSteps }
+  return { context, quizSteps }
 }
 
 export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerator[]): QuizState {
   const { recording, cursor, frame } = opened
-  const { trace, series } = useQuestions(opened, labGenerators)
+  const { context, quizSteps } = useQuestions(opened, labGenerators)
   const posed = useView((view) => view.posedQuestion)
   const presenting = useView((view) => view.presenting)
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
@@ -71,8 +71,8 @@ export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerat
   // A key step's claim may reveal the next step, so no question is shown with a claim.
   const step = posed?.step ?? (isKeyStepMode && currentKeyStepClaim(opened) ? undefined : frame.next?.index)
   const question = useMemo(
-    () => (step === undefined ? undefined : generateQuestion(step, trace, labGenerators)),
-    [step, trace, labGenerators],
+    () => (step === undefined ? undefined : generateQuestion(step, context, labGenerators)),
+    [step, context, labGenerators],
   )
   const all = question?.choices ?? []
   const choices = presenting || isNarrowed ? limitChoices(all, CHOICE_LETTERS.length, step ?? 0) : all
@@ -80,9 +80,12 @@ export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerat
   const isOpen = question !== undefined && guess === undefined
   const isPosed = posed !== undefined
 
-  const narration = useMemo(() => guess && frame.last && narrateStep(frame.last, trace.names), [guess, frame, trace])
+  const narration = useMemo(
+    () => guess && frame.last && narrateStep(frame.last, context.names),
+    [guess, frame, context],
+  )
   const answered = answers.map((answer) => answer.question.step)
-  const unanswered = series.filter((item) => !answered.includes(item) && !(isPosed && item === step))
+  const unanswered = quizSteps.filter((item) => !answered.includes(item) && !(isPosed && item === step))
   const next = unanswered.find((item) => item > cursor) ?? unanswered[0]
   const goToNextQuestion = next === undefined ? undefined : () => poseQuestion(recording, next)
   const choose = (choice: QuizChoice | undefined) => {
@@ -93,15 +96,19 @@ export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerat
     const byLetter = (index: number) =>
       choices.length > CHOICE_LETTERS.length ? setNarrowed(true) : choose(choices[index])
     useQuizControls.setState({
-      sentence: isOpen && isPosed ? question.prompt : narration,
       choose: isOpen ? byLetter : undefined,
       goToNextQuestion,
     })
     return () => useQuizControls.setState({}, true)
   })
-  const steps = [...new Set([...series, ...answered])].sort((a, b) => a - b)
+  const narrationPrompt = isOpen && isPosed ? question.prompt : narration
+  useLayoutEffect(() => {
+    useView.setState({ narrationPrompt })
+    return () => useView.setState({ narrationPrompt: undefined })
+  }, [narrationPrompt])
+  const steps = [...new Set([...quizSteps, ...answered])].sort((a, b) => a - b)
   return {
-    context: trace,
+    context,
     question,
     isPosed,
     guess,

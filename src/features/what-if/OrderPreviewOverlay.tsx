@@ -1,30 +1,21 @@
 import { use } from 'react'
-import { laneOfNode, pointOnMessageArrow, type SpaceTimeLayout } from '../../scene/timeline/spaceTimeLayout.ts'
-import type { StepAxis } from '../../scene/timeline/stepAxis.ts'
+import { laneOfNode, pointOnMessageArrow } from '../../scene/timeline/spaceTimeLayout.ts'
 import { useSession } from '../../store/session/session.ts'
 import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import type { SlotProps } from '../../ui/slots.tsx'
 import { getCursorPosition, getPlayheadStep } from '../../ui/timeline/scrubber/playhead.ts'
 import { ARRIVAL_BADGE_RADIUS, ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
 import styles from './OrderPreviewOverlay.module.css'
-import { useWhatIfStore } from './whatIfStore.ts'
+import { usePreviewedOrder } from './whatIfStore.ts'
 
 /** Badges closer together than this would overlap. */
 const MIN_BADGE_SPACING = 2 * ARRIVAL_BADGE_RADIUS + 2
 
 /** Draws the previewed delivery order on the timeline, with each message arriving on its receiver's lane. */
-export function OrderPreviewOverlay({
-  axis,
-  layout: { lanes, messages },
-  trackY,
-}: {
-  axis: StepAxis
-  layout: SpaceTimeLayout
-  /** The y coordinate for arrivals at a receiver that has no lane. */
-  trackY: number
-}) {
+export function OrderPreviewOverlay({ axis, layout: { lanes, messages }, trackY }: SlotProps['TimelineOverlay']) {
   const opened = useSession((session) => session.opened)
   const source = use(LaneSourceContext)
-  const order = useWhatIfStore((whatIf) => whatIf.previewedOrder)
+  const order = usePreviewedOrder((preview) => preview.order)
   if (opened === undefined || order.length === 0) return null
   const spacing = Math.max(MIN_BADGE_SPACING, axis.spacing)
   const now = axis.x(getPlayheadStep(getCursorPosition(opened)))

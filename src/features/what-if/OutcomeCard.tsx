@@ -2,11 +2,12 @@ import { Play } from 'lucide-react'
 import { type KeyboardEvent, useState } from 'react'
 import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/checker/whatIfOrders.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
+import { closePanel } from '../../store/panel.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
 import styles from './OutcomeCard.module.css'
 import { formatOrderCount, formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
-import { useWhatIfStore } from './whatIfStore.ts'
+import { previewDeliveryOrder } from './whatIfStore.ts'
 
 interface Props {
   readonly outcome: WhatIfOutcome
@@ -21,17 +22,17 @@ export function WhatIfOutcomeCard({ outcome, all, travellers, onWatch }: Props) 
   const [index, setIndex] = useState(0)
   const result = results[index] as DeliveryOrderOutcome
   const total = all.reduce((sum, other) => sum + other.results.length, 0)
-  const preview = () => useWhatIfStore.getState().previewOrder(result.order)
+  const preview = () => previewDeliveryOrder(result.order)
   const chooseOrder = (value: string) => {
     setIndex(Number(value))
-    useWhatIfStore.getState().previewOrder((results[Number(value)] as DeliveryOrderOutcome).order)
+    previewDeliveryOrder((results[Number(value)] as DeliveryOrderOutcome).order)
   }
   // The page's shortcuts ignore keys that are pressed in a select.
   const onKeyDown = (event: KeyboardEvent) => {
     if (!(event.target instanceof HTMLSelectElement) || !['Enter', 'Escape'].includes(event.key)) return
     event.preventDefault()
     if (event.key === 'Enter') onWatch(result)
-    else useWhatIfStore.getState().close()
+    else closePanel()
   }
   return (
     <li

@@ -1,6 +1,7 @@
 import { X } from 'lucide-react'
 import { use, useEffect, useMemo, useRef } from 'react'
 import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
+import { closePanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -16,7 +17,7 @@ import type { ReorderingSummary } from './simulateOrders.ts'
 import { useWhatIfSimulation } from './useWhatIfSimulation.ts'
 import styles from './WhatIfPanel.module.css'
 import { WhatIfProgress } from './WhatIfProgress.tsx'
-import { useWhatIfStore } from './whatIfStore.ts'
+import { previewDeliveryOrder } from './whatIfStore.ts'
 
 /** Shows the outcomes of all orders in which the messages in flight after the current step can arrive. */
 export function WhatIfPanel() {
@@ -36,7 +37,8 @@ function WhatIfContent({ opened }: { opened: OpenRun }) {
   useOutcomeNarration(state === 'done' ? reordering : undefined, outcomes)
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLElement>(null)
-  useFocusWhileOpen(box)
+  useFocusWhileOpen(box, '[data-asks-futures]')
+  useEffect(() => () => previewDeliveryOrder([]), [])
   const watch = (result: DeliveryOrderOutcome) => {
     const player = usePlayer.getState()
     player.seek(cursor)
@@ -55,13 +57,7 @@ function WhatIfContent({ opened }: { opened: OpenRun }) {
     >
       <header>
         <h2 className={presenting ? 'visually-hidden' : undefined}>What if the order changes?</h2>
-        <Button
-          className={styles.close}
-          weight="quiet"
-          aria-label="Close"
-          title="Close (Esc)"
-          onClick={useWhatIfStore.getState().close}
-        >
+        <Button className={styles.close} weight="quiet" aria-label="Close" title="Close (Esc)" onClick={closePanel}>
           <X size={18} aria-hidden="true" />
         </Button>
       </header>

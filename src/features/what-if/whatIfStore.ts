@@ -1,34 +1,38 @@
 import { create } from 'zustand'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
+import { closePanel, isPanelOpen, openPanel } from '../../store/panel.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
-import { useSession } from '../../store/session/session.ts'
+import type { FeatureCommand } from '../featureCommand.ts'
 
-interface WhatIfState {
-  /** Whether the "What if?" panel is open. */
-  readonly isOpen: boolean
-  /** The delivery order that the user is previewing. The figure and the timeline number its messages. */
-  readonly previewedOrder: readonly MessageId[]
-  open: () => void
-  close: () => void
-  previewOrder: (order: readonly MessageId[]) => void
-}
+/** The delivery order that the user is previewing. The figure and the timeline number its messages. */
+export const usePreviewedOrder = create<{ readonly order: readonly MessageId[] }>()(() => ({ order: [] }))
 
-const NONE: readonly MessageId[] = []
+export const previewDeliveryOrder = (order: readonly MessageId[]): void => usePreviewedOrder.setState({ order })
 
-export const useWhatIfStore = create<WhatIfState>()((set) => ({
-  isOpen: false,
-  previewedOrder: NONE,
-  open: () => set({ isOpen: true }),
-  close: () => set({ isOpen: false, previewedOrder: NONE }),
-  previewOrder: (order) => set({ previewedOrder: order }),
-}))
+/** Opens the "What if?" panel. It applies to one step, so it closes when the user moves to another step. */
+export const openWhatIfPanel = (): void => openPanel('Futures')
 
 /** Returns whether the messages in flight after the current step can be reordered. */
 export function isWhatIfAvailable({ frame }: Pick<OpenRun, 'frame'>): boolean {
   return frame.revealsFuture && frame.inFlight.filter(({ from, to }) => from !== to).length > 1
 }
 
-// The panel applies to one step, so close it when the user moves to another step or run.
-useSession.subscribe(({ opened }, { opened: before }) => {
-  if (opened?.cursor !== before?.cursor || opened?.recording !== before?.recording) useWhatIfStore.getState().close()
-})
+export const WHAT_IF_COMMANDS: readonly FeatureCommand[] = [
+  {
+    id: 'futures',
+    title: 'What if? Try every delivery order of the messages in flight',
+    group: 'actions',
+    keys: ['w'],
+    keywords: 'futures could happen arrive permute race',
+    run: () => (isPanelOpen('Futures') ? closePanel() : openWhatIfPanel()),
+    enabled: isWhatIfAvailable,
+  },
+  {
+    id: 'close-futures',
+    title: 'Close “What if?”',
+    group: 'actions',
+    keys: ['Escape'],
+    run: closePanel,
+    enabled: () => isPanelOpen('Futures'),
+  },
+]

@@ -1,10 +1,10 @@
 import { use } from 'react'
 import { formatSvgPoint } from '../../scene/graphics/geometry.ts'
-import { laneOfNode, type SpaceTimeLane } from '../../scene/timeline/spaceTimeLayout.ts'
-import type { StepAxis } from '../../scene/timeline/stepAxis.ts'
+import { laneOfNode } from '../../scene/timeline/spaceTimeLayout.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
 import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import type { SlotProps } from '../../ui/slots.tsx'
 import styles from './CausalChainOverlay.module.css'
 import { useWhyStore } from './whyStore.ts'
 
@@ -14,15 +14,7 @@ const LABEL_HEIGHT = 18
  * Draws the steps of the causal chain on their timeline lanes and connects them. Steps of a node without a lane are
  * drawn on the track.
  */
-export function CausalChainOverlay({
-  axis,
-  lanes,
-  trackY,
-}: {
-  axis: StepAxis
-  lanes: readonly SpaceTimeLane[]
-  trackY: number
-}) {
+export function CausalChainOverlay({ axis, layout: { lanes }, trackY }: SlotProps['TimelineOverlay']) {
   const recording = useSession((session) => session.opened?.recording)
   const source = use(LaneSourceContext)
   const links = useWhyStore((why) => why.links)

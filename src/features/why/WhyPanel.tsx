@@ -1,5 +1,6 @@
 import { ArrowLeft, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
+import { closePanel } from '../../store/panel.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -8,7 +9,7 @@ import { CausalChainList } from './CausalChainList.tsx'
 import { GlossaryTab } from './GlossaryTab.tsx'
 import { WhyValuesTab } from './ValuesTab.tsx'
 import styles from './WhyPanel.module.css'
-import { closeWhyPanel, selectWhyTab, showPreviousWhyQuestion, useWhyStore } from './whyStore.ts'
+import { selectWhyTab, showPreviousWhyQuestion, useWhyStore } from './whyStore.ts'
 
 const TABS = [
   ['causes', 'Causes'],
@@ -48,7 +49,7 @@ export function WhyPanel() {
             {title}
           </button>
         ))}
-        <Button weight="quiet" aria-label="Close" title="Close (Esc)" onClick={closeWhyPanel}>
+        <Button weight="quiet" aria-label="Close" title="Close (Esc)" onClick={closePanel}>
           <X size={18} aria-hidden="true" />
         </Button>
       </header>

@@ -1,11 +1,12 @@
 import { useMemo } from 'react'
 import { CauseAnalyzer } from '../../engine/causes/causeAnalyzer.ts'
+import { useOpenPanel } from '../../store/panel.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { mainSession, SessionStoreContext, useSession } from '../../store/session/session.ts'
 import { StaticNarration } from '../../ui/narration/Narration.tsx'
 import { describeDirectCause } from './directCause.ts'
 import styles from './WhyThisStep.module.css'
-import { toggleWhyPanel, useWhyStore } from './whyStore.ts'
+import { toggleWhyPanel } from './whyStore.ts'
 
 /** Shows the direct cause of the current step, with a button that opens the whole chain of causes. */
 export function WhyThisStep() {
@@ -43,7 +44,7 @@ function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opene
 }
 
 export function WhyButton({ label }: { label: string }) {
-  const isOpen = useWhyStore((why) => why.questions.length > 0)
+  const isOpen = useOpenPanel(({ id }) => id === 'Why')
   return (
     <button
       type="button"

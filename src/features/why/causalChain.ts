@@ -91,7 +91,7 @@ export function* traceCauses(run: CausalContext, target: AnyStep, attachment: Pa
       const writerAttachment = {
         parentStep: step.index,
         kind: 'state',
-        how: `Changed ${describeWrittenFields(run, writer, step)}`,
+        relation: `Changed ${describeWrittenFields(run, writer, step)}`,
         counterfactual: describeAlternative(
           run,
           step,

@@ -1,6 +1,5 @@
 import { use } from 'react'
 import type { Glossary } from '../../scene/glossary/terms.ts'
-import { isEmbedded } from '../../store/embedded.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
 import type { CausalLink } from './causalChain.ts'
@@ -18,7 +17,7 @@ export interface LabExplanations {
   }
 }
 
-/** Returns the current lab's explanations. They are empty in an embed and on pages without a lab. */
+/** Returns the current lab's explanations. */
 export function useLabExplanations(): LabExplanations {
-  return { glossary: {}, ...(isEmbedded ? undefined : use(LaneSourceContext)) }
+  return { glossary: {}, ...use(LaneSourceContext) }
 }

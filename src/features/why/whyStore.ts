@@ -1,10 +1,12 @@
 import { create } from 'zustand'
 import type { StatePath } from '../../engine/causes/readTracking.ts'
 import type { Address } from '../../engine/kernel/role.ts'
+import { isEmbedded } from '../../store/embedded.ts'
+import { closePanel, isPanelOpen, openPanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
-import { useWhatIfStore } from '../what-if/whatIfStore.ts'
+import type { FeatureCommand } from '../featureCommand.ts'
 import type { CausalLink } from './causalChain.ts'
 
 /** A question that the user asks about a step in the "Why?" panel. */
@@ -24,19 +26,14 @@ interface WhyState {
   readonly links: readonly CausalLink[]
 }
 
-const CLOSED: WhyState = { questions: [], links: [] }
-
-export const useWhyStore = create<WhyState>()(() => CLOSED)
-
-export const isWhyPanelOpen = (): boolean => useWhyStore.getState().questions.length > 0
-
-export const closeWhyPanel = (): void => useWhyStore.setState(CLOSED)
+export const useWhyStore = create<WhyState>()(() => ({ questions: [], links: [] }))
 
 /** Opens a question in the "Why?" panel. By default, it asks for the causes of the current step. */
 export function askWhy(question: Partial<WhyQuestion> = {}): void {
   const step = useSession.getState().opened?.cursor ?? 0
-  useWhatIfStore.getState().close()
-  useWhyStore.setState(({ questions }) => ({ questions: [...questions, { tab: 'causes', step, ...question }] }))
+  const earlier = isPanelOpen('Why') ? useWhyStore.getState().questions : []
+  useWhyStore.setState({ questions: [...earlier, { tab: 'causes', step, ...question }] })
+  openPanel('Why', repeatQuestionAt)
 }
 
 export const showPreviousWhyQuestion = (): void =>
@@ -48,7 +45,7 @@ export const selectWhyTab = (tab: WhyQuestion['tab']): void =>
   }))
 
 export const toggleWhyPanel = (): void =>
-  isWhyPanelOpen() ? closeWhyPanel() : askWhy({ word: useView.getState().followedWord })
+  isPanelOpen('Why') ? closePanel() : askWhy({ word: useView.getState().followedWord })
 
 let visitedStep: number | undefined
 
@@ -58,22 +55,29 @@ export function visitCausalStep(step: number): void {
   usePlayer.getState().seek(step)
 }
 
-// When the user moves to another step, ask the same question about that step.
-useSession.subscribe(({ opened }, { opened: before }) => {
+/** Asks the current question about the step that the user has moved to. */
+function repeatQuestionAt(step: number): void {
   const question = useWhyStore.getState().questions.at(-1)
-  if (question === undefined) return
-  if (opened === undefined || opened.recording !== before?.recording) return closeWhyPanel()
-  if (opened.cursor === before.cursor) return
-  if (opened.cursor !== visitedStep) useWhyStore.setState({ questions: [{ ...question, step: opened.cursor }] })
+  if (question && step !== visitedStep) useWhyStore.setState({ questions: [{ ...question, step }] })
   visitedStep = undefined
-})
+}
 
-// The "What if?" panel and the "Why?" panel both replace the sidebar, so only one can be open.
-useWhatIfStore.subscribe(({ isOpen }) => isOpen && closeWhyPanel())
-
-// Predict mode also replaces the sidebar, so starting it closes both panels.
-useView.subscribe(({ predicting }, before) => {
-  if (!predicting || before.predicting) return
-  closeWhyPanel()
-  useWhatIfStore.getState().close()
-})
+export const WHY_COMMANDS: readonly FeatureCommand[] = [
+  {
+    id: 'why',
+    title: 'Why? Show causes, effects and glossary',
+    group: 'view',
+    keys: ['y'],
+    keywords: 'terms explain',
+    run: toggleWhyPanel,
+    enabled: () => !isEmbedded,
+  },
+  {
+    id: 'close-why',
+    title: 'Close “Why?”',
+    group: 'actions',
+    keys: ['Escape'],
+    run: closePanel,
+    enabled: () => isPanelOpen('Why'),
+  },
+]

@@ -52,4 +52,4 @@ const askHop: QuestionGenerator = (step, trace) => {
   return draft && { ...draft, given: `The fingers of node ${step.node} point to nodes ${fingers.join(', ')}.` }
 }
 
-export const questionGenerators: readonly QuestionGenerator[] = [askPointer, askHop]
+export default [askPointer, askHop]

@@ -80,4 +80,4 @@ const askReducer: QuestionGenerator = (step, { recording, config }) => {
   }
 }
 
-export const questionGenerators: readonly QuestionGenerator[] = [askReducer]
+export default [askReducer]

@@ -49,4 +49,4 @@ const askWhichAgent: QuestionGenerator = (step, trace) => {
   }
 }
 
-export const questionGenerators: readonly QuestionGenerator[] = [askWhichFramework, askWhichAgent]
+export default [askWhichFramework, askWhichAgent]

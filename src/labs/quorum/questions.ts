@@ -66,4 +66,4 @@ const askStale: QuestionGenerator = (step, trace) => {
   }
 }
 
-export const questionGenerators: readonly QuestionGenerator[] = [askStale, askOverlap]
+export default [askStale, askOverlap]

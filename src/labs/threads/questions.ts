@@ -27,4 +27,4 @@ const askTurn: QuestionGenerator = (step, trace) => ({
   })),
 })
 
-export const questionGenerators: readonly QuestionGenerator[] = [askResult, askTurn]
+export default [askResult, askTurn]

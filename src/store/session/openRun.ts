@@ -32,3 +32,5 @@ export interface OpenRun extends SessionSnapshot {
 /** The name of the built-in scenario that is open, or that the open scenario was edited from. */
 export const builtInNameOf = ({ source, scenario }: SessionSnapshot): string | undefined =>
   source.builtIn ?? scenario.basedOn
+
+export const currentBranchScenario = ({ tree, branch }: OpenRun): Scenario => tree.branch(branch).scenario

@@ -102,7 +102,7 @@ export interface SessionState {
 }
 
 const frameOf = (recording: Recording<unknown>, cursor: number) =>
-  recording.frame(cursor, !useView.getState().predicting)
+  recording.frame(cursor, useView.getState().revealsFuture)
 
 /** Reports an error in the simulation, which indicates a bug in Clusterscope. The recorded steps stay on screen. */
 function showSimulationError(error: unknown): void {

@@ -10,10 +10,10 @@ import {
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
-import { validateChallengeMoves } from '../../features/challenge/allowedMoves.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 import { scenarioFormats } from '../../protocols/registry.ts'
 import { getCachedBuiltIn, scenariosWithGeneratedKeySteps } from '../loading/builtInScenarios.ts'
+import { validateChallengeMoves } from './allowedMoves.ts'
 import { BranchTree, branchedActions } from './branchTree.ts'
 import { producesSameRun, serializeRunParameters, withEditDescription } from './editDescription.ts'
 import type { OpenRun, ScenarioSource, SessionSnapshot } from './openRun.ts'

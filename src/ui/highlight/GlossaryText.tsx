@@ -1,9 +1,16 @@
-import { useLabExplanations } from '../../features/why/labExplanations.ts'
-import { splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
+import { use } from 'react'
+import { type Glossary, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
+import { isEmbedded } from '../../store/embedded.ts'
+import { LaneSourceContext } from '../narration/useNodeChipStyle.ts'
+
+/** Returns the current lab's glossary. It is empty in an embed and on pages without a lab. */
+export function useLabGlossary(): Glossary {
+  return { glossary: {}, ...(isEmbedded ? undefined : use(LaneSourceContext)) }.glossary
+}
 
 /** Renders a text and marks the lab's glossary terms in it, so that hovering shows their definitions. */
 export function GlossaryText({ text }: { text: string }) {
-  return splitAtGlossaryTerms(text, useLabExplanations().glossary).map((piece, i) =>
+  return splitAtGlossaryTerms(text, useLabGlossary()).map((piece, i) =>
     piece.term === undefined ? (
       piece.text
     ) : (

@@ -1,22 +1,19 @@
 import { type ReactNode, useEffect } from 'react'
-import { askWhyAboutMention } from '../../features/why/askWhyAbout.ts'
-import { useLabExplanations } from '../../features/why/labExplanations.ts'
-import { askWhy } from '../../features/why/whyStore.ts'
 import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
-import { resolveMention } from '../../scene/mention.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
-import { Button } from '../controls/Button.tsx'
 import { getViewportRect } from '../dom/cssZoom.ts'
+import { Slot } from '../slots.tsx'
+import { useLabGlossary } from './GlossaryText.tsx'
 import styles from './HoverHighlight.module.css'
 import { getElementMention, type HighlightElement, highlightRelated } from './highlightRelated.ts'
 import { useHoveredElement } from './useHoveredElement.ts'
 
 /**
- * Highlights the hovered item everywhere on the page, shows the definition of a glossary term, and offers the "Why?"
- * actions.
+ * Highlights the hovered item everywhere on the page, shows the definition of a glossary term, and offers actions
+ * on the item.
  */
 export function HoverHighlight({ opened }: { opened: OpenRun }) {
-  const { glossary } = useLabExplanations()
+  const glossary = useLabGlossary()
   const { mark, isHeld } = useHoveredElement(opened.frame.last ?? opened.recording)
   useEffect(() => {
     const page = mark?.closest('main')
@@ -33,21 +30,7 @@ export function HoverHighlight({ opened }: { opened: OpenRun }) {
           <b>{glossaryTermName(term)}</b> {glossary[term]}
         </p>
       )}
-      {mention && (
-        <Button onClick={() => askWhyAboutMention(mention, opened)}>
-          {mention.kind === 'node' ? 'Explain this node’s state' : 'Show causes'}
-        </Button>
-      )}
-      {mention && mention.kind !== 'node' && (
-        <Button
-          onClick={() =>
-            askWhy({ tab: 'effects', step: resolveMention(mention, opened.frame, opened.protocol).origin ?? 0 })
-          }
-        >
-          Show effects
-        </Button>
-      )}
-      {isHeld && !mention && <Button onClick={() => askWhy({ tab: 'terms' })}>Open the glossary</Button>}
+      {isHeld && <Slot name="HoverActions" opened={opened} mention={mention} />}
     </ExplanationCard>
   )
 }

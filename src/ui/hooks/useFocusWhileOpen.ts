@@ -5,7 +5,7 @@ import { type RefObject, useEffect } from 'react'
  *
  * @param opener selects the button that opens the panel. It gets the focus if that element was unmounted.
  */
-export function useFocusWhileOpen(panel: RefObject<HTMLElement | null>, opener = '[data-asks-futures]'): void {
+export function useFocusWhileOpen(panel: RefObject<HTMLElement | null>, opener: string): void {
   useEffect(() => {
     const before = document.activeElement
     panel.current?.focus({ preventScroll: true })

@@ -1,11 +1,10 @@
+import type { ReactNode } from 'react'
 import type { Property, PropertyVerdict } from '../../engine/checker/property.ts'
-import { FinalVerdictIcons } from '../../features/model-check/FinalVerdictIcons.tsx'
-import { ModelCheckButton } from '../../features/model-check/ModelCheckButton.tsx'
-import type { FinalVerdictChange } from '../../features/model-check/useFinalVerdictChanges.ts'
 import { formatInvariantStatus, type InvariantStatus } from '../../scene/invariantStatus.ts'
 import { nextPropertyChange, type PropertyStatusChange } from '../../scene/timeline/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
 import { usePlayer } from '../../store/player/player.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
 import { useStepNumberFormatter } from '../hooks/useStepNumberFormatter.ts'
@@ -18,31 +17,41 @@ const UNCHANGING = {
   pending: 'This invariant never holds during the run.',
 } as const satisfies Record<InvariantStatus, string>
 
+/** An invariant and its status at the cursor. */
+export interface InvariantRowModel {
+  readonly property: Property
+  readonly label: string
+  readonly verdict: PropertyVerdict
+  readonly status: InvariantStatus
+  readonly turns: readonly PropertyStatusChange[]
+  /** The pane that explains a violation. */
+  readonly pane: PaneId | undefined
+  /** Whether the invariant applies to this run. */
+  readonly isRelevant: boolean
+}
+
+interface Props extends InvariantRowModel {
+  readonly opened: OpenRun
+  /** Replaces the text of the status. */
+  readonly statusContent?: ReactNode
+  /** Buttons beside the row. */
+  readonly children?: ReactNode
+}
+
 /** One invariant with its status and definition. A click goes to the next step at which the status changes. */
 export function InvariantRow({
   property,
   label,
   verdict,
   status,
-  end,
   turns,
-  cursor,
-  revealsFuture,
   pane,
-}: {
-  property: Property
-  label: string
-  verdict: PropertyVerdict
-  status: InvariantStatus
-  end: FinalVerdictChange | undefined
-  turns: readonly PropertyStatusChange[]
-  cursor: number
-  revealsFuture: boolean
-  /** The pane that explains a violation. */
-  pane: PaneId | undefined
-}) {
+  opened,
+  statusContent,
+  children,
+}: Props) {
   const numberOf = useStepNumberFormatter()
-  const target = nextPropertyChange(turns, cursor)
+  const target = nextPropertyChange(turns, opened.cursor)
   const unchanging = verdict.isUndecided ? 'This invariant has nothing to check in this run.' : UNCHANGING[status]
   const hint = target === undefined ? unchanging : formatTurn(target, turns, numberOf(target.step))
   return (
@@ -51,7 +60,7 @@ export function InvariantRow({
         type="button"
         className={styles.row}
         aria-disabled={target === undefined}
-        title={revealsFuture ? hint : undefined}
+        title={opened.frame.revealsFuture ? hint : undefined}
         onClick={() => {
           if (target === undefined) return
           usePlayer.getState().seek(target.step)
@@ -64,13 +73,9 @@ export function InvariantRow({
       >
         <InvariantStatusIcon state={status} />
         <span className={styles.label}>{label}</span>
-        {end === undefined ? (
-          <b>{formatInvariantStatus(property, verdict, status)}</b>
-        ) : (
-          <FinalVerdictIcons end={end} />
-        )}
+        {statusContent ?? <b>{formatInvariantStatus(property, verdict, status)}</b>}
       </button>
-      <ModelCheckButton property={property} />
+      {children}
       <p className={styles.meaning}>{property.meaning}</p>
     </div>
   )

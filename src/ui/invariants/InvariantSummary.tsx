@@ -17,7 +17,7 @@ interface Row {
   readonly status: InvariantStatus
   readonly verdict: PropertyVerdict
   /** It holds at the end of the original run, but not with the user's changes to the code. */
-  readonly failsWithChangedCode: boolean
+  readonly failsWithChangedCode?: boolean
 }
 
 /** The count on the Invariants tab, and a warning on the other tabs while an invariant is violated. */

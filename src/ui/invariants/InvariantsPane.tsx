@@ -2,15 +2,12 @@ import { useMemo } from 'react'
 import type { PropertyVerdict } from '../../engine/checker/property.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
-import { FinalVerdictHeader } from '../../features/model-check/FinalVerdictIcons.tsx'
-import { ModelCheckPanel } from '../../features/model-check/ModelCheckPanel.tsx'
-import { useModelCheckStore } from '../../features/model-check/modelCheckStore.ts'
-import { useFinalVerdictChanges } from '../../features/model-check/useFinalVerdictChanges.ts'
 import { invariantStatus } from '../../scene/invariantStatus.ts'
 import { findPropertyChanges } from '../../scene/timeline/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
 import { useSession } from '../../store/session/session.ts'
-import { InvariantRow } from './InvariantRow.tsx'
+import { type InvariantListProps, useSlot } from '../slots.tsx'
+import { InvariantRow, type InvariantRowModel } from './InvariantRow.tsx'
 import { InvariantSummary } from './InvariantSummary.tsx'
 import styles from './InvariantsPane.module.css'
 
@@ -45,42 +42,32 @@ export function InvariantsPane({
         : suite.properties.map((property, i) => findPropertyChanges(recording, property, i)),
     [recording, length, suite],
   )
-  // While the user model-checks an invariant, the pane shows only that invariant and the result of the check.
-  const checkedProperty = useModelCheckStore((question) => question.target?.property)
-  const ends = useFinalVerdictChanges(opened)
+  const [List = PlainInvariantList] = useSlot('InvariantList')
   if (opened === undefined) return null
-  // Invariants that the user's changes to the code affect come first.
-  const rows = properties
-    .map((property, i) => {
-      const verdict = opened.frame.verdicts[i] as PropertyVerdict
-      const status = invariantStatus(property, verdict, opened.scenario.config)
-      const violation =
-        status === 'violated' ? formatViolation?.(property.name, opened.frame, verdict.where ?? []) : undefined
-      const end = checkedProperty === undefined ? ends?.[i] : undefined
-      return { property, verdict, status, end, label: violation ?? property.label, turns: turns[i] ?? [] }
-    })
-    .sort((a, b) => Number(b.end !== undefined) - Number(a.end !== undefined))
-  const relevant = rows.filter(({ property }) => !hidden?.includes(property.name))
-  const shown =
-    checkedProperty === undefined ? relevant : rows.filter(({ property }) => property.name === checkedProperty)
+  const rows = properties.map((property, i): InvariantRowModel => {
+    const verdict = opened.frame.verdicts[i] as PropertyVerdict
+    const status = invariantStatus(property, verdict, opened.scenario.config)
+    const violation =
+      status === 'violated' ? formatViolation?.(property.name, opened.frame, verdict.where ?? []) : undefined
+    const label = violation ?? property.label
+    const isRelevant = !hidden?.includes(property.name)
+    return { property, verdict, status, label, isRelevant, turns: turns[i] ?? [], pane: explainedBy[property.name] }
+  })
   return (
     <section className={styles.checks} aria-label="Invariants">
-      <InvariantSummary
-        rows={relevant.map((row) => ({ ...row, failsWithChangedCode: row.end?.changed.holds === false }))}
-      />
-      {checkedProperty === undefined && ends && (
-        <FinalVerdictHeader isSame={shown.every(({ end }) => end === undefined)} />
-      )}
-      {shown.map((row) => (
-        <InvariantRow
-          key={row.property.name}
-          {...row}
-          cursor={opened.cursor}
-          revealsFuture={opened.frame.revealsFuture}
-          pane={explainedBy[row.property.name]}
-        />
-      ))}
-      {checkedProperty !== undefined && <ModelCheckPanel />}
+      <List opened={opened} rows={rows} />
     </section>
+  )
+}
+
+function PlainInvariantList({ opened, rows }: InvariantListProps) {
+  const relevant = rows.filter(({ isRelevant }) => isRelevant)
+  return (
+    <>
+      <InvariantSummary rows={relevant} />
+      {relevant.map((row) => (
+        <InvariantRow key={row.property.name} {...row} opened={opened} />
+      ))}
+    </>
   )
 }

@@ -1,4 +1,3 @@
-import { useQuizControls } from '../../features/predict/quizControls.ts'
 import { frameCaption, openingCaption } from '../../scene/caption.ts'
 import { currentKeyStepClaim, finalKeyStepClaim } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -12,7 +11,7 @@ import { Narration } from './Narration.tsx'
  */
 export function StepNarration({ opened }: { opened: OpenRun }) {
   const said = useView((view) => view.narrationOverride)
-  const asked = useQuizControls((asking) => asking.sentence)
+  const asked = useView((view) => view.narrationPrompt)
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
   const heading = usePlayer((player) => player.targetKeyStep)
   // While the player advances to a key step, the sentences of the steps in between would change too fast to read.

@@ -1,10 +1,9 @@
-import { Split } from 'lucide-react'
 import { useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { isWhatIfAvailable, useWhatIfStore } from '../../features/what-if/whatIfStore.ts'
 import { byMessageImportance, visibleMessages } from '../../scene/visibleMessages.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
+import { Slot } from '../slots.tsx'
 import { MessageMenu } from '../stage/MessageMenu.tsx'
 import styles from './InFlightMessageList.module.css'
 
@@ -60,19 +59,7 @@ export function InFlightMessageList() {
           {isExpanded ? 'Show fewer' : `+${inFlight.length - shown}`}
         </button>
       )}
-      {isWhatIfAvailable(opened) && (
-        <button
-          type="button"
-          className={styles.futures}
-          data-asks-futures
-          aria-label="What if?"
-          title="What if these messages arrive in a different order? (W)"
-          onClick={useWhatIfStore.getState().open}
-        >
-          <Split size={16} aria-hidden="true" />
-          <span>What if?</span>
-        </button>
-      )}
+      <Slot name="InFlightAction" opened={opened} className={styles.futures} />
       {menu && <MessageMenu {...menu} onClose={() => setMenu(undefined)} />}
     </span>
   )

@@ -1,10 +1,10 @@
 import { type ReactNode, use } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
-import { askWhyAboutField } from '../../features/why/askWhyAbout.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../controls/Button.tsx'
 import type { MenuItem } from '../menus/ContextMenu.tsx'
 import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
+import { useSlot } from '../slots.tsx'
 import { StackLayerContext } from '../stage/stackLayerContext.ts'
 import { InFlightMessageList } from './InFlightMessageList.tsx'
 import styles from './NodeInspector.module.css'
@@ -111,9 +111,10 @@ export function InspectorField({
   wraps?: boolean
   children: ReactNode
 }) {
+  const [onFieldClick] = useSlot('onFieldClick')
   return (
     <>
-      {name === 'flying' ? (
+      {name === 'flying' || onFieldClick === undefined ? (
         <dt>{title}</dt>
       ) : (
         // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard has the values in the pane of "Why?"
@@ -121,7 +122,7 @@ export function InspectorField({
           className={styles.asks}
           title="Click to see why this field has this value"
           onClick={({ currentTarget }) =>
-            askWhyAboutField(currentTarget.closest<HTMLElement>('[data-inspected]')?.dataset.inspected, name)
+            onFieldClick(currentTarget.closest<HTMLElement>('[data-inspected]')?.dataset.inspected, name)
           }
         >
           {title}

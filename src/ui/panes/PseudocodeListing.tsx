@@ -2,12 +2,12 @@ import { memo, useEffect, useRef } from 'react'
 import type { Address, StepNote } from '../../engine/kernel/role.ts'
 import { runningLine, type Step } from '../../engine/record/step.ts'
 import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
-import { lineVariantText } from '../../features/model-check/codeMutations.ts'
-import { LineMutationMenu, useLineMutation } from '../../features/model-check/LineMutationMenu.tsx'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useElementSize } from '../hooks/useElementSize.ts'
 import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
+import { Slot } from '../slots.tsx'
+import { useLineMutation } from './lineVariant.ts'
 import styles from './PseudocodeListing.module.css'
 
 type ListedStep = Pick<Step<unknown>, 'node' | 'notes'>
@@ -99,10 +99,11 @@ const Line = memo(function Line({
   const skipped = notes.length === 0 && nodesHere === undefined
   const tone = running ? styles.running : skipped ? styles.skipped : ''
   const lineMutation = useLineMutation(line.id)
-  const text = lineMutation === undefined ? line.text : lineVariantText(lineMutation.bend, lineMutation.form, line.text)
-  const isDisabled = lineMutation?.form === 'out'
+  const { mutation, variant = 'own' } = lineMutation ?? {}
+  const text = typeof variant === 'string' ? line.text : (mutation?.instead?.[variant.as] ?? line.text)
+  const isDisabled = variant === 'out'
   const Text = isDisabled ? 's' : 'span'
-  const isChanged = lineMutation !== undefined && lineMutation.form !== 'own'
+  const isChanged = variant !== 'own'
   return (
     <div
       className={`${styles.place} ${tone} ${lineMutation ? styles.bendable : ''} ${isChanged ? styles.changed : ''}`}
@@ -125,7 +126,7 @@ const Line = memo(function Line({
           </span>
         )}
       </button>
-      {lineMutation && <LineMutationMenu {...lineMutation} text={line.text} />}
+      {lineMutation && <Slot name="ListingLineMenu" {...lineMutation} text={line.text} />}
     </div>
   )
 })

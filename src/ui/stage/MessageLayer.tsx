@@ -1,13 +1,12 @@
 import { type MouseEvent, useCallback, useLayoutEffect, useRef } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { ArrivalOrderBadge } from '../../features/what-if/ArrivalOrderBadge.tsx'
-import { useWhatIfStore } from '../../features/what-if/whatIfStore.ts'
 import { type BezierCurve, easeInOut } from '../../scene/graphics/geometry.ts'
 import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
 import { lossCrossPath } from '../../scene/timeline/spaceTimeLayout.ts'
 import type { MessageAppearance } from '../../scene/visibleMessages.ts'
 import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../../store/player/stepAnimation.ts'
 import { useView } from '../../store/view.ts'
+import { Slot } from '../slots.tsx'
 import styles from './MessageLayer.module.css'
 
 /** The view model of a message in flight, shared by all labs. */
@@ -126,7 +125,6 @@ function MessageCapsule({
   const capsule = useRef<SVGGElement>(null)
   const hovered = useView((view) => view.hoveredMessage === message.id || view.markedMessages.has(message.id))
   const hoverMessage = useView((view) => view.hoverMessage)
-  const update = useWhatIfStore(({ previewedOrder }) => previewedOrder.indexOf(message.id))
   const { curve, tone, small } = message
   // A message that was lost at its receiver has its cross at the receiver instead of in the label.
   const crossed = tone === 'lost' && !message.lostAtReceiver
@@ -181,7 +179,7 @@ function MessageCapsule({
           {label}
         </text>
       )}
-      {update >= 0 && <ArrivalOrderBadge x={-width / 2 - 8 * zoom} y={-height / 2} number={update + 1} zoom={zoom} />}
+      <Slot name="MessageBadge" message={message.id} x={-width / 2 - 8 * zoom} y={-height / 2} zoom={zoom} />
     </g>
   )
 }

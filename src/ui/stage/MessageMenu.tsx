@@ -1,10 +1,10 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { askWhy } from '../../features/why/whyStore.ts'
 import { startDrag } from '../../store/dragStore.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { ContextMenu } from '../menus/ContextMenu.tsx'
+import { useSlot } from '../slots.tsx'
 
 /** The time that the "Delay" item adds to a message's arrival. */
 const DELAY_ms = 100
@@ -26,6 +26,7 @@ export function MessageMenu({
 }) {
   const opened = useSession((session) => session.opened)
   const follow = useView((view) => view.followWord)
+  const featureItems = useSlot('messageMenuItems')
   const record = opened?.recording.message(message)
   if (opened === undefined || record === undefined) return null
   const isInFlight = opened.frame.inFlight.includes(record)
@@ -62,7 +63,7 @@ export function MessageMenu({
           disabled: !isInFlight,
           run: () => startDrag({ message }),
         },
-        { label: 'Why was it sent?', run: () => askWhy({ step: record.sentStep }) },
+        ...featureItems.flatMap((itemsOf) => itemsOf(record)),
       ]}
     />
   )

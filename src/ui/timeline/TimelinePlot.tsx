@@ -1,6 +1,4 @@
 import { useId, useMemo, useRef, useState } from 'react'
-import { OrderPreviewOverlay } from '../../features/what-if/OrderPreviewOverlay.tsx'
-import { CausalChainOverlay } from '../../features/why/CausalChainOverlay.tsx'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { findForkPoints } from '../../scene/timeline/forks.ts'
 import { layOutGanttBars } from '../../scene/timeline/gantt.ts'
@@ -19,6 +17,7 @@ import { SpoilerCover } from '../controls/SpoilerCover.tsx'
 import { useElementSize } from '../hooks/useElementSize.ts'
 import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
 import { COMPACT_MEDIA_QUERY, PHONE_MEDIA_QUERY, TOUCH_MEDIA_QUERY, useMediaQuery } from '../hooks/useMediaQuery.ts'
+import { Slot } from '../slots.tsx'
 import { DEFAULT_PLOT_SIZE, usePlacedMilestones } from './axisHooks.ts'
 import { DiagramTable } from './diagram/DiagramTable.tsx'
 import { DiagramTooltip, type DiagramTooltipAnchor } from './diagram/DiagramTooltip.tsx'
@@ -54,8 +53,7 @@ export function TimelinePlot({ opened, lab }: { opened: OpenRun; lab: LaneSource
 
   const [dragging, setDragging] = useState(false)
   const { axis, window, isPartial } = usePlotAxis(opened, width, dragging)
-  const predicting = !opened.frame.revealsFuture
-  const lastRevealedStep = predicting ? opened.cursor : length
+  const lastRevealedStep = opened.frame.revealsFuture ? length : opened.cursor
   const recorded = Math.min(lastRevealedStep, window.last)
   const lastOnAxis = Math.min(lastRevealedStep, axis.last)
   const numberOf = (step: number) => formatStepNumber(recording, step)
@@ -137,15 +135,14 @@ export function TimelinePlot({ opened, lab }: { opened: OpenRun; lab: LaneSource
             axis={axis}
             layout={layout}
             gantt={gantt}
-            touches={predicting ? touches.filter(({ step }) => step <= opened.cursor) : touches}
+            touches={touches.filter(({ step }) => step <= lastRevealedStep)}
             shown={shown}
             rows={rows}
             hover={hover}
             hint={hint}
           />
         )}
-        <CausalChainOverlay axis={axis} lanes={layout.lanes} trackY={rows.trackY} />
-        <OrderPreviewOverlay axis={axis} layout={layout} trackY={rows.trackY} />
+        <Slot name="TimelineOverlay" axis={axis} layout={layout} trackY={rows.trackY} />
       </Scrubber>
       {!phone && lastRevealedStep < length && (
         <SpoilerCover

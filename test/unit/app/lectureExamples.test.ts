@@ -27,7 +27,7 @@ function traceOf(name: string, ...actions) {
 
 async function questionAt(name: string, cursor: number) {
   const trace = traceOf(name)
-  const { questionGenerators } = await import(`../../../src/labs/${name.split('-')[0]}/questions.ts`)
+  const { default: questionGenerators } = await import(`../../../src/labs/${name.split('-')[0]}/questions.ts`)
   return { trace, question: generateQuestion(trace.recording.stopAfter(cursor), trace, questionGenerators) }
 }
 

@@ -4,10 +4,11 @@ import { planTryItEntry } from '../../../src/app/try-it/planTryItEntry.ts'
 import { TRY_IT_FEATURES } from '../../../src/app/try-it/tryItFeatures.ts'
 import { DeliveryOrderSearch } from '../../../src/engine/checker/whatIfOrders.ts'
 import { groupByOutcome } from '../../../src/features/what-if/outcomes.ts'
-import { isWhatIfAvailable, useWhatIfStore } from '../../../src/features/what-if/whatIfStore.ts'
+import { isWhatIfAvailable } from '../../../src/features/what-if/whatIfStore.ts'
 import type { Lab } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { useMenuRequest } from '../../../src/store/menuRequest.ts'
+import { isPanelOpen } from '../../../src/store/panel.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 import { opened } from './testLab.ts'
@@ -56,7 +57,7 @@ test('Try all delivery orders opens What if? at a step with several messages in 
   const { entries } = await entriesAtEnd('quorum-stale-read')
   entries.orders.start()
   expect(isWhatIfAvailable(opened())).toBe(true)
-  expect(useWhatIfStore.getState().isOpen).toBe(true)
+  expect(isPanelOpen('Futures')).toBe(true)
 })
 
 test('in the example of Try all delivery orders, the orders give different outcomes', async () => {

@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs'
 import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { PresenterBar } from '../../../src/app/run-page/PresenterBar.tsx'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import type { LaneSource } from '../../../src/scene/timeline/spaceTimeLayout.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { useView } from '../../../src/store/view.ts'
-import { PresenterBar } from '../../../src/ui/timeline/PresenterBar.tsx'
 import { Timeline } from '../../../src/ui/timeline/Timeline.tsx'
 import { describeStepEvent, formatInFlightCount } from '../../../src/ui/timeline/timelineText.ts'
 import { timeline } from '../locators/shell.ts'
@@ -165,9 +165,9 @@ describe('the markers on the track', () => {
 
   test('are hidden beyond the cursor while the user predicts', () => {
     render(<Timeline lab={lab} />)
-    act(() => useView.getState().predict(true))
+    act(() => useView.setState({ revealsFuture: false }))
     expect([markAt(7) !== null, markAt(11), markAt(16)]).toEqual([true, null, null])
-    act(() => useView.getState().predict(false))
+    act(() => useView.setState({ revealsFuture: true }))
   })
 })
 

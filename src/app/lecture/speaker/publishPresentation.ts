@@ -90,7 +90,7 @@ function findNextPath(run: OpenRun | undefined): string | undefined {
 }
 
 function getMirroredViewState(): MirroredViewState {
-  const { selected, presenting, predicting, posedQuestion, pane, narrationOverride, followedWord, layers } =
+  const { selected, presenting, revealsFuture, posedQuestion, pane, narrationOverride, followedWord, layers } =
     useView.getState()
-  return { selected, presenting, predicting, posedQuestion, pane, narrationOverride, followedWord, layers }
+  return { selected, presenting, revealsFuture, posedQuestion, pane, narrationOverride, followedWord, layers }
 }

@@ -6,7 +6,14 @@ type View = ReturnType<typeof useView.getState>
 /** The parts of the view state that a mirror copies from the presentation window. */
 export type MirroredViewState = Pick<
   View,
-  'selected' | 'presenting' | 'predicting' | 'posedQuestion' | 'pane' | 'narrationOverride' | 'followedWord' | 'layers'
+  | 'selected'
+  | 'presenting'
+  | 'revealsFuture'
+  | 'posedQuestion'
+  | 'pane'
+  | 'narrationOverride'
+  | 'followedWord'
+  | 'layers'
 >
 
 /**

@@ -128,7 +128,7 @@ const startsWith = (key: string, text: string) => key.toLowerCase().startsWith(t
 function SuggestedWords() {
   const word = useView((view) => view.followedWord)
   const follow = useView((view) => view.followWord)
-  const predicting = useView((view) => view.predicting)
+  const revealsFuture = useView((view) => view.revealsFuture)
   const words = useOutputWords()
   const [all, setAll] = useState(false)
   if (words.length === 0) return null
@@ -143,7 +143,7 @@ function SuggestedWords() {
       <div className={styles.words}>
         {shown.map(([key, count]) => (
           <button key={key} type="button" aria-pressed={key === word} onClick={() => follow(key)}>
-            <span>{key}</span> {!predicting && <b>{count}</b>}
+            <span>{key}</span> {revealsFuture && <b>{count}</b>}
           </button>
         ))}
         {more > 0 &&

@@ -31,10 +31,10 @@ const NO_EVENTS: readonly WordEvent[] = []
 export function useWordEvents(): readonly WordEvent[] {
   const opened = useSession((session) => session.opened)
   const word = useView((view) => view.followedWord)
-  const predicting = useView((view) => view.predicting)
+  const revealsFuture = useView((view) => view.revealsFuture)
   const { recording, length = 0, cursor = 0, tree, branch = 0 } = opened ?? {}
   const config = tree?.branch(branch).scenario.config as MapReduceConfig | undefined
-  const end = predicting ? cursor : length
+  const end = revealsFuture ? length : cursor
   return useMemo(() => {
     if (recording === undefined || word === undefined || config === undefined) return NO_EVENTS
     return findWordEvents(recording, length, word, mapReduceSettingsOf(config).shape).filter(({ step }) => step <= end)

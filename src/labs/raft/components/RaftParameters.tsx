@@ -1,6 +1,6 @@
-import { currentBranchScenario } from '../../../features/model-check/codeMutations.ts'
 import { MAX_RAFT_SERVERS, type RaftConfig } from '../../../protocols/raft/config.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
+import { currentBranchScenario } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'

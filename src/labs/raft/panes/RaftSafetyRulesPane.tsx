@@ -1,7 +1,9 @@
-import { currentBranchScenario, getLineVariant, setLineVariant } from '../../../features/model-check/codeMutations.ts'
+import { setLineVariant } from '../../../features/model-check/codeMutations.ts'
 import { useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
+import { currentBranchScenario } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { getLineVariant } from '../../../ui/panes/lineVariant.ts'
 import styles from './panes.module.css'
 
 const RULES = [

@@ -1,7 +1,7 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import { callSegment, changeSegment, errorSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import { validateChallengeMoves } from '../../../features/challenge/allowedMoves.ts'
+import { validateChallengeMoves } from '../../../store/session/allowedMoves.ts'
 import type { OpenRun } from '../../../store/session/openRun.ts'
 import type { DropPreview } from './dragBehavior.ts'
 

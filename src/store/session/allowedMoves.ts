@@ -1,7 +1,7 @@
 import type { AllowedMove, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
-import type { BranchId, BranchTree } from '../../store/session/branchTree.ts'
-import type { SessionSnapshot } from '../../store/session/openRun.ts'
+import type { BranchId, BranchTree } from './branchTree.ts'
+import type { SessionSnapshot } from './openRun.ts'
 
 /** Returns the actions that the user added to the original scenario to reach a branch. */
 export function userActionsInBranch(tree: BranchTree, branch: BranchId): readonly ScenarioAction[] {

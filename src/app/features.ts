@@ -1,0 +1,15 @@
+import { challengeFeature } from '../features/challenge/challengeFeature.ts'
+import { modelCheckFeature } from '../features/model-check/modelCheckFeature.tsx'
+import { predictFeature } from '../features/predict/predictFeature.tsx'
+import { whatIfFeature } from '../features/what-if/whatIfFeature.tsx'
+import { whyFeature } from '../features/why/whyFeature.tsx'
+import type { Feature } from '../ui/slots.tsx'
+
+/** The features of the run page. This list is loaded with that page, so it is not part of the first load. */
+export const FEATURES: readonly Feature[] = [
+  predictFeature,
+  whyFeature,
+  whatIfFeature,
+  modelCheckFeature,
+  challengeFeature,
+]

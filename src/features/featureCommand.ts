@@ -1,0 +1,15 @@
+import type { OpenRun } from '../store/session/openRun.ts'
+
+/**
+ * A feature's keyboard shortcut, available only while a run is on screen. Commands are part of the first load, so they
+ * are declared in the feature's store and not in its `Feature`.
+ */
+export interface FeatureCommand {
+  readonly id: string
+  readonly title: string
+  readonly group: 'steps' | 'actions' | 'view'
+  readonly keys: readonly string[]
+  readonly keywords?: string
+  run(): void
+  enabled?(opened: OpenRun): boolean
+}

@@ -1,0 +1,60 @@
+import { use, useEffect, useState } from 'react'
+import type { LaneSource } from '../../scene/timeline/spaceTimeLayout.ts'
+import { getVisibleRun } from '../../store/activeLayer.ts'
+import { useOpenPanel } from '../../store/panel.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import type { Feature, SlotProps } from '../../ui/slots.tsx'
+import type { PredictView } from './PredictView.tsx'
+import type { LabQuestions, QuestionGenerator } from './question.ts'
+
+/** Predict mode: hides the future of the run and asks the user what the next step does. */
+export const predictFeature: Feature = {
+  PageOverlay: (props) => !props.opened.frame.revealsFuture && <LazyPredictView {...props} />,
+}
+
+/**
+ * Loads Predict mode on demand. React.lazy is not used because it caches a failed load, so pressing Q again would not
+ * retry.
+ */
+function LazyPredictView(props: SlotProps['PageOverlay']) {
+  const loadQuestions = (use(LaneSourceContext) as (LaneSource & LabQuestions) | undefined)?.loadQuestions
+  const isCovered = useOpenPanel(({ id }) => id !== undefined)
+  const [loaded, setLoaded] = useState<
+    { View: typeof PredictView; generators: readonly QuestionGenerator[] } | 'failed'
+  >()
+  useEffect(() => {
+    Promise.all([import('./PredictView.tsx'), loadQuestions?.()]).then(
+      ([module, labQuestions]) => setLoaded({ View: module.PredictView, generators: labQuestions?.default ?? [] }),
+      () => setLoaded('failed'),
+    )
+  }, [loadQuestions])
+  useEffect(watchPosedQuestion, [])
+  if (isCovered) return null
+  if (typeof loaded === 'object') return <loaded.View {...props} questionGenerators={loaded.generators} />
+  return (
+    <div className={props.sidebarClass}>
+      {loaded && <p role="alert">Could not load the questions. Check your connection, then reload the page.</p>}
+    </div>
+  )
+}
+
+/**
+ * Keeps a question open until the user moves to another step, even while a panel covers it. Returns a cleanup function
+ * that also withdraws the question.
+ */
+function watchPosedQuestion(): () => void {
+  const withdraw = () => useView.setState({ posedQuestion: undefined })
+  const unsubscribe = useSession.subscribe(({ opened }, { opened: before }) => {
+    const { posedQuestion } = useView.getState()
+    const isSameRun = opened?.recording === before?.recording
+    if (posedQuestion === undefined || (isSameRun && opened?.cursor === before?.cursor)) return
+    const questionStep = posedQuestion.guess === undefined ? getVisibleRun()?.frame.next?.index : opened?.cursor
+    if (!isSameRun || questionStep !== posedQuestion.step) withdraw()
+  })
+  return () => {
+    unsubscribe()
+    withdraw()
+  }
+}

@@ -1,0 +1,29 @@
+import { create } from 'zustand'
+import type { PaneId } from './paneId.ts'
+import { useSession } from './session/session.ts'
+
+/** The panel that replaces the whole sidebar, such as "Why?". At most one panel is open. */
+export const useOpenPanel = create<{ readonly id: PaneId | undefined }>()(() => ({ id: undefined }))
+
+let unsubscribe: (() => void) | undefined
+
+export const isPanelOpen = (id: PaneId): boolean => useOpenPanel.getState().id === id
+
+export function closePanel(): void {
+  unsubscribe?.()
+  useOpenPanel.setState({ id: undefined })
+}
+
+/**
+ * Opens a panel in place of any other. A panel belongs to one run, so it closes when another run or branch opens.
+ *
+ * @param onStepChange called when the user moves to another step. By default, the panel closes.
+ */
+export function openPanel(id: PaneId, onStepChange: (cursor: number) => void = closePanel): void {
+  unsubscribe?.()
+  unsubscribe = useSession.subscribe(({ opened }, { opened: before }) => {
+    if (opened === undefined || opened.recording !== before?.recording) closePanel()
+    else if (opened.cursor !== before.cursor) onStepChange(opened.cursor)
+  })
+  useOpenPanel.setState({ id })
+}

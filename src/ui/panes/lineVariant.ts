@@ -1,0 +1,23 @@
+import { type CodeMutation, codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { currentBranchScenario } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+/** The state of a pseudocode line: original (`own`), disabled (`out`), or replaced by a named alternative. */
+export type LineVariant = 'own' | 'out' | { readonly as: string }
+
+export function getLineVariant(scenario: Pick<Scenario, 'without' | 'instead'>, line: string): LineVariant {
+  const code = codeVariantOf(scenario)
+  const variant = code.formOf(line)
+  if (!code.has(line)) return 'out'
+  return variant === undefined ? 'own' : { as: variant }
+}
+
+/**
+ * Returns the possible mutations of a pseudocode line and its current variant, or undefined if the line cannot be
+ * changed.
+ */
+export function useLineMutation(line: string): { mutation: CodeMutation; variant: LineVariant } | undefined {
+  const mutation = useSession(({ opened }) => opened?.protocol.format.mutations?.find((item) => item.line === line))
+  const scenario = useSession(({ opened }) => opened && currentBranchScenario(opened))
+  return mutation && scenario && { mutation, variant: getLineVariant(scenario, line) }
+}

@@ -1,0 +1,68 @@
+import { type ComponentType, createContext, type RefObject, use } from 'react'
+import type { MessageId } from '../engine/kernel/instruction.ts'
+import type { MessageRecord } from '../engine/record/step.ts'
+import type { CodeMutation } from '../engine/scenario/codeMutations.ts'
+import type { Mention } from '../scene/mention.ts'
+import type { SpaceTimeLayout } from '../scene/timeline/spaceTimeLayout.ts'
+import type { StepAxis } from '../scene/timeline/stepAxis.ts'
+import type { OpenRun } from '../store/session/openRun.ts'
+import type { InvariantRowModel } from './invariants/InvariantRow.tsx'
+import type { MenuItem } from './menus/ContextMenu.tsx'
+import type { LineVariant } from './panes/lineVariant.ts'
+import type { SidebarPane } from './panes/sidebarPane.ts'
+
+/** The places where a feature can add a component, with the props that the component receives. */
+export interface SlotProps {
+  /** Covers parts of the run page. While the future is hidden, it may take the sidebar's place with `sidebarClass`. */
+  PageOverlay: { opened: OpenRun; figure: RefObject<HTMLElement | null>; sidebarClass: string | undefined }
+  /** Beside the topic line, above the narration. */
+  NarrationAction: object
+  /** Below the panes of the sidebar's Step tab. */
+  SidebarFooter: object
+  /** SVG on top of the timeline. `trackY` is the y coordinate for a node that has no lane. */
+  TimelineOverlay: { axis: StepAxis; layout: SpaceTimeLayout; trackY: number }
+  /** SVG that moves with a message in the figure. `x` and `y` are relative to the message's center. */
+  MessageBadge: { message: MessageId; x: number; y: number; zoom: number }
+  /** After the list of messages in flight. */
+  InFlightAction: { opened: OpenRun; className: string | undefined }
+  /** In the card of a hovered item. Without a `mention`, the item is a glossary term. */
+  HoverActions: { opened: OpenRun; mention: Mention | undefined }
+  /** After a line of pseudocode that has mutations. `text` is the original line. */
+  ListingLineMenu: { mutation: CodeMutation; variant: LineVariant; text: string }
+}
+
+export type InvariantListProps = { opened: OpenRun; rows: readonly InvariantRowModel[] }
+
+type SlotComponents = { readonly [Name in keyof SlotProps]?: ComponentType<SlotProps[Name]> }
+
+/**
+ * The parts that a feature adds to the run page. Shared components never import a feature: they render slots, and
+ * `app/features.ts` lists the features that fill them.
+ */
+export interface Feature extends SlotComponents {
+  /** Replaces the whole sidebar after `openPanel` is called with its id. */
+  readonly panel?: SidebarPane
+  /** Appears in the sidebar of every lab, before the lab's own panes. */
+  readonly pane?: SidebarPane
+  /** Replaces the plain list in the Invariants pane. */
+  readonly InvariantList?: ComponentType<InvariantListProps>
+  /** Returns the last items of a message's menu. */
+  readonly messageMenuItems?: (message: MessageRecord) => readonly MenuItem[]
+  /** Called when the user clicks the name of a field in the node inspector. */
+  readonly onFieldClick?: (address: string | undefined, field: string) => void
+}
+
+/** Only the run page provides features. Slots stay empty in embeds and comparisons. */
+export const FeaturesContext = createContext<readonly Feature[]>([])
+
+/** Returns the features' contributions to a slot, in the order of the feature list. */
+export function useSlot<Name extends keyof Feature>(name: Name): NonNullable<Feature[Name]>[] {
+  return use(FeaturesContext).flatMap((feature) => (feature[name] ? [feature[name]] : []))
+}
+
+type SlotRequest = { [Name in keyof SlotProps]: { name: Name } & SlotProps[Name] }[keyof SlotProps]
+
+/** Renders the components that features add to a slot. */
+export function Slot({ name, ...props }: SlotRequest) {
+  return (useSlot(name) as ComponentType<object>[]).map((Content, i) => <Content key={i} {...props} />)
+}
