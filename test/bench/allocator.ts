@@ -33,7 +33,7 @@ function cluster(
 /** Runs one allocation round as the master does. Returns how many agents each framework received. */
 function allocateWithSorter({ parts, claims, total }: ReturnType<typeof cluster>): Map<string, number> {
   const sorter = new AllocationSorter(ALLOCATION_MODULES.drf, claims, () => 1, total)
-  const round = { sorter, agents: parts, free: total, quotas: {}, refuses: () => undefined }
+  const round = { sorter, agents: parts, free: total, quotas: {}, skipReason: () => undefined }
   return new Map(runAllocationRound(round).map(({ framework, parts }) => [framework, parts.length]))
 }
 

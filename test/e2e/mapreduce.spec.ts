@@ -110,10 +110,10 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
   const pane = job.wordPane(page)
   const stage = (kind: string) => pane.locator(`[data-stage="${kind}"]`)
   const expectStage = (word: string, kind: string) => {
-    const { count, words, places } = summarizeWordByPhase(word, trailOfWord(word), shape).find(
+    const { count, label, detail } = summarizeWordByPhase(word, trailOfWord(word), shape).find(
       (item) => item.kind === kind,
     )
-    return expect(stage(kind)).toHaveText(`${count}${words}${places}`)
+    return expect(stage(kind)).toHaveText(`${count}${label}${detail}`)
   }
   await open(page, `${WORD_COUNT}/30`)
   await job.split(page, 0).locator('[data-key="rose"]').first().click()

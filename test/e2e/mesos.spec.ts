@@ -375,7 +375,7 @@ test('a user builds a new cluster on the page by adding an agent, a framework an
 })
 
 test('hundreds of agents are drawn as squares, and clicking one shows its tasks', async ({ page }) => {
-  const allocated = Array(200).fill({ standing: 'member', held: [{ framework: 'Hadoop', share: 1 }] })
+  const allocated = Array(200).fill({ status: 'member', held: [{ framework: 'Hadoop', share: 1 }] })
   await open(page, '#/mesos/mesos-200-agents/2604')
   await expect(page.getByText(describeAgentMap(allocated))).toBeVisible()
   // This step involves S151, which is outlined. S150 is to its left.

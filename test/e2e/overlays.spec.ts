@@ -58,10 +58,8 @@ test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {
     await page.keyboard.press('End')
     const put = { do: 'put', from, key: 22, value: 'V22', at_step: 14 }
     const { recording, lastStep } = (await modelOf('overlays-tapestry-lookup')).withActions(put)
-    const { hops: stations, errand } = buildOverlayViewModel(recording.frame(lastStep)).request
-    await expect(page.locator('[data-station="23"]')).toContainText(
-      getPrefixRoutingReason(stations.at(-1), errand).label,
-    )
+    const { hops, task } = buildOverlayViewModel(recording.frame(lastStep)).request
+    await expect(page.locator('[data-station="23"]')).toContainText(getPrefixRoutingReason(hops.at(-1), task).label)
     await expect(page.locator('[data-node]:has([data-badge="pointer"])')).toHaveText(['23', '29'])
   })
 

@@ -204,7 +204,7 @@ export function engineLaws<S, M, T, C>(
     }),
 
     law(`${lab}: nothing in a message, a timer or an answer is a part of a state`, runs, scenarios, (scenario) => {
-      const frozen = { ...protocol, behaviour: (one: Scenario) => withFrozenValues(protocol.behavior(one)) }
+      const frozen = { ...protocol, behavior: (one: Scenario) => withFrozenValues(protocol.behavior(one)) }
       demandEqual(simulate(frozen, scenario), simulate(protocol, scenario), 'runs with and without frozen messages')
     }),
   ]

@@ -87,7 +87,7 @@ describe.each([
             event: undefined,
             branches: tree.origins,
             branch,
-            isOld: tree.origins.length === 0 && source.builtIn !== undefined,
+            usesV1Numbering: tree.origins.length === 0 && source.builtIn !== undefined,
           },
         })
       }),

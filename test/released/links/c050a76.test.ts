@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { eventHashOfStep, findStepByEventHash } from '../../../src/store/eventMark.ts'
-import { parseLink } from '../../../src/store/link.ts'
+import { eventHashOfStep, findStepByEventHash } from '../../../src/store/url/eventHash.ts'
+import { parseLink } from '../../../src/store/url/link.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 // Links that the page wrote at release c050a76. Never edit the list. links.spec.ts opens those without an event mark.

@@ -5,7 +5,7 @@ import { recorded } from '../../support/scenarios.ts'
 /** Records a run in which node A sends the message that `build` makes from its state. */
 function recordSending(build) {
   const role = { onMessage() {}, onTimer() {}, onCommand: (state, _, ctx) => ctx.send('B', build(state)) }
-  const protocol = { ...relay, behaviour: (scenario) => ({ ...relay.behavior(scenario), role: () => role }) }
+  const protocol = { ...relay, behavior: (scenario) => ({ ...relay.behavior(scenario), role: () => role }) }
   return recorded(protocol, relayScenario([{ do: 'say', node: 'A' }]))
 }
 

@@ -91,7 +91,7 @@ describe('violations', () => {
   /** Returns the lab's protocol with an injected bug: `corrupt` runs after every message handler. */
   function withFault(lab, corrupt) {
     const protocol = getLoadedProtocol(lab)
-    const behaviour = (scenario) => {
+    const behavior = (scenario) => {
       const correct = protocol.behavior(scenario)
       const role = (address) => ({
         ...correct.role(address),
@@ -102,7 +102,7 @@ describe('violations', () => {
       })
       return { ...correct, role }
     }
-    return { ...protocol, behaviour }
+    return { ...protocol, behavior }
   }
 
   test('a Kademlia contact in the wrong bucket is found', () => {

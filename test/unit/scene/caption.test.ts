@@ -42,9 +42,9 @@ describe('while the user is predicting the next step', () => {
   })
 
   test('the frame does not reveal the next step', () => {
-    expect(frameFocus(recording.frame(10, true))).toMatchObject({ coming: { index: 11 }, changes: [] })
+    expect(frameFocus(recording.frame(10, true))).toMatchObject({ nextArrival: { index: 11 }, changes: [] })
     expect(frameFocus(recording.frame(10, false))).toMatchObject({
-      coming: undefined,
+      nextArrival: undefined,
       changes: [],
     })
   })

@@ -88,8 +88,8 @@ describe('the layout of intervals', () => {
   test('labels that do not fit side by side are placed in separate rows, within the available width', () => {
     const { width, marks } = layOutIntervals([interval(1, 'a', 1, 5, 200), interval(2, 'a', 6, 9, 200)], ['a'], SIZE)
     expect(width).toBe(SIZE.available)
-    expect(marks.get(1)).toMatchObject({ x1: 10, words: 10, y: 0 })
-    expect(marks.get(2)).toMatchObject({ x2: 290, words: 100, y: 40 })
+    expect(marks.get(1)).toMatchObject({ x1: 10, labelX: 10, y: 0 })
+    expect(marks.get(2)).toMatchObject({ x2: 290, labelX: 100, y: 40 })
   })
 
   test('a step between two endpoints is placed between them, and a step outside all intervals is at the edge', () => {

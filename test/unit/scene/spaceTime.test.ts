@@ -115,7 +115,7 @@ describe('collapsing lanes', () => {
   })
 
   test('keeps the same lanes throughout if only a few nodes have relevant events', () => {
-    const space = { lanes: 3, hideIdle: false, telling: new Set([44, 58]) }
+    const space = { lanes: 3, hideIdle: false, nodesWithContent: new Set([44, 58]) }
     const first = foldLanes(undefined, LANES, join, window, 0, space)
     expect(first.addresses).toEqual(expect.arrayContaining([44, 58]))
     for (let cursor = 1; cursor <= join.length; cursor++)

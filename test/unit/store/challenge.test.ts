@@ -45,15 +45,15 @@ test('each branch is an attempt, which is evaluated at the end of its run', () =
   session().act({ do: 'drop', message: 6 })
   expect(listChallengeAttempts(opened())).toMatchObject([
     { branch: 1, met: false, isOver: true },
-    { branch: 2, met: true, isOver: true, isShown: false },
+    { branch: 2, met: true, isOver: true, isSampleSolution: false },
   ])
-  expect(evaluateChallengeAttempt(opened(), 0)).toMatchObject({ met: false, isOver: false, deeds: [] })
+  expect(evaluateChallengeAttempt(opened(), 0)).toMatchObject({ met: false, isOver: false, moves: [] })
 })
 
 test('a solution is shown as a branch that can be undone', () => {
   session().addBranch({ parent: 0, action: scenario.solution?.[0] as ScenarioAction })
   expect(opened()).toMatchObject({ branch: 1, cursor: 6 })
-  expect(listChallengeAttempts(opened())).toMatchObject([{ met: true, isShown: true }])
+  expect(listChallengeAttempts(opened())).toMatchObject([{ met: true, isSampleSolution: true }])
   session().undo()
   expect(opened().tree.branches).toHaveLength(1)
 })
@@ -68,7 +68,7 @@ test('for a sequence of moves, only the last branch counts as an attempt', async
   session().act({ do: 'drop', message: 9 })
   expect(listChallengeAttempts(opened())).toMatchObject([{ isOver: false }])
   session().act({ do: 'drop', message: 10 })
-  expect(listChallengeAttempts(opened())).toMatchObject([{ met: true, isOver: true, deeds: [{}, {}] }])
+  expect(listChallengeAttempts(opened())).toMatchObject([{ met: true, isOver: true, moves: [{}, {}] }])
 })
 
 test('the allowed moves are described in a phrase', () => {

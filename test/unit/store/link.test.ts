@@ -62,7 +62,7 @@ describe('a link to a built-in scenario', () => {
     ['/chord/chord-join-50', 'chord', { kind: 'builtIn', name: 'chord-join-50' }, 0],
     ['/chord/chord-join-50/12', 'chord', { kind: 'builtIn', name: 'chord-join-50' }, 12],
   ])('%j is parsed', (path, lab, scenario, cursor) => {
-    const link = { lab, scenario, cursor, event: undefined, branches: [], branch: 0, isOld: true }
+    const link = { lab, scenario, cursor, event: undefined, branches: [], branch: 0, usesV1Numbering: true }
     expect(parseLink(path === '' ? '/' : path)).toEqual({ ok: true, link })
   })
 
@@ -97,7 +97,7 @@ describe('a link that contains its scenario', () => {
         event: undefined,
         branches: origins,
         branch: 2,
-        isOld: false,
+        usesV1Numbering: false,
       },
     })
   })

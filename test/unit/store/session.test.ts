@@ -215,14 +215,14 @@ test('editing a scenario keeps the contents of its files', async () => {
 test('a ring that is too large for the page is rejected before it is built, and the open run stays', async () => {
   await session().open(scenario, own)
   const huge = chordScenario([], { config: { bits: 32, nodes: { count: 400_000, placement: 'hash' } } })
-  const population = vi.spyOn(chordProtocol, 'population')
-  onTestFinished(() => population.mockRestore())
+  const initialNodes = vi.spyOn(chordProtocol, 'initialNodes')
+  onTestFinished(() => initialNodes.mockRestore())
   const opening = session().open(huge, own)
   await expect(opening).rejects.toThrow(/400,000.*100,000/)
   await expect(opening).rejects.toThrowErrorMatchingInlineSnapshot(
     `[RangeError: The scenario has 400,000 nodes, but the page can show at most 100,000. Run it with the command-line tool instead.]`,
   )
-  expect(population).not.toHaveBeenCalled()
+  expect(initialNodes).not.toHaveBeenCalled()
   expect(opened().scenario).toBe(scenario)
 })
 

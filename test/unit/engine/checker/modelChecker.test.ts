@@ -14,7 +14,7 @@ function afterActions(actions, { nodes, protocol = relay, ...more } = {}) {
 }
 const word = (to, text = to, hops = 0) => ({ do: 'say', node: 'A', to, word: text, hops, at_ms: 0 })
 /** A protocol whose property always holds, so the search visits every state. */
-const alwaysHolds = { ...relay, suite: { ...relay.suite, judge: () => ({ holds: true }) } }
+const alwaysHolds = { ...relay, suite: { ...relay.suite, checkProperty: () => ({ holds: true }) } }
 const search = (question) => new ModelChecker(question).search()
 
 describe('known state counts', () => {
@@ -64,7 +64,7 @@ describe('counterexamples replay on the engine', () => {
       suite: {
         ...relay.suite,
         properties,
-        judge: (world) => ({ holds: world.state('B').heard.length < 2 }),
+        checkProperty: (world) => ({ holds: world.state('B').heard.length < 2 }),
       },
     }
     const found = checkAndReplay(afterActions([word('B', 'hello', 2)], { protocol }))
@@ -77,7 +77,7 @@ describe('counterexamples replay on the engine', () => {
     const hasTimedOut = ({ operations }) => operations.some(({ result }) => result === 'timeout')
     const protocol = {
       ...relay,
-      suite: { ...relay.suite, properties, judge: (world) => ({ holds: !hasTimedOut(world) }) },
+      suite: { ...relay.suite, properties, checkProperty: (world) => ({ holds: !hasTimedOut(world) }) },
     }
     const question = afterActions([{ do: 'ask', node: 'A', to: 'B', at_ms: 0 }], { protocol })
     expect(runModelCheck(question).outcome).toBe('holds')

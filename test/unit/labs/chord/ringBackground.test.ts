@@ -117,12 +117,12 @@ test('the start of a finger is drawn differently from a key', () => {
     const scene = computeRingViewport(ground(step), layout, { k: 1, x: 0, y: 0 }, stage, false)
     return layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS, scene).keys
   }
-  expect(keysAt(15)).toMatchObject([{ key: 16, sought: true, bare: true }])
+  expect(keysAt(15)).toMatchObject([{ key: 16, isLookupTarget: true, isIdentifierOnly: true }])
   const lookup = recordingOf('chord-lookup-42')
   const frame = lookup.recording.frame(1)
   const scene = computeRingViewport(lookup.ground(1), lookup.layout, { k: 1, x: 0, y: 0 }, stage, false)
   const { keys } = layOutChordRing(frame, frameFocus(frame), lookup.layout, undefined, LAYERS, scene)
-  expect(keys).toMatchObject([{ key: 42, sought: true, bare: false }])
+  expect(keys).toMatchObject([{ key: 42, isLookupTarget: true, isIdentifierOnly: false }])
 })
 
 describe('the figure shows the subject of a claim', () => {

@@ -141,7 +141,9 @@ describe('a published value', () => {
   const at = (values: object) => findPublishedValues(coinExperiment, { ...COIN_VALUES, ...values }, 'mean')
 
   test('is shown beside a metric if a reference curve has a point at that parameter value', () => {
-    expect(at({ tosses: 4 })).toEqual([{ value: 2.5, name: 'heads', source: 'Bernoulli 1713, part IV', differs: [] }])
+    expect(at({ tosses: 4 })).toEqual([
+      { value: 2.5, name: 'heads', source: 'Bernoulli 1713, part IV', differingParameters: [] },
+    ])
     expect([at({ tosses: 5 }), findPublishedValues(coinExperiment, COIN_VALUES, 'variance')]).toEqual([[], []])
   })
 

@@ -25,7 +25,7 @@ const jobs = vi.hoisted(
   () => [] as { job: ExperimentJob; report: (report: ExperimentJobReport) => void; ended: boolean }[],
 )
 vi.mock('../../../../src/labs/startExperimentWorker.ts', () => ({
-  startInWorker: (job: ExperimentJob, report: (report: ExperimentJobReport) => void) => {
+  startExperimentWorker: (job: ExperimentJob, report: (report: ExperimentJobReport) => void) => {
     const started = { job, report, ended: false }
     jobs.push(started)
     return () => {

@@ -269,9 +269,9 @@ describe('the layout of HDFS', () => {
     expect(blocksOf(64 * 12)?.blocks[0]).toMatchObject({ label: '1', copies: [] })
     expect(blocksOf(64 * 60)?.blocks).toHaveLength(60)
     expect(blocksOf(64 * 60)?.blocks[0]?.label).toBeUndefined()
-    const { words, blocks } = blocksOf(64 * 300)
-    expect([numbersIn(words), blocks]).toEqual([[300], []])
-    expect(words).toMatchInlineSnapshot(`"300 blocks"`)
+    const { caption, blocks } = blocksOf(64 * 300)
+    expect([numbersIn(caption), blocks]).toEqual([[300], []])
+    expect(caption).toMatchInlineSnapshot(`"300 blocks"`)
   })
 
   test('the thumbnail of a run without a job has the datanodes and their blocks, but no text', () => {

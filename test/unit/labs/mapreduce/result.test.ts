@@ -154,7 +154,7 @@ describe('the words of a text', () => {
       {
         word: 'rose',
         count: 7,
-        standing: 3,
+        exactCount: 3,
         rank: 1,
         forms: [
           [1, 3],
@@ -162,7 +162,7 @@ describe('the words of a text', () => {
           [4, 2],
         ],
       },
-      { word: 'the', count: 5, standing: 5, rank: 2, forms: [[0, 5]] },
+      { word: 'the', count: 5, exactCount: 5, rank: 2, forms: [[0, 5]] },
     ])
   })
 

@@ -104,14 +104,14 @@ describe('heartbeats', () => {
     findRecentHeartbeats(recording, cursor, worker, recording.frame(cursor).now_us, 5 * heartbeat_us)
 
   test('none are shown before the first one arrives', () => {
-    expect(at(3, 'w1')).toEqual({ beats: [], ago_us: undefined })
+    expect(at(3, 'w1')).toEqual({ times: [], ago_us: undefined })
   })
 
   test('each heartbeat is a pong that the master has received', () => {
     const first = arrivalStep(runOf('mapreduce-worker-fails'), 'pong')
     const { node, from, time_us } = recording.step(first) as { node: string; from: string; time_us: number }
     expect(node).toBe('master')
-    expect(at(first, from)).toEqual({ beats: [time_us], ago_us: 0 })
+    expect(at(first, from)).toEqual({ times: [time_us], ago_us: 0 })
     expect(at(first - 1, from).times).toEqual([])
   })
 

@@ -184,9 +184,9 @@ describe('the view model of a job', () => {
       partitions: undefined,
     })
     const known = jobViewModelAt(failing, milestoneStep(failing, 'workerFailed(w3)')).maps[2]
-    expect(known).toMatchObject({ standing: 'running', lost: ['w3'], again: true, worker: 'w4' })
+    expect(known).toMatchObject({ status: 'running', lost: ['w3'], again: true, worker: 'w4' })
     expect(jobViewModelAt(failing, failing.recording.length).maps[2]).toMatchObject({
-      standing: 'done',
+      status: 'done',
       lost: ['w3'],
       worker: 'w4',
     })

@@ -26,7 +26,7 @@ const trailIn = (recorded: RecordedJob, word: string) =>
 const journeyIn = (recorded: RecordedJob, word: string) =>
   summarizeWordByPhase(word, trailIn(recorded, word), shapeIn(recorded))
 const countsOf = (journey) => Object.fromEntries(journey.map(({ kind, count }) => [kind, count]))
-const textsOf = (journey) => journey.map(({ count, words, places }) => `${count} ${words}: ${places}`)
+const textsOf = (journey) => journey.map(({ count, label, detail }) => `${count} ${label}: ${detail}`)
 
 const withConfig = (change: Partial<MapReduceConfig>) => {
   const scenario = publicScenario('mapreduce-word-count')
@@ -140,7 +140,7 @@ describe('the counts along a word’s path', () => {
     `)
     expect(journeyIn(runOf('mapreduce-pairs'), 'c').at(-1)).toMatchObject({
       count: 1,
-      places: expect.stringContaining('("c", 19)'),
+      detail: expect.stringContaining('("c", 19)'),
     })
   })
 
@@ -188,7 +188,7 @@ test('a message with many pairs includes the followed word', () => {
   const frame = many.recording.frame(arrivalStep(many, 'piece') - 1)
   const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
   const picture = jobViewModelAt(many, frame.cursor)
-  const followed = { word: 'e', isTold: false }
+  const followed = { word: 'e', isNarrated: false }
   const { messages } = layOutJobFrame(frame, frameFocus(frame), picture, layout, undefined, true, followed)
   expect(messages.flatMap(({ words }) => words ?? [])).toContain('e')
 })

@@ -61,7 +61,7 @@ test('the default lookup: Pastry goes from node 46 to node 43, and the five over
   )
   const pastry = race.runs.find(({ name }) => name === 'pastry')
   expect(getLookupHopsAtStep(pastry, 2)).toMatchObject([{ from: 46, to: 43 }])
-  expect(pastry).toMatchObject({ owner: 43, isRight: true, end: 3 })
+  expect(pastry).toMatchObject({ owner: 43, isCorrect: true, end: 3 })
   expect(new Set(race.runs.map(({ owner }) => owner)).size).toBe(2)
   expect([0, race.end].map((step) => sentenceToText(narrateDhtComparison(race, step)))).toMatchInlineSnapshot(`
     [

@@ -36,11 +36,11 @@ const textsAt = (name, step) => rowsAt(name, step).map((row) => row.join(' ').tr
  * the next node.
  */
 function hopsAt(name, step) {
-  const { hops: stations, errand } = viewModelAt(name, step).request
+  const { hops, task } = viewModelAt(name, step).request
   return rowsAt(name, step).map(([node, digits, , next], i) => [
     node,
     digits,
-    getPrefixRoutingReason(stations[i], errand).source,
+    getPrefixRoutingReason(hops[i], task).source,
     next,
   ])
 }

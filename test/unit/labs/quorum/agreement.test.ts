@@ -44,15 +44,15 @@ const verdictOf = (frame, name) =>
 function compareReplicas(frame, { put, get }, { replicas, overlaps }, judgement) {
   if (judgement === undefined) return
   const returned = returnStep(frame, get.id)
-  for (const { name, look, lines, age, standing, missed, at } of replicas) {
+  for (const { name, look, lines, age, readStatus, missed, at } of replicas) {
     const answer = get.answers.find(({ from }) => from === name)
     const copyAt = (step) => frame.recording.frame(step).state(name)?.copies?.[get.key]
     if (missed) {
       expect(judgement.fresh).toBe(false)
-      expect(coversVersion(copyAt(returned), judgement.newest), `${name} is ${standing}`).toBe(true)
+      expect(coversVersion(copyAt(returned), judgement.newest), `${name} is ${readStatus}`).toBe(true)
     }
     const now = copyAt(frame.cursor)
-    if (answer !== undefined && look === 'value' && lines.length === 1 && age === 'current' && !standing)
+    if (answer !== undefined && look === 'value' && lines.length === 1 && age === 'current' && !readStatus)
       expect(coversVersion(answer.copy, now.version), `${name} is new`).toBe(true)
     const isTinted = overlaps.some(({ left, right }) => left < at.x && at.x < right)
     if (isTinted && now !== undefined) expect(coversVersion(answer.copy, put.version), `${name} is tinted`).toBe(true)

@@ -36,7 +36,9 @@ describe('a stale get', () => {
     expect(get.answers).toMatchObject([{ from: 'N3', copy: { value: 'v1' } }])
     const reader = marks.boxes.find(({ name }) => name === 'reader')
     expect(reader.tone).toBe('failed')
-    expect(marks.replicas.filter((replica) => replica.missed)).toMatchObject([{ name: 'N2', standing: 'answeredLate' }])
+    expect(marks.replicas.filter((replica) => replica.missed)).toMatchObject([
+      { name: 'N2', readStatus: 'answeredLate' },
+    ])
     expect([
       summarizeMissedPut(missed),
       explainStaleRead(get, missed, recording),

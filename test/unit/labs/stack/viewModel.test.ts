@@ -60,7 +60,12 @@ test('each layer detects the crash in the step in which it stops relying on the 
 
 test('the table reveals no event in advance, and later work does not change the recovery time of Mesos', () => {
   for (const cost of layerCrashEffects(marked('crashMachine(w3)')))
-    expect(cost).toMatchObject({ noticed: undefined, isBlind: true, mended: undefined, whole: undefined })
+    expect(cost).toMatchObject({
+      detectionStep: undefined,
+      isUndetected: true,
+      repair: undefined,
+      recoveryTime: undefined,
+    })
   expect(layerCrashEffects(marked('crashMachine(w3)')).map(({ when }) => when)).toMatchInlineSnapshot(`
     [
       "not yet",
@@ -87,7 +92,7 @@ test('HDFS never detects a crash if the machine recovers quickly', () => {
   const [, , hdfs] = layerCrashEffects(
     buildStackViewModel(brief.frame(brief.length), scenario.config, machineOutagesOf(brief)[0]),
   )
-  expect(hdfs).toMatchObject({ noticed: undefined, isBlind: false, blind_s: 0.4 })
+  expect(hdfs).toMatchObject({ detectionStep: undefined, isUndetected: false, undetected_s: 0.4 })
   expect([hdfs.when, hdfs.why]).toMatchInlineSnapshot(`
     [
       "never",

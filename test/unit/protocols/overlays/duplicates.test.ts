@@ -74,6 +74,6 @@ test('the figure does not show a node that discards a duplicate as the end of th
   const { index, node } = discarded.find(({ input }) => input.kind === 'route')
   expect(buildOverlayViewModel(recording.frame(index)).request.hops.at(-1)).toMatchObject({
     id: 36,
-    passed: { to: node },
+    forwarded: { to: node },
   })
 })
