@@ -1,6 +1,6 @@
 import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/checker/whatIfOrders.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
-import { PlainDataTable } from '../../ui/stage/TableView.tsx'
+import { DataTable } from '../../ui/stage/TableView.tsx'
 import { formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
 import styles from './WhatIfPanel.module.css'
 
@@ -19,8 +19,9 @@ export function WhatIfOutcomeTable({ outcomes, travellers }: Props) {
   return (
     <details className={styles.table}>
       <summary>Table of outcomes</summary>
-      <PlainDataTable
+      <DataTable
         caption="Outcomes of all delivery orders"
+        omitIfEmpty
         titles={['Outcome', 'Orders', 'Violated invariants', 'Example order']}
         rows={outcomes.map((outcome) => [
           formatOutcomeHeading(outcome, outcomes),

@@ -3,10 +3,9 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import type { DhtOperation } from '../../protocols/dht/lookupResults.ts'
-import type { ActionFormField } from '../../ui/controls/ActionForm.tsx'
 import { ActionForm } from '../../ui/controls/ActionForm.tsx'
+import { type ActionFormField, integerField } from '../../ui/controls/actionFields.ts'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
-import { useExclusiveOpen } from '../../ui/menus/useExclusiveOpen.ts'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import {
   createIdentifierField,
@@ -61,31 +60,36 @@ export function DhtActionForms({
     [live, names],
   )
   const nodeField = options.length > MAX_NODE_OPTIONS ? identifier : ({ kind: 'choice', options } as const)
-  const control = useExclusiveOpen()
+  const keyField = (key: DhtId) => ({ name: 'key', label: 'Key', ...identifier, initial: String(key) })
+  const startField = (node: DhtId | undefined) => ({
+    name: 'from',
+    label: 'Start at node',
+    ...nodeField,
+    initial: String(node),
+  })
+  const sendRequest = (verb: string, { key, value, from, routing }: Readonly<Record<string, string>>) =>
+    performWithHashedNames(
+      {
+        do: verb,
+        key: parseIdentifierOrName(key),
+        ...(value !== undefined && { value }),
+        from: parseIdentifierOrName(from),
+        ...(routing !== undefined && routing !== routingChoice?.defaultValue && { routing }),
+      },
+      bits,
+    )
   return (
     <>
       <ActionForm
-        {...control('lookup')}
         label="Look up a key"
         fields={[
-          { name: 'key', label: 'Key', ...identifier, initial: String(latest?.key ?? keys.sought) },
-          { name: 'from', label: 'Start at node', ...nodeField, initial: String(start) },
+          keyField(latest?.key ?? keys.sought),
+          startField(start),
           ...(routingChoice ? [routingChoice.field] : []),
         ]}
-        onSubmit={({ key, from, routing }) =>
-          performWithHashedNames(
-            {
-              do: 'lookup',
-              key: parseIdentifierOrName(key),
-              from: parseIdentifierOrName(from),
-              ...(routing === routingChoice?.defaultValue ? {} : { routing }),
-            },
-            bits,
-          )
-        }
+        onSubmit={(values) => sendRequest('lookup', values)}
       />
       <ActionForm
-        {...control('join')}
         label="Add a node"
         fields={[
           {
@@ -106,24 +110,14 @@ export function DhtActionForms({
       />
       <MoreActionsMenu>
         <ActionForm
-          {...control('get')}
           label="Read a key"
-          fields={[
-            { name: 'key', label: 'Key', ...identifier, initial: String(keys.stored) },
-            { name: 'from', label: 'Start at node', ...nodeField, initial: String(first) },
-          ]}
-          onSubmit={({ key, from }) =>
-            performWithHashedNames(
-              { do: 'get', key: parseIdentifierOrName(key), from: parseIdentifierOrName(from) },
-              bits,
-            )
-          }
+          fields={[keyField(keys.stored), startField(first)]}
+          onSubmit={(values) => sendRequest('get', values)}
         />
         <ActionForm
-          {...control('put')}
           label="Write a key"
           fields={[
-            { name: 'key', label: 'Key', ...identifier, initial: String(keys.stored) },
+            keyField(keys.stored),
             {
               name: 'value',
               label: 'Value',
@@ -131,22 +125,16 @@ export function DhtActionForms({
               initial: `V${keys.stored}`,
               follows: ({ key }) => `V${key}`,
             },
-            { name: 'from', label: 'Start at node', ...nodeField, initial: String(first) },
+            startField(first),
           ]}
-          onSubmit={({ key, value, from }) =>
-            performWithHashedNames(
-              { do: 'put', key: parseIdentifierOrName(key), value: value as string, from: parseIdentifierOrName(from) },
-              bits,
-            )
-          }
+          onSubmit={(values) => sendRequest('put', values)}
         />
         <ActionForm
-          {...control('fail')}
           label="Crash many nodes"
           submitLabel={({ percent }) => (percent === '50' ? 'Crash half' : `Crash ${percent}%`)}
           fields={[
-            { name: 'percent', label: 'Percent of nodes', kind: 'integer', min: 1, max: 99, initial: '50' },
-            { name: 'seed', label: 'Random seed', kind: 'integer', min: 0, max: 999_999, initial: '1' },
+            integerField('percent', 'Percent of nodes', [1, 99], 50),
+            integerField('seed', 'Random seed', [0, 999_999], 1),
           ]}
           onSubmit={({ percent, seed }) => crashRandomNodes(Number(percent), Number(seed))}
         />

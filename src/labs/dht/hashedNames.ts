@@ -7,7 +7,7 @@ import { hashNameToId, isNumeral, isPrefixedNumber } from '../../protocols/dht/n
 import { currentBranchScenario } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
-import type { FieldClarification } from '../../ui/controls/ActionForm.tsx'
+import type { FieldClarification } from '../../ui/controls/actionFields.ts'
 
 /** Returns the names of the nodes and keys in the current branch. */
 export function useHashedNames(): readonly NamedIdentifier[] {

@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode, use } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
@@ -7,12 +7,18 @@ import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
-import { type ActionFieldOption, ActionForm, type ActionFormField } from '../../ui/controls/ActionForm.tsx'
+import { ActionForm } from '../../ui/controls/ActionForm.tsx'
+import {
+  type ActionFieldOption,
+  type ActionFormField,
+  checkboxesField,
+  choiceField,
+  integerField,
+  textField,
+} from '../../ui/controls/actionFields.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
-import { useExclusiveOpen } from '../../ui/menus/useExclusiveOpen.ts'
-import { StackLayerContext } from '../../ui/stage/stackLayerContext.ts'
-import { PhoneViewMenu } from '../../ui/stage/ViewMenu.tsx'
+import { ActionBar } from '../../ui/stage/ActionBar.tsx'
 import { startOfferAnswer } from './answer/draft.ts'
 import { MESOS_LAYERS } from './layers.ts'
 import styles from './MesosActionBar.module.css'
@@ -33,13 +39,12 @@ function findFreeFrameworkName(world: World<unknown>): string {
   return FRAMEWORKS.find((name) => world.status(name) === undefined) ?? findFreeNumberedName(world, 'F')
 }
 
-const amount = { kind: 'integer', min: 1, max: 1000 } as const
-const seconds = { kind: 'integer', min: 1, max: MESOS_LIMITS.seconds } as const
+const AMOUNT_RANGE = [1, 1000] as const
 /** The form fields for a task's resources and duration. */
 const TASK_FIELDS: readonly ActionFormField[] = [
-  { name: 'cpus', label: 'CPUs per task', ...amount, initial: '2' },
-  { name: 'mem_gb', label: 'Memory per task (GB)', ...amount, initial: '4' },
-  { name: 'duration_s', label: 'Task duration (s)', ...seconds, initial: '5' },
+  integerField('cpus', 'CPUs per task', AMOUNT_RANGE, 2),
+  integerField('mem_gb', 'Memory per task (GB)', AMOUNT_RANGE, 4),
+  integerField('duration_s', 'Task duration (s)', [1, MESOS_LIMITS.seconds], 5),
 ]
 /** The scheduling policies with which a framework can answer offers. */
 const POLICIES: readonly ActionFieldOption[] = [
@@ -75,24 +80,21 @@ export function OfferAnswerButtons({ world }: { world: World<MesosState> }) {
  */
 export function MesosActionBar({ children }: { children?: ReactNode }) {
   const opened = useSession((session) => session.opened)
-  const formProps = useExclusiveOpen()
   if (opened === undefined) return null
   const world = opened.frame as World<MesosState>
   const { agents, frameworks } = getMesosParticipants(world)
   const live = frameworks.filter((name) => world.status(name) === 'up')
   const names = agents.map(({ name }) => name)
-  if (use(StackLayerContext)) return <PhoneViewMenu layers={MESOS_LAYERS} />
   // While an offer is open, its two buttons replace the agent actions among the primary actions.
   const isAnswering = children !== undefined && findOpenManualOffers(world).length > 0
   const agentActions = (
     <>
       <ActionForm
-        {...formProps('agent')}
         label="Add an agent"
         fields={[
-          { name: 'name', label: 'Name', kind: 'text', initial: findFreeNumberedName(world, 'S') },
-          { name: 'cpus', label: 'CPUs', ...amount, initial: '8' },
-          { name: 'mem_gb', label: 'Memory (GB)', ...amount, initial: '16' },
+          textField('name', 'Name', findFreeNumberedName(world, 'S')),
+          integerField('cpus', 'CPUs', AMOUNT_RANGE, 8),
+          integerField('mem_gb', 'Memory (GB)', AMOUNT_RANGE, 16),
         ]}
         onSubmit={({ name, cpus, mem_gb }) =>
           performAction({
@@ -103,30 +105,22 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
       />
       {names.length > MAX_LISTED_AGENTS && (
         <ActionForm
-          {...formProps('find')}
           label="Find an agent"
-          fields={[{ name: 'name', label: 'Name', kind: 'text', initial: names[0] as string }]}
+          fields={[textField('name', 'Name', names[0] as string)]}
           onSubmit={({ name = '' }) => selectAgentByName(name.trim(), names)}
         />
       )}
     </>
   )
   return (
-    <div className={styles.bar}>
+    <ActionBar className={styles.bar} layers={MESOS_LAYERS}>
       {children}
       {live.length > 0 && (
         <ActionForm
-          {...formProps('submit')}
           label="Submit tasks"
           fields={[
-            {
-              name: 'framework',
-              label: 'Framework',
-              kind: 'choice',
-              options: live,
-              initial: live[0] as string,
-            },
-            { name: 'count', label: 'Number of tasks', kind: 'integer', min: 1, max: 100, initial: '1' },
+            choiceField('framework', 'Framework', live),
+            integerField('count', 'Number of tasks', [1, 100], 1),
             ...TASK_FIELDS,
             ...preferredField(names),
           ]}
@@ -143,18 +137,11 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
       <MoreActionsMenu>
         {isAnswering && agentActions}
         <ActionForm
-          {...formProps('framework')}
           label="Add a framework"
           fields={[
-            { name: 'name', label: 'Name', kind: 'text', initial: findFreeFrameworkName(world) },
-            {
-              name: 'policy',
-              label: 'Scheduling policy',
-              kind: 'choice',
-              options: POLICIES,
-              initial: 'greedy',
-            },
-            { name: 'count', label: 'Number of tasks', kind: 'integer', min: 0, max: 100, initial: '1' },
+            textField('name', 'Name', findFreeFrameworkName(world)),
+            choiceField('policy', 'Scheduling policy', POLICIES),
+            integerField('count', 'Number of tasks', [0, 100], 1),
             ...TASK_FIELDS,
           ]}
           onSubmit={({ name, policy, ...values }) =>
@@ -172,8 +159,7 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
           <Button onClick={() => performAction({ do: 'allocate' })}>Allocate now</Button>
         )}
       </MoreActionsMenu>
-      <PhoneViewMenu layers={MESOS_LAYERS} />
-    </div>
+    </ActionBar>
   )
 }
 
@@ -197,7 +183,7 @@ function parseTask({ count, cpus, mem_gb, duration_s }: Values) {
 function preferredField(agents: readonly string[]): ActionFormField[] {
   return agents.length === 0 || agents.length > MAX_LISTED_AGENTS
     ? []
-    : [{ name: 'prefers', label: 'Agents that store the input', kind: 'set', options: agents, initial: '' }]
+    : [checkboxesField('prefers', 'Agents that store the input', agents)]
 }
 
 function parsePreferredAgents(agents: string | undefined): { prefers?: string[] } {

@@ -1,18 +1,16 @@
-import { useMemo, useRef, useState } from 'react'
+import { useMemo, useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import type { Frame } from '../../engine/record/frame.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import type { FrameworkState, MesosState } from '../../protocols/mesos/state.ts'
 import { frameFocus } from '../../scene/frameFocus.ts'
 import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
-import { useElementSize } from '../../ui/hooks/useElementSize.ts'
-import { useSelectedNode } from '../../ui/hooks/useSelectedNode.ts'
+import { PHONE_STAGE_WIDTH } from '../../ui/stage/fitFigure.ts'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
 import { SummarySlot } from '../../ui/stage/SummarySlot.tsx'
-import { useLayerVisibility } from '../../ui/stage/useLayerVisibility.ts'
-import { useFigureZoom } from '../../ui/stage/zoom/figureZoom.ts'
+import { useStage } from '../../ui/stage/useStage.ts'
 import { findOfferForDraft, startOfferAnswer, useOfferAnswerDraft } from './answer/draft.ts'
 import { OfferAnswerSheet } from './answer/OfferAnswerSheet.tsx'
 import {
@@ -37,7 +35,6 @@ import { getMesosNodeMenu } from './nodeActions.ts'
 const ACTION_BAR_HEIGHT = 68
 /** The height reserved on a phone, where only the answer buttons are below the figure. */
 const ANSWER_BAR_HEIGHT = 60
-const NARROW_WIDTH = 560
 
 /** Shows the cluster, or the answer sheet while the user answers an offer. */
 export function MesosStage() {
@@ -50,7 +47,7 @@ export function MesosStage() {
       {answer && draft ? (
         <OfferAnswerSheet world={frame as World<MesosState>} answer={answer} draft={draft} />
       ) : (
-        <ClusterStage />
+        frame && <ClusterStage frame={frame} />
       )}
       {/* A run that waits for an answer is not over, so its summary must not displace the goal. */}
       {isWaitingForUser && (
@@ -65,21 +62,14 @@ export function MesosStage() {
 /**
  * Draws the frameworks at the top, the master in the middle, the agents at the bottom, and the messages between them.
  */
-function ClusterStage() {
-  const opened = useSession((session) => session.opened)
-  const presenting = useView((view) => view.presenting)
-  const selected = useSelectedNode()
-  const chosen = useView((view) => view.selected)
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
-  const zoom = useFigureZoom()
+function ClusterStage({ frame }: { frame: Frame<unknown> }) {
+  const stage = useStage(MESOS_LAYERS)
+  const { size, zoom, presenting, chosen, layers } = stage
   const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
-  const frame = opened?.frame
-  const layers = useLayerVisibility(MESOS_LAYERS)
-  const focus = useMemo(() => frame && frameFocus(frame), [frame])
+  const focus = useMemo(() => frameFocus(frame), [frame])
   const layout = useMemo(() => {
-    if (frame === undefined || size === undefined) return undefined
-    const narrow = size.width < NARROW_WIDTH
+    if (size === undefined) return undefined
+    const narrow = size.width < PHONE_STAGE_WIDTH
     const participants = getMesosParticipants(frame as World<MesosState>)
     // If any framework is manual, reserve space for the answer buttons at every step.
     const hasManualFrameworks = participants.frameworks.some(
@@ -89,10 +79,9 @@ function ClusterStage() {
     return layOutMesosStage(participants, size, narrow ? Math.min(0.9, zoom) : zoom, bottomSpace)
   }, [frame, size, zoom, presenting])
   const shapes = useMemo(
-    () => frame && focus && layout && buildMesosShapes(frame, focus, layout, chosen, layers),
+    () => layout && buildMesosShapes(frame, focus, layout, chosen, layers),
     [frame, focus, layout, chosen, layers],
   )
-  if (frame === undefined || focus === undefined) return null
 
   const world = frame as World<MesosState>
   const { frameworks, agents } = getMesosParticipants(world)
@@ -101,12 +90,10 @@ function ClusterStage() {
   const squares = layout?.map
   return (
     <StageFigure
-      box={box}
-      size={size}
+      stage={stage}
       label={`Mesos cluster with ${agents.length} agents and ${frameworks.length} frameworks`}
       ids={ids}
-      selected={selected}
-      menuTitle={(id) => String(id)}
+      menuTitle={String}
       menuOf={(id) => getMesosNodeMenu(String(id), world)}
       background={squares && size && <AgentMapBackground world={world} squares={squares} size={size} />}
       nodeUnder={squares && ((at) => findMesosNodeAt(layout, squares, leader, at))}
@@ -131,11 +118,10 @@ function ClusterStage() {
           </g>
         )
       }
-      messages={shapes?.messages ?? []}
-      zoom={layout?.zoom ?? zoom}
-      tableView={layers.table && <MesosTableView world={world} />}
+      messages={shapes?.messages}
+      zoom={layout?.zoom}
+      tableView={<MesosTableView world={world} />}
       emptyText={agents.length === 0 ? 'The cluster has no agents. Add an agent to begin.' : undefined}
-      layers={MESOS_LAYERS}
       actions={
         <MesosActionBar>
           <OfferAnswerButtons world={world} />

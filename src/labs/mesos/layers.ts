@@ -1,7 +1,4 @@
 /** The optional layers of the figure, in the order of the View menu. */
-export const MESOS_LAYERS = [
-  { name: 'files', label: 'Input files', on: true },
-  { name: 'table', label: 'Table view', on: false },
-] as const
+export const MESOS_LAYERS = [{ name: 'files', label: 'Input files', on: true }] as const
 
 export type MesosLayerName = (typeof MESOS_LAYERS)[number]['name']

@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { FrameworkState, MesosState } from '../../protocols/mesos/state.ts'
-import { performAction } from '../../store/session/performAction.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
+import { buildNodeMenu, createActionItem } from '../../ui/stage/nodeMenu.ts'
 import { editFrameworkSettings } from './parameters/frameworkSettings.ts'
 
 /** Returns the menu items that are currently available for a node. */
@@ -12,59 +12,50 @@ export function getMesosNodeMenu(node: string, world: World<MesosState>): MenuIt
   return state?.role === 'master' ? [ALLOCATE, ...buttons] : buttons
 }
 
-const ALLOCATE: MenuItem = {
-  label: 'Allocate now',
-  hint: 'Offer the free resources without waiting for the next allocation round',
-  run: () => performAction({ do: 'allocate' }),
-}
+const ALLOCATE: MenuItem = createActionItem(
+  'Allocate now',
+  'Offer the free resources without waiting for the next allocation round',
+  { do: 'allocate' },
+)
 
 /** Returns the inspector's buttons for a node: its menu items without those that also appear below the figure. */
 export function getMesosNodeButtons(node: string, world: World<MesosState>): MenuItem[] {
   const state = world.state(node)
-  if (state === undefined || world.status(node) === 'stopped') return []
-  if (world.status(node) !== 'up') {
-    return [{ label: 'Recover', hint: RECOVER_HINTS[state.role], run: () => performAction({ do: 'recover', node }) }]
-  }
-  const crash = { label: 'Crash', hint: crashHint(state), run: () => performAction({ do: 'crash', node }) }
-  switch (state.role) {
-    case 'master':
-      return [crash]
-    case 'agent':
-      return [
-        crash,
-        {
-          label: 'Remove',
-          hint: 'Remove this agent from the cluster; its tasks are lost',
-          run: () => performAction({ do: 'removeAgent', agent: node }),
-        },
-      ]
-    case 'framework':
-      return [policyItem(node, state), crash, removeFrameworkItem(node)]
-  }
+  if (state === undefined) return []
+  return buildNodeMenu(world, node, NODE_HINTS[state.role], (crash) => {
+    if (state.role === 'master') return [crash]
+    const remove =
+      state.role === 'agent'
+        ? createActionItem('Remove', 'Remove this agent from the cluster; its tasks are lost', {
+            do: 'removeAgent',
+            agent: node,
+          })
+        : createActionItem('Remove', 'Remove this framework from the cluster and kill its tasks', {
+            do: 'removeFramework',
+            framework: node,
+          })
+    return state.role === 'agent' ? [crash, remove] : [policyItem(node, state), crash, remove]
+  })
 }
 
-const RECOVER_HINTS: Readonly<Record<MesosState['role'], string>> = {
-  agent: 'The agent restarts without tasks and registers again',
-  framework: 'The scheduler restarts with the state that it had before the crash',
-  master: 'The master restarts and rebuilds its state from the agents and frameworks',
-}
-
-function crashHint({ role }: MesosState): string {
-  if (role === 'agent') return 'The agent’s tasks are lost. The master notices the crash when the agent’s reports stop'
-  return role === 'framework'
-    ? 'The framework’s tasks keep running. The master later withdraws its offers to this framework'
-    : 'Tasks keep running, but no offers are made without a leading master'
+const NODE_HINTS = {
+  agent: {
+    crash: 'The agent’s tasks are lost. The master notices the crash when the agent’s reports stop',
+    recover: 'The agent restarts without tasks and registers again',
+  },
+  framework: {
+    crash: 'The framework’s tasks keep running. The master later withdraws its offers to this framework',
+    recover: 'The scheduler restarts with the state that it had before the crash',
+  },
+  master: {
+    crash: 'Tasks keep running, but no offers are made without a leading master',
+    recover: 'The master restarts and rebuilds its state from the agents and frameworks',
+  },
 }
 
 function getOfferItems(framework: string, { offers }: FrameworkState): MenuItem[] {
   if (offers.length === 0) return []
-  return [
-    {
-      label: 'Decline offer',
-      hint: 'Return all offered resources to the master',
-      run: () => performAction({ do: 'decline', framework }),
-    },
-  ]
+  return [createActionItem('Decline offer', 'Return all offered resources to the master', { do: 'decline', framework })]
 }
 
 /**
@@ -83,12 +74,4 @@ function policyItem(framework: string, { policy }: FrameworkState): MenuItem {
         hint: 'Answer this framework’s offers yourself; this restarts the run',
         run: () => editFrameworkSettings(framework, 'the scheduling policy', { policy: 'manual' }),
       }
-}
-
-function removeFrameworkItem(framework: string): MenuItem {
-  return {
-    label: 'Remove',
-    hint: 'Remove this framework from the cluster and kill its tasks',
-    run: () => performAction({ do: 'removeFramework', framework }),
-  }
 }

@@ -2,7 +2,6 @@
 export const QUORUM_LAYERS = [
   { name: 'sets', label: 'Quorums', on: true },
   { name: 'ways', label: 'Past messages', on: true },
-  { name: 'table', label: 'Table view', on: false },
 ] as const
 
 export type QuorumLayerName = (typeof QUORUM_LAYERS)[number]['name']

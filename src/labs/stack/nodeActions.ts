@@ -3,6 +3,7 @@ import { isStackMachineUp, mapReduceClusterIn, writtenWordCounts } from '../../p
 import { nodesOnMachine } from '../../protocols/stack/parts.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
+import { createActionItem } from '../../ui/stage/nodeMenu.ts'
 import { STACK_LAYER_TITLES, stackLayerOfNode, stackMachineOfNode } from './model/layerNodes.ts'
 import type { StackViewModel } from './model/stackViewModel.ts'
 import { openLayerInLab } from './zoom/openLayerInLab.ts'
@@ -36,15 +37,11 @@ export function stackNodeActions(node: Address, model: StackViewModel): MenuItem
           },
     )
   else if (layer === 'mapreduce' && canSubmitStackJob(model))
-    items.push({
-      label: 'Submit',
-      hint: 'The client submits its MapReduce job',
-      run: () => performAction({ do: 'submit' }),
-    })
+    items.push(createActionItem('Submit', 'The client submits its MapReduce job', { do: 'submit' }))
   if (layer === 'quorum') {
     const words = machines.find((machine) => machine.name === name)?.words ?? writtenWordCounts(frame)
     for (const key of [...words.keys()].slice(0, MAX_READ_ITEMS))
-      items.push({ label: `Read “${key}”`, hint: '', run: () => performAction({ do: 'get', key }) })
+      items.push(createActionItem(`Read “${key}”`, '', { do: 'get', key }))
   }
   return [
     ...items,

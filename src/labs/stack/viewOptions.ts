@@ -1,4 +1,1 @@
-export const STACK_VIEW_OPTIONS = [
-  { name: 'upkeep', label: 'Heartbeats', on: false },
-  { name: 'table', label: 'Table view', on: false },
-] as const
+export const STACK_VIEW_OPTIONS = [{ name: 'upkeep', label: 'Heartbeats', on: false }] as const

@@ -1,4 +1,1 @@
-export const TIERS_VIEW_LAYERS = [
-  { name: 'crowd', label: 'Load test results', on: true },
-  { name: 'table', label: 'Table view', on: false },
-] as const
+export const TIERS_VIEW_LAYERS = [{ name: 'crowd', label: 'Load test results', on: true }] as const

@@ -15,17 +15,17 @@ export function ChartTable({ chart }: { chart: ChartModel }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
     <section className={styles.rows} tabIndex={0} aria-label={`${chart.title} (table view)`}>
-      <DataTable caption={chart.y.label} titles={[chart.x.label, ...curves.map(({ name }) => name)]}>
-        {readings.slice(0, MAX_ROWS).map(({ x, values }) => (
-          <tr key={x}>
-            <th scope="row">{formatAxisValue(chart.x, x)}</th>
-            {curves.map(({ name }) => {
-              const value = values.find((value) => value.name === name)
-              return <td key={name}>{value === undefined ? '' : formatAxisValue(chart.y, value.y)}</td>
-            })}
-          </tr>
-        ))}
-      </DataTable>
+      <DataTable
+        caption={chart.y.label}
+        titles={[chart.x.label, ...curves.map(({ name }) => name)]}
+        rows={readings.slice(0, MAX_ROWS).map(({ x, values }) => [
+          formatAxisValue(chart.x, x),
+          ...curves.map(({ name }) => {
+            const value = values.find((value) => value.name === name)
+            return value && formatAxisValue(chart.y, value.y)
+          }),
+        ])}
+      />
       {omittedRows > 0 && <p>{formatChartNumber(omittedRows)} more rows are in the CSV file.</p>}
       {verticalLines.map(({ name, points }) => (
         <p key={name}>

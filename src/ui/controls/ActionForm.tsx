@@ -1,55 +1,32 @@
-import { type FormEvent, Fragment, type ReactNode, use, useId, useRef, useState } from 'react'
+import { type FormEvent, Fragment, use, useId, useRef, useState } from 'react'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { useNotices } from '../../store/notices.ts'
+import { performAction } from '../../store/session/performAction.ts'
 import { CloseMoreActionsContext } from '../menus/MoreActionsMenu.tsx'
 import { Popup } from '../menus/Popup.tsx'
 import styles from './ActionForm.module.css'
+import { type ActionFormField, type FieldClarification, toActionArguments } from './actionFields.ts'
 import { Button } from './Button.tsx'
+import { useActionFormOpen } from './openActionForm.ts'
 
-/** A field of an `ActionForm`. All values are strings; the caller converts them to numbers. */
-export type ActionFormField = { readonly name: string; readonly label: string; readonly initial: string } & (
-  | { readonly kind: 'integer'; readonly min: number; readonly max: number }
-  | { readonly kind: 'choice'; readonly options: readonly ActionFieldOption[] }
-  /** `follows` computes this field's value from the other fields, until the user types into the field. */
-  | {
-      readonly kind: 'text'
-      readonly hint?: string
-      readonly follows?: (values: Readonly<Record<string, string>>) => string
-      /** Returns a question if the text is ambiguous. The form is submitted only after the answer. */
-      readonly ask?: (text: string) => FieldClarification | undefined
-    }
-  /** Checkboxes. The value is the comma-separated list of the checked options. */
-  | { readonly kind: 'set'; readonly options: readonly string[]; readonly hint?: string }
-)
-
-/** A question about the text in a field. The `value` of the chosen answer replaces that text. */
-export interface FieldClarification {
-  readonly text: string
-  readonly answers: readonly { readonly label: string; readonly value: string }[]
+export interface ActionFormProps {
+  label: string
+  fields: readonly ActionFormField[]
+  /** By default, the action bar decides which form is open. */
+  open?: boolean
+  onOpenChange?(open: boolean): void
+  /** Returns the label of the submit button, if the label depends on the form's values. */
+  submitLabel?(values: Readonly<Record<string, string>>): string
+  /**
+   * Either an action, which is performed with the form's values as further arguments, or a function that performs the
+   * action and returns false if it was rejected.
+   */
+  onSubmit: ScenarioAction | ((values: Readonly<Record<string, string>>) => boolean)
 }
 
-/** An option of a `choice` field: a value that is displayed as is, or a value with its display text. */
-export type ActionFieldOption = string | { readonly value: string; readonly text: string }
-
 /** A button that opens a form for an action's arguments. The form stays open if the action is rejected. */
-export function ActionForm({
-  label,
-  icon,
-  fields,
-  open,
-  onOpenChange,
-  submitLabel = () => label,
-  onSubmit,
-}: {
-  label: string
-  icon?: ReactNode
-  fields: readonly ActionFormField[]
-  open: boolean
-  onOpenChange(open: boolean): void
-  /** Returns the label of the submit button, if the label depends on the form's values. */
-  submitLabel?: ((values: Readonly<Record<string, string>>) => string) | undefined
-  /** Performs the action. Returns false if the action was rejected. */
-  onSubmit(values: Readonly<Record<string, string>>): boolean
-}) {
+export function ActionForm({ label, fields, submitLabel = () => label, onSubmit, ...controlled }: ActionFormProps) {
+  const { open, onOpenChange } = { ...useActionFormOpen(label), ...controlled }
   const id = useId()
   const closeMenu = use(CloseMoreActionsContext)
   const initial = submitLabel(Object.fromEntries(fields.map((field) => [field.name, field.initial])))
@@ -75,7 +52,11 @@ export function ActionForm({
     })
     setQuestion(next)
     if (next !== undefined) return
-    if (onSubmit(values)) {
+    const isAccepted =
+      typeof onSubmit === 'function'
+        ? onSubmit(values)
+        : performAction({ ...onSubmit, ...toActionArguments(fields, values) })
+    if (isAccepted) {
       setOpen(false)
       closeMenu?.()
     } else {
@@ -110,12 +91,7 @@ export function ActionForm({
   }
   return (
     <Popup
-      trigger={
-        <Button>
-          {icon}
-          {label}
-        </Button>
-      }
+      trigger={<Button>{label}</Button>}
       side={closeMenu ? 'right' : 'top'}
       align={closeMenu ? 'end' : 'start'}
       open={open}

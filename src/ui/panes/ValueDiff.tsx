@@ -12,3 +12,7 @@ export function ValueDiff({ before, after }: { before: ReactNode; after: ReactNo
     </span>
   )
 }
+
+/** Renders a value as it is, or as a `ValueDiff` if it has changed. */
+export const renderValueChange = (before: string | number, after: string | number): ReactNode =>
+  before === after ? after : <ValueDiff before={before} after={after} />

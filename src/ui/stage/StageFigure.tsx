@@ -3,7 +3,6 @@ import {
   type MouseEvent,
   type PointerEvent,
   type ReactNode,
-  type RefObject,
   type TouchEvent,
   use,
   useCallback,
@@ -17,7 +16,6 @@ import { isEmbedded } from '../../store/embedded.ts'
 import { useView } from '../../store/view.ts'
 import { getViewportRect } from '../dom/cssZoom.ts'
 import { getPointerPosition } from '../dom/pointerPosition.ts'
-import type { ElementSize } from '../hooks/useElementSize.ts'
 import { ContextMenu, type MenuItem } from '../menus/ContextMenu.tsx'
 import { useRequestedMenu } from '../menus/useRequestedMenu.ts'
 import { DragLayer } from './drag/DragLayer.tsx'
@@ -26,7 +24,8 @@ import { type DrawnMessage, MessageLayer } from './MessageLayer.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
 import styles from './StageFigure.module.css'
 import { StackLayerContext } from './stackLayerContext.ts'
-import { type FigureLayer, ViewMenu } from './ViewMenu.tsx'
+import type { StageState } from './useStage.ts'
+import { ViewMenu } from './ViewMenu.tsx'
 
 const LONG_PRESS_ms = 500
 
@@ -43,27 +42,24 @@ type OpenMenu = { readonly at: ScreenPoint; readonly instruction?: string } & (
 )
 
 /**
- * The stage of a lab. It draws two SVG layers, the static figure and the moving messages, and provides the node and
- * message menus.
+ * The stage of every lab. It draws two SVG layers, the static figure and the moving messages, or else the table view.
+ * It also provides the View menu and the node and message menus.
  *
  * An element with `data-node` is a node. A click selects the node, and a click on the background clears the selection.
  * A second click, a right click or a long press opens the node's menu. The figure is a single tab stop: the up and down
  * arrows select a node, and Enter opens its menu.
  */
 export function StageFigure({
-  box,
-  size,
+  stage,
   label,
   ids,
-  selected,
   menuTitle = (id) => `Node ${id}`,
   menuOf,
   staticLayer,
-  messages,
-  zoom,
+  messages = [],
+  zoom = stage.zoom,
   tableView,
   emptyText,
-  layers,
   actions,
   showActionsOnPhone = false,
   figureClass = '',
@@ -73,27 +69,24 @@ export function StageFigure({
   getDragBehavior,
   children,
 }: {
-  /** Ref to the container element, whose size determines the layout. */
-  box: RefObject<HTMLDivElement | null>
-  size: ElementSize | undefined
+  /** The result of `useStage`. */
+  stage: StageState
   /** The accessible name of the figure, such as "Ring of 8 nodes". */
   label: string
   /** The nodes, in the order in which the arrow keys select them. */
   ids: readonly Address[]
-  selected: Address | undefined
   menuTitle?: (id: Address) => string
   /** Returns the menu items that are currently available for a node. */
   menuOf(id: Address): readonly MenuItem[]
   /** The SVG content that does not move during a step. */
   staticLayer: ReactNode
-  messages: readonly DrawnMessage<TravelPath>[]
-  zoom: number
+  messages: readonly DrawnMessage<TravelPath>[] | undefined
+  /** The scale of the messages. By default, the scale that the page asks for. */
+  zoom?: number | undefined
   /** The table that replaces the figure while the table view is on. */
   tableView: ReactNode
   /** The text to show when there is nothing to draw. */
   emptyText?: string | undefined
-  /** The entries of the View menu. */
-  layers: readonly FigureLayer[]
   /** The action buttons below the figure. */
   actions: ReactNode
   /** Keeps the action buttons on the stage on a phone, in a scrollable row. The figure must leave space for them. */
@@ -112,8 +105,7 @@ export function StageFigure({
   children?: ReactNode
 }) {
   const select = useView((view) => view.select)
-  const chosen = useView((view) => view.selected)
-  const presenting = useView((view) => view.presenting)
+  const { box, size, chosen, selected, presenting, layers } = stage
   const layer = use(StackLayerContext)
   const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
@@ -188,7 +180,7 @@ export function StageFigure({
           if (event.buttons === 0) onHover?.(nodeAt(event))
         }}
       >
-        {size && !tableView && (
+        {size && !layers.table && (
           <>
             {background}
             <svg width={size.width} height={size.height} aria-hidden="true">
@@ -199,14 +191,14 @@ export function StageFigure({
             </svg>
           </>
         )}
-        {tableView}
+        {layers.table && tableView}
         {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
       </div>
       {children}
       {!isEmbedded && (
         <DragLayer
           box={box}
-          messages={tableView ? [] : messages}
+          messages={layers.table ? [] : messages}
           zoom={zoom}
           getDragBehavior={layer ? undefined : getDragBehavior}
           nodeAt={nodeAt}
@@ -218,7 +210,7 @@ export function StageFigure({
           <div className={`${styles.actions} ${showActionsOnPhone ? styles.stay : ''}`} data-control>
             {actions}
           </div>
-          <ViewMenu layers={layers} />
+          <ViewMenu layers={stage.layerOptions} />
         </>
       )}
       {menu && 'node' in menu && (

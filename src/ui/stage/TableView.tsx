@@ -6,57 +6,59 @@ export function TableView({ className = '', children }: { className?: string | u
   return <div className={`${styles.scroll} ${className}`}>{children}</div>
 }
 
-/** One table of a table view. `children` are its rows. */
+/** A column's header. With `field`, its cells get a `data-field` attribute. `false` hides the column. */
+type ColumnTitle = string | false | { readonly title: string; readonly field: string }
+
+/** The cells of a row, one for each column. The object form adds data attributes to the row. */
+type TableRow =
+  | readonly ReactNode[]
+  | { readonly cells: readonly ReactNode[]; readonly [data: `data-${string}`]: unknown }
+
+/** One table of a table view. The first column holds the row headers. */
 export function DataTable({
   caption,
   titles,
-  children,
+  rows,
+  omitIfEmpty = false,
   ...data
 }: {
-  caption: ReactNode
-  /** The column headers. The first column holds the row headers. */
-  titles: readonly string[]
-  children: ReactNode
+  caption: string
+  titles: readonly ColumnTitle[]
+  rows: readonly TableRow[]
+  omitIfEmpty?: boolean
   'data-ring-table'?: true
 }) {
+  if (omitIfEmpty && rows.length === 0) return null
+  const columns = titles.flatMap((title, index) =>
+    title === false ? [] : { index, ...(typeof title === 'string' ? { title, field: undefined } : title) },
+  )
   return (
     <table className={styles.table} {...data}>
       <caption>{caption}</caption>
       <thead>
         <tr>
-          {titles.map((title, column) => (
-            <th key={column} scope="col">
+          {columns.map(({ index, title }) => (
+            <th key={index} scope="col">
               {title}
             </th>
           ))}
         </tr>
       </thead>
-      <tbody>{children}</tbody>
+      <tbody>
+        {rows.map((row, rowIndex) => {
+          const { cells, ...attributes } = 'cells' in row ? row : { cells: row }
+          return (
+            <tr key={rowIndex} {...attributes}>
+              <th scope="row">{cells[0]}</th>
+              {columns.slice(1).map(({ index, field }) => (
+                <td key={index} data-field={field}>
+                  {cells[index]}
+                </td>
+              ))}
+            </tr>
+          )
+        })}
+      </tbody>
     </table>
-  )
-}
-
-/** A table of plain strings and numbers. Renders nothing if there are no rows. */
-export function PlainDataTable({
-  rows,
-  ...head
-}: {
-  caption: string
-  titles: readonly string[]
-  rows: readonly (readonly (string | number)[])[]
-}) {
-  return (
-    rows.length > 0 && (
-      <DataTable {...head}>
-        {rows.map(([first, ...cells], row) => (
-          <tr key={row}>
-            <th scope="row">{first}</th>
-            {cells.map((cell, column) => (
-              <td key={column}>{cell}</td>
-            ))}
-          </tr>
-        ))}
-      </DataTable>
-    )
   )
 }

@@ -5,12 +5,15 @@ import { Popup } from '../menus/Popup.tsx'
 import styles from './ViewMenu.module.css'
 
 /** A part of a figure that the user can show or hide. */
-export interface FigureLayer {
-  readonly name: string
+export interface FigureLayer<Name extends string = string> {
+  readonly name: Name
   readonly label: string
   /** Whether the layer is visible by default. */
   readonly on: boolean
 }
+
+/** Every View menu ends with this entry, which replaces the figure with tables. */
+export const TABLE_VIEW_LAYER: FigureLayer = { name: 'table', label: 'Table view', on: false }
 
 /** The View menu in the corner of a figure. */
 export function ViewMenu({ layers }: { layers: readonly FigureLayer[] }) {
@@ -43,7 +46,7 @@ function LayerCheckboxes({ layers }: { layers: readonly FigureLayer[] }) {
   const setLayer = useView((view) => view.setLayer)
   return (
     <fieldset className={styles.switches} aria-label="Show in the figure">
-      {layers.map(({ name, label, on }) => (
+      {[...layers, TABLE_VIEW_LAYER].map(({ name, label, on }) => (
         <label key={name}>
           <input
             type="checkbox"

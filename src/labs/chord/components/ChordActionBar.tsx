@@ -1,14 +1,12 @@
-import { use } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordOperation } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
+import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useStableValue } from '../../../ui/hooks/useStableValue.ts'
-import { useExclusiveOpen } from '../../../ui/menus/useExclusiveOpen.ts'
-import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
-import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
+import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { DhtActionForms, findLatestLookup } from '../../dht/DhtActionForms.tsx'
 import { createIdentifierField, parseIdentifierOrName, performWithHashedNames } from '../../dht/hashedNames.ts'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
@@ -33,13 +31,10 @@ export function ChordActionBar({
   selected: DhtId | undefined
 }) {
   const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
-  const control = useExclusiveOpen()
-  if (use(StackLayerContext)) return <PhoneViewMenu layers={getChordLayerOptions(config.routing)} />
   return (
-    <div className={styles.bar}>
+    <ActionBar className={styles.bar} layers={getChordLayerOptions(config.routing)}>
       {live.length === 0 ? (
         <ActionForm
-          {...control('create')}
           label="Add a node"
           fields={[{ name: 'node', label: 'Identifier', ...createIdentifierField(config.bits), initial: '0' }]}
           onSubmit={({ node }) =>
@@ -54,13 +49,12 @@ export function ChordActionBar({
           selected={defaultContactNode(frame, live, selected)}
           keys={DEFAULT_KEYS}
           routingChoice={{
-            field: {
-              name: 'routing',
-              label: 'Routing',
-              kind: 'choice',
-              options: ROUTING_OPTIONS,
-              initial: (findLatestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing,
-            },
+            field: choiceField(
+              'routing',
+              'Routing',
+              ROUTING_OPTIONS,
+              (findLatestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing,
+            ),
             defaultValue: config.routing,
           }}
         >
@@ -72,8 +66,7 @@ export function ChordActionBar({
           </Button>
         </DhtActionForms>
       )}
-      <PhoneViewMenu layers={getChordLayerOptions(config.routing)} />
-    </div>
+    </ActionBar>
   )
 }
 

@@ -1,4 +1,4 @@
-import { type CSSProperties, useMemo, useRef } from 'react'
+import { type CSSProperties, useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
@@ -7,11 +7,9 @@ import { frameFocus } from '../../../scene/frameFocus.ts'
 import type { OpenRun } from '../../../store/session/openRun.ts'
 import { currentBranchScenario } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { useView } from '../../../store/view.ts'
-import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummarySlot } from '../../../ui/stage/SummarySlot.tsx'
-import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
+import { useStage } from '../../../ui/stage/useStage.ts'
 import { ZoomButtons } from '../../../ui/stage/zoom/ZoomButtons.tsx'
 import { hitTestRingNode } from '../layout/ringShapes.ts'
 import {
@@ -65,13 +63,10 @@ function Stage({ opened }: { opened: OpenRun }) {
   const scenario = currentBranchScenario(opened)
   const config = opened.scenario.config as ChordConfig
   const identifiers = 2 ** config.bits
-  const presenting = useView((view) => view.presenting)
-  const clicked = useView((view) => view.selected) as DhtId | undefined
   const inspected = useInspectedChordNode()
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
-  const layerOptions = getChordLayerOptions(config.routing)
-  const layers = useLayerVisibility(layerOptions)
+  const stage = useStage(getChordLayerOptions(config.routing))
+  const { box, size, presenting, layers } = stage
+  const clicked = stage.chosen as DhtId | undefined
   const [shownPaths] = useShownLookupPaths()
   const comparison = useMemo(() => findVisibleLookupComparison(frame, config), [frame, config])
   const wrongAnswer = useMemo(() => findCurrentWrongLookup(frame), [frame])
@@ -85,7 +80,7 @@ function Stage({ opened }: { opened: OpenRun }) {
   const hasTable = showsFingers && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
   const fingers = hasTable ? candidate : undefined
   const hasSidePanel = fingers !== undefined || (comparison !== undefined && !layers.table)
-  const stageLayoutResult = useChordStageLayout(size, config, hasSidePanel, frame.addresses.length)
+  const stageLayoutResult = useChordStageLayout(stage, config, hasSidePanel, frame.addresses.length)
   const layout = stageLayoutResult?.ring
   const side = stageLayoutResult?.side
 
@@ -183,12 +178,10 @@ function Stage({ opened }: { opened: OpenRun }) {
   const rightOfRing = side ? width - side.bounds.right : 0
   return (
     <StageFigure
-      box={box}
-      size={size}
+      stage={{ ...stage, selected: frame.status(selected as DhtId) === undefined ? undefined : selected }}
       figureClass={`${hasSidePanel ? '' : styles.figure} ${ring.movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''}`}
       label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
-      selected={frame.status(selected as DhtId) === undefined ? undefined : selected}
       menuOf={(id) => [
         ...getChordNodeMenuItems(id as DhtId, world, opened.scenario),
         ...getMoveNodeMenuItems(visibleShapes, id as DhtId),
@@ -235,10 +228,9 @@ function Stage({ opened }: { opened: OpenRun }) {
           </g>
         )
       }
-      messages={shapes?.messages ?? []}
+      messages={shapes?.messages}
       zoom={zoom}
-      tableView={layers.table && <ChordTableView frame={frame} focus={stepFocus} ids={ids} size={identifiers} />}
-      layers={layerOptions}
+      tableView={<ChordTableView frame={frame} focus={stepFocus} ids={ids} size={identifiers} />}
       actions={actions}
     >
       {!presenting && !side && !(isAtEnd && stageLayoutResult?.summary) && (

@@ -5,7 +5,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { renderValueChange, ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
 import { buildFingerRows, formatFingerStart } from '../model/fingerRows.ts'
@@ -34,6 +34,7 @@ export function ChordTableView({
   const shown = selectRingTableRows(ids, focus.nodes as readonly DhtId[], selected)
   const world = frame as World<ChordState>
   const statuses = getRingNodeStatuses(frame, shown)
+  const selectedState = selected === undefined ? undefined : world.state(selected)
   const hasLists = (config?.successors ?? 1) > 1
   return (
     <TableView className={styles.beside}>
@@ -43,30 +44,42 @@ export function ChordTableView({
         titles={[
           'Node',
           'Status',
-          'Successor',
-          ...(hasLists ? ['Further successors'] : []),
-          'Predecessor',
-          'Key range',
-          'Stored keys',
+          { title: 'Successor', field: 'successor' },
+          hasLists && { title: 'Further successors', field: 'list' },
+          { title: 'Predecessor', field: 'predecessor' },
+          { title: 'Key range', field: 'owns' },
+          { title: 'Stored keys', field: 'keys' },
         ]}
-      >
-        {shown.map((id) => {
+        rows={shown.map((id) => {
           const state = world.state(id) as ChordState
-          return (
-            <tr key={id} data-row={id}>
-              <th scope="row">{id}</th>
-              <td>{statuses.get(id)}</td>
-              <td data-field="successor">{renderPointer(state, focus, id, 'successor')}</td>
-              {hasLists && <td data-field="list">{renderFurtherSuccessors(id, state, focus)}</td>}
-              <td data-field="predecessor">{renderPointer(state, focus, id, 'predecessor')}</td>
-              <td data-field="owns">{formatOwnedKeyRange(id, state, size)}</td>
-              <td data-field="keys">{Object.keys(state.keys).join(', ')}</td>
-            </tr>
-          )
+          const cells = [
+            id,
+            statuses.get(id),
+            renderPointer(state, focus, id, 'successor'),
+            hasLists && renderFurtherSuccessors(id, state, focus),
+            renderPointer(state, focus, id, 'predecessor'),
+            formatOwnedKeyRange(id, state, size),
+            Object.keys(state.keys).join(', '),
+          ]
+          return { 'data-row': id, cells }
         })}
-      </DataTable>
-      {selected !== undefined && config?.routing === 'finger' && (
-        <FingerTableRows id={selected} world={world} focus={focus} bits={config.bits} />
+      />
+      {selected !== undefined && selectedState && config?.routing === 'finger' && (
+        <DataTable
+          caption={`Finger table of node ${selected}`}
+          titles={['Finger', 'Start', 'Interval', 'Node']}
+          rows={buildFingerRows(selected, selectedState, focus, config.bits).map(
+            ({ i, start, end, before, after }) => ({
+              'data-twin-finger': i,
+              cells: [
+                i,
+                `${formatFingerStart(selected, i, config.bits)} = ${start}`,
+                `[${start}, ${end})`,
+                before === after ? (after ?? 'not set') : renderValueChange(before ?? 'none', after ?? 'none'),
+              ],
+            }),
+          )}
+        />
       )}
     </TableView>
   )
@@ -76,44 +89,6 @@ function formatCaption(shown: number, all: number): string {
   return shown === all
     ? 'Nodes in the ring'
     : `${shown} of ${all.toLocaleString('en')} nodes: the nodes in this step, the selected node, and their neighbors`
-}
-
-/** The finger table of a node, finger 0 first. */
-function FingerTableRows({
-  id,
-  world,
-  focus,
-  bits,
-}: {
-  id: DhtId
-  world: World<ChordState>
-  focus: FrameFocus
-  bits: number
-}) {
-  const state = world.state(id)
-  if (state === undefined) return null
-  return (
-    <DataTable caption={`Finger table of node ${id}`} titles={['Finger', 'Start', 'Interval', 'Node']}>
-      {buildFingerRows(id, state, focus, bits).map((row) => (
-        <tr key={row.i} data-twin-finger={row.i}>
-          <th scope="row">{row.i}</th>
-          <td>
-            {formatFingerStart(id, row.i, bits)} = {row.start}
-          </td>
-          <td>
-            [{row.start}, {row.end})
-          </td>
-          <td>
-            {row.before === row.after ? (
-              (row.after ?? 'not set')
-            ) : (
-              <ValueDiff before={row.before ?? 'none'} after={row.after ?? 'none'} />
-            )}
-          </td>
-        </tr>
-      ))}
-    </DataTable>
-  )
 }
 
 /** Renders the successor list without its first entry. */

@@ -11,6 +11,12 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useView } from '../../../store/view.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
+import { buildNodeMenu, createActionItem } from '../../../ui/stage/nodeMenu.ts'
+
+const HINTS = {
+  crash: 'Stop the node without warning its neighbors',
+  recover: 'Restart the node with the pointers that it had before the crash',
+}
 
 /** The maintenance operations besides stabilize. Each is offered only if the protocol variant has it. */
 const MAINTENANCE_ITEMS: Readonly<
@@ -71,35 +77,16 @@ function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: Scen
 
 /** Returns the most common node actions, which the inspector shows as buttons. */
 export function getChordNodeButtons(node: DhtId, world: World<ChordState>): MenuItem[] {
-  if (world.status(node) === 'stopped') return []
-  if (world.status(node) !== 'up') {
-    return [
-      {
-        label: 'Recover',
-        hint: 'Restart the node with the pointers that it had before the crash',
-        run: () => performAction({ do: 'recover', node }),
-      },
-    ]
-  }
   const hasNoSuccessor = world.state(node)?.successor === null
-  return [
-    {
-      label: 'Stabilize',
-      hint: hasNoSuccessor
-        ? 'This node has no successor yet'
-        : 'Check for a closer successor, then notify the successor',
-      disabled: hasNoSuccessor,
-      run: () => performAction({ do: 'stabilize', node }),
-    },
-    {
-      label: 'Leave',
-      hint: 'Transfer this node’s keys to its successor, inform its neighbors and leave the ring',
-      run: () => performAction({ do: 'leave', node }),
-    },
-    {
-      label: 'Crash',
-      hint: 'Stop the node without warning its neighbors',
-      run: () => performAction({ do: 'crash', node }),
-    },
-  ]
+  const stabilizeHint = hasNoSuccessor
+    ? 'This node has no successor yet'
+    : 'Check for a closer successor, then notify the successor'
+  return buildNodeMenu(world, node, HINTS, (crash) => [
+    { ...createActionItem('Stabilize', stabilizeHint, { do: 'stabilize', node }), disabled: hasNoSuccessor },
+    createActionItem('Leave', 'Transfer this node’s keys to its successor, inform its neighbors and leave the ring', {
+      do: 'leave',
+      node,
+    }),
+    crash,
+  ])
 }

@@ -2,10 +2,8 @@ import { use, useMemo } from 'react'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import { CompareSideContext } from '../../../store/compareSide.ts'
-import { useView } from '../../../store/view.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
-import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
+import type { StageState } from '../../../ui/stage/useStage.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { layOutRingWithSidePanel, type RingSidePanel } from '../layout/sidePanelLayout.ts'
@@ -28,13 +26,11 @@ export interface ChordStageLayout {
 const PHONE_ZOOM = 0.88
 
 export function useChordStageLayout(
-  size: ElementSize | undefined,
+  { size, presenting, zoom: pageZoom }: StageState,
   { bits, virtualNodes }: ChordConfig,
   hasSidePanel: boolean,
   nodeCount: number,
 ): ChordStageLayout | undefined {
-  const presenting = useView((view) => view.presenting)
-  const pageZoom = useFigureZoom()
   // A dense ring needs the width for its zoom buttons.
   const hasSummary =
     !isRingDense(nodeCount) &&

@@ -17,7 +17,6 @@ const COMMON_LAYERS = [
   { name: 'ownership', label: 'Key ranges', on: true },
   { name: 'route', label: 'Lookup path', on: true },
   { name: 'pointers', label: 'All successors', on: false },
-  { name: 'table', label: 'Table view', on: false },
 ] as const
 
 const SUCCESSOR_ROUTING_LAYERS = [KEYS_LAYER, ...COMMON_LAYERS] as const

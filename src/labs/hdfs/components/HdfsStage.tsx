@@ -1,13 +1,10 @@
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { OpenRun } from '../../../store/session/openRun.ts'
-import { useView } from '../../../store/view.ts'
-import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
-import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
-import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
+import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
 import { useMapReduceLayers } from '../../mapreduce/controls/useMapReduceLayers.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
@@ -23,15 +20,10 @@ import { HdfsTable } from './HdfsTable.tsx'
 export function HdfsStage({ opened }: { opened: OpenRun }) {
   const { frame, scenario, recording, isRecording } = opened
   const config = scenario.config as MapReduceConfig
-  const presenting = useView((view) => view.presenting)
-  const chosen = useView((view) => view.selected)
-  const viewMenu = useMapReduceLayers().layers
-  const layers = useLayerVisibility(viewMenu)
+  const stage = useStage(useMapReduceLayers().layers)
+  const { size, zoom, presenting, chosen, layers } = stage
   const hasJob = config.input !== undefined
   const Actions = hasJob ? JobActionBar : HdfsActionBar
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
-  const zoom = useFigureZoom()
   const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
   const blocks = useMemo(
     () => [
@@ -58,11 +50,9 @@ export function HdfsStage({ opened }: { opened: OpenRun }) {
   const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))
   return (
     <StageFigure
-      box={box}
-      size={size}
+      stage={{ ...stage, selected: chosen }}
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
       ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
-      selected={chosen}
       menuTitle={String}
       menuOf={(id) => hdfsMenuItems(String(id), world, viewModel)}
       staticLayer={
@@ -74,10 +64,8 @@ export function HdfsStage({ opened }: { opened: OpenRun }) {
           />
         )
       }
-      messages={frameLayout?.messages ?? []}
-      zoom={zoom}
-      tableView={layers.table && <HdfsTable picture={viewModel} />}
-      layers={viewMenu}
+      messages={frameLayout?.messages}
+      tableView={<HdfsTable model={viewModel} />}
       showActionsOnPhone={!hasJob}
       actions={<Actions world={world} selected={chosen} />}
     />

@@ -6,50 +6,50 @@ import type { HdfsBlockViewModel, HdfsViewModel } from '../model/hdfsViewModel.t
 const MAX_ROWS = 200
 
 /** The table view of HDFS. It lists the block locations, the re-replication queue and the blocks on each datanode. */
-export function HdfsTable({ picture }: { picture: HdfsViewModel }) {
-  const { files, lacking, racks } = picture
+export function HdfsTable({ model }: { model: HdfsViewModel }) {
+  const { files, lacking, racks } = model
   const blocks = files.flatMap((file) => file.blocks.map((block) => ({ block, file })))
   return (
     <TableView>
       <DataTable
-        caption={<>Namenode metadata</>}
+        caption="Namenode metadata"
         titles={['Block', 'File', 'Live replicas', 'On dead datanodes', 'In transfer to', 'Re-replication queue']}
-      >
-        {blocks.slice(0, MAX_ROWS).map(({ block, file: { isOpen, leaseHolder } }) => {
+        rows={blocks.slice(0, MAX_ROWS).map(({ block, file: { isOpen, leaseHolder } }) => {
           const queueIndex = lacking.findIndex((lack) => lack.block === block.id)
-          return (
-            <tr key={block.id} data-row={block.id}>
-              <th scope="row">{block.id}</th>
-              <td>
-                {block.file}, {formatBlockOrdinal(block.index)}
-                {isOpen && ', being written'}
-                {leaseHolder !== undefined && `, leased to ${leaseHolder}`}
-              </td>
-              <td>{formatDatanodesWith(block, 'live')}</td>
-              <td>{formatDatanodesWith(block, 'dead')}</td>
-              <td>{formatDatanodesWith(block, 'coming')}</td>
-              <td>{queueIndex < 0 ? '' : `position ${queueIndex + 1}`}</td>
-            </tr>
-          )
+          const file = [
+            block.file,
+            formatBlockOrdinal(block.index),
+            isOpen && 'being written',
+            leaseHolder && `leased to ${leaseHolder}`,
+          ]
+          const replicas = ['live', 'dead', 'coming'].map((status) => formatDatanodesWith(block, status))
+          return {
+            'data-row': block.id,
+            cells: [
+              block.id,
+              file.filter(Boolean).join(', '),
+              ...replicas,
+              queueIndex < 0 ? '' : `position ${queueIndex + 1}`,
+            ],
+          }
         })}
-      </DataTable>
-      <DataTable caption={<>Datanodes</>} titles={['Datanode', 'Rack', 'Status', 'Blocks', 'Blocks to delete']}>
-        {racks.flatMap(({ name: rack, datanodes }) =>
+      />
+      <DataTable
+        caption="Datanodes"
+        titles={['Datanode', 'Rack', 'Status', 'Blocks', 'Blocks to delete']}
+        rows={racks.flatMap(({ name: rack, datanodes }) =>
           datanodes.map(({ name, isUp, missed, silent_s, blocks: onDisk }) => {
-            const some = (garbage: boolean) =>
-              onDisk.filter(({ status }) => status !== 'coming' && (status === 'garbage') === garbage)
-            return (
-              <tr key={name} data-row={name}>
-                <th scope="row">{name}</th>
-                <td>{rack}</td>
-                <td>{missed > 0 ? `no heartbeat for ${silent_s} s` : isUp ? 'up' : 'down'}</td>
-                <td>{listed(some(false).map(({ id }) => id))}</td>
-                <td>{listed(some(true).map(({ id }) => id))}</td>
-              </tr>
-            )
+            const formatBlocks = (garbage: boolean) =>
+              listed(
+                onDisk
+                  .filter(({ status }) => status !== 'coming' && (status === 'garbage') === garbage)
+                  .map(({ id }) => id),
+              )
+            const status = missed > 0 ? `no heartbeat for ${silent_s} s` : isUp ? 'up' : 'down'
+            return { 'data-row': name, cells: [name, rack, status, formatBlocks(false), formatBlocks(true)] }
           }),
         )}
-      </DataTable>
+      />
     </TableView>
   )
 }

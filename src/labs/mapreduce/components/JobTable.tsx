@@ -13,42 +13,40 @@ import { type ReduceTaskViewModel, valuesInReduceOrder } from '../model/reduceTa
 const MAX_ROWS = 200
 
 /** The table view of a job. It has the same content as the figure, for screen readers and for reading exact values. */
-export function JobTable({ picture }: { picture: JobViewModel }) {
-  const { splits, maps, reduces, outputs } = picture
+export function JobTable({ model }: { model: JobViewModel }) {
+  const { splits, maps, reduces, outputs } = model
   return (
     <TableView>
       <DataTable
-        caption={<>Map tasks{formatTruncationNote(maps.length)}</>}
+        caption={`Map tasks${formatTruncationNote(maps.length)}`}
         titles={['Map task', 'Split stored on', 'Status', 'Worker', 'Pairs emitted', 'Partitions']}
-      >
-        {maps.slice(0, MAX_ROWS).map((map) => (
-          <tr key={map.index} data-row={`m${map.index}`}>
-            <th scope="row">{map.index}</th>
-            <td>{splits[map.index] && formatSplitHosts(splits[map.index] as InputSplitViewModel)}</td>
-            <td>{map.activity ?? map.status}</td>
-            <td>{formatWorkers(map)}</td>
-            <td>{map.lineOf === undefined ? map.pairs : `0 (map task ${map.lineOf} reads this split’s text)`}</td>
-            <td>{renderPartitions(map)}</td>
-          </tr>
-        ))}
-      </DataTable>
+        rows={maps.slice(0, MAX_ROWS).map((map) => ({
+          'data-row': `m${map.index}`,
+          cells: [
+            map.index,
+            splits[map.index] && formatSplitHosts(splits[map.index] as InputSplitViewModel),
+            map.activity ?? map.status,
+            formatWorkers(map),
+            map.lineOf === undefined ? map.pairs : `0 (map task ${map.lineOf} reads this split’s text)`,
+            renderPartitions(map),
+          ],
+        }))}
+      />
       <DataTable
-        caption={<>Reducers{formatTruncationNote(reduces.length)}</>}
+        caption={`Reducers${formatTruncationNote(reduces.length)}`}
         titles={['Reducer', 'Keys', 'Status', 'Worker', 'Values received', 'Output']}
-      >
-        {reduces.slice(0, MAX_ROWS).map((reduce) => (
-          <tr key={reduce.index} data-row={`r${reduce.index}`}>
-            <th scope="row">{reduce.index}</th>
-            <td>{reduce.keys}</td>
-            <td>{reduce.status}</td>
-            <td>{formatWorkers({ ...reduce, backup: reduce.backup?.worker })}</td>
-            <td>{renderReducerInput(reduce)}</td>
-            <td>
-              <Pairs pairs={outputs[reduce.index]?.pairs ?? []} />
-            </td>
-          </tr>
-        ))}
-      </DataTable>
+        rows={reduces.slice(0, MAX_ROWS).map((reduce) => ({
+          'data-row': `r${reduce.index}`,
+          cells: [
+            reduce.index,
+            reduce.keys,
+            reduce.status,
+            formatWorkers({ ...reduce, backup: reduce.backup?.worker }),
+            renderReducerInput(reduce),
+            renderPairs(outputs[reduce.index]?.pairs ?? []),
+          ],
+        }))}
+      />
     </TableView>
   )
 }
@@ -70,14 +68,14 @@ function formatWorkers({ worker, lost, backup }: Pick<MapTaskViewModel, 'worker'
 function renderPartitions({ partitions = [] }: MapTaskViewModel): ReactNode {
   return partitions.map(({ pairs, records }, reducer) => (
     <Fragment key={reducer}>
-      {reducer > 0 && '; '}reducer {reducer}: {records === 0 ? 'empty' : <Pairs pairs={pairs} />}
+      {reducer > 0 && '; '}reducer {reducer}: {records === 0 ? 'empty' : renderPairs(pairs)}
       {records > pairs.length && ' …'}
     </Fragment>
   ))
 }
 
 /** A list such as `("be", 2), ("it", 2)`. Clicking a pair follows its word. */
-function Pairs({ pairs }: { pairs: readonly KeyValuePair[] }) {
+function renderPairs(pairs: readonly KeyValuePair[]): ReactNode {
   return pairs.map(([word, value], i) => (
     <Fragment key={i}>
       {i > 0 && ', '}

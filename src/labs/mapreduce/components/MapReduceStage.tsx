@@ -8,5 +8,5 @@ export function MapReduceStage() {
   const opened = useSession((session) => session.opened)
   const { showsMachines } = useMapReduceLayers()
   if (opened === undefined) return null
-  return showsMachines ? <HdfsStage opened={opened} /> : <JobStage />
+  return showsMachines ? <HdfsStage opened={opened} /> : <JobStage opened={opened} />
 }

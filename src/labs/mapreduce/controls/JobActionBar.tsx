@@ -11,10 +11,11 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
+import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
-import { useExclusiveOpen } from '../../../ui/menus/useExclusiveOpen.ts'
+import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { FollowWordPicker } from '../follow-word/FollowWordPane.tsx'
@@ -29,7 +30,6 @@ import { useMapReduceLayers } from './useMapReduceLayers.ts'
 /** The buttons under the job figure. They inject faults at the current step, run the job, or edit the scenario. */
 export function JobActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
   const live = listWorkerNames(world).filter((name) => world.status(name) === 'up')
-  const first = live.find((name) => name === selected) ?? live[0]
   const namenode = world.state(NAMENODE)
   const files = namenode?.role === 'namenode' ? Object.keys(namenode.files) : []
   const client = world.state(MAPREDUCE_CLIENT)
@@ -37,7 +37,6 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
   const scenario = useSession((session) => session.opened?.scenario)
   const hasResult = hasJob && client.phase === 'done'
   const { layers } = useMapReduceLayers()
-  const control = useExclusiveOpen()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
   if (use(StackLayerContext))
     return (
@@ -46,36 +45,27 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
         <PhoneViewMenu layers={layers} />
       </div>
     )
-  const faultControls = first !== undefined && (
+  const faultControls = live.length > 0 && (
     <>
       <ActionForm
-        {...control('crash')}
         label="Crash a worker"
-        fields={[{ name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first }]}
-        onSubmit={({ node }) => performAction({ do: 'crash', node: node as string })}
+        fields={[choiceField('node', 'Worker', live, selected)]}
+        onSubmit={{ do: 'crash' }}
       />
       <ActionForm
-        {...control('slow')}
         label="Slow down a worker"
         fields={[
-          { name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first },
-          {
-            name: 'factor',
-            label: 'Slowdown factor',
-            kind: 'integer',
-            min: 1,
-            max: 100,
-            initial: String(DEFAULT_SLOWDOWN_FACTOR),
-          },
+          choiceField('node', 'Worker', live, selected),
+          integerField('factor', 'Slowdown factor', [1, 100], DEFAULT_SLOWDOWN_FACTOR),
         ]}
-        onSubmit={({ node, factor }) => performAction({ do: 'slow', node: node as string, factor: Number(factor) })}
+        onSubmit={{ do: 'slow' }}
       />
     </>
   )
   // A challenge is solved by injecting faults, and its text cannot be edited.
   const isChallenge = scenario?.goal !== undefined
   return (
-    <div className={styles.bar}>
+    <ActionBar className={styles.bar} layers={layers}>
       {isChallenge
         ? faultControls
         : hasJob && (
@@ -104,42 +94,18 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
         {isChallenge ? <FollowWordMenu /> : faultControls}
         {files.length > 0 && (
           <ActionForm
-            {...control('read')}
             label="Read a file"
             fields={[
-              { name: 'file', label: 'File', kind: 'choice', options: files, initial: files[0] as string },
-              {
-                name: 'offset',
-                label: 'Offset (bytes)',
-                kind: 'integer',
-                min: 0,
-                max: 20_000_000,
-                initial: '0',
-              },
-              {
-                name: 'length',
-                label: 'Length (bytes)',
-                kind: 'integer',
-                min: 1,
-                max: 20_000_000,
-                initial: '16',
-              },
+              choiceField('file', 'File', files),
+              integerField('offset', 'Offset (bytes)', [0, 20_000_000], 0),
+              integerField('length', 'Length (bytes)', [1, 20_000_000], 16),
             ]}
-            onSubmit={({ file, offset, length }) =>
-              performAction({
-                do: 'read',
-                client: MAPREDUCE_CLIENT,
-                file,
-                offset: Number(offset),
-                length: Number(length),
-              })
-            }
+            onSubmit={{ do: 'read', client: MAPREDUCE_CLIENT }}
           />
         )}
         {hasJob && <JobFunctionsMenu />}
       </MoreActionsMenu>
-      <PhoneViewMenu layers={layers} />
-    </div>
+    </ActionBar>
   )
 }
 

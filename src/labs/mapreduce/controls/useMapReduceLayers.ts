@@ -3,16 +3,9 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
+import type { FigureLayer } from '../../../ui/stage/ViewMenu.tsx'
 
-type LayerName = 'nodes' | 'machines' | 'heartbeats' | 'daemons' | 'table'
-
-interface StageLayer {
-  readonly name: LayerName
-  readonly label: string
-  readonly on: boolean
-}
-
-const TABLE: StageLayer = { name: 'table', label: 'Table view', on: false }
+type StageLayer = FigureLayer<'nodes' | 'machines' | 'heartbeats' | 'daemons'>
 
 /** The built-in job that teaches the structure of the cluster. It opens with the machines view. */
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
@@ -38,14 +31,13 @@ export function useMapReduceLayers(): {
         ...(hasJob ? [machines] : []),
         { name: 'heartbeats', label: 'Heartbeats', on: !hasJob },
         { name: 'daemons', label: 'Daemons', on: hasJob },
-        TABLE,
       ]
       return { layers, showsMachines: true }
     }
     // Key steps follow the data, and need the row of nodes only if a headline points to the master.
     const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
     return {
-      layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines, TABLE],
+      layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines],
       showsMachines: false,
     }
   }, [scenario, builtIn, isInKeySteps, chosen])

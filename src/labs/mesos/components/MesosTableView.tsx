@@ -16,44 +16,45 @@ export function MesosTableView({ world }: { world: World<MesosState> }) {
   return (
     <TableView>
       <DataTable
-        caption={'Agents, as recorded by the master'}
-        titles={['Agent', 'Status', 'Capacity', 'Allocated', 'Offered', 'Free', 'Tasks']}
-      >
-        {agents.map(({ name, total }) => {
+        caption="Agents, as recorded by the master"
+        titles={[
+          'Agent',
+          'Status',
+          'Capacity',
+          { title: 'Allocated', field: 'allocated' },
+          { title: 'Offered', field: 'offered' },
+          { title: 'Free', field: 'free' },
+          'Tasks',
+        ]}
+        rows={agents.map(({ name, total }) => {
           const entry = master.agents[name]
           const status = world.status(name) === 'up' ? (entry?.state ?? 'not registered') : 'down'
-          return (
-            <tr key={name} data-row={name} data-status={world.status(name)}>
-              <th scope="row">{name}</th>
-              <td>{status}</td>
-              <td>{formatResources(total)}</td>
-              <td data-field="allocated">{formatResources(entry?.allocated ?? NO_RESOURCES)}</td>
-              <td data-field="offered">{formatResources(entry?.offered ?? NO_RESOURCES)}</td>
-              <td data-field="free">{formatResources(entry?.free ?? NO_RESOURCES)}</td>
-              <td>{entry?.tasks.map(({ framework, task }) => `${framework} ${task}`).join(', ') || 'none'}</td>
-            </tr>
+          const amounts = [total, entry?.allocated, entry?.offered, entry?.free].map((amount) =>
+            formatResources(amount ?? NO_RESOURCES),
           )
+          const tasks = entry?.tasks.map(({ framework, task }) => `${framework} ${task}`).join(', ') || 'none'
+          return { 'data-row': name, 'data-status': world.status(name), cells: [name, status, ...amounts, tasks] }
         })}
-      </DataTable>
+      />
       <DataTable
-        caption={'Tasks of each framework'}
-        titles={['Framework', 'Task', ...(hasJobs ? ['Job'] : []), 'Resources', 'State', 'Agent']}
-      >
-        {frameworks.flatMap((framework) => {
+        caption="Tasks of each framework"
+        titles={[
+          'Framework',
+          'Task',
+          hasJobs && { title: 'Job', field: 'job' },
+          'Resources',
+          { title: 'State', field: 'state' },
+          'Agent',
+        ]}
+        rows={frameworks.flatMap((framework) => {
           const state = world.state(framework)
           if (state?.role !== 'framework') return []
-          return Object.entries(state.tasks).map(([name, task]) => (
-            <tr key={`${framework} ${name}`} data-row={`${framework} ${name}`}>
-              <th scope="row">{framework}</th>
-              <td>{name}</td>
-              {hasJobs && <td data-field="job">{task.job ?? ''}</td>}
-              <td>{formatResources(task)}</td>
-              <td data-field="state">{task.state}</td>
-              <td>{task.agent ?? ''}</td>
-            </tr>
-          ))
+          return Object.entries(state.tasks).map(([name, task]) => ({
+            'data-row': `${framework} ${name}`,
+            cells: [framework, name, task.job, formatResources(task), task.state, task.agent],
+          }))
         })}
-      </DataTable>
+      />
     </TableView>
   )
 }

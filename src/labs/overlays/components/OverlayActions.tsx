@@ -1,5 +1,5 @@
 import { Button } from '../../../ui/controls/Button.tsx'
-import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
+import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { DhtActionForms } from '../../dht/DhtActionForms.tsx'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { OVERLAY_LAYERS } from '../model/layers.ts'
@@ -9,15 +9,11 @@ import { isRequestForKey } from '../model/requestProgress.ts'
 import styles from './OverlayActions.module.css'
 
 /** The action bar: forms for the requests that the user can send to the overlay at any step. */
-export function OverlayActions({
-  picture: { frame, ids, rules, focusedNode, request },
-}: {
-  picture: OverlayViewModel
-}) {
+export function OverlayActions({ model: { frame, ids, rules, focusedNode, request } }: { model: OverlayViewModel }) {
   const live = ids.filter((id) => getOverlayNodeStatus(frame, id) === 'member')
   const key = request && isRequestForKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
   return (
-    <div className={styles.bar}>
+    <ActionBar className={styles.bar} layers={OVERLAY_LAYERS[rules.overlay]}>
       {live.length > 0 && (
         <DhtActionForms
           bits={rules.bits}
@@ -31,7 +27,6 @@ export function OverlayActions({
           </Button>
         </DhtActionForms>
       )}
-      <PhoneViewMenu layers={OVERLAY_LAYERS[rules.overlay]} />
-    </div>
+    </ActionBar>
   )
 }

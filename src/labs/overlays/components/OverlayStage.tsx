@@ -1,13 +1,9 @@
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { useView } from '../../../store/view.ts'
-import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { type FigureSizing, useFigureSpace, WIDE_STAGE_WIDTH } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
-import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
-import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
+import { useStage } from '../../../ui/stage/useStage.ts'
 import { getBoxesCoveredByMessages, layOutOverlayHops, layOutOverlayMessages } from '../layout/messageLayout.ts'
 import { findOverlayNodeAt } from '../layout/overlayLayout.ts'
 import { OVERLAY_LAYERS } from '../model/layers.ts'
@@ -26,60 +22,36 @@ export function OverlayStage() {
   return picture && <Stage picture={picture} />
 }
 
-/** Returns the part of the stage that remains after the action bar and the page margins, in pixels before zoom. */
-function getAvailableBox({ width, height }: ElementSize, zoom: number, presenting: boolean): PixelRect {
-  const isPhone = width < 560
-  const left = isPhone ? 12 : width < 860 && !presenting ? 20 : 32
-  const right = presenting && width >= 860 ? 64 : left
-  const below = presenting || isPhone ? 6 : 72
-  return {
-    x: left / zoom,
-    y: 8,
-    width: (width - left - right) / zoom,
-    height: Math.max(80, (height - below) / zoom - 8),
-  }
-}
+/** On a small stage, showing the whole figure matters more than large text. A large stage has space for both. */
+const SIZING: FigureSizing = ({ width, presenting, pageZoom, isPhone, margin }) => ({
+  normal: { maxZoom: 1.3, width: 930, height: 520 },
+  presenter: { maxZoom: pageZoom, width: 600, height: 340 },
+  left: presenting && !isPhone ? 32 : margin,
+  right: presenting && width >= WIDE_STAGE_WIDTH ? 64 : undefined,
+  minHeight: 88,
+})
+
+/** The space above the figure, before zoom. */
+const TOP = 8
 
 function Stage({ picture }: { picture: OverlayViewModel }) {
-  const {
-    frame,
-    rules: { overlay },
-    ids,
-    focusedNode,
-  } = picture
-  const presenting = useView((view) => view.presenting)
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
-  const pageZoom = useFigureZoom()
-  // On a small stage, showing the whole figure matters more than large text. A large stage has space for both.
-  const zoom = size
-    ? Math.max(
-        1,
-        Math.min(
-          presenting ? pageZoom : 1.3,
-          size.height / (presenting ? 340 : 520),
-          size.width / (presenting ? 600 : 930),
-        ),
-      )
-    : 1
-  const layers = useLayerVisibility(OVERLAY_LAYERS[overlay])
+  const { frame, ids, focusedNode } = picture
+  const { overlay } = picture.rules
+  const stage = useStage(OVERLAY_LAYERS[overlay])
+  const { size, layers } = stage
+  const { zoom, origin, width, height } = useFigureSpace(stage, SIZING)
   const drawn = useMemo(() => {
     if (size === undefined || layers.table) return undefined
-    const figure = OVERLAY_FIGURE_COMPOSERS[picture.rules.overlay](
-      picture,
-      getAvailableBox(size, zoom, presenting),
-      layers,
-    )
+    const bounds = { x: origin.x / zoom, y: TOP, width, height: height - TOP }
+    const figure = OVERLAY_FIGURE_COMPOSERS[picture.rules.overlay](picture, bounds, layers)
     const hops = layers.route ? layOutOverlayHops(picture, figure.plan) : []
     return { ...figure, hops, messages: layOutOverlayMessages(picture, figure.plan, hops, zoom) }
-  }, [picture, size, zoom, presenting, layers])
+  }, [picture, size, zoom, origin, width, height, layers])
   return (
     <StageFigure
-      box={box}
-      size={size}
+      stage={{ ...stage, selected: focusedNode }}
       label={`${OVERLAYS_BY_NAME[overlay].title} network with ${ids.length.toLocaleString('en')} ${ids.length === 1 ? 'node' : 'nodes'}`}
       ids={ids}
-      selected={focusedNode}
       menuOf={(id) => getOverlayNodeActions(id as DhtId, frame)}
       nodeUnder={
         drawn &&
@@ -98,11 +70,10 @@ function Stage({ picture }: { picture: OverlayViewModel }) {
           </g>
         )
       }
-      messages={drawn?.messages ?? []}
+      messages={drawn?.messages}
       zoom={zoom}
-      tableView={layers.table && <OverlayTables picture={picture} />}
-      layers={OVERLAY_LAYERS[overlay]}
-      actions={<OverlayActions picture={picture} />}
+      tableView={<OverlayTables model={picture} />}
+      actions={<OverlayActions model={picture} />}
     />
   )
 }

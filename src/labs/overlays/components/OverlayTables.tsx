@@ -4,7 +4,7 @@ import { formatOverlayTask } from '../../../protocols/overlays/messages.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import { getPeerKeys } from '../../../protocols/overlays/peer.ts'
-import { PlainDataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
@@ -18,9 +18,9 @@ const MAX_LISTED_CONTACTS = 16
 
 /** The table view of the figure, for screen readers and for reading exact values. */
 export function OverlayTables({
-  picture: { frame, rules, ids, request, focusedNode, focus },
+  model: { frame, rules, ids, request, focusedNode, focus },
 }: {
-  picture: OverlayViewModel
+  model: OverlayViewModel
 }) {
   const shown = selectRingTableRows(ids, focus.nodes as DhtId[], focusedNode)
   const own = frame.state(focusedNode) as OverlayPeer
@@ -28,17 +28,19 @@ export function OverlayTables({
   return (
     <TableView>
       {request && progress && (
-        <PlainDataTable
+        <DataTable
           caption={`Progress of ${formatOverlayTask(request.task)}, started by node ${request.origin}`}
+          omitIfEmpty
           {...progress}
         />
       )}
-      <PlainDataTable
+      <DataTable
         caption={`Routing state of node ${focusedNode}`}
+        omitIfEmpty
         titles={['Entry', 'Nodes']}
         rows={listOverlayRoutingEntries(own).map(({ label, nodes }) => [label, nodes.join(', ')])}
       />
-      <PlainDataTable
+      <DataTable
         caption={
           shown.length === ids.length
             ? 'All nodes'

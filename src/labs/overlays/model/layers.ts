@@ -2,15 +2,14 @@ import type { OverlayName } from '../../../protocols/overlays/config.ts'
 import type { FigureLayer } from '../../../ui/stage/ViewMenu.tsx'
 
 /** The visibility of each optional layer of the figure. `contacts` shows the nodes that the focused node knows. */
-export type OverlayLayers = Readonly<Record<'contacts' | 'keys' | 'route' | 'table', boolean>>
+export type OverlayLayers = Readonly<Record<'contacts' | 'keys' | 'route', boolean>>
 
-type LayerSwitch = FigureLayer & { readonly name: keyof OverlayLayers }
+type LayerSwitch = FigureLayer<keyof OverlayLayers>
 
 const createLayerSwitches = (route: string, contacts?: string): readonly LayerSwitch[] => [
   ...(contacts === undefined ? [] : [{ name: 'contacts', label: contacts, on: true } as const]),
   { name: 'keys', label: 'Keys', on: true },
   { name: 'route', label: route, on: true },
-  { name: 'table', label: 'Table view', on: false },
 ]
 
 export const OVERLAY_LAYERS: Readonly<Record<OverlayName, readonly LayerSwitch[]>> = {

@@ -30,11 +30,11 @@ const formatValues = (keys: OverlayPeer['keys']): string =>
  * the entries that change, unless the user has selected the node.
  */
 export function OverlayInspector() {
-  const picture = useOverlayViewModel()
+  const model = useOverlayViewModel()
   const toneOf = useNodeChipStyle()
   const isSelected = useView((view) => view.selected !== undefined)
-  if (picture === undefined) return null
-  const { frame, focusedNode, before, after, focus } = getOverlayInspectorModel(picture)
+  if (model === undefined) return null
+  const { frame, focusedNode, before, after, focus } = getOverlayInspectorModel(model)
   const [was, is] = [describeOverlayPosition(focusedNode, before), describeOverlayPosition(focusedNode, after)]
   const [old, now] = [listOverlayRoutingEntries(before), listOverlayRoutingEntries(after)]
   const nodesOf = (entries: readonly OverlayRoutingEntry[], id: string) =>
@@ -48,7 +48,7 @@ export function OverlayInspector() {
       tone={toneOf(focusedNode)}
       title={`Node ${focusedNode}`}
       actions={getOverlayNodeActions(focusedNode, frame)}
-      smallScreenActions={<OverlayActions picture={picture} />}
+      smallScreenActions={<OverlayActions model={model} />}
     >
       <HashedNameList />
       <InspectorField title={is.label} name="position">

@@ -1,4 +1,3 @@
-import { use } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { formatErrorSentences } from '../../../engine/scenario/validationError.ts'
@@ -9,17 +8,16 @@ import { validateQuorumRequest } from '../../../protocols/quorum/validation/vali
 import { useNotices } from '../../../store/notices.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useSession } from '../../../store/session/session.ts'
-import type { ActionFormField } from '../../../ui/controls/ActionForm.tsx'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
-import { useExclusiveOpen } from '../../../ui/menus/useExclusiveOpen.ts'
-import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
-import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
+import { type ActionFormField, checkboxesField, choiceField, textField } from '../../../ui/controls/actionFields.ts'
+import { useActionFormOpen } from '../../../ui/controls/openActionForm.ts'
+import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
 import { QUORUM_LAYERS } from '../layers.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriterClients, initialDisplayedKey } from '../model/participants.ts'
 import { letteredPartitionSides } from '../model/partitionSides.ts'
-import { QuorumPartitionAction } from './PartitionAction.tsx'
 import styles from './QuorumActionBar.module.css'
+import { usePartitionGesture } from './usePartitionGesture.ts'
 
 /** Further names are shown only as a count. */
 const MAX_LISTED_NAMES = 4
@@ -40,22 +38,12 @@ function partitionSideFields(frame: Frame<unknown>, { nodes }: QuorumConfig): Ac
   })
   const initial = sides.find(({ hasClient }) => !hasClient) ?? sides[0]
   if (initial === undefined) return []
-  const options = sides.map(({ value, text }) => ({ value, text }))
-  return [
-    {
-      name: 'beside',
-      label: 'Side for a new client',
-      kind: 'choice',
-      options,
-      initial: initial.value,
-    },
-  ]
+  return [choiceField('beside', 'Side for a new client', sides, initial.value)]
 }
 
 /** The actions that the user can perform at any step: write, read and partition. */
 export function QuorumActionBar() {
   const opened = useSession((session) => session.opened)
-  const control = useExclusiveOpen()
   if (opened === undefined) return null
   const { frame, scenario } = opened
   const config = scenario.config as QuorumConfig
@@ -76,47 +64,58 @@ export function QuorumActionBar() {
     return false
   }
   const puts = frame.operations.filter(({ description }) => (description as { do: string }).do === 'put').length
-  if (use(StackLayerContext)) return <PhoneViewMenu layers={QUORUM_LAYERS} />
   return (
-    <div className={styles.bar}>
+    <ActionBar className={styles.bar} layers={QUORUM_LAYERS}>
       <ActionForm
-        {...control('put')}
         label="Write a value"
         submitLabel={() => 'Write'}
         fields={[
-          { name: 'client', label: 'Client', kind: 'text', initial: writer },
+          textField('client', 'Client', writer),
           ...sides,
-          { name: 'key', label: 'Key', kind: 'text', initial: key },
-          { name: 'value', label: 'Value', kind: 'text', initial: `v${puts + 1}` },
+          textField('key', 'Key', key),
+          textField('value', 'Value', `v${puts + 1}`),
         ]}
         onSubmit={(values) => submit({ do: 'put', ...trimValues(values) })}
       />
       <ActionForm
-        {...control('get')}
         label="Read a key"
         submitLabel={() => 'Read'}
         fields={[
-          { name: 'client', label: 'Client', kind: 'text', initial: reader },
+          textField('client', 'Client', reader),
           ...sides,
-          { name: 'key', label: 'Key', kind: 'text', initial: key },
-          {
-            name: 'from',
-            label: 'Replicas to ask first (default: all)',
-            kind: 'set',
-            // The user may enter a key that is stored on other nodes, so list all nodes, starting with the current
-            // key's replicas.
-            options: [...replicas, ...config.nodes.filter((name) => !replicas.includes(name))],
-            initial: '',
-          },
+          textField('key', 'Key', key),
+          // The user may enter a key that is stored on other nodes, so list all nodes, starting with the current key's
+          // replicas.
+          checkboxesField('from', 'Replicas to ask first (default: all)', [...new Set([...replicas, ...config.nodes])]),
         ]}
         onSubmit={({ from, ...values }) => {
           const first = from === undefined || from === '' ? {} : { from: from.split(',') }
           return submit({ do: 'get', ...trimValues(values), ...first })
         }}
       />
-      <QuorumPartitionAction {...control('cut')} frame={frame} config={config} />
-      <PhoneViewMenu layers={QUORUM_LAYERS} />
-    </div>
+      <PartitionAction frame={frame} config={config} />
+    </ActionBar>
+  )
+}
+
+/** Splits the network in two, using a form or a line drawn across the figure. */
+function PartitionAction({ frame, config }: { frame: Frame<unknown>; config: QuorumConfig }) {
+  const { armed, arm } = usePartitionGesture()
+  const { open, onOpenChange } = useActionFormOpen(PARTITION_FORM_LABEL)
+  return (
+    <NetworkPartitionForm
+      world={frame}
+      prompt="Select the nodes on one side of the partition, or draw a line between nodes"
+      initialSide={config.nodes.slice(Math.ceil(config.nodes.length / 2))}
+      healHint="End the partition, so that all nodes can communicate again"
+      submitLabel={() => 'Partition'}
+      // Drawing a line closes the form. The form must stay closed after the partition has healed.
+      open={open && armed}
+      onOpenChange={(on) => {
+        onOpenChange(on)
+        arm(on)
+      }}
+    />
   )
 }
 

@@ -2,57 +2,53 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumClientState, QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
-import { performAction } from '../../../store/session/performAction.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
+import { buildNodeMenu, createActionItem } from '../../../ui/stage/nodeMenu.ts'
 
 /** The maximum number of "Compare with" items in a replica's menu. */
 const MAX_PEERS = 4
 /** The clock skew that the menu applies to a client. */
 const SKEW_ms = 50
 
-/** Returns the menu items for a replica or client. The inspector also shows the first two as buttons. */
-export function quorumNodeActions(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
-  const isReplica = config.nodes.includes(node)
-  if (frame.status(node) !== 'up') {
-    return [
-      {
-        label: 'Recover',
-        hint: isReplica
-          ? 'Restart the replica with the data on its disk'
-          : 'Restart the client. It forgets its unfinished operations',
-        run: () => performAction({ do: 'recover', node }),
-      },
-    ]
-  }
-  return isReplica ? replicaActions(node, frame, config) : clientActions(node, frame)
+const REPLICA_HINTS = {
+  crash: 'Stop the replica; the data stays on its disk',
+  recover: 'Restart the replica with the data on its disk',
+}
+const CLIENT_HINTS = {
+  crash: 'Stop the client; its pending operations never complete',
+  recover: 'Restart the client. It forgets its unfinished operations',
 }
 
-const crash = (node: QuorumNodeName, hint: string): MenuItem => ({
-  label: 'Crash',
-  hint,
-  run: () => performAction({ do: 'crash', node }),
-})
+/** Returns the menu items for a replica or client. The inspector also shows the first two as buttons. */
+export function quorumNodeActions(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
+  return config.nodes.includes(node)
+    ? buildNodeMenu(frame, node, REPLICA_HINTS, (crash) => replicaActions(node, frame, config, crash))
+    : buildNodeMenu(frame, node, CLIENT_HINTS, (crash) => [crash, ...clockActions(node, frame)])
+}
 
-function replicaActions(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
+function replicaActions(
+  node: QuorumNodeName,
+  frame: Frame<unknown>,
+  config: QuorumConfig,
+  crash: MenuItem,
+): MenuItem[] {
   const state = frame.state(node) as QuorumReplicaState | undefined
   const isRefusing = (state?.refusing ?? 0) > 0
   return [
-    {
-      label: isRefusing ? 'Accept writes' : 'Refuse next write',
-      hint: isRefusing ? 'Let this replica store writes again' : 'Make the next write fail on this replica',
-      run: () => performAction({ do: 'refuse', node, count: isRefusing ? 0 : 1 }),
-    },
-    crash(node, 'Stop the replica; the data stays on its disk'),
-    {
-      label: 'Erase disk',
-      hint: 'Delete all data on this replica',
-      run: () => performAction({ do: 'wipe', node }),
-    },
-    ...(config.scheme === 'quorum' ? peersOf(node, frame, config) : []).map((peer) => ({
-      label: `Compare with ${peer}`,
-      hint: 'Run anti-entropy: compare Merkle trees and exchange the values that differ',
-      run: () => performAction({ do: 'antiEntropy', node, with: peer }),
-    })),
+    createActionItem(
+      isRefusing ? 'Accept writes' : 'Refuse next write',
+      isRefusing ? 'Let this replica store writes again' : 'Make the next write fail on this replica',
+      { do: 'refuse', node, count: isRefusing ? 0 : 1 },
+    ),
+    crash,
+    createActionItem('Erase disk', 'Delete all data on this replica', { do: 'wipe', node }),
+    ...(config.scheme === 'quorum' ? peersOf(node, frame, config) : []).map((peer) =>
+      createActionItem(
+        `Compare with ${peer}`,
+        'Run anti-entropy: compare Merkle trees and exchange the values that differ',
+        { do: 'antiEntropy', node, with: peer },
+      ),
+    ),
   ]
 }
 
@@ -67,20 +63,13 @@ function peersOf(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConf
     .slice(0, MAX_PEERS)
 }
 
-function clientActions(node: QuorumNodeName, frame: Frame<unknown>): MenuItem[] {
+function clockActions(node: QuorumNodeName, frame: Frame<unknown>): MenuItem[] {
   const skew_us = (frame.state(node) as QuorumClientState | undefined)?.skew_us ?? 0
-  const clock = (label: string, hint: string, ms: number): MenuItem => ({
-    label,
-    hint,
-    run: () => performAction({ do: 'clockSkew', node, ms }),
-  })
+  const clock = (label: string, hint: string, ms: number) =>
+    createActionItem(label, hint, { do: 'clockSkew', node, ms })
+  if (skew_us !== 0) return [clock('Reset clock', 'The client’s writes will get correct timestamps again', 0)]
   return [
-    crash(node, 'Stop the client; its pending operations never complete'),
-    ...(skew_us === 0
-      ? [
-          clock(`Set clock ${SKEW_ms} ms ahead`, 'The client’s writes will look newer than they are', SKEW_ms),
-          clock(`Set clock ${SKEW_ms} ms behind`, 'The client’s writes will look older than they are', -SKEW_ms),
-        ]
-      : [clock('Reset clock', 'The client’s writes will get correct timestamps again', 0)]),
+    clock(`Set clock ${SKEW_ms} ms ahead`, 'The client’s writes will look newer than they are', SKEW_ms),
+    clock(`Set clock ${SKEW_ms} ms behind`, 'The client’s writes will look older than they are', -SKEW_ms),
   ]
 }

@@ -1,19 +1,18 @@
-import { use, useMemo, useRef } from 'react'
+import { use, useMemo } from 'react'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { frameFocus } from '../../../scene/frameFocus.ts'
 import { findViolationRanges } from '../../../scene/timeline/violationRanges.ts'
 import { CompareSideContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
+import type { OpenRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { useView } from '../../../store/view.ts'
-import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { PHONE_STAGE_WIDTH } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
-import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
-import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
+import { useStage } from '../../../ui/stage/useStage.ts'
 import { quorumNodeActions } from '../actions/nodeActions.ts'
 import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
 import { QUORUM_LAYERS } from '../layers.ts'
@@ -38,51 +37,38 @@ import { createReadQuorumDrag, MOVE_READ_QUORUM_ITEM } from './readQuorumDrag.ts
 /** Shows the replicas of a key with the clients above and below them, and the code and replies at the bottom. */
 export function QuorumStage() {
   const opened = useSession((session) => session.opened)
-  const presenting = useView((view) => view.presenting)
-  const selected = useSelectedNode()
-  // Only a node that the user selected gets a double ring. The inspector also follows the current event.
-  const chosen = useView((view) => view.selected)
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
-  const zoom = useFigureZoom()
+  return opened && <Stage opened={opened} />
+}
+
+function Stage({ opened }: { opened: OpenRun }) {
+  const { frame, scenario, recording, length, protocol } = opened
+  const config = scenario.config as QuorumConfig
+  const stage = useStage(QUORUM_LAYERS)
+  // Only the `chosen` node gets a double ring. The `selected` node also follows the current event.
+  const { size, zoom, presenting, selected, chosen, layers } = stage
   const asTabs = useMediaQuery(TABBED_SIDEBAR_QUERY)
   const isLow = useMediaQuery(SHORT_SCREEN_QUERY)
-  const frame = opened?.frame
-  const scenario = opened?.scenario
-  const layers = useLayerVisibility(QUORUM_LAYERS)
-  const focus = useMemo(() => frame && frameFocus(frame), [frame])
+  const focus = useMemo(() => frameFocus(frame), [frame])
   const shown = useMemo(() => {
-    if (frame === undefined || scenario === undefined) return undefined
     const found = displayedOperationsAt(frame)
-    const key = found.key ?? initialDisplayedKey(scenario.config as QuorumConfig, scenario.actions)
-    return { ...found, key }
-  }, [frame, scenario])
+    return { ...found, key: found.key ?? initialDisplayedKey(config, scenario.actions) }
+  }, [frame, config, scenario])
   const participants = useMemo(
-    () =>
-      frame && shown && scenario
-        ? quorumParticipantsOf(frame, scenario.config as QuorumConfig, scenario.actions, shown.key)
-        : undefined,
-    [frame, shown, scenario],
+    () => quorumParticipantsOf(frame, config, scenario.actions, shown.key),
+    [frame, config, shown, scenario],
   )
-  const config = scenario?.config as QuorumConfig
-  const recording = opened?.recording
-  const length = opened?.length ?? 0
   // Recomputed when the recording grows, not at every step.
   const hasViolation = useMemo(
-    () =>
-      recording !== undefined &&
-      findViolationRanges(recording, opened?.protocol.suite.properties ?? [], { first: 0, last: length }, config)
-        .length > 0,
-    [recording, length, opened?.protocol, config],
+    () => findViolationRanges(recording, protocol.suite.properties, { first: 0, last: length }, config).length > 0,
+    [recording, length, protocol, config],
   )
   // The scenario of the current branch includes the user's actions.
-  const branch = opened?.tree.branch(opened.branch).scenario
-  const hasAction = (action: string) => branch?.actions.some((candidate) => candidate.do === action) ?? false
+  const branch = opened.tree.branch(opened.branch).scenario
+  const hasAction = (action: string) => branch.actions.some((candidate) => candidate.do === action)
   const hasPartition = hasAction('partition')
-  const hasAntiEntropy = hasAction('antiEntropy') || config?.antiEntropy_s !== undefined
+  const hasAntiEntropy = hasAction('antiEntropy') || config.antiEntropy_s !== undefined
   const presenterLayout = useMemo(
-    () =>
-      presenting && participants && size ? layOutQuorumPresenter(participants, size, zoom, hasAntiEntropy) : undefined,
+    () => (presenting && size ? layOutQuorumPresenter(participants, size, zoom, hasAntiEntropy) : undefined),
     [presenting, participants, size, zoom, hasAntiEntropy],
   )
   // In a side-by-side comparison, the figure also uses the space of the replies table.
@@ -91,7 +77,7 @@ export function QuorumStage() {
   // If the run has a violation, reserve the space for its explanation from the first step.
   const strip = hasViolation && size && !isLow && !presenterLayout ? stripHeight(size) : 0
   const comparison = useMemo(
-    () => frame && merkleComparisonAt(frame, selected as QuorumNodeName | undefined, createSharedKeyTest(config)),
+    () => merkleComparisonAt(frame, selected as QuorumNodeName | undefined, createSharedKeyTest(config)),
     [frame, config, selected],
   )
   const trees = useMemo(
@@ -107,7 +93,7 @@ export function QuorumStage() {
   )
   const hasTrees = trees !== undefined || (presenterLayout?.trees === true && comparison !== undefined)
   const shapes = useMemo(() => {
-    if (!frame || !focus || !shown || !participants || !size) return undefined
+    if (!size) return undefined
     const { width, height } = presenterLayout?.figure ?? {
       width: size.width,
       height: drawnHeight - (trees ? trees.over : strip),
@@ -144,21 +130,16 @@ export function QuorumStage() {
     config,
     hasPartition,
   ])
-  if (opened === undefined || frame === undefined || shown === undefined || scenario === undefined) return null
 
   const ids = frame.addresses
-  const hasCorner =
-    participants !== undefined && !participants.isPartitioned && shapes !== undefined && size !== undefined
-      ? isCornerFree(shapes.layout, size, shown.key)
-      : false
-  const hasFreeCorners =
-    participants !== undefined && participants.top.length <= 1 && participants.sides.length === 0 && trees === undefined
+  const hasCorner = !participants.isPartitioned && shapes && size && isCornerFree(shapes.layout, size, shown.key)
+  const hasFreeCorners = participants.top.length <= 1 && participants.sides.length === 0 && trees === undefined
   const hasStrip = strip > 0 && trees === undefined
   const hasReason = presenterLayout
     ? !hasTrees
     : (hasFreeCorners && !isLow && size && size.width >= MIN_SIDE_EXPLANATION_WIDTH) || hasStrip
   const anomaly = hasReason ? consistencyAnomalyAt(opened, shown) : undefined
-  const placed = shown.key === undefined ? undefined : participants?.replicas
+  const placed = shown.key === undefined ? undefined : participants.replicas
   const subject = shown.key !== undefined && (hasCorner || presenterLayout) && !layers.table && (
     <p className={styles.subject}>
       Replicas of <b title={shown.key}>{truncateLabel(shown.key, MAX_KEY_LENGTH)}</b>
@@ -179,38 +160,32 @@ export function QuorumStage() {
       : undefined
   const answers = (
     <div className={styles.answers}>
-      <QuorumRepliesTable frame={frame} shown={shown} replicas={presenterLayout && participants?.replicas} />
+      <QuorumRepliesTable frame={frame} shown={shown} replicas={presenterLayout && participants.replicas} />
     </div>
   )
   return (
     <StageFigure
-      box={box}
-      size={size}
+      stage={stage}
       label={`Quorum system. Storage nodes: ${config.nodes.length}. Clients: ${ids.length - config.nodes.length}.`}
       ids={ids}
-      selected={selected}
-      menuTitle={(id) => String(id)}
+      menuTitle={String}
       menuOf={(id) => [
         ...quorumNodeActions(id as QuorumNodeName, frame, config),
         ...(drag && id === shown.get?.client ? [MOVE_READ_QUORUM_ITEM] : []),
       ]}
       getDragBehavior={(thing) => ('grip' in thing ? drag : undefined)}
       staticLayer={shapes && <QuorumFigure marks={shapes} zoom={zoom} hasGrips={drag !== undefined && !isEmbedded} />}
-      messages={shapes?.messages ?? []}
-      zoom={zoom}
+      messages={shapes?.messages}
       tableView={
-        layers.table && (
-          <QuorumTable
-            frame={frame}
-            shown={shown}
-            replicas={config.nodes}
-            placed={placed}
-            scheme={config.scheme}
-            comparison={comparison}
-          />
-        )
+        <QuorumTable
+          frame={frame}
+          shown={shown}
+          replicas={config.nodes}
+          placed={placed}
+          scheme={config.scheme}
+          comparison={comparison}
+        />
       }
-      layers={QUORUM_LAYERS}
       actions={<QuorumActionBar />}
     >
       {presenterLayout && size ? (
@@ -257,8 +232,7 @@ export function QuorumStage() {
 const MAX_KEY_LENGTH = 10
 /** Matches screens on which the sidebar becomes tabs below the stage. The code is then one of the tabs. */
 const TABBED_SIDEBAR_QUERY = 'screen and (max-width: 899px) and (min-height: 600px)'
-/** From this stage size, the code and the replies fit below the figure. */
-const MIN_FOOTER_WIDTH = 560
+/** From this stage height, the code and the replies fit below the figure. */
 const MIN_FULL_FOOTER_HEIGHT = 480
 
 /** From this width, the explanation of a wrong result fits beside the writer's box. */
@@ -278,12 +252,12 @@ function isCornerFree({ boxes, height }: QuorumStageLayout, { width }: ElementSi
 /** Returns the height reserved below the figure for the explanation of a wrong result. */
 function stripHeight({ width }: ElementSize): number {
   if (width >= MIN_SIDE_EXPLANATION_WIDTH) return 0
-  return width < MIN_FOOTER_WIDTH ? 70 : 44
+  return width < PHONE_STAGE_WIDTH ? 70 : 44
 }
 
 /** Returns the height of the figure: the space above the code, or above the replies in presenter mode. */
 function figureHeight({ width, height }: ElementSize, zoom: number, presenting: boolean, asTabs: boolean): number {
-  if (width < MIN_FOOTER_WIDTH) return height
+  if (width < PHONE_STAGE_WIDTH) return height
   if (presenting) return height - 110 * zoom
   if (asTabs) return height - 70
   if (height >= MIN_FULL_FOOTER_HEIGHT) return height - 178

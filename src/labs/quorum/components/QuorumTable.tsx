@@ -49,68 +49,60 @@ export function QuorumTable({
   const sides = letteredPartitionSides(frame)
   const notes = replicationSchemeNotes(frame, scheme, placed ?? [], key)
   const hasHints = replicas.some((name) => hintsOf(frame.state(name)).length > 0)
-  const extra = [
-    ...(hasHints ? ['Hints'] : []),
-    ...(sides.length > 0 ? ['Partition side'] : []),
-    ...(notes.size > 0 ? ['Order of writes'] : []),
-  ]
   const [inWrite, inRead] = [writeQuorumOf(put), readQuorumOf(get)]
+  const putRow = put && [
+    put.client,
+    `put(${put.key}, ${put.value})`,
+    `${formatCount(put.need, 'ack')} (W)`,
+    put.acks.join(', '),
+    formatPutStatus(put.status),
+  ]
+  const getRow = get && [
+    get.client,
+    `get(${get.key})`,
+    `${formatCount(get.need, 'response')} (R)`,
+    get.answers.map(({ from, copy }) => `${formatReplicaValue(copy)} from ${from}`).join(', '),
+    `${formatGetResult(get.status, get.copy)}${missed ? ` (stale: ${summarizeMissedPut(missed)})` : ''}`,
+  ]
   return (
     <TableView className={styles.above}>
       <DataTable
         caption={key === undefined ? 'Replicas' : `Replicas of key ${key}`}
-        titles={['Replica', 'Status', 'Value', 'Freshness', 'In write quorum', 'In read quorum', ...extra]}
-      >
-        {replicas.map((name) => {
+        titles={[
+          'Replica',
+          'Status',
+          { title: 'Value', field: 'value' },
+          'Freshness',
+          'In write quorum',
+          'In read quorum',
+          hasHints && { title: 'Hints', field: 'hints' },
+          sides.length > 0 && 'Partition side',
+          notes.size > 0 && 'Order of writes',
+        ]}
+        rows={replicas.map((name) => {
           const state = frame.state(name) as QuorumState | undefined
           const isOther = placed !== undefined && !placed.includes(name)
           const copy = state?.role === 'replica' && key !== undefined ? state.copies[key] : undefined
-          return (
-            <tr key={name} data-row={name}>
-              <th scope="row">{name}</th>
-              <td>{frame.status(name) === 'up' ? 'up' : 'down'}</td>
-              <td data-field="value">{isOther ? '' : formatReplicaValue(copy)}</td>
-              <td>{isOther ? 'not in the replica set' : formatReplicaFreshness(replicaFreshnessOf(copy, latest))}</td>
-              <td>{inWrite.includes(name) ? '✓' : ''}</td>
-              <td>{inRead.includes(name) ? '✓' : ''}</td>
-              {hasHints && (
-                <td data-field="hints">
-                  {hintsOf(state)
-                    .map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)
-                    .join(', ')}
-                </td>
-              )}
-              {sides.length > 0 && <td>{findPartitionSide(sides, name)?.letter}</td>}
-              {notes.size > 0 && <td>{notes.get(name)?.text}</td>}
-            </tr>
-          )
+          const hints = hintsOf(state).map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)
+          const cells = [
+            name,
+            frame.status(name) === 'up' ? 'up' : 'down',
+            isOther ? '' : formatReplicaValue(copy),
+            isOther ? 'not in the replica set' : formatReplicaFreshness(replicaFreshnessOf(copy, latest)),
+            inWrite.includes(name) ? '✓' : '',
+            inRead.includes(name) ? '✓' : '',
+            hints.join(', '),
+            findPartitionSide(sides, name)?.letter,
+            notes.get(name)?.text,
+          ]
+          return { 'data-row': name, cells }
         })}
-      </DataTable>
-      <DataTable caption={'Client operations'} titles={['Client', 'Operation', 'Waits for', 'Received', 'Result']}>
-        {put && (
-          <tr>
-            <th scope="row">{put.client}</th>
-            <td>
-              put({put.key}, {put.value})
-            </td>
-            <td>{formatCount(put.need, 'ack')} (W)</td>
-            <td>{put.acks.join(', ')}</td>
-            <td>{formatPutStatus(put.status)}</td>
-          </tr>
-        )}
-        {get && (
-          <tr>
-            <th scope="row">{get.client}</th>
-            <td>get({get.key})</td>
-            <td>{formatCount(get.need, 'response')} (R)</td>
-            <td>{get.answers.map(({ from, copy }) => `${formatReplicaValue(copy)} from ${from}`).join(', ')}</td>
-            <td>
-              {formatGetResult(get.status, get.copy)}
-              {missed && ` (stale: ${summarizeMissedPut(missed)})`}
-            </td>
-          </tr>
-        )}
-      </DataTable>
+      />
+      <DataTable
+        caption="Client operations"
+        titles={['Client', 'Operation', 'Waits for', 'Received', 'Result']}
+        rows={[putRow, getRow].filter((row) => row !== undefined)}
+      />
       {comparison && <MerkleComparisonTable shown={comparison} />}
     </TableView>
   )

@@ -21,21 +21,15 @@ export function MerkleComparisonTable({ shown }: { shown: MerkleComparisonView }
     <DataTable
       caption={`Merkle trees of ${shown.by} and ${shown.other}. Sent: ${formatAntiEntropyCost(shown)}, ${formatFullExchangeCost(shown)}`}
       titles={['Tree node', shown.by, shown.other, 'Result', 'Keys']}
-    >
-      {ordered.map(({ path, outcome }) => (
-        <tr key={path}>
-          <th scope="row">{path}</th>
-          <td>{outcome === 'unseen' ? '' : shown.hash(path, shown.by)}</td>
-          <td>{outcome === 'unseen' ? '' : shown.hash(path, shown.other)}</td>
-          <td>{OUTCOMES[outcome]}</td>
-          <td>
-            {shown
-              .keysOf(path)
-              .map(({ key }) => key)
-              .join(', ')}
-          </td>
-        </tr>
-      ))}
-    </DataTable>
+      rows={ordered.map(({ path, outcome }) => [
+        path,
+        ...[shown.by, shown.other].map((replica) => (outcome === 'unseen' ? '' : shown.hash(path, replica))),
+        OUTCOMES[outcome],
+        shown
+          .keysOf(path)
+          .map(({ key }) => key)
+          .join(', '),
+      ])}
+    />
   )
 }

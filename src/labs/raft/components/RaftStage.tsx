@@ -1,15 +1,12 @@
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import type { RaftState } from '../../../protocols/raft/state.ts'
-import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { useView } from '../../../store/view.ts'
-import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { type FigureSizing, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
-import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
+import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutRaftMessages, transformMessageToScreen } from '../layout/messageLayout.ts'
 import { layOutRaftStage, type RaftRunExtent } from '../layout/raftLayout.ts'
 import { RAFT_LAYERS } from '../model/layers.ts'
@@ -47,67 +44,48 @@ function useRunExtent(): RaftRunExtent {
   }, [recording, length, scenario])
 }
 
-/**
- * Returns the zoom and the space available for the figure. At a zoom of 2.1, the smallest text in presenter mode is 27
- * px.
- */
-function getAvailableSpace({ width, height }: ElementSize, presenting: boolean, pageZoom: number) {
-  const zoom = Math.max(
-    1,
-    presenting ? Math.min(2.1, 1.45 * pageZoom, width / 400, height / 260) : Math.min(1.4, width / 900, height / 500),
-  )
-  const corner = { x: width < 560 ? 10 : width < 860 ? 20 : 32, y: 6 }
+/** At a zoom of 2.1, the smallest text in presenter mode is 27 px. */
+const SIZING: FigureSizing = ({ width, presenting, pageZoom, isPhone, margin }) => ({
+  normal: { maxZoom: 1.4, width: 900, height: 500 },
+  presenter: { maxZoom: Math.min(2.1, 1.45 * pageZoom), width: 400, height: 260 },
+  left: isPhone ? 10 : margin,
+  top: 6,
   // On a narrow stage, the action bar takes two rows.
-  const below = presenting || width < 560 ? 10 : width < 640 ? 116 : 80
-  return {
-    zoom,
-    corner,
-    width: (width - 2 * corner.x) / zoom,
-    height: Math.max(160, (height - below) / zoom),
-  }
-}
+  bottom: presenting || isPhone ? 4 : width < 640 ? 110 : 74,
+  minHeight: 160,
+})
 
 function Stage({ picture }: { picture: RaftViewModel }) {
   const { config, frame } = picture
-  const { heartbeats, table } = useLayerVisibility(RAFT_LAYERS)
-  const presenting = useView((view) => view.presenting)
-  const pageZoom = usePresenterZoom()
+  const stage = useStage(RAFT_LAYERS)
+  const { selected, chosen, layers } = stage
+  const space = useFigureSpace({ ...stage, zoom: usePresenterZoom() }, SIZING)
   const extent = useRunExtent()
-  const chosen = useView((view) => view.selected)
-  const box = useRef<HTMLDivElement>(null)
-  const selected = useSelectedNode()
-  const size = useElementSize(box)
-  const { plan, corner, zoom, messages } = useMemo(() => {
-    const space = getAvailableSpace(size ?? { width: 900, height: 500 }, presenting, pageZoom)
-    const layout = layOutRaftStage(picture.config, extent, space.width, space.height)
-    return {
-      ...space,
-      plan: layout,
-      messages: layOutRaftMessages(picture, layout, heartbeats).map((item) =>
-        transformMessageToScreen(item, space.corner, space.zoom),
+  const plan = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
+  const messages = useMemo(
+    () =>
+      layOutRaftMessages(picture, plan, layers.heartbeats).map((item) =>
+        transformMessageToScreen(item, space.origin, space.zoom),
       ),
-    }
-  }, [picture, size, presenting, pageZoom, extent, heartbeats])
+    [picture, plan, layers, space],
+  )
   return (
     <StageFigure
-      box={box}
-      size={size}
+      stage={stage}
       label={`Servers ${config.servers.join(', ')} with their logs`}
       ids={frame.addresses}
-      selected={selected}
       menuOf={(name) => getRaftNodeActions(name, picture)}
       staticLayer={
-        <g className={styles.figure} transform={`translate(${formatSvgPoint(corner)}) scale(${zoom})`} data-key-object>
+        <g className={styles.figure} transform={space.transform} data-key-object>
           <RaftLogs picture={picture} plan={plan} focusedServer={selected} />
           <RaftNodes picture={picture} plan={plan} chosen={chosen} />
           <RaftStageAnnotations picture={picture} plan={plan} />
         </g>
       }
       messages={messages}
-      zoom={zoom}
-      tableView={table && <RaftTables picture={picture} />}
-      layers={RAFT_LAYERS}
-      actions={<RaftActions picture={picture} />}
+      zoom={space.zoom}
+      tableView={<RaftTables model={picture} />}
+      actions={<RaftActions model={picture} />}
     />
   )
 }

@@ -1,14 +1,14 @@
 import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
-import { PlainDataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import type { RaftServerView, RaftViewModel } from '../model/raftViewModel.ts'
 import { formatRaftMembers, formatRaftRole, formatRaftStateMachine, listRaftClientRequests } from '../model/text.ts'
 
 /** The table view of the figure. */
-export function RaftTables({ picture: { servers, frame } }: { picture: RaftViewModel }) {
+export function RaftTables({ model: { servers, frame } }: { model: RaftViewModel }) {
   const length = Math.max(...servers.map(({ log }) => log.length))
   return (
     <TableView>
-      <PlainDataTable
+      <DataTable
         caption="Servers"
         titles={['Server', 'Role', 'Term', 'Voted for', 'Times out in', 'Members', 'State machine']}
         rows={servers.map((server) => [
@@ -21,18 +21,21 @@ export function RaftTables({ picture: { servers, frame } }: { picture: RaftViewM
           formatRaftStateMachine(server.s),
         ])}
       />
-      <PlainDataTable
+      <DataTable
         caption="Logs"
+        omitIfEmpty
         titles={['Index', ...servers.map(({ name }) => name)]}
         rows={Array.from({ length }, (_, i) => [i + 1, ...servers.map((server) => describeEntry(server, i))])}
       />
-      <PlainDataTable
+      <DataTable
         caption="Requests"
+        omitIfEmpty
         titles={['Client', 'Request', 'Result', 'Time']}
         rows={listRaftClientRequests(frame).map(({ client, asked, answer, time }) => [client, asked, answer, time])}
       />
-      <PlainDataTable
+      <DataTable
         caption="Network partition"
+        omitIfEmpty
         titles={['Group', 'Nodes']}
         rows={(frame.networkPartition ?? []).map((side, i) => [i + 1, side.join(', ')])}
       />

@@ -13,11 +13,11 @@ import styles from './panes.module.css'
 
 /** Shows the selected node's state, using the variable names from Figure 2 of the Raft paper. */
 export function RaftStatePane() {
-  const picture = useRaftViewModel()
+  const model = useRaftViewModel()
   const selected = useSelectedNode()
   const toneOf = useNodeChipStyle()
-  if (picture === undefined) return null
-  const { frame, servers, config } = picture
+  if (model === undefined) return null
+  const { frame, servers, config } = model
   const name = selected ?? (config.servers[0] as string)
   const server = servers.find((server) => server.name === name)
   const focus = frameFocus(frame)
@@ -46,8 +46,8 @@ export function RaftStatePane() {
         address={name}
         tone={toneOf(name)}
         title={server ? `${formatRaftRole(server)}, term ${server.s.currentTerm}` : 'client'}
-        actions={getRaftNodeActions(name, picture).slice(0, 2)}
-        smallScreenActions={<RaftActions picture={picture} />}
+        actions={getRaftNodeActions(name, model).slice(0, 2)}
+        smallScreenActions={<RaftActions model={model} />}
       >
         {server === undefined ? (
           <>

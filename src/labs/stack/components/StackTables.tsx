@@ -1,28 +1,29 @@
 import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
-import { PlainDataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { layerCrashEffects } from '../model/crashEffects.ts'
 import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
 import type { StackViewModel } from '../model/stackViewModel.ts'
 import { describeLayerStatuses, describeStackCell } from '../model/statusText.ts'
 
 /** The table view of the stack figure. */
-export function StackTables({ picture }: { picture: StackViewModel }) {
-  const lines = describeLayerStatuses(picture)
+export function StackTables({ model }: { model: StackViewModel }) {
+  const lines = describeLayerStatuses(model)
   return (
     <TableView>
-      <PlainDataTable
+      <DataTable
         caption="Machines"
         titles={['Machine', ...STACK_LAYERS.map((layer) => STACK_LAYER_TITLES[layer])]}
-        rows={picture.machines.map((machine) => [
+        rows={model.machines.map((machine) => [
           machine.isUp ? machine.name : `${machine.name} (crashed)`,
           ...STACK_LAYERS.map((layer) => describeStackCell(layer, machine)),
         ])}
       />
-      {picture.failure && (
-        <PlainDataTable
-          caption={`Effects of the crash of ${picture.failure.machine}`}
+      {model.failure && (
+        <DataTable
+          caption={`Effects of the crash of ${model.failure.machine}`}
+          omitIfEmpty
           titles={['Layer', 'Detected after', 'Failure detection', 'Lost', 'Repair', 'Recovered after']}
-          rows={layerCrashEffects(picture).map(
+          rows={layerCrashEffects(model).map(
             ({ layer, when, why, lost = 'nothing', repair = '–', recoveryTime = '–' }) => [
               STACK_LAYER_TITLES[layer],
               when,
@@ -34,7 +35,7 @@ export function StackTables({ picture }: { picture: StackViewModel }) {
           )}
         />
       )}
-      <PlainDataTable
+      <DataTable
         caption="Layers"
         titles={['Layer', 'Status']}
         rows={STACK_LAYERS.map((layer) => [STACK_LAYER_TITLES[layer], lines[layer].join(', ')])}

@@ -40,7 +40,7 @@ export function StackStatePane() {
       tone={machine?.isUp === false ? 'down' : 'plain'}
       statusText={STACK_LAYER_TITLES[layer]}
       actions={stackNodeActions(node, model).slice(0, 1)}
-      smallScreenActions={<StackActions picture={model} />}
+      smallScreenActions={<StackActions model={model} />}
       below={!machine && <p>{describeLayerStatuses({ ...model, currentTask: undefined })[layer].join(', ')}.</p>}
     >
       {machine &&

@@ -1,4 +1,4 @@
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import type { ThreadsMessage } from '../../../protocols/threads/state.ts'
 import { formatThreadsMessage } from '../../../protocols/threads/text.ts'
@@ -7,15 +7,13 @@ import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { type FigureSizing, type FigureSpace, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun } from '../../../ui/stage/SummarySlot.tsx'
-import { PlainDataTable, TableView } from '../../../ui/stage/TableView.tsx'
-import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
+import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
+import { useStage } from '../../../ui/stage/useStage.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
-import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
 import { InterleavingList } from '../interleavings/InterleavingList.tsx'
 import {
   layOutThreads,
@@ -40,7 +38,6 @@ const threadsViewLayers = (showsInterleavings: boolean) =>
   [
     { name: 'trace', label: 'Lines run so far', on: true },
     { name: 'orders', label: 'All interleavings', on: showsInterleavings },
-    { name: 'table', label: 'Table view', on: false },
   ] as const
 
 /** Draws the threads, next to either the lines that they have run or all interleavings of the program. */
@@ -49,57 +46,57 @@ export function ThreadsStage() {
   return model && <Stage picture={model} />
 }
 
+/** The action bar stays on the stage on a phone. */
+const SIZING: FigureSizing = ({ presenting, pageZoom, isPhone, margin }) => ({
+  normal: { maxZoom: 1.25, width: 1000, height: 540 },
+  presenter: { maxZoom: pageZoom, width: 400, height: 320 },
+  left: isPhone ? 8 : margin,
+  bottom: presenting ? 12 : isPhone ? 58 : 70,
+  minHeight: 160,
+})
+
 /** Returns the figure's area before zoom, and the side panel's area in pixels. A phone has no side panel. */
-function availableAreasOf({ width, height }: ElementSize, pageZoom: number, presenting: boolean, hasSide: boolean) {
-  const zoom = Math.max(
-    1,
-    Math.min(presenting ? pageZoom : 1.25, height / (presenting ? 320 : 540), width / (presenting ? 400 : 1000)),
-  )
-  const margin = width < 560 ? 8 : width < 860 ? 20 : 32
-  const availableHeight = Math.max(160, height - (presenting ? 12 : width < 560 ? 58 : 70))
-  const side = hasSide && width / zoom >= 640 ? Math.min(presenting ? 375 * zoom : 350, width * 0.44) : 0
+function divideSpace(
+  { zoom, origin, width, height }: FigureSpace,
+  stageWidth: number,
+  presenting: boolean,
+  hasSide: boolean,
+) {
+  const side = hasSide && stageWidth / zoom >= 640 ? Math.min(presenting ? 375 * zoom : 350, stageWidth * 0.44) : 0
   return {
     zoom,
-    room: {
-      x: margin / zoom,
-      y: 4,
-      width: (width - side - (side > 0 ? 3 : 2) * margin) / zoom,
-      height: availableHeight / zoom - 4,
-    },
-    side: side > 0 && { right: margin, width: side, height: availableHeight },
+    room: { x: origin.x / zoom, y: 4, width: side > 0 ? width - (side + origin.x) / zoom : width, height: height - 4 },
+    side: side > 0 && { right: origin.x, width: side, height: height * zoom },
   }
 }
 
 function Stage({ picture }: { picture: ThreadsViewModel }) {
   const { survey } = picture
   const presenting = useView((view) => view.presenting)
-  const chosen = useView((view) => view.selected)
   // In a challenge, the list of all interleavings would reveal the solution.
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
-  const selected = useSelectedNode()
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
-  const pageZoom = useFigureZoom()
   const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))
   // Presenter mode has no buttons, so the list appears automatically when the run ends.
-  const allLayers = useMemo(() => threadsViewLayers(presenting && isAtEnd), [presenting, isAtEnd])
-  const layers = useLayerVisibility(allLayers)
-  const showsInterleavings = layers.orders && !isChallenge
+  const switches = useMemo(
+    () => threadsViewLayers(presenting && isAtEnd).filter(({ name }) => !isChallenge || name !== 'orders'),
+    [presenting, isAtEnd, isChallenge],
+  )
+  const stage = useStage(switches)
+  const { size, chosen, layers } = stage
+  const space = useFigureSpace(stage, SIZING)
+  const showsInterleavings = !isChallenge && layers.orders
   const drawn = useMemo(() => {
     if (size === undefined || layers.table) return undefined
-    const areas = availableAreasOf(size, pageZoom, presenting, showsInterleavings || layers.trace)
+    const areas = divideSpace(space, size.width, presenting, showsInterleavings || layers.trace)
     const layout = layOutThreads(picture.survey, areas.room)
     return { ...areas, plan: layout, messages: layOutThreadMessages(picture, layout, areas.zoom) }
-  }, [picture, size, pageZoom, presenting, layers, showsInterleavings])
-  const switches = allLayers.filter(({ name }) => !isChallenge || name !== 'orders')
+  }, [picture, size, space, presenting, layers, showsInterleavings])
   const { ready, code } = survey
   return (
     <StageFigure
-      box={box}
-      size={size}
+      stage={stage}
       label={`${code.program.title}, ${code.threads.length} threads`}
       ids={code.threads}
-      selected={selected}
       menuTitle={(name) => `Thread ${name}`}
       menuOf={(name) => threadMenuItems(survey, name as string)}
       staticLayer={
@@ -113,10 +110,9 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
           </g>
         )
       }
-      messages={drawn?.messages ?? []}
-      zoom={drawn?.zoom ?? 1}
-      tableView={layers.table && <ThreadsTables survey={survey} />}
-      layers={switches}
+      messages={drawn?.messages}
+      zoom={space.zoom}
+      tableView={<ThreadsTables survey={survey} />}
       showActionsOnPhone
       actions={
         <div className={styles.bar} role="group" aria-label="Choose the next thread">
@@ -163,7 +159,7 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
 function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
   return (
     <TableView>
-      <PlainDataTable
+      <DataTable
         caption="Threads"
         titles={['Thread', 'Next line', 'Local variables', 'Holds', 'Waits for']}
         rows={survey.threads.map((thread) => [
@@ -174,7 +170,7 @@ function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
           survey.waitsFor(thread).join(' or '),
         ])}
       />
-      <PlainDataTable
+      <DataTable
         caption="Shared memory"
         titles={['Name', 'Type', 'Value', 'Waiting threads']}
         rows={Object.entries(survey.code.shared).map(([name, { kind }]) => [

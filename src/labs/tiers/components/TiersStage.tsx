@@ -1,11 +1,8 @@
-import { useEffect, useMemo, useRef } from 'react'
+import { useEffect, useMemo } from 'react'
 import { getTiersLatency } from '../../../protocols/tiers/result.ts'
-import { useSession } from '../../../store/session/session.ts'
-import { useView } from '../../../store/view.ts'
-import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { type FigureSizing, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
-import { useLayerVisibility } from '../../../ui/stage/useLayerVisibility.ts'
+import { useStage } from '../../../ui/stage/useStage.ts'
 import { TIERS_VIEW_LAYERS } from '../layers.ts'
 import { layOutTiersMessages } from '../layout/messages.ts'
 import { layOutTiers } from '../layout/tiersLayout.ts'
@@ -29,60 +26,32 @@ export function TiersStage() {
   return run && <Stage {...run} />
 }
 
-/**
- * Returns the space that remains after the margins and the action bar, before zoom. At a zoom of 2.1, the smallest text
- * in presenter mode is 27 px.
- */
-function availableSpaceOf(
-  { width, height }: ElementSize,
-  presenting: boolean,
-): ElementSize & { zoom: number; left: number } {
-  const zoom = Math.max(
-    1,
-    presenting ? Math.min(2.1, width / 520, height / 300) : Math.min(1.3, width / 930, height / 500),
-  )
-  const left = width < 560 ? 12 : width < 860 ? 20 : 32
-  const below = presenting || width < 560 ? 6 : 72
-  return {
-    zoom,
-    left,
-    width: (width - (presenting ? 3 : 2) * left) / zoom,
-    height: Math.max(170, (height - below - TOP) / zoom),
-  }
-}
+/** At a zoom of 2.1, the smallest text in presenter mode is 27 px. */
+const SIZING: FigureSizing = ({ presenting, margin }) => ({
+  normal: { maxZoom: 1.3, width: 930, height: 500 },
+  presenter: { maxZoom: 2.1, width: 520, height: 300 },
+  right: presenting ? 2 * margin : margin,
+  top: 8,
+  minHeight: 170,
+})
 
-const TOP = 8
 /** The space after the longest bar for its label. */
 const BAR_LABEL_WIDTH = 32
 
 /** Returns the end of the time axis for the whole run, rounded up to a multiple of 120 ms. */
-function useTimeAxisEnd(): number {
-  const recording = useSession(({ opened }) => opened?.recording)
-  const length = useSession(({ opened }) => opened?.length ?? 0)
-  return useMemo(
-    () =>
-      120 *
-      Math.ceil(
-        Math.max(1, ...(recording?.frame(length).operations ?? []).map((item) => getTiersLatency(item) ?? 0)) / 120,
-      ),
-    [recording, length],
-  )
+function getTimeAxisEnd(operations: OpenTiersRun['frame']['operations']): number {
+  return 120 * Math.ceil(Math.max(1, ...operations.map((item) => getTiersLatency(item) ?? 0)) / 120)
 }
 
-function Stage({ scenario, config, frame }: OpenTiersRun) {
-  const box = useRef<HTMLDivElement>(null)
-  const size = useElementSize(box)
-  const chosen = useView((view) => view.selected)
-  const { zoom, left, width, height } = availableSpaceOf(
-    size ?? { width: 900, height: 500 },
-    useView((view) => view.presenting),
-  )
-  const layers = useLayerVisibility(TIERS_VIEW_LAYERS)
+function Stage({ scenario, config, frame, recording, length }: OpenTiersRun) {
+  const stage = useStage(TIERS_VIEW_LAYERS)
+  const { chosen, layers } = stage
+  const { zoom, origin, width, height, transform } = useFigureSpace(stage, SIZING)
   const model = useMemo(() => buildTiersViewModel(frame, config), [frame, config])
   const layout = useMemo(() => layOutTiers(config, width, height), [config, width, height])
   const messages = useMemo(
-    () => layOutTiersMessages(model, layout, ({ x, y }) => ({ x: left + x * zoom, y: TOP + y * zoom }), zoom),
-    [model, layout, left, zoom],
+    () => layOutTiersMessages(model, layout, ({ x, y }) => ({ x: origin.x + x * zoom, y: origin.y + y * zoom }), zoom),
+    [model, layout, origin, zoom],
   )
   const slot = useLoadTestSlot()
   const loadTests = JSON.stringify(loadTestsForScenario(scenario, frame))
@@ -91,18 +60,16 @@ function Stage({ scenario, config, frame }: OpenTiersRun) {
     return () => stopLoadTests(slot)
   }, [loadTests, slot])
   useEffect(() => () => stopLoadTests('published'), [])
-  const span_ms = useTimeAxisEnd()
+  const span_ms = useMemo(() => getTimeAxisEnd(recording.frame(length).operations), [recording, length])
   const xOf = (ms: number) => layout.x.waits + Math.min(1, ms / span_ms) * (width - BAR_LABEL_WIDTH - layout.x.waits)
   return (
     <StageFigure
-      box={box}
-      size={size}
+      stage={stage}
       label={`The first and second tier of a cloud service, with ${frame.addresses.length} nodes`}
       ids={frame.addresses}
-      selected={useSelectedNode()}
       menuOf={(name) => tiersNodeActions(name, frame)}
       staticLayer={
-        <g className={styles.figure} transform={`translate(${left} ${TOP}) scale(${zoom})`} data-key-object>
+        <g className={styles.figure} transform={transform} data-key-object>
           <TiersHeadings plan={layout} shards={config.shards} />
           {!layout.isTiny && <ShardCaches picture={model} plan={layout} />}
           <TiersNodes picture={model} plan={layout} chosen={chosen} />
@@ -112,8 +79,7 @@ function Stage({ scenario, config, frame }: OpenTiersRun) {
       }
       messages={messages}
       zoom={zoom}
-      tableView={layers.table && <TiersTables picture={model} />}
-      layers={TIERS_VIEW_LAYERS}
+      tableView={<TiersTables model={model} />}
       actions={<TiersActions config={config} />}
     />
   )

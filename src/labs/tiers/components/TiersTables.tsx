@@ -5,10 +5,9 @@ import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useLoadTests } from '../load-test/loadTestStore.ts'
 import { CACHE_RESULT_LABELS, formatPercentOneDecimal, TIERS_ROLE_TITLES, tiersStateFields } from '../model/text.ts'
 import type { TiersViewModel } from '../model/tiersViewModel.ts'
-import { TiersTableRow } from './TiersTableRow.tsx'
 
 /** The table view of the tiers figure. */
-export function TiersTables({ picture: { frame, config, waits, operation } }: { picture: TiersViewModel }) {
+export function TiersTables({ model: { frame, config, waits, operation } }: { model: TiersViewModel }) {
   const tallies = useLoadTests(({ own }) => own.tallies)
   return (
     <TableView>
@@ -16,33 +15,24 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
         <DataTable
           caption={`Replies needed for ${getTiersRequest(operation).do}(${getTiersRequest(operation).key}) from user ${operation.node}`}
           titles={['Sent to', 'Result', 'Start (ms)', 'End (ms)', 'Status']}
-        >
-          {waits.map((one, i) => (
-            <TiersTableRow
-              key={i}
-              cells={[
-                one.target,
-                one.found ? CACHE_RESULT_LABELS[one.found] : '–',
-                Math.round(one.from_ms),
-                Math.round(one.to_ms),
-                one.outcome,
-              ]}
-            />
-          ))}
-        </DataTable>
+          rows={waits.map(({ target, found, from_ms, to_ms, outcome }) => [
+            target,
+            found ? CACHE_RESULT_LABELS[found] : '–',
+            Math.round(from_ms),
+            Math.round(to_ms),
+            outcome,
+          ])}
+        />
       )}
-      <DataTable caption="Nodes" titles={['Node', 'Role', 'Status', 'State']}>
-        {frame.addresses.map((name) => {
+      <DataTable
+        caption="Nodes"
+        titles={['Node', 'Role', 'Status', 'State']}
+        rows={frame.addresses.map((name) => {
           const state = frame.state(name) as TiersState
           const fields = tiersStateFields(state, config).map(({ label, value }) => `${label}: ${value}`)
-          return (
-            <TiersTableRow
-              key={name}
-              cells={[name, TIERS_ROLE_TITLES[state.role], frame.status(name) ?? '', fields.join('; ') || '–']}
-            />
-          )
+          return [name, TIERS_ROLE_TITLES[state.role], frame.status(name), fields.join('; ') || '–']
         })}
-      </DataTable>
+      />
       {tallies.length > 0 && (
         <DataTable
           caption="Load test"
@@ -54,19 +44,13 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
             '90th percentile (ms)',
             '99th percentile (ms)',
           ]}
-        >
-          {tallies.map(({ answered, slow, percentiles_ms }, i) => (
-            <TiersTableRow
-              key={i}
-              cells={[
-                i > 0 ? 'Hedged' : 'Not hedged',
-                answered,
-                formatPercentOneDecimal(slow / answered),
-                ...[49, 89, 98].map((rank) => percentiles_ms[rank]?.toFixed(0) ?? '–'),
-              ]}
-            />
-          ))}
-        </DataTable>
+          rows={tallies.map(({ answered, slow, percentiles_ms }, i) => [
+            i > 0 ? 'Hedged' : 'Not hedged',
+            answered,
+            formatPercentOneDecimal(slow / answered),
+            ...[49, 89, 98].map((rank) => percentiles_ms[rank]?.toFixed(0) ?? '–'),
+          ])}
+        />
       )}
     </TableView>
   )

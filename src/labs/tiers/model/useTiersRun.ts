@@ -1,22 +1,8 @@
-import type { Frame } from '../../../engine/record/frame.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { TiersConfig } from '../../../protocols/tiers/config.ts'
 import type { TiersState } from '../../../protocols/tiers/messages.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { type LabRun, useLabRun } from '../../../ui/hooks/useLabRun.ts'
 
-export interface OpenTiersRun {
-  readonly scenario: Scenario
-  readonly config: TiersConfig
-  readonly frame: Frame<TiersState>
-}
+export type OpenTiersRun = LabRun<TiersState, TiersConfig>
 
 /** Returns the open run, or undefined if it is from another lab. */
-export function useTiersRun(): OpenTiersRun | undefined {
-  const opened = useSession((session) => session.opened)
-  if (opened?.scenario.lab !== 'tiers') return undefined
-  return {
-    scenario: opened.scenario,
-    config: opened.scenario.config as TiersConfig,
-    frame: opened.frame as Frame<TiersState>,
-  }
-}
+export const useTiersRun = (): OpenTiersRun | undefined => useLabRun('tiers')

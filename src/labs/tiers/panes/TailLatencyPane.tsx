@@ -4,7 +4,6 @@ import { SLOW_REPLY_ms } from '../../../protocols/tiers/latencies.ts'
 import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { DataTable } from '../../../ui/stage/TableView.tsx'
-import { TiersTableRow } from '../components/TiersTableRow.tsx'
 import { tailAtScaleLoadTests } from '../load-test/loadTestConfigs.ts'
 import { useLoadTests } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
@@ -26,19 +25,13 @@ export function TailLatencyPane() {
       <DataTable
         caption={`Requests that take ≥ ${SLOW_REPLY_ms} ms, without hedging`}
         titles={['k', 'p', 'Predicted', 'Measured']}
-      >
-        {[run, ...examples].map(({ config }, i) => (
-          <TiersTableRow
-            key={i}
-            cells={[
-              `${formatChartNumber(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
-              formatOneInN(config.slow),
-              formatPercentOneDecimal(slowRequestProbability(config)),
-              formatMeasuredRate(tallies[i]),
-            ]}
-          />
-        ))}
-      </DataTable>
+        rows={[run, ...examples].map(({ config }, i) => [
+          `${formatChartNumber(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
+          formatOneInN(config.slow),
+          formatPercentOneDecimal(slowRequestProbability(config)),
+          formatMeasuredRate(tallies[i]),
+        ])}
+      />
       <p>
         {missed > 0
           ? `Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores cache misses (here ${formatPercentOneDecimal(missed)} of the reads).`

@@ -29,39 +29,37 @@ export function VariantsTableView({ comparison, position }: { comparison: Varian
       <DataTable
         caption="The three versions at this point on the timeline"
         titles={['', ...CHORD_VARIANTS.map(({ id }) => id)]}
-      >
-        <tr>
-          <th scope="row">Step</th>
-          {columns.map(({ column, cursor }) => (
-            <td key={column.variant}>
-              {formatStepNumber(column.recording, cursor)} of{' '}
-              {formatStepNumber(column.recording, column.recording.length)}
-            </td>
-          ))}
-        </tr>
-        <tr data-row="rings">
-          <th scope="row">Rings</th>
-          {columns.map(({ column, frame }) => (
-            <td key={column.variant}>
-              {formatRingCount(frame)}
-              {formatRingMembers(frame) !== '' && `: ${formatRingMembers(frame)}`}
-            </td>
-          ))}
-        </tr>
-        {shownProperties.map(({ name, label }) => (
-          <tr key={name} data-row={name}>
-            <th scope="row">{label}</th>
-            {columns.map(({ column, standings }) => (
-              <td key={column.variant}>
-                {formatStatus(
+        rows={[
+          [
+            'Step',
+            ...columns.map(
+              ({ column: { recording }, cursor }) =>
+                `${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, recording.length)}`,
+            ),
+          ],
+          {
+            'data-row': 'rings',
+            cells: [
+              'Rings',
+              ...columns.map(({ frame }) =>
+                [formatRingCount(frame), formatRingMembers(frame)].filter(Boolean).join(': '),
+              ),
+            ],
+          },
+          ...shownProperties.map(({ name, label }) => ({
+            'data-row': name,
+            cells: [
+              label,
+              ...columns.map(({ column, standings }) =>
+                formatStatus(
                   standings.find(({ property }) => property.name === name),
                   column.recording,
-                )}
-              </td>
-            ))}
-          </tr>
-        ))}
-      </DataTable>
+                ),
+              ),
+            ],
+          })),
+        ]}
+      />
     </div>
   )
 }

@@ -20,34 +20,26 @@ export function DhtCompareTables({
   const counts = runs.map((trip, i) => getDhtLookupMetrics(trip, means?.[i]))
   return (
     <>
-      <DataTable caption={`This lookup and the mean of ${SAMPLE_LOOKUP_COUNT} lookups`} titles={['Metric', ...titles]}>
-        {counts[0]?.map(({ id, label }, row) => (
-          <tr key={id} data-count={id}>
-            <th scope="row">{label}</th>
-            {counts.map((column, i) => (
-              <td key={runs[i]?.name}>
-                {column[row]?.own} (mean {column[row]?.mean})
-              </td>
-            ))}
-          </tr>
-        ))}
-      </DataTable>
-      <DataTable caption="Nodes contacted at each step so far (× marks a crashed node)" titles={['Step', ...titles]}>
-        {Array.from({ length: step + 1 }, (_, at) => (
-          <tr key={at}>
-            <th scope="row">{at}</th>
-            {runs.map((trip) => {
-              const { measure, distance } = DHT_DESCRIPTIONS[trip.name]
-              return (
-                <td key={trip.name}>
-                  {at < trip.end && `${formatDhtStepLabel(trip, at)} (${measure} ${distance(trip, at)})`}
-                  {at === trip.end && describeDhtLookupStep(trip, at)}
-                </td>
-              )
-            })}
-          </tr>
-        ))}
-      </DataTable>
+      <DataTable
+        caption={`This lookup and the mean of ${SAMPLE_LOOKUP_COUNT} lookups`}
+        titles={['Metric', ...titles]}
+        rows={(counts[0] ?? []).map(({ id, label }, row) => ({
+          'data-count': id,
+          cells: [label, ...counts.map((column) => `${column[row]?.own} (mean ${column[row]?.mean})`)],
+        }))}
+      />
+      <DataTable
+        caption="Nodes contacted at each step so far (× marks a crashed node)"
+        titles={['Step', ...titles]}
+        rows={Array.from({ length: step + 1 }, (_, at) => [
+          at,
+          ...runs.map((trip) => {
+            const { measure, distance } = DHT_DESCRIPTIONS[trip.name]
+            if (at === trip.end) return describeDhtLookupStep(trip, at)
+            return at < trip.end && `${formatDhtStepLabel(trip, at)} (${measure} ${distance(trip, at)})`
+          }),
+        ])}
+      />
     </>
   )
 }

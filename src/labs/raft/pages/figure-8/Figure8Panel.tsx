@@ -1,5 +1,5 @@
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
-import { PlainDataTable } from '../../../../ui/stage/TableView.tsx'
+import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import { RaftLogEntryCell } from '../../components/RaftLogEntryCell.tsx'
 import styles from './Figure8.module.css'
 import { FIGURE8_ENTRY, type Figure8PanelModel, type Figure8ServerRow, getLogTerms } from './panelModel.ts'
@@ -52,7 +52,7 @@ export function Figure8Panel({
 
 export function Figure8Table({ panels }: { panels: readonly Figure8PanelModel[] }) {
   return (
-    <PlainDataTable
+    <DataTable
       caption="The term of each log entry, by panel and server"
       titles={['Panel', ...(panels[0]?.rows ?? []).map(({ name }) => name), `Status of ${FIGURE8_ENTRY_LABEL}`]}
       rows={panels.map((panel) => [panel.part, ...panel.rows.map(formatRow), describeFigure8EntryStatus(panel)])}

@@ -108,25 +108,17 @@ function OwnOrRentTables({ load, owned }: { load: LoadProfile; owned: number }) 
       <DataTable
         caption={`Machines needed per ${slot}, with ${owned} owned`}
         titles={['Time', 'Needed', 'Idle', 'Shortfall']}
-      >
-        {load.map((need, i) => (
-          <tr key={i}>
-            <th scope="row">{slots[i]}</th>
-            <td>{need}</td>
-            <td>{Math.max(0, owned - need)}</td>
-            <td>{Math.max(0, need - owned)}</td>
-          </tr>
-        ))}
-      </DataTable>
-      <DataTable caption="Who manages each layer?" titles={['Model', 'You', 'The provider']}>
-        {CLOUD_SERVICE_MODELS.map((service) => (
-          <tr key={service.name}>
-            <th scope="row">{service.name}</th>
-            <td>{formatUserManagedLayers(service)}</td>
-            <td>{formatProviderManagedLayers(service)}</td>
-          </tr>
-        ))}
-      </DataTable>
+        rows={load.map((need, i) => [slots[i], need, Math.max(0, owned - need), Math.max(0, need - owned)])}
+      />
+      <DataTable
+        caption="Who manages each layer?"
+        titles={['Model', 'You', 'The provider']}
+        rows={CLOUD_SERVICE_MODELS.map((service) => [
+          service.name,
+          formatUserManagedLayers(service),
+          formatProviderManagedLayers(service),
+        ])}
+      />
     </>
   )
 }

@@ -7,7 +7,7 @@ import buttons from '../../../../ui/controls/Button.module.css'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
-import { PlainDataTable } from '../../../../ui/stage/TableView.tsx'
+import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { formatSlowChance, slowestPageHeadline } from './headline.ts'
 import { SampledRequestRows } from './SampledRequestRows.tsx'
@@ -48,8 +48,9 @@ export function SlowestServerPage(props: LabPageProps) {
       sentence={slowestPageHeadline(fanOut)}
       figure={(size) => <SampledRequestRows requests={requests} size={size} />}
       table={
-        <PlainDataTable
+        <DataTable
           caption="Simulated requests"
+          omitIfEmpty
           titles={['Request', 'Slow replies', 'Slowest reply (ms)']}
           rows={requests.map(({ number, replies_ms, slowest_ms }) => [
             number,

@@ -96,24 +96,19 @@ function SoftwareStacksTables({ place }: { place: StackComponentSelection }) {
       key={stack}
       caption={BIG_DATA_STACK_NAMES[stack]}
       titles={['Component', 'Layer', 'Purpose', 'Depends on', 'Equivalent', 'Status', 'Lab']}
-    >
-      {BIG_DATA_COMPONENTS.filter((part) => part.stack === stack).map((part) => {
+      rows={BIG_DATA_COMPONENTS.filter((part) => part.stack === stack).map((part) => {
         const relation = relationToSelection(part, place)
-        return (
-          <tr key={part.id}>
-            <th scope="row">
-              {part.name}
-              {part.isThirdParty && ' (third party)'}
-            </th>
-            <td>{part.layer}</td>
-            <td>{part.does}</td>
-            <td>{formatComponentDependencies(componentDependencies(part))}</td>
-            <td>{formatComponentNames(equivalentComponents(part))}</td>
-            <td>{relation && COMPONENT_RELATION_LABELS[relation]}</td>
-            <td>{part.labLink && <a href={`#/${part.labLink.path}`}>{part.labLink.words}</a>}</td>
-          </tr>
-        )
+        const link = part.labLink && <a href={`#/${part.labLink.path}`}>{part.labLink.words}</a>
+        return [
+          part.isThirdParty ? `${part.name} (third party)` : part.name,
+          part.layer,
+          part.does,
+          formatComponentDependencies(componentDependencies(part)),
+          formatComponentNames(equivalentComponents(part)),
+          relation && COMPONENT_RELATION_LABELS[relation],
+          link,
+        ]
       })}
-    </DataTable>
+    />
   ))
 }

@@ -1,6 +1,6 @@
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import { ValueDiff } from '../../../../../ui/panes/ValueDiff.tsx'
+import { renderValueChange } from '../../../../../ui/panes/ValueDiff.tsx'
 import { DataTable } from '../../../../../ui/stage/TableView.tsx'
 import styles from './KeyPlacementTables.module.css'
 import { formatHashRingRange, type KeyPlacement } from './keyPlacement.ts'
@@ -14,31 +14,27 @@ export function KeyPlacementTables({ directories }: { directories: KeyPlacement 
       <DataTable
         caption="The node that stores each key, before → after the change"
         titles={['Key', 'Modulo hashing', 'Consistent hashing']}
-      >
-        {keys.map((key) => (
-          <tr key={key} data-row={key}>
-            <th scope="row">{key}</th>
-            <OwnerCell
-              before={nodeByModuloHashing(key, before.length)}
-              after={nodeByModuloHashing(key, after.length)}
-            />
-            <OwnerCell before={findKeyOwner(key, before) as DhtId} after={findKeyOwner(key, after) as DhtId} />
-          </tr>
-        ))}
-      </DataTable>
-      <DataTable caption="Nodes in the ring" titles={['Node', 'Key range', 'Stored keys']}>
-        {after.map((id) => (
-          <tr key={id} data-range={id}>
-            <th scope="row">{id}</th>
-            <td>{formatHashRingRange(id, after)}</td>
-            <td>{keys.filter((key) => findKeyOwner(key, after) === id).join(', ') || 'none'}</td>
-          </tr>
-        ))}
-      </DataTable>
+        rows={keys.map((key) => ({
+          'data-row': key,
+          cells: [
+            key,
+            renderValueChange(nodeByModuloHashing(key, before.length), nodeByModuloHashing(key, after.length)),
+            renderValueChange(findKeyOwner(key, before) as DhtId, findKeyOwner(key, after) as DhtId),
+          ],
+        }))}
+      />
+      <DataTable
+        caption="Nodes in the ring"
+        titles={['Node', 'Key range', 'Stored keys']}
+        rows={after.map((id) => ({
+          'data-range': id,
+          cells: [
+            id,
+            formatHashRingRange(id, after),
+            keys.filter((key) => findKeyOwner(key, after) === id).join(', ') || 'none',
+          ],
+        }))}
+      />
     </div>
   )
-}
-
-function OwnerCell({ before, after }: { before: number; after: number }) {
-  return <td>{before === after ? after : <ValueDiff before={before} after={after} />}</td>
 }

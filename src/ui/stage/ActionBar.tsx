@@ -1,0 +1,64 @@
+import { type ReactNode, use, useState } from 'react'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import { partitionNodes } from '../../store/session/partitionNodes.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import { ActionForm, type ActionFormProps } from '../controls/ActionForm.tsx'
+import { checkboxesField } from '../controls/actionFields.ts'
+import { Button } from '../controls/Button.tsx'
+import { OpenActionFormContext } from '../controls/openActionForm.ts'
+import { StackLayerContext } from './stackLayerContext.ts'
+import { type FigureLayer, PhoneViewMenu } from './ViewMenu.tsx'
+
+/**
+ * A lab's buttons and forms, followed by the View menu on a phone. A layer of another lab's run does not support these
+ * actions, so only the View menu remains there.
+ */
+export function ActionBar({
+  layers,
+  className,
+  children,
+}: {
+  layers: readonly FigureLayer[]
+  className: string | undefined
+  children: ReactNode
+}) {
+  const openForm = useState<string>()
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={layers} />
+  return (
+    <div className={className}>
+      <OpenActionFormContext value={openForm}>{children}</OpenActionFormContext>
+      <PhoneViewMenu layers={layers} />
+    </div>
+  )
+}
+
+export const PARTITION_FORM_LABEL = 'Partition the network'
+
+/** A form that splits the network in two. During a partition, a button that heals the network replaces it. */
+export function NetworkPartitionForm({
+  world,
+  prompt,
+  initialSide,
+  healHint,
+  ...form
+}: {
+  world: World<unknown>
+  /** The label of the list of nodes. */
+  prompt: string
+  initialSide: readonly (Address | undefined)[]
+  healHint?: string
+} & Pick<ActionFormProps, 'open' | 'onOpenChange' | 'submitLabel'>) {
+  return world.networkPartition ? (
+    <Button title={healHint} onClick={() => performAction({ do: 'heal' })}>
+      Heal the network
+    </Button>
+  ) : (
+    <ActionForm
+      {...form}
+      label={PARTITION_FORM_LABEL}
+      fields={[checkboxesField('side', prompt, world.addresses.map(String), initialSide.join(','))]}
+      onSubmit={({ side }) => partitionNodes(world.addresses, side)}
+    />
+  )
+}

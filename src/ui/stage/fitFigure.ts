@@ -1,0 +1,71 @@
+import { useMemo } from 'react'
+import type { Point } from '../../scene/graphics/geometry.ts'
+import type { ElementSize } from '../hooks/useElementSize.ts'
+import type { StageState } from './useStage.ts'
+
+/** A narrower stage has the phone layout, in which the actions move to the inspector. */
+export const PHONE_STAGE_WIDTH = 560
+/** A narrower stage has smaller margins. */
+export const WIDE_STAGE_WIDTH = 860
+
+/** The size that is assumed until the stage has been measured. */
+const UNMEASURED_SIZE = { width: 900, height: 500 }
+
+/** A figure grows with the stage once the stage exceeds this size, until it reaches `maxZoom`. */
+interface ZoomLimits extends ElementSize {
+  readonly maxZoom: number
+}
+
+interface StageConditions extends ElementSize {
+  readonly presenting: boolean
+  /** The scale that the page asks for. */
+  readonly pageZoom: number
+  readonly isPhone: boolean
+  /** The default left and right margin at this width. */
+  readonly margin: number
+}
+
+/** Describes how a figure uses the stage. Margins are in screen pixels, and minimum sizes in figure units. */
+export type FigureSizing = (stage: StageConditions) => {
+  readonly normal: ZoomLimits
+  readonly presenter: ZoomLimits
+  readonly left?: number
+  /** By default, the same as `left`. */
+  readonly right?: number
+  readonly top?: number
+  /** By default, the space for the action bar. */
+  readonly bottom?: number
+  readonly minWidth?: number
+  readonly minHeight: number
+}
+
+/** The space that is available to a figure. Its size is in figure units, which `zoom` scales to screen pixels. */
+export interface FigureSpace extends ElementSize {
+  readonly zoom: number
+  /** The figure's top left corner, in screen pixels. */
+  readonly origin: Point
+  /** The SVG transform from figure units to screen pixels. */
+  readonly transform: string
+}
+
+/** Returns a figure's zoom, and the space that remains after the margins and the action bar. */
+export function fitFigure(size: ElementSize, presenting: boolean, pageZoom: number, sizing: FigureSizing): FigureSpace {
+  const isPhone = size.width < PHONE_STAGE_WIDTH
+  const margin = isPhone ? 12 : size.width < WIDE_STAGE_WIDTH ? 20 : 32
+  const rules = sizing({ ...size, presenting, pageZoom, isPhone, margin })
+  const { left = margin, right = left, top = 0, bottom = presenting || isPhone ? 6 : 72, minWidth = 0 } = rules
+  const limits = presenting ? rules.presenter : rules.normal
+  const zoom = Math.max(1, Math.min(limits.maxZoom, size.width / limits.width, size.height / limits.height))
+  return {
+    zoom,
+    origin: { x: left, y: top },
+    width: Math.max(minWidth, (size.width - left - right) / zoom),
+    height: Math.max(rules.minHeight, (size.height - top - bottom) / zoom),
+    transform: `translate(${left} ${top}) scale(${zoom})`,
+  }
+}
+
+/** Fits a figure into the stage. The result changes only when the stage is resized or its mode changes. */
+export function useFigureSpace({ size, presenting, zoom }: StageState, sizing: FigureSizing): FigureSpace {
+  return useMemo(() => fitFigure(size ?? UNMEASURED_SIZE, presenting, zoom, sizing), [size, presenting, zoom, sizing])
+}
