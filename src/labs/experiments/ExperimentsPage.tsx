@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Experiment } from '../../experiments/experiment.ts'
 import { experimentNames, loadExperiment } from '../../experiments/registry.ts'
 import type { LabPageProps } from '../lab.ts'
+import { runCancelable } from '../runCancelable.ts'
 import styles from './ExperimentsPage.module.css'
 import { ExperimentWorkbench } from './ExperimentWorkbench.tsx'
 
@@ -31,18 +32,13 @@ function experimentNamesOfLab(lab: string): readonly string[] {
 function useExperiments(lab: string): readonly Experiment[] | 'failed' | undefined {
   const [loaded, setLoaded] = useState<{ lab: string; experiments: readonly Experiment[] | 'failed' }>()
   useEffect(() => {
-    let wanted = true
-    const setIfCurrent = (experiments: readonly Experiment[] | 'failed') => {
-      if (wanted) setLoaded({ lab, experiments })
-    }
-    const names = experimentNamesOfLab(lab)
-    Promise.all(names.map(loadExperiment)).then(
-      (found) => setIfCurrent(found.filter((item) => item !== undefined)),
-      () => setIfCurrent('failed'),
-    )
-    return () => {
-      wanted = false
-    }
+    return runCancelable(async (isCanceled) => {
+      const experiments = await Promise.all(experimentNamesOfLab(lab).map(loadExperiment)).then(
+        (found) => found.filter((item) => item !== undefined),
+        () => 'failed' as const,
+      )
+      if (!isCanceled()) setLoaded({ lab, experiments })
+    })
   }, [lab])
   return loaded?.lab === lab ? loaded.experiments : undefined
 }

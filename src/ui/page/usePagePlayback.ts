@@ -1,4 +1,5 @@
 import type { PageStepHandlers } from '../../store/player/pageStepHandlers.ts'
+import { createTimelineMoves } from './timelineMoves.ts'
 import { useAutoplay } from './useAutoplay.ts'
 import { useStepKeys } from './useStepKeys.ts'
 
@@ -28,14 +29,8 @@ export function usePagePlayback(
     play(false)
     onGo(target)
   }
-  const to = (target: number | undefined) => (target === undefined || target === now ? undefined : () => goTo(target))
   const moves = {
-    forward: to(next),
-    back: to(stops.findLast((stop) => stop < now)),
-    toStart: to(0),
-    toEnd: to(last),
-    nextMilestone: to(milestones.find((at) => at > now)),
-    previousMilestone: to(milestones.findLast((at) => at < now)),
+    ...createTimelineMoves(last, milestones, now, goTo, [stops.findLast((stop) => stop < now), next]),
     play() {
       if (next === undefined) onGo(0)
       play(!playing)

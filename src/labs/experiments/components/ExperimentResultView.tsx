@@ -11,6 +11,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { createTimelineMoves } from '../../../ui/page/timelineMoves.ts'
 import { useStepKeys } from '../../../ui/page/useStepKeys.ts'
 import { buildExperimentCharts } from '../model/charts.ts'
 import type { ExperimentRunEntry } from '../model/experimentRunsStore.ts'
@@ -98,20 +99,14 @@ function ChartPager({
   count: number
   onTurn: (at: number) => void
 }) {
-  const moves = useMemo(
-    () => ({
-      forward: at + 1 < count ? () => onTurn(at + 1) : undefined,
-      back: at > 0 ? () => onTurn(at - 1) : undefined,
-    }),
-    [at, count, onTurn],
-  )
-  useStepKeys(moves)
+  const { back, forward } = createTimelineMoves(count - 1, [], at, onTurn)
+  useStepKeys({ back, forward })
   return (
     <div className={styles.turn} role="group" aria-label="Charts">
-      <Button aria-label="Previous chart" disabled={moves.back === undefined} onClick={moves.back}>
+      <Button aria-label="Previous chart" disabled={back === undefined} onClick={back}>
         <ChevronLeft size={16} aria-hidden="true" />
       </Button>
-      <Button aria-label="Next chart" disabled={moves.forward === undefined} onClick={moves.forward}>
+      <Button aria-label="Next chart" disabled={forward === undefined} onClick={forward}>
         <ChevronRight size={16} aria-hidden="true" />
       </Button>
       <b>{title}</b> {at + 1} of {count}
@@ -141,11 +136,7 @@ async function copy(text: string): Promise<void> {
   const { show } = useNotices.getState()
   try {
     await navigator.clipboard.writeText(text)
-    show({
-      kind: 'info',
-      title: 'Command copied',
-      lines: ['Run it in a terminal where Clusterscope is installed.'],
-    })
+    show({ kind: 'info', title: 'Command copied', lines: ['Run it in a terminal where Clusterscope is installed.'] })
   } catch {
     show({
       kind: 'error',

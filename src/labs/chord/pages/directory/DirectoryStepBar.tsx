@@ -1,9 +1,11 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { createTimelineMoves } from '../../../../ui/page/timelineMoves.ts'
+import { useStepKeys } from '../../../../ui/page/useStepKeys.ts'
 import styles from './DirectoryStepBar.module.css'
 
-/** Shows the steps of a section in a row, with back and forward buttons. */
+/** Shows the steps of a section in a row, with back and forward buttons, and binds the step keys. */
 export function DirectoryStepBar({
   label,
   steps,
@@ -16,6 +18,8 @@ export function DirectoryStepBar({
   current: number
   onGo(step: number): void
 }) {
+  const moves = createTimelineMoves(steps.length - 1, [], current, onGo)
+  useStepKeys(moves)
   const row = useRef<HTMLOListElement>(null)
   useEffect(() => {
     const chip = row.current?.children[current] as HTMLElement | undefined
@@ -23,7 +27,7 @@ export function DirectoryStepBar({
   }, [current])
   return (
     <div className={styles.steps} role="group" aria-label={label}>
-      <Button aria-label="Step back" title="Step back (←)" disabled={current === 0} onClick={() => onGo(current - 1)}>
+      <Button aria-label="Step back" title="Step back (←)" disabled={!moves.back} onClick={moves.back}>
         <ChevronLeft size={20} aria-hidden="true" />
       </Button>
       <ol ref={row} className={styles.row}>
@@ -41,12 +45,7 @@ export function DirectoryStepBar({
           </li>
         ))}
       </ol>
-      <Button
-        aria-label="Step forward"
-        title="Step forward (→)"
-        disabled={current === steps.length - 1}
-        onClick={() => onGo(current + 1)}
-      >
+      <Button aria-label="Step forward" title="Step forward (→)" disabled={!moves.forward} onClick={moves.forward}>
         <ChevronRight size={20} aria-hidden="true" />
       </Button>
     </div>

@@ -1,4 +1,5 @@
 import { nodeByModuloHashing } from '../../../../protocols/chord/keyAssignment.ts'
+import { expectFacts } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import {
   directoryUrl,
@@ -20,21 +21,13 @@ export const directoryKeySteps: LabPageKeySteps = {
       rest: 'keys/32/1/14/0/+50-15',
       claim:
         'On the left, *modulo hashing* picks a node from key mod M, for M nodes. On the right, consistent hashing places the keys on a ring.',
-      check: [
-        { path: 'nodes', equals: 8 },
-        { path: 'keys', equals: 32 },
-        { path: 'modulo.node', equals: 7 },
-      ],
+      check: expectFacts({ nodes: 8, keys: 32, 'modulo.node': 7 }),
       question: 'How many of the 32 keys must move when a ninth node joins?',
     },
     {
       rest: 'keys/32/1/14/1/+50-15',
       claim: 'A ninth node joins. Modulo hashing moves 27 of the 32 keys, but *consistent hashing moves only 4*.',
-      check: [
-        { path: 'nodes', equals: 9 },
-        { path: 'modulo.moved', equals: 27 },
-        { path: 'ring.moved', equals: 4 },
-      ],
+      check: expectFacts({ nodes: 9, 'modulo.moved': 27, 'ring.moved': 4 }),
       notes:
         'When the number of nodes changes, the remainder of almost every key changes. On the ring, the new node takes keys only from its successor.',
     },
@@ -42,35 +35,25 @@ export const directoryKeySteps: LabPageKeySteps = {
       rest: 'keys/32/1/14/2/+50-15',
       claim:
         'One node leaves. Modulo hashing again moves 27 keys, but consistent hashing moves *only that node’s 2 keys*.',
-      check: [
-        { path: 'modulo.moved', equals: 27 },
-        { path: 'ring.moved', equals: 2 },
-      ],
+      check: expectFacts({ 'modulo.moved': 27, 'ring.moved': 2 }),
     },
     {
       rest: 'keys/64/1/14/1/+50-15',
       claim:
         'Now there are 64 keys, and a node joins. Modulo hashing moves 56 keys, but *consistent hashing moves only 6*.',
-      check: [
-        { path: 'keys', equals: 64 },
-        { path: 'modulo.moved', equals: 56 },
-        { path: 'ring.moved', equals: 6 },
-      ],
+      check: expectFacts({ keys: 64, 'modulo.moved': 56, 'ring.moved': 6 }),
     },
     {
       rest: 'queries/8/directory/none',
       claim: 'A central directory lists all 256 nodes. Every query must contact it, so it is a *hot spot*.',
-      check: [
-        { path: 'directory.entries', equals: 256 },
-        { path: 'directory.busiest', equals: 1 },
-      ],
+      check: expectFacts({ 'directory.entries': 256, 'directory.busiest': 1 }),
       question: 'What happens if the directory crashes?',
     },
     {
       rest: 'queries/8/directory/crashed',
       claim:
         'The directory is a *single point of failure*: when it crashes, no query is answered, although all nodes are up.',
-      check: [{ path: 'directory.answered', equals: 0 }],
+      check: expectFacts({ 'directory.answered': 0 }),
       notes:
         'The lookup service must therefore be distributed. Ask the class how many other nodes each node needs to know.',
     },
@@ -78,12 +61,12 @@ export const directoryKeySteps: LabPageKeySteps = {
       rest: 'queries/8/fingers/none',
       claim:
         'With finger tables, an average query takes only 4.8 hops among 256 nodes. For M nodes, it takes *O(log M) hops*.',
-      check: [
-        { path: 'directory.entries', equals: 256 },
-        { path: 'successors.steps', equals: 127 },
-        { path: 'fingers.entries', equals: 8.6 },
-        { path: 'fingers.steps', equals: 4.8 },
-      ],
+      check: expectFacts({
+        'directory.entries': 256,
+        'successors.steps': 127,
+        'fingers.entries': 8.6,
+        'fingers.steps': 4.8,
+      }),
       question: 'How do these numbers change with twice as many nodes?',
       notes:
         'With 256 nodes, a node has 8.6 routing entries on average. Doubling the number of nodes adds only one entry and half a hop. There is no hot spot: the busiest node handles 8% of the queries. With successors only, a query takes 127 hops.',

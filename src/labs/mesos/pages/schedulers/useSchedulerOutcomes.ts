@@ -5,6 +5,7 @@ import {
   type SchedulerRunResult,
 } from '../../../../experiments/mesos/runScheduler.ts'
 import type { SchedulerLoadName, SchedulerWorkload } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { runCancelable } from '../../../runCancelable.ts'
 
 /** The runs to compare. Each has a scheduler architecture and a workload. */
 export type SchedulerRuns = readonly {
@@ -42,20 +43,15 @@ export function getSchedulerOutcome(spec: OneRun): SchedulerRunResult {
 export function useSchedulerOutcomes(runs: SchedulerRuns): readonly SchedulerRunResult[] | undefined {
   const [outcomes, setOutcomes] = useState(() => (runs.every(isCached) ? runs.map(getSchedulerOutcome) : undefined))
   useEffect(() => {
-    let isCanceled = false
-    const run = async () => {
+    return runCancelable(async (isCanceled) => {
       for (const spec of runs) {
         // Yield between runs to keep the page responsive.
         if (!isCached(spec)) await new Promise((resume) => setTimeout(resume, 0))
-        if (isCanceled) return
+        if (isCanceled()) return
         getSchedulerOutcome(spec)
       }
       setOutcomes(runs.map(getSchedulerOutcome))
-    }
-    void run()
-    return () => {
-      isCanceled = true
-    }
+    })
   }, [runs])
   return outcomes
 }

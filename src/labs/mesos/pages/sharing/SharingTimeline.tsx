@@ -1,6 +1,7 @@
 import { Pause, Play } from 'lucide-react'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { StepButtons } from '../../../../ui/controls/StepButtons.tsx'
+import { createTimelineMoves } from '../../../../ui/page/timelineMoves.ts'
 import { useStepKeys } from '../../../../ui/page/useStepKeys.ts'
 import styles from './SharingTimeline.module.css'
 import { SHARING_END_s, SHARING_EVENTS } from './workload.ts'
@@ -24,20 +25,9 @@ export function SharingTimeline({
   onPlay: () => void
 }) {
   const milestones = [...SHARING_EVENTS.map(({ at_s }) => at_s), ...applied_s]
-  const to = (target_s: number | undefined) => {
-    if (target_s === undefined || target_s === now_s) return undefined
-    return () => onGo(target_s)
-  }
-  const moves = {
-    forward: to(Math.min(SHARING_END_s, now_s + STEP_s)),
-    back: to(Math.max(0, now_s - STEP_s)),
-    toStart: to(0),
-    toEnd: to(SHARING_END_s),
-    nextMilestone: to(milestones.find((at_s) => at_s > now_s)),
-    previousMilestone: to(milestones.findLast((at_s) => at_s < now_s)),
-    play: onPlay,
-  }
-  useStepKeys(moves)
+  const neighbors = [Math.max(0, now_s - STEP_s), Math.min(SHARING_END_s, now_s + STEP_s)] as const
+  const moves = createTimelineMoves(SHARING_END_s, milestones, now_s, onGo, neighbors)
+  useStepKeys({ ...moves, play: onPlay })
   return (
     <section className={styles.bar} aria-label="Timeline">
       <div className={styles.track}>

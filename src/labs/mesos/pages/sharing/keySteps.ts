@@ -1,3 +1,4 @@
+import { expectFacts } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { sharingUrl } from './urlState.ts'
 import { loadSharingHistory } from './useHistories.ts'
@@ -8,32 +9,25 @@ export const sharingKeySteps: LabPageKeySteps = {
     {
       rest: '20/nothing',
       claim: 'Hadoop is the only framework on this 100-node cluster, so it gets *all 100 agents*.',
-      check: [{ path: 'Hadoop', equals: 100 }],
+      check: expectFacts({ Hadoop: 100 }),
     },
     {
       rest: '50/nothing',
       claim: 'Dynamic resource sharing: as Hadoop’s short tasks end, MPI takes *24 agents*. Hadoop keeps the other 76.',
-      check: [
-        { path: 'MPI', equals: 24 },
-        { path: 'Hadoop', equals: 76 },
-      ],
+      check: expectFacts({ MPI: 24, Hadoop: 76 }),
     },
     {
       rest: '90/nothing',
       claim:
         'Two Spark notebooks (interactive sessions) join as *separate frameworks*. They are usually idle, but right now they use 12 agents.',
-      check: [{ path: 'Spark', equals: 12 }],
+      check: expectFacts({ Spark: 12 }),
       question: 'Six more notebooks will open, and they are mostly idle. Which framework will lose agents?',
     },
     {
       rest: '180/nothing',
       claim:
         'Idle notebooks have the lowest shares, so they get every offer and decline it. *Hadoop starves*: it has only 9 agents.',
-      check: [
-        { path: 'offered', equals: 54 },
-        { path: 'Hadoop', equals: 9 },
-        { path: 'waiting', equals: 1014 },
-      ],
+      check: expectFacts({ offered: 54, Hadoop: 9, waiting: 1014 }),
       notes:
         'DRF offers resources to the framework with the lowest share. With eight notebooks, that is nearly always an idle notebook, which declines the offer.',
     },
@@ -41,10 +35,7 @@ export const sharingKeySteps: LabPageKeySteps = {
       rest: '200/nothing/suppress@180',
       claim:
         'Idle notebooks now ask the master not to send them offers (they *suppress offers*). As a result, Hadoop grows to 64 agents.',
-      check: [
-        { path: 'Hadoop', equals: 64 },
-        { path: 'offered', equals: 0 },
-      ],
+      check: expectFacts({ Hadoop: 64, offered: 0 }),
     },
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawSharingThumbnail(...of),

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { runCancelable } from '../../../runCancelable.ts'
 import { type SharingHistory, simulateSharing } from './history.ts'
 import { formatAppliedRemedies } from './urlState.ts'
 import { type AppliedRemedy, STARVATION_REMEDIES, type StarvationRemedy } from './workload.ts'
@@ -56,13 +57,10 @@ export async function loadSharingHistory(
 export function useSharingHistory(applied: readonly AppliedRemedy[]): SharingHistory | undefined {
   const [history, setHistory] = useState(historyCache.get(formatAppliedRemedies(applied)))
   useEffect(() => {
-    let isCanceled = false
-    void loadSharingHistory(applied, () => !isCanceled).then((found) => {
-      if (found && !isCanceled) setHistory(found)
+    return runCancelable(async (isCanceled) => {
+      const found = await loadSharingHistory(applied, () => !isCanceled())
+      if (found && !isCanceled()) setHistory(found)
     })
-    return () => {
-      isCanceled = true
-    }
   }, [applied])
   return history
 }
@@ -83,23 +81,16 @@ export function useRemedyForecasts(
   const [forecasts, setForecasts] = useState<{ readonly key: string; readonly found: RemedyForecasts }>()
   useEffect(() => {
     if (!isWanted) return
-    let isCanceled = false
-    const compute = async () => {
+    return runCancelable(async (isCanceled) => {
+      await new Promise((resume) => setTimeout(resume, FORECAST_DELAY_ms))
+      if (isCanceled()) return
       for (const remedy of new Set([...(tried ? [tried] : []), ...STARVATION_REMEDIES])) {
         if (applied.some((item) => item.remedy === remedy)) continue
-        const history = await loadSharingHistory([...applied, { remedy, at_s: now_s }], () => !isCanceled)
-        if (isCanceled) return
-        setForecasts((old) => ({
-          key,
-          found: { ...(old?.key === key ? old.found : {}), [remedy]: history },
-        }))
+        const history = await loadSharingHistory([...applied, { remedy, at_s: now_s }], () => !isCanceled())
+        if (isCanceled()) return
+        setForecasts((old) => ({ key, found: { ...(old?.key === key ? old.found : {}), [remedy]: history } }))
       }
-    }
-    const timer = setTimeout(() => void compute(), FORECAST_DELAY_ms)
-    return () => {
-      isCanceled = true
-      clearTimeout(timer)
-    }
+    })
   }, [key, applied, now_s, tried, isWanted])
   return forecasts?.key === key ? forecasts.found : {}
 }

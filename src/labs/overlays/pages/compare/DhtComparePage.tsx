@@ -1,10 +1,11 @@
 import { ArrowRight } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
-import { createYieldControl, ExperimentCanceledError } from '../../../../experiments/experiment.ts'
+import { createYieldControl } from '../../../../experiments/experiment.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
+import { runCancelable } from '../../../runCancelable.ts'
 import { DhtColumn } from './DhtColumn.tsx'
 import styles from './DhtComparePage.module.css'
 import { DhtCompareSettings } from './DhtCompareSettings.tsx'
@@ -106,22 +107,14 @@ function useDhtNetworks(
   const [done, setDone] = useState<{ field: DhtNetworks; means?: readonly DhtMeanMetrics[] }>()
   const [share, setShare] = useState(0)
   useEffect(() => {
-    let isCanceled = false
-    const cancelled = () => isCanceled
-    const compute = async () => {
+    return runCancelable(async (cancelled) => {
       const field = await buildDhtNetworks(nodes, fail, createYieldControl({ progress: setShare, cancelled }))
-      if (isCanceled) return
+      if (cancelled()) return
       setDone({ field })
       setShare(0)
       const means = await measureDhtMeans(field, createYieldControl({ progress: () => {}, cancelled }))
-      if (!isCanceled) setDone({ field, means })
-    }
-    compute().catch((error: unknown) => {
-      if (!(error instanceof ExperimentCanceledError)) throw error
+      if (!cancelled()) setDone({ field, means })
     })
-    return () => {
-      isCanceled = true
-    }
   }, [nodes, fail])
   return { ...done, share }
 }

@@ -1,13 +1,11 @@
 import { createYieldControl } from '../../../../experiments/experiment.ts'
+import { expectFacts } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
 import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeans } from './model/dhtNetworks.ts'
 import { compareDhtLookups, type DhtLookupComparison } from './model/lookupComparison.ts'
 import { getPercentCorrect } from './model/lookupMetrics.ts'
 import { dhtCompareUrl } from './urlState.ts'
-
-const expectFacts = (facts: Readonly<Record<string, number | string | boolean>>) =>
-  Object.entries(facts).map(([path, equals]) => ({ path, equals }))
 
 /** A step number beyond the end of any lookup. It is clamped to the last step. */
 const LAST_STEP = 9999

@@ -6,6 +6,7 @@ import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { useStepKeys } from '../../../../ui/page/useStepKeys.ts'
 import type { LabPageProps } from '../../../lab.ts'
+import { runCancelable } from '../../../runCancelable.ts'
 import styles from './Figure8.module.css'
 import { Figure8Outcomes } from './Figure8Outcomes.tsx'
 import { Figure8Panel, Figure8Table } from './Figure8Panel.tsx'
@@ -78,9 +79,9 @@ export function Figure8Page(props: LabPageProps) {
 function useFigure8Runs(): Figure8RunsByRule | undefined {
   const [stories, setStories] = useState<Figure8RunsByRule>()
   useEffect(() => {
-    let isShown = true
-    void Promise.all(FIGURE8_SCENARIOS.map(loadBuiltInScenario)).then((files) => {
-      if (!isShown) return
+    return runCancelable(async (isCanceled) => {
+      const files = await Promise.all(FIGURE8_SCENARIOS.map(loadBuiltInScenario))
+      if (isCanceled()) return
       const failed = files.find((file) => !file.ok)
       if (failed)
         useNotices
@@ -88,9 +89,6 @@ function useFigure8Runs(): Figure8RunsByRule | undefined {
           .show({ kind: 'error', clearsOnNavigation: true, title: 'Figure 8 could not be loaded', lines: failed.lines })
       else setStories(recordFigure8Runs(files.flatMap((file) => (file.ok ? [file.scenario] : []))))
     })
-    return () => {
-      isShown = false
-    }
   }, [])
   return stories
 }

@@ -1,3 +1,4 @@
+import { expectFacts } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { dataGrowthChart } from './chart.ts'
 import { firstYearWithTooFewMachines, growthFactorByYear, MOORES_LAW_percent, projectDataGrowth } from './growth.ts'
@@ -10,10 +11,7 @@ export const dataGrowthKeySteps: LabPageKeySteps = {
       rest: dataGrowthUrl.formatWith({ show: 'growth', year: 2015 }),
       claim:
         'The *data deluge*: in five years, data grows 10×, but the number of transistors on a chip (Moore’s law) grows only 5.7×.',
-      check: [
-        { path: 'data_times', equals: 10 },
-        { path: 'moore_times', equals: 5.7 },
-      ],
+      check: expectFacts({ data_times: 10, moore_times: 5.7 }),
       notes:
         'The market research firm IDC forecast this tenfold growth for 2006 to 2011. All curves assume a constant growth rate; they are not measurements.',
     },
@@ -21,21 +19,21 @@ export const dataGrowthKeySteps: LabPageKeySteps = {
       rest: dataGrowthUrl.formatWith({ show: 'size', year: 2016, machines: 1 }),
       claim:
         'Data grows faster than disks. A data set that filled half a disk in 2010 *no longer fits on one disk* in 2016.',
-      check: [{ path: 'full_year', equals: 2016 }],
+      check: expectFacts({ full_year: 2016 }),
       question: 'Would a larger disk solve the problem?',
     },
     {
       rest: dataGrowthUrl.formatWith({ machines: 1 }),
       claim:
         'Disk read speed grows even more slowly than capacity. From 2020 on, one machine needs *more than a day* to read all the data.',
-      check: [{ path: 'day_year', equals: 2020 }],
+      check: expectFacts({ day_year: 2020 }),
       question: 'How long would 100 machines need?',
     },
     {
       rest: dataGrowthUrl.formatWith({}),
       claim:
         'A cluster of 100 machines scans the same data in *17 minutes*, because each machine reads 1% of it in parallel.',
-      check: [{ path: 'together_minutes', equals: 17 }],
+      check: expectFacts({ together_minutes: 17 }),
       notes:
         'This assumes that the data is split evenly and that coordination takes no time. The MapReduce lab shows the effect of one slow worker.',
     },

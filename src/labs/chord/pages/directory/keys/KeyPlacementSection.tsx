@@ -11,7 +11,6 @@ import {
   nodesAfterChanges,
   type RingMembershipChange,
 } from '../directoryState.ts'
-import { useStepBarKeys } from '../useStepBarKeys.ts'
 import { HashRingFigure } from './HashRingFigure.tsx'
 import styles from './KeyPlacementSection.module.css'
 import { KeyPlacementTables } from './KeyPlacementTables.tsx'
@@ -56,7 +55,6 @@ export function KeyPlacementSection({
     setInMotion(false)
     onPlace({ ...place, ...fields })
   }
-  useStepBarKeys(cursor, changes.length, goToStep)
 
   const count = after.length
   const rule = (which: 'modulo' | 'hashing') => (

@@ -4,7 +4,6 @@ import { DirectoryPageFrame, type DirectorySection } from '../DirectoryPageFrame
 import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
 import { LOOKUP_DESIGNS, type LookupDesignState, type LookupFault, NODE_COUNT_EXPONENTS } from '../directoryState.ts'
 import bar from '../Toolbar.module.css'
-import { useStepBarKeys } from '../useStepBarKeys.ts'
 import { findLookupDesignStep, LOOKUP_DESIGN_STEPS, narrateLookupDesign } from './designSteps.ts'
 import { LookupDesignFigure, QueryLegendIcon } from './LookupDesignFigure.tsx'
 import styles from './LookupDesignSection.module.css'
@@ -31,7 +30,6 @@ export function LookupDesignSection({
     const next = LOOKUP_DESIGN_STEPS[to]
     if (next) onPlace({ ...place, design: next.design, trouble: next.trouble })
   }
-  useStepBarKeys(scene, LOOKUP_DESIGN_STEPS.length - 1, goToStep)
   return (
     <DirectoryPageFrame
       part="queries"

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { ExperimentCanceledError } from '../../../../../experiments/experiment.ts'
+import { runCancelable } from '../../../../runCancelable.ts'
 import { LOOKUP_DESIGNS, type LookupDesign, type LookupDesignState } from '../directoryState.ts'
 import type { LookupSystemSpec } from './lookupSystem.ts'
 import {
@@ -31,7 +31,6 @@ export function useLookupMeasurements({ power, trouble }: LookupDesignState): {
   const [pairs, setPairs] = useState<Partial<Record<LookupDesign, LookupMeasurementPair>>>({})
   const [progress, setProgress] = useState<number>()
   useEffect(() => {
-    let isCanceled = false
     const wanted = LOOKUP_DESIGNS.map((design) => systemsOf(design, 2 ** power, trouble))
     const missing = wanted.flat().filter((system) => !lookupMeasurementCache.has(getLookupSystemKey(system)))
     const publish = () => {
@@ -43,24 +42,18 @@ export function useLookupMeasurements({ power, trouble }: LookupDesignState): {
         if (isComplete(pair)) setPairs((old) => ({ ...old, [now.design]: pair }))
       }
     }
-    const run = async () => {
+    return runCancelable(async (isCanceled) => {
       publish()
       if (missing.length === 0) return setProgress(undefined)
       await new Promise((resume) => setTimeout(resume, lookupMeasurementCache.size === 0 ? 0 : DEBOUNCE_ms))
       for (const [i, system] of missing.entries()) {
         const reportProgress = (share: number) => setProgress((i + share) / missing.length)
-        await measureLookupSystem(system, { progress: reportProgress, cancelled: () => isCanceled })
-        if (isCanceled) return
+        await measureLookupSystem(system, { progress: reportProgress, cancelled: isCanceled })
+        if (isCanceled()) return
         publish()
       }
       setProgress(undefined)
-    }
-    run().catch((error: unknown) => {
-      if (!(error instanceof ExperimentCanceledError)) throw error
     })
-    return () => {
-      isCanceled = true
-    }
   }, [power, trouble])
   return { pairs, progress, isCurrent }
 
