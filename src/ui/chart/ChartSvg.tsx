@@ -7,28 +7,22 @@ import { CHART_FONT_FAMILY, type ChartPalette } from './palette.ts'
 /** A curve with more points has no markers, because they would hide the line. */
 const MAX_MARKERS = 40
 
+interface ChartSvgProps {
+  readonly chart: ChartModel
+  readonly layout: ChartLayout
+  readonly palette: ChartPalette
+}
+
 /** Draws a chart as SVG. All styles are attributes, so the chart looks the same in an exported file. */
-export function ChartSvg({
-  chart,
-  layout,
-  fontSize,
-  small = false,
-  palette,
-}: {
-  chart: ChartModel
-  layout: ChartLayout
-  fontSize: number
-  small?: boolean
-  palette: ChartPalette
-}) {
+export function ChartSvg({ chart, layout, palette }: ChartSvgProps) {
   // Reference curves (published or theoretical values) are thin and dashed, and are drawn on top of the measured
   // curves.
   const order = [...layout.curves].sort((a, b) => getZOrder(a.curve) - getZOrder(b.curve))
   return (
-    <g fontFamily={CHART_FONT_FAMILY} fontSize={fontSize} strokeLinejoin="round" strokeLinecap="butt">
-      <Axes chart={chart} layout={layout} fontSize={fontSize} small={small} palette={palette} />
+    <g fontFamily={CHART_FONT_FAMILY} fontSize={layout.fontSize} strokeLinejoin="round" strokeLinecap="butt">
+      <Axes chart={chart} layout={layout} palette={palette} />
       {order.map((placed) => (
-        <CurveShape key={placed.curve.name} placed={placed} layout={layout} small={small} palette={palette} />
+        <CurveShape key={placed.curve.name} placed={placed} layout={layout} palette={palette} />
       ))}
       {layout.labels.map((label) => (
         <CurveLabel key={label.curve.name} label={label} palette={palette} />
@@ -43,19 +37,7 @@ function getZOrder({ shape, pale, tone }: ChartCurve): number {
   return pale ? 1 : tone === 'reference' ? 3 : 2
 }
 
-function Axes({
-  chart,
-  layout: { area, titleY, x, y },
-  fontSize,
-  small,
-  palette,
-}: {
-  chart: ChartModel
-  layout: ChartLayout
-  fontSize: number
-  small: boolean
-  palette: ChartPalette
-}) {
+function Axes({ chart, layout: { area, titleY, x, y, fontSize, small }, palette }: ChartSvgProps) {
   const { left, right, top, bottom } = area
   return (
     <g fill={palette.quiet}>
@@ -100,16 +82,11 @@ const path = line<PlacedChartPoint>()
   .y(({ y }) => y)
 
 function CurveShape({
-  placed: { curve, points, isVertical, bar },
-  layout: { area },
-  small,
+  placed,
+  layout: { area, small },
   palette,
-}: {
-  placed: PlacedChartCurve
-  layout: ChartLayout
-  small: boolean
-  palette: ChartPalette
-}) {
+}: Omit<ChartSvgProps, 'chart'> & { placed: PlacedChartCurve }) {
+  const { curve, points, isVertical, bar } = placed
   const opacity = curve.pale ? 0.45 : undefined
   if (curve.shape === 'bars') {
     return (
@@ -169,7 +146,7 @@ function PointMarkers({
   palette,
 }: {
   curve: ChartCurve
-  points: readonly PlacedChartPoint[]
+  points: readonly Pick<PlacedChartPoint, 'x' | 'y'>[]
   palette: ChartPalette
 }) {
   const fill = curve.tone === 'reference' ? 'none' : curve.pale ? palette.paper : palette.line[curve.tone]
@@ -186,19 +163,12 @@ function PointMarkers({
 }
 
 /** Draws a curve's name, with a halo in the background color so that lines do not cross the text. */
-function CurveLabel({
-  label: { curve, x, y, anchor, swatchX, markerX },
-  palette,
-}: {
-  label: ChartLabel
-  palette: ChartPalette
-}) {
+function CurveLabel({ label, palette }: { label: ChartLabel; palette: ChartPalette }) {
+  const { curve, x, y, anchor, swatchX, markerX } = label
   return (
     <g>
       {swatchX !== undefined && <LegendSwatch curve={curve} x={swatchX} y={y} palette={palette} />}
-      {markerX !== undefined && (
-        <PointMarkers curve={curve} points={[{ x: markerX, y, point: [0, 0] }]} palette={palette} />
-      )}
+      {markerX !== undefined && <PointMarkers curve={curve} points={[{ x: markerX, y }]} palette={palette} />}
       <text
         x={x}
         y={y}
@@ -243,7 +213,7 @@ function LegendSwatch({ curve, x, y, palette }: { curve: ChartCurve; x: number; 
         strokeWidth={1.75}
         strokeDasharray={curve.tone === 'reference' ? getDashPattern(curve.mark) : undefined}
       />
-      <PointMarkers curve={curve} points={[{ x: x + 12, y, point: [0, 0] }]} palette={palette} />
+      <PointMarkers curve={curve} points={[{ x: x + 12, y }]} palette={palette} />
     </g>
   )
 }

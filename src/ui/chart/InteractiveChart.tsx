@@ -62,7 +62,7 @@ export function InteractiveChart({
   return (
     <div ref={box} className={styles.chart} style={{ height }}>
       <svg width={width} height={height} role="img" aria-label={describeChart(chart)}>
-        <ChartSvg chart={chart} layout={layout} fontSize={fontSize} small={small} palette={THEMED_CHART_PALETTE} />
+        <ChartSvg chart={chart} layout={layout} palette={THEMED_CHART_PALETTE} />
       </svg>
       <ChartCrosshair chart={chart} layout={layout} width={width} choice={choice} />
     </div>

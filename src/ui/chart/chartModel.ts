@@ -58,6 +58,11 @@ export function isVerticalLine({ shape, points }: ChartCurve): boolean {
   return shape === 'line' && first !== undefined && points.length > 1 && points.every(([x]) => x === first[0])
 }
 
+/** Returns a dashed vertical line. Its y values are arbitrary, and positive so that they fit a logarithmic axis. */
+export function createVerticalLine(name: string, x: number, mark = 0): ChartCurve {
+  return { name, shape: 'line', tone: 'reference', mark, points: [1, 2].map((y) => [x, y]) }
+}
+
 /** Returns the points that the axes can show: finite values, and only positive values on a logarithmic axis. */
 export function filterPlottablePoints(
   points: readonly ChartPoint[],

@@ -14,5 +14,5 @@ export function drawChartThumbnail(fullChart: ChartModel, size: ElementSize): Re
   const { x, y, ...layout } = layOutChart(chart, { ...size, fontSize: FONT_px, small: true, measure })
   // A thumbnail has no space for tick labels.
   const layoutWithoutTicks = { ...layout, x: { ...x, ticks: [] }, y: { ...y, ticks: [] } }
-  return <ChartSvg chart={chart} layout={layoutWithoutTicks} fontSize={FONT_px} small palette={THEMED_CHART_PALETTE} />
+  return <ChartSvg chart={chart} layout={layoutWithoutTicks} palette={THEMED_CHART_PALETTE} />
 }

@@ -51,7 +51,7 @@ export function exportChartSvg(chart: ChartModel): string {
           {chart.title}
         </text>
         <g transform={`translate(${PAD} ${TITLE})`}>
-          <ChartSvg chart={chart} layout={layout} fontSize={FONT_SIZE} palette={LIGHT_CHART_PALETTE} />
+          <ChartSvg chart={chart} layout={layout} palette={LIGHT_CHART_PALETTE} />
         </g>
         {sources.map((text, i) => (
           <text

@@ -55,7 +55,7 @@ export function layOutChart(chart: ChartModel, options: ChartLayoutOptions): Cha
     }
   })
   const titleY = area.top - labels.margins.over - fontSize * 0.75
-  return { area, titleY, x, y, curves: placed, labels: labels.place(placed, area) }
+  return { fontSize, small, area, titleY, x, y, curves: placed, labels: labels.place(placed, area) }
 }
 
 /** A curve with more points than this is downsampled. */

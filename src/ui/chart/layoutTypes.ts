@@ -38,7 +38,7 @@ export interface PlacedChartPoint {
 }
 
 /** The pixel positions of everything that a chart draws. */
-export interface ChartLayout {
+export interface ChartLayout extends Pick<ChartLayoutOptions, 'fontSize' | 'small'> {
   readonly area: PlotArea
   /** The y coordinate of the y axis title, which is above the labels of vertical lines. */
   readonly titleY: number

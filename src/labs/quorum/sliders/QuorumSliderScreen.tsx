@@ -14,6 +14,12 @@ import { formatWorstCaseHeadline } from './sliderText.ts'
 import { WorstCaseFigure } from './WorstCaseFigure.tsx'
 import type { QuorumSizes } from './worstCase.ts'
 
+const SLIDERS = [
+  ['n', 'replicas of each key'],
+  ['w', 'replicas that must confirm a write'],
+  ['r', 'replicas that must answer a read'],
+] as const
+
 const choose = (change: Partial<QuorumSizes>) => setSliderSizes(change, 0)
 
 function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
@@ -26,7 +32,6 @@ function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
 export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
   const sizes = useSession((session) => session.opened?.scenario.config as QuorumConfig | undefined)
   if (sizes === undefined) return null
-  const { n, w, r } = sizes
   return (
     <div className={styles.screen}>
       <div className={styles.columns}>
@@ -38,27 +43,16 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
           <WorstCaseFigure sizes={sizes} />
           <div className={styles.controls}>
             <div className={styles.sliders} role="group" aria-label="Quorum sizes" data-key-object data-control>
-              <LargeQuorumSlider
-                letter="N"
-                meaning="replicas of each key"
-                value={n}
-                max={MAX_SLIDER_N}
-                onChange={(to) => choose({ n: to })}
-              />
-              <LargeQuorumSlider
-                letter="W"
-                meaning="replicas that must confirm a write"
-                value={w}
-                max={n}
-                onChange={(to) => choose({ w: to })}
-              />
-              <LargeQuorumSlider
-                letter="R"
-                meaning="replicas that must answer a read"
-                value={r}
-                max={n}
-                onChange={(to) => choose({ r: to })}
-              />
+              {SLIDERS.map(([name, meaning]) => (
+                <LargeQuorumSlider
+                  key={name}
+                  letter={name.toUpperCase()}
+                  meaning={meaning}
+                  value={sizes[name]}
+                  max={name === 'n' ? MAX_SLIDER_N : sizes.n}
+                  onChange={(to) => choose({ [name]: to })}
+                />
+              ))}
             </div>
             <QuorumOverlapRule sizes={sizes} />
             <div className={styles.watch} data-control>

@@ -1,4 +1,5 @@
 import type { ChartModel, ChartPoint } from '../../../../ui/chart/chartModel.ts'
+import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { breakEvenPercent, randomAccessSeconds, sequentialScanSeconds, type UpdateWorkload } from './accessTimes.ts'
 import { MIN_UPDATED_PERCENT } from './urlState.ts'
 
@@ -16,10 +17,6 @@ export function buildAccessTimeChart(update: UpdateWorkload): ChartModel {
   const percents = [...new Set([...PERCENTS, update.percent])].sort((a, b) => a - b)
   const hours = (of: (update: UpdateWorkload) => number): readonly ChartPoint[] =>
     percents.map((percent) => [percent, of({ ...update, percent }) / 3600])
-  const verticalLine = (x: number): readonly ChartPoint[] => [
-    [x, hours(sequentialScanSeconds)[0]?.[1] ?? 0],
-    [x, hours(randomAccessSeconds)[0]?.[1] ?? 0],
-  ]
   const breakEven = breakEvenPercent(update)
   return {
     title: 'Update time vs. percentage of records updated',
@@ -28,10 +25,8 @@ export function buildAccessTimeChart(update: UpdateWorkload): ChartModel {
     curves: [
       { name: 'Random access', points: hours(randomAccessSeconds), shape: 'line', tone: 'now', mark: 0 },
       { name: 'Sequential scan', points: hours(sequentialScanSeconds), shape: 'line', tone: 'cat-2', mark: 1 },
-      { name: 'Your setting', points: verticalLine(update.percent), shape: 'line', tone: 'reference', mark: 0 },
-      ...(breakEven > MIN_UPDATED_PERCENT
-        ? [{ name: 'Break-even', points: verticalLine(breakEven), shape: 'line', tone: 'reference', mark: 1 } as const]
-        : []),
+      createVerticalLine('Your setting', update.percent),
+      ...(breakEven > MIN_UPDATED_PERCENT ? [createVerticalLine('Break-even', breakEven, 1)] : []),
     ],
   }
 }

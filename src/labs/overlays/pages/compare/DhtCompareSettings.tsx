@@ -55,14 +55,14 @@ export function DhtCompareSettings({
 }: {
   place: DhtCompareState
   race: DhtLookupComparison | undefined
-  onPlace(place: DhtCompareState): void
+  onPlace(changes: Partial<DhtCompareState>): void
   children: ReactNode
 }) {
   const { nodes } = place
   const nextKey = `key ${Number(/^key (\d{1,9})$/.exec(place.key)?.[1] ?? 0) + 1}`
   return (
     <div className={styles.settings} data-aside>
-      <Button onClick={() => onPlace({ ...place, key: nextKey })}>Look up another key</Button>
+      <Button onClick={() => onPlace({ key: nextKey })}>Look up another key</Button>
       <LabeledSelect
         label="Nodes"
         options={SIZE_LABELS}
@@ -73,23 +73,11 @@ export function DhtCompareSettings({
         label="Crashed nodes"
         options={DHT_FAILURE_LABELS as Record<string, string>}
         value={String(place.fail)}
-        onChange={(percent) => onPlace({ ...place, fail: Number(percent) })}
+        onChange={(percent) => onPlace({ fail: Number(percent) })}
       />
       <MoreActionsMenu>
-        <NameField
-          label="From"
-          text={place.from}
-          id={race?.from}
-          nodes={nodes}
-          onText={(from) => onPlace({ ...place, from })}
-        />
-        <NameField
-          label="Key"
-          text={place.key}
-          id={race?.key}
-          nodes={nodes}
-          onText={(key) => onPlace({ ...place, key })}
-        />
+        <NameField label="From" text={place.from} id={race?.from} nodes={nodes} onText={(from) => onPlace({ from })} />
+        <NameField label="Key" text={place.key} id={race?.key} nodes={nodes} onText={(key) => onPlace({ key })} />
         {race?.runs.map((trip) => (
           <Button
             key={trip.name}

@@ -1,9 +1,10 @@
 import { useId } from 'react'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
+import { StopSlider } from '../../../../ui/controls/StopSlider.tsx'
 import box from '../../panes/Verdict.module.css'
 import styles from './ExploreControls.module.css'
 import { EXPLORE_N_LIMITS, type QuorumExploreSettings, withExploreSizes } from './exploreSettings.ts'
-import { QUORUM_METRICS, type QuorumMetric, type QuorumMetricId, type QuorumSystemParameters } from './metrics.ts'
+import { QUORUM_METRICS, type QuorumSystemParameters } from './metrics.ts'
 
 /** The slider's values for N: every small N, and then a selection up to the maximum. */
 const N_VALUES = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 20, 25, 30, 40, 50, 60, 80, EXPLORE_N_LIMITS.most] as const
@@ -18,19 +19,12 @@ export function QuorumExploreControls({
   onChange(choice: QuorumExploreSettings): void
 }) {
   const { n, w, r, lost, p } = choice
+  const idPrefix = useId()
   const set = (sizes: Partial<QuorumSystemParameters>) => onChange(withExploreSizes(choice, sizes))
   return (
     <div className={styles.settings}>
       <section aria-label="Quorum sizes">
-        <ParameterSlider
-          letter="N"
-          description="replicas"
-          min={0}
-          max={N_VALUES.length - 1}
-          value={indexOfNearest(N_VALUES, n)}
-          text={String(n)}
-          onChange={(at) => set({ n: N_VALUES[at] ?? n })}
-        />
+        <StopSlider letter="N" description="replicas" stops={N_VALUES} value={n} onChange={(n) => set({ n })} />
         <ParameterSlider letter="W" description="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
         <ParameterSlider letter="R" description="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
         <ParameterSlider
@@ -41,14 +35,12 @@ export function QuorumExploreControls({
           value={lost}
           onChange={(to) => set({ lost: to })}
         />
-        <ParameterSlider
+        <StopSlider
           letter="p"
           description="failure chance"
-          min={0}
-          max={FAILURE_PROBABILITIES.length - 1}
-          value={indexOfNearest(FAILURE_PROBABILITIES, p)}
-          text={String(p)}
-          onChange={(at) => set({ p: FAILURE_PROBABILITIES[at] ?? p })}
+          stops={FAILURE_PROBABILITIES}
+          value={p}
+          onChange={(p) => set({ p })}
         />
         <p className={`${box.verdict} ${w + r > n ? '' : box.apart}`} data-overlaps={w + r > n}>
           <b>
@@ -59,44 +51,20 @@ export function QuorumExploreControls({
       </section>
       <fieldset className={styles.figures}>
         <legend>Metric to show in the table</legend>
-        {QUORUM_METRICS.map((figure) => (
-          <MetricOption
-            key={figure.id}
-            figure={figure}
-            system={choice}
-            chosen={choice.figure === figure.id}
-            onChoose={() => onChange({ ...choice, figure: figure.id satisfies QuorumMetricId })}
-          />
+        {QUORUM_METRICS.map(({ id, name, meaning, text, of }) => (
+          <label key={id} title={meaning} data-figure={id}>
+            <input
+              type="radio"
+              name="figure"
+              checked={choice.figure === id}
+              onChange={() => onChange({ ...choice, figure: id })}
+              aria-describedby={`${idPrefix}${id}`}
+            />
+            <span>{name}</span>
+            <output id={`${idPrefix}${id}`}>{text(of(choice))}</output>
+          </label>
         ))}
       </fieldset>
     </div>
-  )
-}
-
-function MetricOption({
-  figure,
-  system,
-  chosen,
-  onChoose,
-}: {
-  figure: QuorumMetric
-  system: QuorumSystemParameters
-  chosen: boolean
-  onChoose(): void
-}) {
-  const id = useId()
-  return (
-    <label title={figure.meaning} data-figure={figure.id}>
-      <input type="radio" name="figure" checked={chosen} onChange={onChoose} aria-describedby={id} />
-      <span>{figure.name}</span>
-      <output id={id}>{figure.text(figure.of(system))}</output>
-    </label>
-  )
-}
-
-function indexOfNearest(values: readonly number[], wanted: number): number {
-  return values.reduce(
-    (best, value, i) => (Math.abs(value - wanted) < Math.abs((values[best] ?? 0) - wanted) ? i : best),
-    0,
   )
 }

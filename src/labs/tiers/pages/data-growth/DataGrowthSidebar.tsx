@@ -1,5 +1,5 @@
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
-import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
+import { StopSlider } from '../../../../ui/controls/StopSlider.tsx'
 import { CalculatorSection, StatList } from '../../../../ui/page/CalculatorPage.tsx'
 import { formatByteSize, formatHumanDuration, formatLargeNumber } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
@@ -19,14 +19,13 @@ export function DataGrowthSidebar({
   const { year, machines } = place
   const projection = projectDataGrowth(place, year)
   const slider = (name: DataGrowthSliderName, letter: string, label: string, text: (value: number) => string) => (
-    <ParameterSlider
+    <StopSlider
       letter={letter}
       description={label}
-      min={0}
-      max={DATA_GROWTH_SLIDER_STOPS[name].length - 1}
-      value={DATA_GROWTH_SLIDER_STOPS[name].indexOf(place[name])}
+      stops={DATA_GROWTH_SLIDER_STOPS[name]}
+      value={place[name]}
       text={text(place[name])}
-      onChange={(stop) => onChange({ [name]: DATA_GROWTH_SLIDER_STOPS[name][stop] })}
+      onChange={(value) => onChange({ [name]: value })}
     />
   )
   return (

@@ -1,4 +1,5 @@
 import type { ChartCurve, ChartModel, CurveTone } from '../../../../ui/chart/chartModel.ts'
+import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { formatByteSize } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 import {
@@ -34,19 +35,7 @@ export function dataGrowthChart(settings: DataGrowthSettings): ChartModel {
       to: GROWTH_LAST_YEAR,
       text: String,
     },
-    curves: [
-      ...curves,
-      {
-        name: String(year),
-        tone: 'reference',
-        mark: 1,
-        shape: 'line',
-        points: [
-          [year, 1],
-          [year, 2],
-        ],
-      },
-    ],
+    curves: [...curves, createVerticalLine(String(year), year, 1)],
   }
 }
 

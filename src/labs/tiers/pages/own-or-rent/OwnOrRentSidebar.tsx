@@ -18,8 +18,17 @@ export function OwnOrRentSidebar({
   costs: CapacityCosts
   onChange(to: Partial<CapacityPlan>): void
 }) {
-  const { own_ct, rent_ct } = plan
   const { owned, use, turnedAway } = costs
+  const priceSlider = (name: 'own_ct' | 'rent_ct', letter: string, description: string) => (
+    <ParameterSlider
+      letter={letter}
+      description={description}
+      max={MAX_HOURLY_PRICE_ct}
+      value={plan[name]}
+      text={formatCentsAsDollars(plan[name])}
+      onChange={(to) => onChange({ [name]: to })}
+    />
+  )
   return (
     <>
       <CalculatorSection title="Machines and example prices">
@@ -31,22 +40,8 @@ export function OwnOrRentSidebar({
           value={owned}
           onChange={(to) => onChange({ owned: to })}
         />
-        <ParameterSlider
-          letter="o"
-          description="Own, per hour"
-          max={MAX_HOURLY_PRICE_ct}
-          value={own_ct}
-          text={formatCentsAsDollars(own_ct)}
-          onChange={(to) => onChange({ own_ct: to })}
-        />
-        <ParameterSlider
-          letter="r"
-          description="Rent, per hour"
-          max={MAX_HOURLY_PRICE_ct}
-          value={rent_ct}
-          text={formatCentsAsDollars(rent_ct)}
-          onChange={(to) => onChange({ rent_ct: to })}
-        />
+        {priceSlider('own_ct', 'o', 'Own, per hour')}
+        {priceSlider('rent_ct', 'r', 'Rent, per hour')}
       </CalculatorSection>
       <CalculatorSection title={`Cost per ${timeSpanOfLoad(plan.load).name}`} showInPresenterMode>
         <CostComparisonBars costs={costs} />
@@ -73,19 +68,19 @@ export function OwnOrRentSidebar({
  */
 function CostComparisonBars({ costs: { owned, owning, renting, cheapest, turnedAway } }: { costs: CapacityCosts }) {
   const rows = [
-    { way: 'own', name: `Own ${owned}${turnedAway > 0 ? ' (too few)' : ''}`, bill: owning },
-    { way: 'rent', name: 'Rent all', bill: renting },
-    { way: 'both', name: `Own ${cheapest.owned}, rent the rest`, bill: cheapest },
+    { option: 'own', name: `Own ${owned}${turnedAway > 0 ? ' (too few)' : ''}`, bill: owning },
+    { option: 'rent', name: 'Rent all', bill: renting },
+    { option: 'both', name: `Own ${cheapest.owned}, rent the rest`, bill: cheapest },
   ]
   const max_ct = Math.max(1, ...rows.map(({ bill }) => billTotal_ct(bill)))
-  return rows.map(({ way, name, bill }) => (
-    <div key={way} className={styles.bill}>
+  return rows.map(({ option, name, bill }) => (
+    <div key={option} className={styles.bill}>
       {name}
       <svg aria-hidden="true">
         <rect width={`${(100 * billTotal_ct(bill)) / max_ct}%`} height="100%" fill="url(#stripes-cat-2)" />
         <rect width={`${(100 * bill.own_ct) / max_ct}%`} height="100%" fill="var(--cat-1)" />
       </svg>
-      <b data-value={way}>{formatCentsAsDollars(billTotal_ct(bill))}</b>
+      <b data-value={option}>{formatCentsAsDollars(billTotal_ct(bill))}</b>
     </div>
   ))
 }

@@ -1,4 +1,5 @@
-import type { ChartCurve, ChartModel } from '../../../../ui/chart/chartModel.ts'
+import type { ChartModel } from '../../../../ui/chart/chartModel.ts'
+import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { integersBetween } from '../../../../ui/page/collections.ts'
 import type { CapacityCosts, CapacityPlan } from './costs.ts'
 import { formatCentsAsDollars } from './text.ts'
@@ -6,16 +7,6 @@ import { formatCentsAsDollars } from './text.ts'
 /** Returns a chart of the hourly cost of an owned and a rented machine, as a function of utilization. */
 export function breakEvenChart({ own_ct, rent_ct }: CapacityPlan, { use, owned }: CapacityCosts): ChartModel {
   const percents = integersBetween(0, 10).map((tenth) => tenth * 10)
-  const currentLoadLine: ChartCurve = {
-    name: 'this load',
-    points: [
-      [use * 100, 0],
-      [use * 100, own_ct],
-    ],
-    shape: 'line',
-    tone: 'reference',
-    mark: 0,
-  }
   return {
     title: 'Cost by utilization',
     x: {
@@ -41,7 +32,7 @@ export function breakEvenChart({ own_ct, rent_ct }: CapacityPlan, { use, owned }
         mark: 1,
         labelAt: 70,
       },
-      ...(owned > 0 ? [currentLoadLine] : []),
+      ...(owned > 0 ? [createVerticalLine('this load', use * 100)] : []),
     ],
   }
 }

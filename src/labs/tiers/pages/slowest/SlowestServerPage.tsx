@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { formatLink } from '../../../../store/url/link.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import buttons from '../../../../ui/controls/Button.module.css'
-import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
+import { StopSlider } from '../../../../ui/controls/StopSlider.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
@@ -22,18 +22,10 @@ import {
 import { slowChanceChart } from './slowChanceChart.ts'
 import { FAN_OUT_SLIDER_STOPS, slowestServerUrl } from './urlState.ts'
 
-const pathOf = (scenario: Scenario) =>
-  formatLink(
-    {
-      source: { builtIn: undefined },
-      scenario,
-      tree: { branches: [{ origin: undefined }] },
-      branch: 0,
-      cursor: 0,
-    },
-    undefined,
-    'beats',
-  )
+const pathOf = (scenario: Scenario) => {
+  const tree = { branches: [{ origin: undefined }] }
+  return formatLink({ source: { builtIn: undefined }, scenario, tree, branch: 0, cursor: 0 }, undefined, 'beats')
+}
 
 /** The first lesson of the lab: the more servers a request needs, the more often one of them is slow. */
 export function SlowestServerPage(props: LabPageProps) {
@@ -62,14 +54,12 @@ export function SlowestServerPage(props: LabPageProps) {
       tools={
         <>
           <div className={styles.slider} data-key-object>
-            <ParameterSlider
+            <StopSlider
               letter="k"
               description="servers per request"
-              min={0}
-              max={FAN_OUT_SLIDER_STOPS.length - 1}
-              value={FAN_OUT_SLIDER_STOPS.indexOf(chosenFanOut)}
-              text={String(chosenFanOut)}
-              onChange={(stop) => set({ fanOut: FAN_OUT_SLIDER_STOPS[stop] ?? chosenFanOut })}
+              stops={FAN_OUT_SLIDER_STOPS}
+              value={chosenFanOut}
+              onChange={(fanOut) => set({ fanOut })}
             />
           </div>
           <a

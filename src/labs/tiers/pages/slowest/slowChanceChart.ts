@@ -1,6 +1,7 @@
 import { slowRequestProbability } from '../../../../experiments/tiers/loadTest.ts'
 import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
 import type { ChartModel } from '../../../../ui/chart/chartModel.ts'
+import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { SLOW_REPLY_PROBABILITY } from './sampleRequests.ts'
 import { FAN_OUT_SLIDER_STOPS } from './urlState.ts'
 
@@ -25,16 +26,7 @@ export function slowChanceChart(fanOut: number): ChartModel {
     },
     curves: [
       { name: 'Chance', shape: 'line', tone: 'now', mark: 0, points: rangeFromOne(MAX_FAN_OUT).map(pointAt) },
-      {
-        name: `k = ${fanOut}`,
-        shape: 'line',
-        tone: 'reference',
-        mark: 0,
-        points: [
-          [fanOut, 0],
-          [fanOut, 100],
-        ],
-      },
+      createVerticalLine(`k = ${fanOut}`, fanOut),
     ],
   }
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import { DirectoryPageFrame, type DirectorySection } from '../DirectoryPageFrame.tsx'
@@ -42,7 +42,6 @@ export function KeyPlacementSection({
   const counts = useMemo(() => [0, ...changes].map((_, cursor) => nodesAfterChanges(changes, cursor).length), [changes])
 
   const goToStep = (to: number) => {
-    if (to < 0 || to > changes.length) return
     setInMotion(to === cursor + 1)
     onPlace({ ...place, cursor: to })
   }
@@ -57,9 +56,22 @@ export function KeyPlacementSection({
   }
 
   const count = after.length
-  const rule = (which: 'modulo' | 'hashing') => (
-    <MovedKeysCount moves={directories.change && directories[which]} keys={keys.length} rule={which} />
-  )
+  const schemes = [
+    {
+      id: 'modulo',
+      title: 'Modulo hashing',
+      rule: `(key mod ${count}) + 1`,
+      example: `(${key} mod ${count}) + 1 = ${nodeByModuloHashing(key, count)}`,
+      figure: <ModuloHashingFigure directories={directories} counts={counts} selected={key} inMotion={inMotion} />,
+    },
+    {
+      id: 'hashing',
+      title: 'Consistent hashing',
+      rule: 'first node ≥ key',
+      example: `${key} → ${findKeyOwner(key, after)}`,
+      figure: <HashRingFigure directories={directories} selected={key} inMotion={inMotion} onChange={change} />,
+    },
+  ] as const
   return (
     <DirectoryPageFrame
       part="keys"
@@ -85,34 +97,27 @@ export function KeyPlacementSection({
       }
     >
       <div className={`${styles.sides} ${asTable ? styles.asTable : ''}`}>
-        <HashingPanel
-          id="modulo"
-          title="Modulo hashing"
-          rule={`(key mod ${count}) + 1`}
-          worked={`(${key} mod ${count}) + 1 = ${nodeByModuloHashing(key, count)}`}
-          count={rule('modulo')}
-          hidden={asTable}
-        >
-          {/* biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure chooses the key by keyboard */}
-          {/* biome-ignore lint/a11y/noStaticElementInteractions: the same */}
-          <div className={styles.clicks} onClick={({ target }) => selectClickedKey(target as Element, edit)}>
-            <ModuloHashingFigure directories={directories} counts={counts} selected={key} inMotion={inMotion} />
-          </div>
-        </HashingPanel>
-        <HashingPanel
-          id="hashing"
-          title="Consistent hashing"
-          rule="first node ≥ key"
-          worked={`${key} → ${findKeyOwner(key, after)}`}
-          count={rule('hashing')}
-          hidden={asTable}
-        >
-          {/* biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure chooses the key by keyboard */}
-          {/* biome-ignore lint/a11y/noStaticElementInteractions: the same */}
-          <div className={styles.clicks} onClick={({ target }) => selectClickedKey(target as Element, edit)}>
-            <HashRingFigure directories={directories} selected={key} inMotion={inMotion} onChange={change} />
-          </div>
-        </HashingPanel>
+        {schemes.map(({ id, title, rule, example, figure }) => (
+          <section key={id} className={styles.side} aria-label={title} data-rule={id}>
+            <header>
+              <h2>{title}</h2>
+              <p className={styles.rule}>
+                <code>{rule}</code>
+                <code className={styles.worked}>{example}</code>
+              </p>
+              <MovedKeysCount moves={directories.change && directories[id]} keys={keys.length} rule={id} />
+            </header>
+            {!asTable && (
+              <div className={styles.figure}>
+                {/* biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure chooses the key by keyboard */}
+                {/* biome-ignore lint/a11y/noStaticElementInteractions: the same */}
+                <div className={styles.clicks} onClick={({ target }) => selectClickedKey(target as Element, edit)}>
+                  {figure}
+                </div>
+              </div>
+            )}
+          </section>
+        ))}
         {asTable && (
           <div className={styles.table}>
             <KeyPlacementTables directories={directories} />
@@ -131,37 +136,4 @@ function withStoredKey(place: KeyPlacementState): KeyPlacementState {
 function selectClickedKey(target: Element, edit: (fields: { key: DhtId }) => void): void {
   const key = target.closest<SVGElement>('[data-key]')?.dataset.key
   if (key !== undefined) edit({ key: Number(key) })
-}
-
-/** One hashing scheme: its name, its rule applied to the selected key, the number of moved keys, and its figure. */
-function HashingPanel({
-  id,
-  title,
-  rule,
-  worked,
-  count,
-  hidden,
-  children,
-}: {
-  id: 'modulo' | 'hashing'
-  title: string
-  rule: string
-  worked: string
-  count: ReactNode
-  hidden: boolean
-  children: ReactNode
-}) {
-  return (
-    <section className={styles.side} aria-label={title} data-rule={id}>
-      <header>
-        <h2>{title}</h2>
-        <p className={styles.rule}>
-          <code>{rule}</code>
-          <code className={styles.worked}>{worked}</code>
-        </p>
-        {count}
-      </header>
-      {!hidden && <div className={styles.figure}>{children}</div>}
-    </section>
-  )
 }

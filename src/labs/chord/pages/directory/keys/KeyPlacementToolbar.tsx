@@ -31,29 +31,20 @@ export function KeyPlacementToolbar({
   onEdit(fields: Partial<KeyPlacementState>): void
   onTable(on: boolean): void
 }) {
-  const randomChange = {
-    add: pickRandomMembershipChange(place, 'add'),
-    remove: pickRandomMembershipChange(place, 'remove'),
+  const randomChangeButton = (verb: RingMembershipChange['do'], Icon: typeof Plus, label: string, title: string) => {
+    const change = pickRandomMembershipChange(place, verb)
+    return (
+      <Button disabled={change === undefined} onClick={() => change && onChange(change)} title={title}>
+        <Icon size={16} aria-hidden="true" />
+        {label}
+      </Button>
+    )
   }
   return (
     <>
       <span className={styles.group}>
-        <Button
-          disabled={randomChange.add === undefined}
-          onClick={() => randomChange.add && onChange(randomChange.add)}
-          title="Add a node with a random identifier"
-        >
-          <Plus size={16} aria-hidden="true" />
-          Add a node
-        </Button>
-        <Button
-          disabled={randomChange.remove === undefined}
-          onClick={() => randomChange.remove && onChange(randomChange.remove)}
-          title="Remove a random node"
-        >
-          <Minus size={16} aria-hidden="true" />
-          Remove a node
-        </Button>
+        {randomChangeButton('add', Plus, 'Add a node', 'Add a node with a random identifier')}
+        {randomChangeButton('remove', Minus, 'Remove a node', 'Remove a random node')}
       </span>
       <NodeIdForm nodes={nodesAfterChanges(place.changes, place.cursor)} onChange={onChange} />
       <span className={styles.grow} />

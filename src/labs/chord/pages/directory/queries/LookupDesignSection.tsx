@@ -10,6 +10,11 @@ import styles from './LookupDesignSection.module.css'
 import { LOOKUP_DESIGN_TITLES, LookupDesignTable } from './LookupDesignTable.tsx'
 import { type LookupMeasurementPair, useLookupMeasurements } from './useLookupMeasurements.ts'
 
+const FAULT_BUTTONS = [
+  ['crashed', 'Crash a machine', 'Crash the first machine on the path of the example query (the blue line)'],
+  ['wrecked', 'Corrupt fingers', 'Point every finger to a random node. Successors stay correct.'],
+] as const
+
 /**
  * Compares a central directory with two distributed lookup designs (CS162 slides 11 and 12) by measuring them in the
  * simulator.
@@ -25,17 +30,21 @@ export function LookupDesignSection({
 }) {
   const { power, design, trouble } = place
   const { pairs, progress, isCurrent } = useLookupMeasurements(place)
-  const scene = findLookupDesignStep(place)
+  const step = findLookupDesignStep(place)
   const goToStep = (to: number) => {
     const next = LOOKUP_DESIGN_STEPS[to]
     if (next) onPlace({ ...place, design: next.design, trouble: next.trouble })
+  }
+  const toggleFault = (fault: LookupFault) => {
+    if (trouble === fault) onPlace({ ...place, trouble: 'none' })
+    else onPlace({ ...place, design: fault === 'wrecked' ? 'fingers' : design, trouble: fault })
   }
   return (
     <DirectoryPageFrame
       part="queries"
       onPart={onPart}
       sentence={narrate(place, isCurrent(design) ? pairs[design] : undefined)}
-      steps={<DirectoryStepBar label="Designs" steps={LOOKUP_DESIGN_STEPS} current={scene} onGo={goToStep} />}
+      steps={<DirectoryStepBar label="Designs" steps={LOOKUP_DESIGN_STEPS} current={step} onGo={goToStep} />}
       bar={
         <>
           <NodeCountSlider power={power} onPower={(to) => onPlace({ ...place, power: to })} />
@@ -48,22 +57,17 @@ export function LookupDesignSection({
           />
           <span className={bar.grow} />
           <span className={bar.group}>
-            <FaultButton
-              place={place}
-              trouble="crashed"
-              title="Crash the first machine on the path of the example query (the blue line)"
-              onPlace={onPlace}
-            >
-              Crash a machine
-            </FaultButton>
-            <FaultButton
-              place={place}
-              trouble="wrecked"
-              title="Point every finger to a random node. Successors stay correct."
-              onPlace={onPlace}
-            >
-              Corrupt fingers
-            </FaultButton>
+            {FAULT_BUTTONS.map(([fault, label, title]) => (
+              <Button
+                key={fault}
+                weight={trouble === fault ? 'solid' : 'plain'}
+                aria-pressed={trouble === fault}
+                title={title}
+                onClick={() => toggleFault(fault)}
+              >
+                {label}
+              </Button>
+            ))}
           </span>
         </>
       }
@@ -126,38 +130,5 @@ function NodeCountSlider({ power, onPower }: { power: number; onPower(power: num
       />
       <output className={styles.nodes}>{(2 ** power).toLocaleString('en')}</output>
     </label>
-  )
-}
-
-/** Toggles a fault. */
-function FaultButton({
-  place,
-  trouble,
-  title,
-  onPlace,
-  children,
-}: {
-  place: LookupDesignState
-  trouble: Exclude<LookupFault, 'none'>
-  title: string
-  onPlace(place: LookupDesignState): void
-  children: string
-}) {
-  const on = place.trouble === trouble
-  return (
-    <Button
-      weight={on ? 'solid' : 'plain'}
-      aria-pressed={on}
-      title={title}
-      onClick={() =>
-        onPlace({
-          ...place,
-          design: !on && trouble === 'wrecked' ? 'fingers' : place.design,
-          trouble: on ? 'none' : trouble,
-        })
-      }
-    >
-      {children}
-    </Button>
   )
 }
