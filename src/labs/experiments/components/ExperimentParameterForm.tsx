@@ -61,7 +61,7 @@ export function ExperimentParameterForm({
           draft={drafts[parameter.name] ?? parameter.default}
           isMain={parameter.name === main}
           isIdle={isIdle(parameter, drafts)}
-          fault={errors.find(({ path }) => path === parameter.name)}
+          error={errors.find(({ path }) => path === parameter.name)}
           onChange={(value) => onChange({ ...drafts, [parameter.name]: value })}
         />
       ))}
@@ -79,12 +79,12 @@ export function ExperimentParameterForm({
         </Button>
       </div>
       {(experiment.sweeps ?? []).map((sweep, i) => {
-        const [fault] = 'values' in checked ? validateSweepPoints(experiment, sweep, checked.values) : []
+        const [error] = 'values' in checked ? validateSweepPoints(experiment, sweep, checked.values) : []
         return (
           <div key={sweep.title} className={styles.sweep} data-aside>
             <Button
               aria-label={`Run sweep: ${sweep.title}`}
-              disabled={isBlocked || fault !== undefined}
+              disabled={isBlocked || error !== undefined}
               onClick={() => onRun(i)}
             >
               Run sweep
@@ -92,9 +92,9 @@ export function ExperimentParameterForm({
             <p>
               {sweep.title}
               <small>
-                {fault === undefined
+                {error === undefined
                   ? describeSweep(sweep.parameter, sweep.values.length, sweep.fixed)
-                  : `This sweep cannot run with the current values. ${formatParameterErrorLine(fault)}`}
+                  : `This sweep cannot run with the current values. ${formatParameterErrorLine(error)}`}
               </small>
             </p>
           </div>
@@ -121,7 +121,7 @@ function Field({
   draft,
   isMain,
   isIdle,
-  fault,
+  error,
   onChange,
 }: {
   parameter: ExperimentParameter
@@ -130,7 +130,7 @@ function Field({
   isMain: boolean
   /** Whether the field is disabled because it currently has no effect. */
   isIdle: boolean
-  fault: ParameterValidationError | undefined
+  error: ParameterValidationError | undefined
   onChange(value: ParameterValue): void
 }) {
   const id = useId()
@@ -139,7 +139,7 @@ function Field({
     id,
     disabled: isIdle,
     'aria-describedby': `${id}-help`,
-    'aria-invalid': fault !== undefined,
+    'aria-invalid': error !== undefined,
   }
   return (
     <div className={styles.field} data-parameter={parameter.name} data-aside={isMain ? undefined : true}>
@@ -183,10 +183,10 @@ function Field({
           )}
         </>
       )}
-      <p id={`${id}-help`} className={fault === undefined ? styles.help : styles.fault} data-aside>
-        {fault === undefined
+      <p id={`${id}-help`} className={error === undefined ? styles.help : styles.fault} data-aside>
+        {error === undefined
           ? [parameter.meaning, formatParameterBounds(parameter)].filter(Boolean).join(' ')
-          : formatParameterError(fault)}
+          : formatParameterError(error)}
       </p>
     </div>
   )

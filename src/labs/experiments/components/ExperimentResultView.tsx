@@ -40,33 +40,33 @@ export function ExperimentResultView({
 }) {
   const tall = useMediaQuery(LARGE_SCREEN_QUERY)
   const presenting = useView((view) => view.presenting)
-  const pictures = useMemo(() => buildExperimentCharts(experiment, shown, compared), [experiment, shown, compared])
+  const charts = useMemo(() => buildExperimentCharts(experiment, shown, compared), [experiment, shown, compared])
   // Presenter mode shows one chart at a time.
   const [page, setPage] = useState(0)
-  const at = Math.min(page, pictures.length - 1)
-  const visibleCharts = presenting ? pictures.slice(at, at + 1) : pictures
-  const charts = useRef<HTMLDivElement>(null)
-  const availableHeight = useElementSize(charts)?.height ?? CHART_HEIGHT_px
+  const at = Math.min(page, charts.length - 1)
+  const visibleCharts = presenting ? charts.slice(at, at + 1) : charts
+  const chartsBox = useRef<HTMLDivElement>(null)
+  const availableHeight = useElementSize(chartsBox)?.height ?? CHART_HEIGHT_px
   const height = presenting
-    ? availableHeight - (visibleCharts.some((picture) => formatChartSources(picture).length > 0) ? SOURCES_px : 0)
-    : tall && pictures.length === 1
+    ? availableHeight - (visibleCharts.some((chart) => formatChartSources(chart).length > 0) ? SOURCES_px : 0)
+    : tall && charts.length === 1
       ? TALL_CHART_HEIGHT_px
       : CHART_HEIGHT_px
   const [result] = shown.results
   const file = `${experiment.name.replace('/', '-')}-${shown.number}`
   return (
     <section className={styles.outcome} aria-label="Result" data-entry={shown.number}>
-      {presenting && pictures.length > 1 && (
-        <ChartPager title={visibleCharts[0]?.title ?? ''} at={at} count={pictures.length} onTurn={setPage} />
+      {presenting && charts.length > 1 && (
+        <ChartPager title={visibleCharts[0]?.title ?? ''} at={at} count={charts.length} onTurn={setPage} />
       )}
-      {pictures.length > 0 && (
-        <div ref={charts} className={styles.charts}>
-          {visibleCharts.map((picture, i) => (
+      {charts.length > 0 && (
+        <div ref={chartsBox} className={styles.charts}>
+          {visibleCharts.map((chart, i) => (
             <ChartPanel
-              key={picture.title}
-              chart={picture}
+              key={chart.title}
+              chart={chart}
               height={height}
-              fileName={pictures.length === 1 ? file : `${file}-${i + 1}`}
+              fileName={charts.length === 1 ? file : `${file}-${i + 1}`}
             />
           ))}
         </div>

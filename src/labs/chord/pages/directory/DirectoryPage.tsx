@@ -12,8 +12,8 @@ export function DirectoryPage(props: LabPageProps) {
   const [state, set] = usePageState(props, directoryUrl)
   const onPart = (part: DirectoryPageState['part']) => set({ part })
   return state.part === 'keys' ? (
-    <KeyPlacementSection place={state.keys} onPlace={(keys) => set({ keys })} onPart={onPart} />
+    <KeyPlacementSection state={state.keys} onState={(keys) => set({ keys })} onPart={onPart} />
   ) : (
-    <LookupDesignSection place={state.queries} onPlace={(queries) => set({ queries })} onPart={onPart} />
+    <LookupDesignSection state={state.queries} onState={(queries) => set({ queries })} onPart={onPart} />
   )
 }

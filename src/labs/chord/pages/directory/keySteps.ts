@@ -79,12 +79,12 @@ export const directoryKeySteps: LabPageKeySteps = {
   },
 }
 
-function keyPlacementFacts(place: KeyPlacementState) {
-  const { keys, after, modulo, hashing } = computeKeyPlacement(place)
+function keyPlacementFacts(state: KeyPlacementState) {
+  const { keys, after, modulo, hashing } = computeKeyPlacement(state)
   return {
     keys: keys.length,
     nodes: after.length,
-    modulo: { moved: modulo.moved.size, node: nodeByModuloHashing(place.key, after.length) },
+    modulo: { moved: modulo.moved.size, node: nodeByModuloHashing(state.key, after.length) },
     ring: { moved: hashing.moved.size },
   }
 }

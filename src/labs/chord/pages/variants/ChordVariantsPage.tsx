@@ -47,10 +47,10 @@ export function ChordVariantsPage({ urlState, saveUrlState }: LabPageProps) {
       <div className={styles.top} data-aside={comparison && true}>
         <VariantsScenarioMenu chosen={chosen} onChoose={pageState.choose} />
         {comparison ? (
-          <VariantSummaryLine said={summaries} />
+          <VariantSummaryLine summaries={summaries} />
         ) : (
           <p className={styles.progress} role="status">
-            {recorded.state !== 'ready' && recorded.words}
+            {recorded.state !== 'ready' && recorded.message}
           </p>
         )}
         <label className={styles.switch}>
@@ -95,10 +95,10 @@ export function ChordVariantsPage({ urlState, saveUrlState }: LabPageProps) {
 }
 
 /** Shows the differences between the variants at a position in one line. */
-function VariantSummaryLine({ said }: { said: readonly VariantSummary[] }) {
+function VariantSummaryLine({ summaries }: { summaries: readonly VariantSummary[] }) {
   return (
     <p className={styles.summary} aria-hidden="true">
-      {said.map(({ variant, rings, ringsBroken, broken }) => (
+      {summaries.map(({ variant, rings, ringsBroken, broken }) => (
         <span key={variant}>
           {variant}: <b data-broken={ringsBroken || undefined}>{rings}</b>
           {broken !== undefined && <small data-broken>{broken}</small>}

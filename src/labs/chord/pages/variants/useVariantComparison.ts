@@ -10,11 +10,11 @@ import { compareVariants, type VariantComparison } from './variantComparison.ts'
 const MAX_NODES = 512
 
 export type VariantRecordingState =
-  | { readonly state: 'recording'; readonly words: string }
-  | { readonly state: 'failed'; readonly words: string }
+  | { readonly state: 'recording'; readonly message: string }
+  | { readonly state: 'failed'; readonly message: string }
   | { readonly state: 'ready'; readonly comparison: VariantComparison }
 
-const INITIAL_STATE: VariantRecordingState = { state: 'recording', words: 'Simulating the three versions…' }
+const INITIAL_STATE: VariantRecordingState = { state: 'recording', message: 'Simulating the three versions…' }
 
 /** Records the three runs of a scenario without blocking the page. Leaving the page cancels the recording. */
 export function useVariantComparison(scenario: Scenario | undefined): VariantRecordingState {
@@ -24,8 +24,8 @@ export function useVariantComparison(scenario: Scenario | undefined): VariantRec
     const set = (what: VariantRecordingState) => setRecorded({ of: scenario, what })
     const count = countNodes(scenario)
     if (count > MAX_NODES) {
-      const words = `This ring has ${formatGroupedNumber(count)} nodes, but this page can compare rings of at most ${MAX_NODES} nodes.`
-      set({ state: 'failed', words })
+      const message = `This ring has ${formatGroupedNumber(count)} nodes, but this page can compare rings of at most ${MAX_NODES} nodes.`
+      set({ state: 'failed', message })
       return
     }
     const protocol = getLoadedProtocol(scenario.lab)
@@ -33,13 +33,13 @@ export function useVariantComparison(scenario: Scenario | undefined): VariantRec
       progress(variant, steps) {
         set({
           state: 'recording',
-          words: `Simulating the ${variant} version: ${formatGroupedNumber(steps)} steps so far.`,
+          message: `Simulating the ${variant} version: ${formatGroupedNumber(steps)} steps so far.`,
         })
       },
       done: (runs) => set({ state: 'ready', comparison: compareVariants(protocol, scenario, runs) }),
       failed(error) {
         const reason = error instanceof Error ? error.message : String(error)
-        set({ state: 'failed', words: `The simulation failed: ${reason}` })
+        set({ state: 'failed', message: `The simulation failed: ${reason}` })
       },
     })
   }, [scenario])

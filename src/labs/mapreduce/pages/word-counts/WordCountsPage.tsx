@@ -60,7 +60,7 @@ export function WordCountsPage({ lab, urlState, saveUrlState }: LabPageProps) {
   }
   if (input.kind === 'written') return <JobOutputTable {...input} />
   return (
-    <ConfirmThenCount key={text} brought={input} picker={picker}>
+    <ConfirmThenCount key={text} input={input} picker={picker}>
       {(counted) => (
         <WordCountResults
           counted={counted}
@@ -75,15 +75,15 @@ export function WordCountsPage({ lab, urlState, saveUrlState }: LabPageProps) {
 }
 
 interface CountingProps {
-  readonly brought: WordCountInput
+  readonly input: WordCountInput
   /** The control for choosing another text. */
   readonly picker: ReactNode
   children(counted: TextWithWordCounts): ReactNode
 }
 
 /** Counts the words of a text. If the file is too large to simulate, asks the user first. */
-function ConfirmThenCount({ brought, picker, children }: CountingProps) {
-  const file = brought.kind === 'file' ? brought.file : undefined
+function ConfirmThenCount({ input, picker, children }: CountingProps) {
+  const file = input.kind === 'file' ? input.file : undefined
   const [state, setState] = useState<'asks' | 'counts' | 'cancelled'>(
     file !== undefined && file.size > MAPREDUCE_LIMITS.bytes ? 'asks' : 'counts',
   )
@@ -91,7 +91,7 @@ function ConfirmThenCount({ brought, picker, children }: CountingProps) {
   if (state !== 'counts') {
     return (
       <MessageScreen
-        title={state === 'asks' ? `${brought.name} is ${size}` : `${brought.name} was not counted`}
+        title={state === 'asks' ? `${input.name} is ${size}` : `${input.name} was not counted`}
         why={
           state === 'asks'
             ? 'This file is too large to simulate step by step. You can count all its words at once, or step through its first lines.'
@@ -107,25 +107,25 @@ function ConfirmThenCount({ brought, picker, children }: CountingProps) {
     )
   }
   return (
-    <Counting brought={brought} picker={picker} onCancel={() => setState('cancelled')}>
+    <Counting input={input} picker={picker} onCancel={() => setState('cancelled')}>
       {children}
     </Counting>
   )
 }
 
-function Counting({ brought, picker, children, onCancel }: CountingProps & { onCancel(): void }) {
-  const counting = useWordCounts(brought)
+function Counting({ input, picker, children, onCancel }: CountingProps & { onCancel(): void }) {
+  const counting = useWordCounts(input)
   if (counting.kind === 'counted') return children(counting)
   if (counting.kind === 'failed') {
     return (
-      <MessageScreen title={`Cannot count the words in ${brought.name}`} why={counting.why}>
+      <MessageScreen title={`Cannot count the words in ${input.name}`} why={counting.why}>
         {picker}
       </MessageScreen>
     )
   }
   return (
     <div className={`${styles.plain} ${styles.working}`}>
-      <h1>Counting the words in {brought.name}</h1>
+      <h1>Counting the words in {input.name}</h1>
       <progress value={counting.share} aria-label="Counting progress" />
       <div className={styles.buttons}>
         <Button onClick={onCancel}>Cancel</Button>

@@ -68,7 +68,7 @@ export function ClusterSharingPage(props: LabPageProps) {
               onApply={apply}
               onUndo={() => set((old) => ({ applied: old.applied.slice(0, -1) }))}
             />
-            <SharingAgentMap moment={snapshot} now_s={now_s} />
+            <SharingAgentMap snapshot={snapshot} now_s={now_s} />
           </div>
           <div className={styles.lower}>
             <ul className={styles.legend}>
@@ -108,11 +108,11 @@ export function ClusterSharingPage(props: LabPageProps) {
 }
 
 /** Shows every agent at the playhead's time. */
-function SharingAgentMap({ moment, now_s }: { moment: SharingSnapshot; now_s: number }) {
+function SharingAgentMap({ snapshot, now_s }: { snapshot: SharingSnapshot; now_s: number }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const [selected, setSelected] = useState<string>()
-  const cell = moment.cells.find(({ name }) => name === selected)
+  const cell = snapshot.cells.find(({ name }) => name === selected)
   return (
     <section className={styles.agents} aria-labelledby="agents">
       <h2 id="agents">
@@ -122,7 +122,7 @@ function SharingAgentMap({ moment, now_s }: { moment: SharingSnapshot; now_s: nu
       <div ref={box} className={styles.map}>
         {size && (
           <AgentMap
-            cells={moment.cells}
+            cells={snapshot.cells}
             identities={SHARING_FRAMEWORK_STYLES}
             size={size}
             selected={selected}

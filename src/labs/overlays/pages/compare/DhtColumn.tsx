@@ -14,23 +14,23 @@ import { describeDhtLookupStep } from './model/narration.ts'
 
 /** The column of one DHT: its diagram, the remaining distance to the key, and the cost of the lookup. */
 export const DhtColumn = memo(function Column({
-  trip,
+  lookup,
   step,
   fail,
   means,
 }: {
-  trip: DhtLookupRun
+  lookup: DhtLookupRun
   step: number
   fail: number
   means: DhtMeanMetrics | undefined
 }) {
   const frame = useRef<HTMLDivElement>(null)
   const size = useElementSize(frame)
-  const title = comparedDhtTitle(trip.name)
-  const { keyText, introduction, lessonPath, measure, distance } = DHT_DESCRIPTIONS[trip.name]
-  const [before, after] = [distance(trip, Math.max(0, step - 1)), distance(trip, step)]
+  const title = comparedDhtTitle(lookup.name)
+  const { keyText, introduction, lessonPath, measure, distance } = DHT_DESCRIPTIONS[lookup.name]
+  const [before, after] = [distance(lookup, Math.max(0, step - 1)), distance(lookup, step)]
   return (
-    <section className={styles.column} aria-label={title} data-overlay={trip.name} data-key-object>
+    <section className={styles.column} aria-label={title} data-overlay={lookup.name} data-key-object>
       <header>
         <h2>
           <a href={`#${lessonPath}`} title={`Open the lesson on routing in ${title}`}>
@@ -40,7 +40,7 @@ export const DhtColumn = memo(function Column({
         </h2>
         <code>
           <span className="visually-hidden">key </span>
-          {keyText(trip.key, trip.workload)}
+          {keyText(lookup.key, lookup.workload)}
         </code>
       </header>
       <p className={styles.introduction} data-aside>
@@ -48,16 +48,16 @@ export const DhtColumn = memo(function Column({
       </p>
       <div className={styles.picture} ref={frame}>
         {size && (
-          <svg {...size} role="img" aria-label={`${title}: ${describeDhtLookupStep(trip, step)}`}>
-            <DhtDiagram trip={trip} step={step} size={size} />
+          <svg {...size} role="img" aria-label={`${title}: ${describeDhtLookupStep(lookup, step)}`}>
+            <DhtDiagram lookup={lookup} step={step} size={size} />
           </svg>
         )}
       </div>
-      <p className={styles.deed} data-aside={step < trip.end || undefined}>
-        {step >= trip.end && <InvariantStatusIcon state={trip.isCorrect ? 'holds' : 'violated'} />}
-        {describeDhtLookupStep(trip, step)}
+      <p className={styles.deed} data-aside={step < lookup.end || undefined}>
+        {step >= lookup.end && <InvariantStatusIcon state={lookup.isCorrect ? 'holds' : 'violated'} />}
+        {describeDhtLookupStep(lookup, step)}
       </p>
-      <p className={styles.measure} data-aside={step >= trip.end || undefined}>
+      <p className={styles.measure} data-aside={step >= lookup.end || undefined}>
         {measure} {before === after ? <b>{after}</b> : <ValueDiff before={before} after={after} />}
       </p>
       <table className={styles.counts}>
@@ -69,7 +69,7 @@ export const DhtColumn = memo(function Column({
           </tr>
         </thead>
         <tbody>
-          {getDhtLookupMetrics(trip, means).map(({ id, label, own, mean }) => (
+          {getDhtLookupMetrics(lookup, means).map(({ id, label, own, mean }) => (
             <tr key={id} data-count={id} data-aside={(fail > 0 && ['messages', 'entries'].includes(id)) || undefined}>
               <th scope="row">{label}</th>
               <td>

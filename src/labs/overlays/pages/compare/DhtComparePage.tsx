@@ -20,14 +20,14 @@ import { type DhtCompareState, dhtCompareUrl, withDhtCompareNodeCount } from './
 const MANY_NODES = 1000
 
 /** Appears after the last step, with a suggested experiment and a link to the next lesson. */
-function DhtCompareSuggestion({ place, onPlace }: { place: DhtCompareState; onPlace(place: DhtCompareState): void }) {
+function DhtCompareSuggestion({ state, onChange }: { state: DhtCompareState; onChange(state: DhtCompareState): void }) {
   return (
     <div className={styles.next} data-aside>
-      {place.nodes < MANY_NODES ? (
-        <Button onClick={() => onPlace(withDhtCompareNodeCount(place, MANY_NODES))}>Try 1,000 nodes</Button>
+      {state.nodes < MANY_NODES ? (
+        <Button onClick={() => onChange(withDhtCompareNodeCount(state, MANY_NODES))}>Try 1,000 nodes</Button>
       ) : (
-        place.fail === 0 && (
-          <Button onClick={() => onPlace({ ...place, fail: 50, step: 0 })}>Crash half of the nodes</Button>
+        state.fail === 0 && (
+          <Button onClick={() => onChange({ ...state, fail: 50, step: 0 })}>Crash half of the nodes</Button>
         )
       )}
       <a href={`#${DHT_DESCRIPTIONS.can.lessonPath}`}>
@@ -42,13 +42,13 @@ function DhtCompareSuggestion({ place, onPlace }: { place: DhtCompareState; onPl
 export function DhtComparePage(props: LabPageProps) {
   const [state, set] = usePageState(props, dhtCompareUrl)
   const { nodes, fail, key, from } = state
-  const { field, means, share } = useDhtNetworks(nodes, fail)
-  const race = useMemo(() => field && compareDhtLookups(field, { key, from }), [field, key, from])
+  const { networks, means, share } = useDhtNetworks(nodes, fail)
+  const comparison = useMemo(() => networks && compareDhtLookups(networks, { key, from }), [networks, key, from])
   const [asTable, setAsTable] = useState(false)
   // Messages are animated only when the user moves one step forward.
   const [hasStepped, setStepped] = useState(false)
-  const step = Math.min(state.step, race?.end ?? 0)
-  const isBuilt = field?.workload.nodes === nodes && field.fail === fail
+  const step = Math.min(state.step, comparison?.end ?? 0)
+  const isBuilt = networks?.workload.nodes === nodes && networks.fail === fail
   const go = (to: number) => {
     setStepped(to === step + 1)
     set({ step: to })
@@ -66,30 +66,36 @@ export function DhtComparePage(props: LabPageProps) {
       {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
       <div className={styles.voice}>
         <PageNarration
-          sentence={race ? narrateDhtComparison(race, step) : ['The routing tables are being computed.']}
+          sentence={comparison ? narrateDhtComparison(comparison, step) : ['The routing tables are being computed.']}
         />
       </div>
-      {asTable && race ? (
+      {asTable && comparison ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
         <section className={styles.tables} aria-label="Table view of the lookups" tabIndex={0}>
-          <DhtCompareTables race={race} step={step} means={means} />
+          <DhtCompareTables comparison={comparison} step={step} means={means} />
         </section>
       ) : (
         <div className={styles.columns}>
-          {race?.runs.map((trip, i) => (
-            <DhtColumn key={trip.name} trip={trip} step={step} fail={race.networks.fail} means={means?.[i]} />
+          {comparison?.runs.map((lookup, i) => (
+            <DhtColumn
+              key={lookup.name}
+              lookup={lookup}
+              step={step}
+              fail={comparison.networks.fail}
+              means={means?.[i]}
+            />
           ))}
         </div>
       )}
-      <DhtCompareSettings place={state} race={race} onPlace={set}>
+      <DhtCompareSettings state={state} comparison={comparison} onChange={set}>
         <label>
           <input type="checkbox" checked={asTable} onChange={() => setAsTable(!asTable)} />
           Table view
         </label>
       </DhtCompareSettings>
-      {race && (
-        <DhtCompareTimeline race={race} step={step} onGo={go}>
-          {step === race.end && <DhtCompareSuggestion place={state} onPlace={set} />}
+      {comparison && (
+        <DhtCompareTimeline comparison={comparison} step={step} onGo={go}>
+          {step === comparison.end && <DhtCompareSuggestion state={state} onChange={set} />}
         </DhtCompareTimeline>
       )}
     </div>
@@ -103,17 +109,17 @@ export function DhtComparePage(props: LabPageProps) {
 function useDhtNetworks(
   nodes: number,
   fail: number,
-): { field?: DhtNetworks; means?: readonly DhtMeanMetrics[]; share: number } {
-  const [done, setDone] = useState<{ field: DhtNetworks; means?: readonly DhtMeanMetrics[] }>()
+): { networks?: DhtNetworks; means?: readonly DhtMeanMetrics[]; share: number } {
+  const [done, setDone] = useState<{ networks: DhtNetworks; means?: readonly DhtMeanMetrics[] }>()
   const [share, setShare] = useState(0)
   useEffect(() => {
     return runCancelable(async (cancelled) => {
-      const field = await buildDhtNetworks(nodes, fail, createYieldControl({ progress: setShare, cancelled }))
+      const networks = await buildDhtNetworks(nodes, fail, createYieldControl({ progress: setShare, cancelled }))
       if (cancelled()) return
-      setDone({ field })
+      setDone({ networks })
       setShare(0)
-      const means = await measureDhtMeans(field, createYieldControl({ progress: () => {}, cancelled }))
-      if (!cancelled()) setDone({ field, means })
+      const means = await measureDhtMeans(networks, createYieldControl({ progress: () => {}, cancelled }))
+      if (!cancelled()) setDone({ networks, means })
     })
   }, [nodes, fail])
   return { ...done, share }

@@ -28,8 +28,8 @@ const DEFINITIONS = {
 }
 
 /** Defines the numbers in the columns and the routing rule of each DHT. */
-function DhtMetricDefinitions({ trips }: { trips: readonly DhtLookupRun[] }) {
-  const rules = trips.map(({ name, workload }) => [comparedDhtTitle(name), DHT_DESCRIPTIONS[name].rule(workload)])
+function DhtMetricDefinitions({ lookups }: { lookups: readonly DhtLookupRun[] }) {
+  const rules = lookups.map(({ name, workload }) => [comparedDhtTitle(name), DHT_DESCRIPTIONS[name].rule(workload)])
   return (
     <Popup trigger={<Button weight="quiet">Definitions</Button>}>
       <dl className={styles.meanings}>
@@ -48,49 +48,61 @@ const SIZE_LABELS = Object.fromEntries(DHT_COMPARE_NODE_COUNTS.map((nodes) => [n
 
 /** The controls for the start node, the key, the network size and the percentage of crashed nodes. */
 export function DhtCompareSettings({
-  place,
-  race,
-  onPlace,
+  state,
+  comparison,
+  onChange,
   children,
 }: {
-  place: DhtCompareState
-  race: DhtLookupComparison | undefined
-  onPlace(changes: Partial<DhtCompareState>): void
+  state: DhtCompareState
+  comparison: DhtLookupComparison | undefined
+  onChange(changes: Partial<DhtCompareState>): void
   children: ReactNode
 }) {
-  const { nodes } = place
-  const nextKey = `key ${Number(/^key (\d{1,9})$/.exec(place.key)?.[1] ?? 0) + 1}`
+  const { nodes } = state
+  const nextKey = `key ${Number(/^key (\d{1,9})$/.exec(state.key)?.[1] ?? 0) + 1}`
   return (
     <div className={styles.settings} data-aside>
-      <Button onClick={() => onPlace({ key: nextKey })}>Look up another key</Button>
+      <Button onClick={() => onChange({ key: nextKey })}>Look up another key</Button>
       <LabeledSelect
         label="Nodes"
         options={SIZE_LABELS}
         value={String(nodes)}
-        onChange={(chosen) => onPlace(withDhtCompareNodeCount(place, Number(chosen)))}
+        onChange={(chosen) => onChange(withDhtCompareNodeCount(state, Number(chosen)))}
       />
       <LabeledSelect
         label="Crashed nodes"
         options={DHT_FAILURE_LABELS as Record<string, string>}
-        value={String(place.fail)}
-        onChange={(percent) => onPlace({ fail: Number(percent) })}
+        value={String(state.fail)}
+        onChange={(percent) => onChange({ fail: Number(percent) })}
       />
       <MoreActionsMenu>
-        <NameField label="From" text={place.from} id={race?.from} nodes={nodes} onText={(from) => onPlace({ from })} />
-        <NameField label="Key" text={place.key} id={race?.key} nodes={nodes} onText={(key) => onPlace({ key })} />
-        {race?.runs.map((trip) => (
+        <NameField
+          label="From"
+          text={state.from}
+          id={comparison?.from}
+          nodes={nodes}
+          onText={(from) => onChange({ from })}
+        />
+        <NameField
+          label="Key"
+          text={state.key}
+          id={comparison?.key}
+          nodes={nodes}
+          onText={(key) => onChange({ key })}
+        />
+        {comparison?.runs.map((lookup) => (
           <Button
-            key={trip.name}
-            data-open-run={trip.name}
+            key={lookup.name}
+            data-open-run={lookup.name}
             onClick={() =>
-              location.assign(linkToScenario(createLookupScenario(trip, race.networks.fail)) ?? location.hash)
+              location.assign(linkToScenario(createLookupScenario(lookup, comparison.networks.fail)) ?? location.hash)
             }
           >
-            Step through this lookup in {comparedDhtTitle(trip.name)}
+            Step through this lookup in {comparedDhtTitle(lookup.name)}
           </Button>
         ))}
       </MoreActionsMenu>
-      <DhtMetricDefinitions trips={race?.runs ?? []} />
+      <DhtMetricDefinitions lookups={comparison?.runs ?? []} />
       {children}
     </div>
   )

@@ -8,16 +8,16 @@ import { describeDhtLookupStep, formatDhtStepLabel } from './model/narration.ts'
 
 /** The table view of the five diagrams, up to the given step. */
 export function DhtCompareTables({
-  race: { runs },
+  comparison: { runs },
   step,
   means,
 }: {
-  race: DhtLookupComparison
+  comparison: DhtLookupComparison
   step: number
   means: readonly DhtMeanMetrics[] | undefined
 }) {
   const titles = runs.map(({ name }) => comparedDhtTitle(name))
-  const counts = runs.map((trip, i) => getDhtLookupMetrics(trip, means?.[i]))
+  const counts = runs.map((lookup, i) => getDhtLookupMetrics(lookup, means?.[i]))
   return (
     <>
       <DataTable
@@ -33,10 +33,10 @@ export function DhtCompareTables({
         titles={['Step', ...titles]}
         rows={Array.from({ length: step + 1 }, (_, at) => [
           at,
-          ...runs.map((trip) => {
-            const { measure, distance } = DHT_DESCRIPTIONS[trip.name]
-            if (at === trip.end) return describeDhtLookupStep(trip, at)
-            return at < trip.end && `${formatDhtStepLabel(trip, at)} (${measure} ${distance(trip, at)})`
+          ...runs.map((lookup) => {
+            const { measure, distance } = DHT_DESCRIPTIONS[lookup.name]
+            if (at === lookup.end) return describeDhtLookupStep(lookup, at)
+            return at < lookup.end && `${formatDhtStepLabel(lookup, at)} (${measure} ${distance(lookup, at)})`
           }),
         ])}
       />

@@ -11,20 +11,20 @@ const STEP_DURATION_ms = 1100
 
 /** The playback controls and the slider, which move all five lookups together. */
 export function DhtCompareTimeline({
-  race,
+  comparison,
   step,
   onGo,
   children,
 }: {
-  race: DhtLookupComparison
+  comparison: DhtLookupComparison
   step: number
   onGo(step: number): void
   children: ReactNode
 }) {
-  const stops = Array.from({ length: race.end + 1 }, (_, i) => i)
-  const milestones = stops.filter((stop) => race.runs.some(({ end }) => end === stop))
+  const stops = Array.from({ length: comparison.end + 1 }, (_, i) => i)
+  const milestones = stops.filter((stop) => comparison.runs.some(({ end }) => end === stop))
   const { moves, playing, goTo } = usePagePlayback(
-    { stops, milestones, now: step, last: race.end },
+    { stops, milestones, now: step, last: comparison.end },
     STEP_DURATION_ms,
     onGo,
   )
@@ -32,19 +32,19 @@ export function DhtCompareTimeline({
     <section className={styles.bar} aria-label="Timeline" data-aside>
       <div className={styles.moves}>
         <p>
-          <b>Step {step}</b> of {race.end}
+          <b>Step {step}</b> of {comparison.end}
         </p>
         <StepButtons moves={moves} milestone="answer">
           <PlayButton playing={playing} onClick={moves.play} />
         </StepButtons>
       </div>
       <div className={styles.track}>
-        <DhtLookupLanes race={race} step={step} />
+        <DhtLookupLanes comparison={comparison} step={step} />
         <input
           type="range"
           aria-label="Step"
-          aria-valuetext={`${step} of ${race.end}`}
-          max={race.end}
+          aria-valuetext={`${step} of ${comparison.end}`}
+          max={comparison.end}
           value={step}
           onChange={({ target }) => goTo(target.valueAsNumber)}
         />

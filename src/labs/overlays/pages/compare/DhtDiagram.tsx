@@ -58,17 +58,17 @@ const MAX_LABELED_NODES = 16
  * Draws the lookup in one DHT at a step. Earlier hops are gray, the current hop is colored, and later hops are pale.
  */
 export function DhtDiagram({
-  trip,
+  lookup,
   step,
   size,
-  isNamed = trip.workload.nodes <= MAX_LABELED_NODES,
+  isNamed = lookup.workload.nodes <= MAX_LABELED_NODES,
 }: {
-  trip: DhtLookupRun
+  lookup: DhtLookupRun
   step: number
   size: ElementSize
   isNamed?: boolean
 }) {
-  const { shapes, arrows, words, pills } = LAYOUT_BY_DHT[trip.name](trip, step, size, isNamed)
+  const { shapes, arrows, words, pills } = LAYOUT_BY_DHT[lookup.name](lookup, step, size, isNamed)
   const layer = ({ leg }: DhtDiagramArrow) => (leg.step === step ? 2 : Number(leg.step < step))
   return (
     <g fill="none" fontSize={13} textAnchor="middle" strokeLinejoin="round">
@@ -86,7 +86,7 @@ export function DhtDiagram({
         </text>
       ))}
       {pills.map((pill, i) => (
-        <NodePill key={i} pill={pill} trip={trip} step={step} />
+        <NodePill key={i} pill={pill} lookup={lookup} step={step} />
       ))}
     </g>
   )
@@ -129,15 +129,15 @@ function HopArrow({ arrow: { leg, curves }, step }: { arrow: DhtDiagramArrow; st
 
 function NodePill({
   pill: { id, at, width, height },
-  trip,
+  lookup,
   step,
 }: {
   pill: DhtDiagramPill
-  trip: DhtLookupRun
+  lookup: DhtLookupRun
   step: number
 }) {
-  const hasFailed = trip.testbed.failed.has(id)
-  const isAnswer = step >= trip.end && id === trip.owner
+  const hasFailed = lookup.testbed.failed.has(id)
+  const isAnswer = step >= lookup.end && id === lookup.owner
   const tone = hasFailed ? 'fail' : isAnswer ? 'key' : undefined
   return (
     <g transform={`translate(${at.x} ${at.y})`}>
@@ -149,7 +149,7 @@ function NodePill({
         rx={height / 2}
         fill={tone ? `var(--${tone}-tint)` : 'var(--node)'}
         stroke={`var(--${tone ?? 'ink'})`}
-        strokeWidth={id === trip.from || isAnswer ? 2.25 : 1.25}
+        strokeWidth={id === lookup.from || isAnswer ? 2.25 : 1.25}
       />
       <text y={BASELINE_OFFSET} fontWeight={650} fill="var(--ink)" {...(hasFailed && LABEL_STYLES.failed)}>
         {id}

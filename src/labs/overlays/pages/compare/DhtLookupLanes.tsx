@@ -8,23 +8,23 @@ import { formatDhtStepLabel } from './model/narration.ts'
 const CHARACTER_WIDTH = 8
 
 /** Draws the paths of the five lookups above the slider. A step shows a symbol if its node IDs do not fit. */
-export function DhtLookupLanes({ race, step }: { race: DhtLookupComparison; step: number }) {
+export function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison; step: number }) {
   const frame = useRef<HTMLDivElement>(null)
-  const stepWidth = (useElementSize(frame)?.width ?? 0) / race.end
-  const positionOf = (at: number) => `${(100 * at) / race.end}%`
+  const stepWidth = (useElementSize(frame)?.width ?? 0) / comparison.end
+  const positionOf = (at: number) => `${(100 * at) / comparison.end}%`
   return (
     <div className={styles.lanes} ref={frame} aria-hidden="true">
-      {race.runs.map((trip) => (
-        <div key={trip.name}>
-          <em>{comparedDhtTitle(trip.name)}</em>
-          <hr style={{ width: positionOf(trip.end) }} />
-          <hr style={{ width: positionOf(Math.min(step, trip.end)) }} data-when="past" />
-          {Array.from({ length: trip.end + 1 }, (_, at) => {
-            const label = formatDhtStepLabel(trip, at)
+      {comparison.runs.map((lookup) => (
+        <div key={lookup.name}>
+          <em>{comparedDhtTitle(lookup.name)}</em>
+          <hr style={{ width: positionOf(lookup.end) }} />
+          <hr style={{ width: positionOf(Math.min(step, lookup.end)) }} data-when="past" />
+          {Array.from({ length: lookup.end + 1 }, (_, at) => {
+            const label = formatDhtStepLabel(lookup, at)
             const symbol =
-              at === trip.end
+              at === lookup.end
                 ? '|'
-                : getLookupHopsAtStep(trip, at)
+                : getLookupHopsAtStep(lookup, at)
                     .map(({ isUnanswered }) => (isUnanswered ? '×' : '•'))
                     .join('')
             return (

@@ -12,9 +12,9 @@ export function drawDhtCompareThumbnail(
   { width, height }: ElementSize,
 ): ReactNode {
   const size = { width: width / 2 - 2 * MARGIN, height: height - 2 * MARGIN }
-  return runs.slice(0, 2).map((trip, i) => (
-    <g key={trip.name} transform={`translate(${MARGIN + (i * width) / 2} ${MARGIN})`}>
-      <DhtDiagram trip={trip} step={step} size={size} isNamed={false} />
+  return runs.slice(0, 2).map((lookup, i) => (
+    <g key={lookup.name} transform={`translate(${MARGIN + (i * width) / 2} ${MARGIN})`}>
+      <DhtDiagram lookup={lookup} step={step} size={size} isNamed={false} />
     </g>
   ))
 }

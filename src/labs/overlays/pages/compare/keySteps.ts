@@ -12,13 +12,13 @@ const LAST_STEP = 9999
 /** Claims are checked on the main thread, so the computation must still yield to keep the page responsive. */
 const NO_PROGRESS_REPORTS = { progress: () => {}, cancelled: () => false }
 
-async function loadComparison(rest: string): Promise<{ race: DhtLookupComparison; step: number }> {
-  const place = dhtCompareUrl.read(rest)
+async function loadComparison(rest: string): Promise<{ comparison: DhtLookupComparison; step: number }> {
+  const state = dhtCompareUrl.read(rest)
   const comparison = compareDhtLookups(
-    await buildDhtNetworks(place.nodes, place.fail, createYieldControl(NO_PROGRESS_REPORTS)),
-    place,
+    await buildDhtNetworks(state.nodes, state.fail, createYieldControl(NO_PROGRESS_REPORTS)),
+    state,
   )
-  return { race: comparison, step: Math.min(place.step, comparison.end) }
+  return { comparison, step: Math.min(state.step, comparison.end) }
 }
 
 /** The key steps first show the similarities of the five DHTs, and then the costs of each. */
@@ -73,11 +73,11 @@ export const dhtCompareKeySteps: LabPageKeySteps = {
     },
   ],
   async facts(rest) {
-    const { race, step } = await loadComparison(rest)
-    const means = await measureDhtMeans(race.networks, createYieldControl(NO_PROGRESS_REPORTS))
+    const { comparison, step } = await loadComparison(rest)
+    const means = await measureDhtMeans(comparison.networks, createYieldControl(NO_PROGRESS_REPORTS))
     return Object.fromEntries(
-      race.runs.map((trip, i) => {
-        const { name, key, workload, owner, isCorrect } = trip
+      comparison.runs.map((lookup, i) => {
+        const { name, key, workload, owner, isCorrect } = lookup
         const { keyText, distance } = DHT_DESCRIPTIONS[name]
         const many = means[i] as DhtMeanMetrics
         const mean = {
@@ -85,12 +85,15 @@ export const dhtCompareKeySteps: LabPageKeySteps = {
           entries: Math.round(many.entries),
           right: getPercentCorrect(many),
         }
-        return [name, { key: keyText(key, workload), distance: distance(trip, step), owner, isRight: isCorrect, mean }]
+        return [
+          name,
+          { key: keyText(key, workload), distance: distance(lookup, step), owner, isRight: isCorrect, mean },
+        ]
       }),
     )
   },
   async draw(rest, size) {
-    const { race, step } = await loadComparison(rest)
-    return (await import('./drawThumbnail.tsx')).drawDhtCompareThumbnail(race, step, size)
+    const { comparison, step } = await loadComparison(rest)
+    return (await import('./drawThumbnail.tsx')).drawDhtCompareThumbnail(comparison, step, size)
   },
 }

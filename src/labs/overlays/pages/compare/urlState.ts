@@ -32,10 +32,10 @@ export function validateIdOrName(text: string, nodes: number): string | undefine
 }
 
 /** Returns the state with another node count. Numeric IDs wrap around if they exceed the new ID space. */
-export function withDhtCompareNodeCount(place: DhtCompareState, nodes: number): DhtCompareState {
+export function withDhtCompareNodeCount(state: DhtCompareState, nodes: number): DhtCompareState {
   const fitted = (text: string) =>
     isNumeral(text) ? String(Number(text) % 2 ** createDhtCompareWorkload(nodes).bits) : text
-  return { ...place, nodes, key: fitted(place.key), from: fitted(place.from), step: 0 }
+  return { ...state, nodes, key: fitted(state.key), from: fitted(state.from), step: 0 }
 }
 
 /** @param validate returns a description of the expected input, or undefined if the text is valid. */

@@ -12,15 +12,15 @@ const FAILURE_PROBABILITIES = [0, 0.0001, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05,
 
 /** The sliders and the resulting value of each metric. The selected metric is shown in the table. */
 export function QuorumExploreControls({
-  choice,
+  settings,
   onChange,
 }: {
-  choice: QuorumExploreSettings
-  onChange(choice: QuorumExploreSettings): void
+  settings: QuorumExploreSettings
+  onChange(settings: QuorumExploreSettings): void
 }) {
-  const { n, w, r, lost, p } = choice
+  const { n, w, r, lost, p } = settings
   const idPrefix = useId()
-  const set = (sizes: Partial<QuorumSystemParameters>) => onChange(withExploreSizes(choice, sizes))
+  const set = (sizes: Partial<QuorumSystemParameters>) => onChange(withExploreSizes(settings, sizes))
   return (
     <div className={styles.settings}>
       <section aria-label="Quorum sizes">
@@ -56,12 +56,12 @@ export function QuorumExploreControls({
             <input
               type="radio"
               name="figure"
-              checked={choice.figure === id}
-              onChange={() => onChange({ ...choice, figure: id })}
+              checked={settings.figure === id}
+              onChange={() => onChange({ ...settings, figure: id })}
               aria-describedby={`${idPrefix}${id}`}
             />
             <span>{name}</span>
-            <output id={`${idPrefix}${id}`}>{text(of(choice))}</output>
+            <output id={`${idPrefix}${id}`}>{text(of(settings))}</output>
           </label>
         ))}
       </fieldset>

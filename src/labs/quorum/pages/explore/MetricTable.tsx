@@ -5,16 +5,16 @@ import { quorumMetricById } from './metrics.ts'
 
 /** Shows the selected metric for each W and R. */
 export function QuorumMetricTable({
-  choice,
+  settings,
   onChoose,
 }: {
-  choice: QuorumExploreSettings
+  settings: QuorumExploreSettings
   onChoose(sizes: { readonly w: number; readonly r: number }): void
 }) {
-  const metric = quorumMetricById(choice.figure)
+  const metric = quorumMetricById(settings.figure)
   const cellOf = (w: number, r: number): QuorumSizesCell => {
     // A write quorum cannot lose more replicas than it has.
-    const value = metric.of({ ...choice, w, r, lost: Math.min(choice.lost, w) })
+    const value = metric.of({ ...settings, w, r, lost: Math.min(settings.lost, w) })
     return {
       text: (metric.short ?? metric.text)(value),
       label: `${metric.name} ${metric.text(value)}`,
@@ -25,7 +25,7 @@ export function QuorumMetricTable({
     <div className={styles.table}>
       <QuorumSizesGrid
         name={metric.name}
-        sizes={choice}
+        sizes={settings}
         maxSize={MAX_WIDE_COLUMNS}
         cellOf={cellOf}
         onChoose={onChoose}

@@ -24,12 +24,12 @@ const INVALID_URL_NOTICE = { title: 'This link has invalid settings' }
 
 /** A page with sliders for N, W and R that shows the resulting overlap, staleness and availability. */
 export function QuorumExplorePage(props: LabPageProps) {
-  const [choice, change] = usePageState(props, quorumExploreUrl, INVALID_URL_NOTICE)
+  const [settings, change] = usePageState(props, quorumExploreUrl, INVALID_URL_NOTICE)
   const set = (sizes: Partial<QuorumSystemParameters>) => change((old) => withExploreSizes(old, sizes))
-  const { n, w, r, lost } = choice
-  const staleChance = formatPreciseChance(quorumMetricById('stale').of(choice))
+  const { n, w, r, lost } = settings
+  const staleChance = formatPreciseChance(quorumMetricById('stale').of(settings))
   const overlap = w + r - n
-  const table = quorumMetricById(choice.figure)
+  const table = quorumMetricById(settings.figure)
   const sets = useMemo(
     () => (n <= EXPLORE_N_LIMITS.listed ? computeQuorumOverlapMatrix(n, w, r, lost) : undefined),
     [n, w, r, lost],
@@ -38,11 +38,11 @@ export function QuorumExplorePage(props: LabPageProps) {
     <div className={styles.page} data-projected>
       <div className={styles.setup} data-aside>
         <h1>Explore N, W and R</h1>
-        <QuorumExploreControls choice={choice} onChange={change} />
+        <QuorumExploreControls settings={settings} onChange={change} />
       </div>
-      <div className={styles.result} data-choice={quorumExploreUrl.format(choice)}>
+      <div className={styles.result} data-choice={quorumExploreUrl.format(settings)}>
         <p className={styles.voice} aria-live="polite">
-          {describeOverlapGuarantee(choice, staleChance)}
+          {describeOverlapGuarantee(settings, staleChance)}
         </p>
         <section aria-label="Overlap">
           <header className={styles.head}>
@@ -52,7 +52,7 @@ export function QuorumExplorePage(props: LabPageProps) {
             </h2>
             <span>Worst case</span>
           </header>
-          <QuorumPairFigure n={n} pair={smallestOverlapPair(choice)} label="The quorums with the smallest overlap" />
+          <QuorumPairFigure n={n} pair={smallestOverlapPair(settings)} label="The quorums with the smallest overlap" />
         </section>
         <div className={styles.columns}>
           <div className={styles.column}>
@@ -60,15 +60,15 @@ export function QuorumExplorePage(props: LabPageProps) {
               <header className={styles.head}>
                 <h2>{table.name} for each W and R</h2>
               </header>
-              <QuorumMetricTable choice={choice} onChoose={set} />
+              <QuorumMetricTable settings={settings} onChoose={set} />
               <p className={styles.note} data-aside>
                 {table.meaning}
               </p>
             </section>
-            <StalenessEstimates system={choice} sets={sets} />
+            <StalenessEstimates system={settings} sets={sets} />
           </div>
           <div className={styles.column} data-aside>
-            <QuorumPairs key={`${n} ${w} ${r}`} choice={choice} sets={sets} />
+            <QuorumPairs key={`${n} ${w} ${r}`} settings={settings} sets={sets} />
           </div>
         </div>
         <QuorumExplanations onTry={set} />
@@ -81,18 +81,18 @@ const formatSigned = (value: number) => (value < 0 ? `−${-value}` : String(val
 
 /** Shows all quorum pairs, the selected pair on the replicas, and a link to step through that pair. */
 function QuorumPairs({
-  choice,
+  settings,
   sets,
 }: {
-  choice: QuorumExploreSettings
+  settings: QuorumExploreSettings
   sets: ReturnType<typeof computeQuorumOverlapMatrix> | undefined
 }) {
-  const { n, lost } = choice
+  const { n, lost } = settings
   // Start with the smallest overlap: the first write quorum and the last read quorum.
   const [at, setAt] = useState<GridCellPosition>({ row: 0, column: (sets?.readSets.length ?? 1) - 1 })
   const pair = sets
     ? quorumPairFromBitmasks(sets.writeSets[at.row] ?? 0, sets.readSets[at.column] ?? 0, lost)
-    : smallestOverlapPair(choice)
+    : smallestOverlapPair(settings)
   const link = useMemo(() => quorumPairScenarioLink(n, pair), [n, pair])
   const pairs = sets && sets.writeSets.length * sets.readSets.length
   return (

@@ -22,13 +22,13 @@ export function useStalenessSimulation({
   lost,
 }: QuorumSystemParameters): [StalenessSimulationState, start: () => void] {
   const key = `${n} ${w} ${r} ${lost}`
-  const [drawn, setDrawn] = useState({ key, drawing: NONE })
+  const [latest, setLatest] = useState({ key, status: NONE })
   const cancel = useRef<() => void>(() => {})
   // biome-ignore lint/correctness/useExhaustiveDependencies: it ends with the system that it was started for.
   useEffect(() => () => cancel.current(), [key])
   const start = () => {
     cancel.current()
-    const setStatus = (drawing: StalenessSimulationState) => setDrawn({ key, drawing })
+    const setStatus = (status: StalenessSimulationState) => setLatest({ key, status })
     setStatus({ state: 'running', share: 0 })
     const values = { n, w, r, lost, trials: SIMULATED_QUORUM_PAIRS, seed: 1 }
     cancel.current = startExperimentWorker({ experiment: 'quorum/subsets', points: [values] }, (report) => {
@@ -39,5 +39,5 @@ export function useStalenessSimulation({
       else if (report.kind === 'failed') setStatus({ state: 'failed', why: report.why })
     })
   }
-  return [drawn.key === key ? drawn.drawing : NONE, start]
+  return [latest.key === key ? latest.status : NONE, start]
 }

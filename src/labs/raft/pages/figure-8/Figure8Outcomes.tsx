@@ -14,8 +14,8 @@ import type { Figure8State } from './urlState.ts'
  * The table of outcomes. The timing of a crash, not the current-term rule, decides between (d) and (e), so there are
  * four outcomes.
  */
-export function Figure8Outcomes({ stories, place }: { stories: Figure8RunsByRule; place: Figure8State }) {
-  const c = buildFigure8Panel(stories.in, 'c')
+export function Figure8Outcomes({ runsByRule, state }: { runsByRule: Figure8RunsByRule; state: Figure8State }) {
+  const c = buildFigure8Panel(runsByRule.in, 'c')
   return (
     <div className={styles.outcomes}>
       <h2 data-aside>
@@ -39,21 +39,21 @@ export function Figure8Outcomes({ stories, place }: { stories: Figure8RunsByRule
               <th scope="row">
                 <b>{line === 'in' ? 'With' : 'Without'} the rule</b>{' '}
                 <span data-aside>
-                  {buildFigure8Panel(stories[line], 'c').wasCommitted ? 'committed in (c)' : 'not committed in (c)'}
+                  {buildFigure8Panel(runsByRule[line], 'c').wasCommitted ? 'committed in (c)' : 'not committed in (c)'}
                 </span>
               </th>
               {FIGURE8_ENDINGS.map((ending) => {
-                const panel = buildFigure8Panel(stories[line], ending)
+                const panel = buildFigure8Panel(runsByRule[line], ending)
                 return (
                   <td key={ending}>
                     <a
-                      href={stories[line][ending].link}
+                      href={runsByRule[line][ending].link}
                       data-lost={panel.isLost}
-                      aria-current={line === place.line && ending === place.part}
+                      aria-current={line === state.line && ending === state.part}
                     >
                       <InvariantStatusIcon state={panel.isLost ? 'violated' : 'holds'} />
                       <b>{describeFigure8EntryStatus(panel)}</b>{' '}
-                      <span>{describeFigure8Consequence(stories[line], ending)}</span>
+                      <span>{describeFigure8Consequence(runsByRule[line], ending)}</span>
                     </a>
                   </td>
                 )

@@ -24,16 +24,16 @@ export function Figure8Page(props: LabPageProps) {
     .map((by) => FIGURE8_PARTS[FIGURE8_PARTS.indexOf(state.part) + by])
     .map((part) => part && goTo(part))
   useStepKeys({ back, forward, toStart: goTo('a'), toEnd: goTo('e') })
-  const stories = useFigure8Runs()
-  if (stories === undefined) return null
-  const story = stories[state.line]
-  const panels = FIGURE8_PARTS.map((part) => buildFigure8Panel(story, part))
-  const chosen = buildFigure8Panel(story, state.part)
-  const outcomes = <Figure8Outcomes stories={stories} place={state} />
+  const runsByRule = useFigure8Runs()
+  if (runsByRule === undefined) return null
+  const runs = runsByRule[state.line]
+  const panels = FIGURE8_PARTS.map((part) => buildFigure8Panel(runs, part))
+  const chosen = buildFigure8Panel(runs, state.part)
+  const outcomes = <Figure8Outcomes runsByRule={runsByRule} state={state} />
   return (
     <CalculatorPage
       title="Figure 8 of the Raft paper"
-      sentence={narrateFigure8Panel(story, chosen)}
+      sentence={narrateFigure8Panel(runs, chosen)}
       nodes={chosen.rows.map(({ name }) => name)}
       figure={() => (
         <div className={styles.room} data-flows>
@@ -71,13 +71,13 @@ export function Figure8Page(props: LabPageProps) {
           />
         </div>
       }
-      sidebar={<Figure8Sidebar story={story} part={state.part} />}
+      sidebar={<Figure8Sidebar runs={runs} part={state.part} />}
     />
   )
 }
 
 function useFigure8Runs(): Figure8RunsByRule | undefined {
-  const [stories, setStories] = useState<Figure8RunsByRule>()
+  const [runsByRule, setStories] = useState<Figure8RunsByRule>()
   useEffect(() => {
     return runCancelable(async (isCanceled) => {
       const files = await Promise.all(FIGURE8_SCENARIOS.map(loadBuiltInScenario))
@@ -90,5 +90,5 @@ function useFigure8Runs(): Figure8RunsByRule | undefined {
       else setStories(recordFigure8Runs(files.flatMap((file) => (file.ok ? [file.scenario] : []))))
     })
   }, [])
-  return stories
+  return runsByRule
 }

@@ -15,13 +15,13 @@ import type { Figure8Part } from './urlState.ts'
 
 const COMMIT_RULE_LINES = ['commit.majority', CURRENT_TERM_RULE_LINE, 'commit.apply']
 
-export function Figure8Sidebar({ story, part }: { story: Figure8RunsByEnding; part: Figure8Part }) {
-  const { verdicts } = getFigure8Frame(story, part)
+export function Figure8Sidebar({ runs, part }: { runs: Figure8RunsByEnding; part: Figure8Part }) {
+  const { verdicts } = getFigure8Frame(runs, part)
   return (
     <>
-      <CommitCheck run={story.e} part="c" />
-      <CommitCheck run={story.e} part="e" />
-      <Votes story={story} />
+      <CommitCheck run={runs.e} part="c" />
+      <CommitCheck run={runs.e} part="e" />
+      <Votes runs={runs} />
       <CalculatorSection title={`Invariants in panel (${part})`}>
         <StatList
           rows={raftProtocol.suite.properties.flatMap(({ label, kind }, i) =>
@@ -60,8 +60,8 @@ function CommitCheck({ run, part }: { run: Figure8Run; part: Figure8Part }) {
   )
 }
 
-function Votes({ story }: { story: Figure8RunsByEnding }) {
-  const { candidate, term, voters: all } = findLastElection(story.d)
+function Votes({ runs }: { runs: Figure8RunsByEnding }) {
+  const { candidate, term, voters: all } = findLastElection(runs.d)
   return (
     <CalculatorSection title={`Which servers vote for ${candidate} in term ${term}?`}>
       <p>
@@ -80,7 +80,7 @@ function Votes({ story }: { story: Figure8RunsByEnding }) {
         </thead>
         <tbody>
           {FIGURE8_ENDINGS.map((ending) => {
-            const { wins, voters } = findLastElection(story[ending])
+            const { wins, voters } = findLastElection(runs[ending])
             return (
               <tr key={ending}>
                 <th scope="row">

@@ -37,8 +37,8 @@ export interface Figure8PanelModel {
 
 export const getLogTerms = ({ log }: Pick<RaftServerState, 'log'>): number[] => log.map(({ term }) => term)
 
-export function buildFigure8Panel(story: Figure8RunsByEnding, part: Figure8Part): Figure8PanelModel {
-  const [frame, before] = [getFigure8Frame(story, part), getFigure8Frame(story, PREVIOUS_PART[part])]
+export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part): Figure8PanelModel {
+  const [frame, before] = [getFigure8Frame(runs, part), getFigure8Frame(runs, PREVIOUS_PART[part])]
   const servers = raftServersOf(frame)
   const [leader, { currentTerm }] = findRaftLeader(frame) as NamedRaftServer
   const holders = servers

@@ -70,8 +70,8 @@ export function findFigure8PartEnd({ steps }: Recording<RaftState>, part: Figure
   return next < 0 ? steps.length : next
 }
 
-export function getFigure8Frame(story: Figure8RunsByEnding, part: Figure8Part): Frame<RaftState> {
-  const { recording } = story[part === 'e' ? 'e' : 'd']
+export function getFigure8Frame(runs: Figure8RunsByEnding, part: Figure8Part): Frame<RaftState> {
+  const { recording } = runs[part === 'e' ? 'e' : 'd']
   return recording.frame(findFigure8PartEnd(recording, part))
 }
 

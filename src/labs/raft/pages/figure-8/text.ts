@@ -28,15 +28,15 @@ export function describeFigure8EntryStatus({ part, isLost, wasCommitted, holders
   return part === 'e' ? 'safely committed' : 'treated as committed'
 }
 
-export function describeFigure8Consequence(story: Figure8RunsByEnding, ending: Figure8Ending): string {
-  const { candidate, wins } = findLastElection(story[ending])
+export function describeFigure8Consequence(runs: Figure8RunsByEnding, ending: Figure8Ending): string {
+  const { candidate, wins } = findLastElection(runs[ending])
   if (!wins) return `${candidate} cannot be elected`
-  return buildFigure8Panel(story, ending).isAnswered ? 'the client had received ok' : 'the client never received ok'
+  return buildFigure8Panel(runs, ending).isAnswered ? 'the client had received ok' : 'the client never received ok'
 }
 
-export function narrateFigure8Panel(story: Figure8RunsByEnding, panel: Figure8PanelModel): string {
+export function narrateFigure8Panel(runs: Figure8RunsByEnding, panel: Figure8PanelModel): string {
   const { part, term, wasCommitted } = panel
-  const [leader, first] = [`[${panel.leader}]`, `[${buildFigure8Panel(story, 'a').leader}]`]
+  const [leader, first] = [`[${panel.leader}]`, `[${buildFigure8Panel(runs, 'a').leader}]`]
   const replicas = `${formatFigure8ReplicaCount(panel)} servers`
   switch (part) {
     case 'a':
@@ -46,8 +46,8 @@ export function narrateFigure8Panel(story: Figure8RunsByEnding, panel: Figure8Pa
     case 'c':
       return `${leader} wins term ${term} and replicates ${FIGURE8_ENTRY_LABEL} to ${replicas}. ${wasCommitted ? 'The current-term rule is disabled, so the entry is *treated as committed*' : 'The entry is from an older term, so it is *not committed*'}.`
     case 'd':
-      return `${first} crashes, and ${leader} overwrites ${FIGURE8_ENTRY_LABEL}. ${wasCommitted ? '*A committed entry is lost*' : 'The entry was *never committed*'}, and ${describeFigure8Consequence(story, part)}.`
+      return `${first} crashes, and ${leader} overwrites ${FIGURE8_ENTRY_LABEL}. ${wasCommitted ? '*A committed entry is lost*' : 'The entry was *never committed*'}, and ${describeFigure8Consequence(runs, part)}.`
     case 'e':
-      return `Instead, ${leader} first replicates a term-${term} entry to a majority. Now ${FIGURE8_ENTRY_LABEL} is *${describeFigure8EntryStatus(panel)}*, and ${describeFigure8Consequence(story, part)}.`
+      return `Instead, ${leader} first replicates a term-${term} entry to a majority. Now ${FIGURE8_ENTRY_LABEL} is *${describeFigure8EntryStatus(panel)}*, and ${describeFigure8Consequence(runs, part)}.`
   }
 }

@@ -35,7 +35,7 @@ export function DataGrowthPage(props: LabPageProps) {
           onChange={(show) => set({ show })}
         />
       }
-      sidebar={<DataGrowthSidebar place={settings} onChange={set} />}
+      sidebar={<DataGrowthSidebar settings={settings} onChange={set} />}
       footer={<DataGrowthSources />}
     />
   )

@@ -10,21 +10,21 @@ const terabytes = (tb: number) => formatByteSize(tb * 1e12)
 const percent = (value: number) => `${value}%`
 
 export function DataGrowthSidebar({
-  place,
+  settings,
   onChange,
 }: {
-  place: DataGrowthSettings
+  settings: DataGrowthSettings
   onChange(to: Partial<DataGrowthSettings>): void
 }) {
-  const { year, machines } = place
-  const projection = projectDataGrowth(place, year)
+  const { year, machines } = settings
+  const projection = projectDataGrowth(settings, year)
   const slider = (name: DataGrowthSliderName, letter: string, label: string, text: (value: number) => string) => (
     <StopSlider
       letter={letter}
       description={label}
       stops={DATA_GROWTH_SLIDER_STOPS[name]}
-      value={place[name]}
-      text={text(place[name])}
+      value={settings[name]}
+      text={text(settings[name])}
       onChange={(value) => onChange({ [name]: value })}
     />
   )

@@ -20,21 +20,21 @@ const NARROW_CARD = { width: 130, height: 48 }
 export function EditableLoadChart({
   load,
   costs,
-  room,
+  size,
   onStroke,
   onOwn,
 }: {
   load: LoadProfile
   costs: CapacityCosts
-  room: ElementSize
+  size: ElementSize
   onStroke(from: LoadStrokePoint, to: LoadStrokePoint): void
   onOwn(machines: number): void
 }) {
   const [pointed, setPointed] = useState<number>()
   const { owned, cheapest, peak } = costs
   const plot = {
-    width: Math.max(1, room.width - MARGIN.left - MARGIN.right),
-    height: Math.max(1, room.height - MARGIN.top - MARGIN.bottom),
+    width: Math.max(1, size.width - MARGIN.left - MARGIN.right),
+    height: Math.max(1, size.height - MARGIN.top - MARGIN.bottom),
   }
   const isWide = plot.width > 480
   const unit = plot.height / MAX_LOAD_MACHINES
@@ -48,7 +48,7 @@ export function EditableLoadChart({
   }
   return (
     <div className={styles.figure}>
-      <svg {...room} aria-hidden="true">
+      <svg {...size} aria-hidden="true">
         <g transform={`translate(${MARGIN.left} ${MARGIN.top})`}>
           <Axes load={load} plot={plot} />
           <MachineLoadBars load={load} owned={owned} marked={pointed ?? load.indexOf(peak)} size={plot} />

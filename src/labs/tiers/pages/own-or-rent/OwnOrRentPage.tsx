@@ -52,7 +52,7 @@ export function OwnOrRentPage(props: LabPageProps) {
         key={span}
         load={load}
         costs={costs}
-        room={size}
+        size={size}
         onStroke={(from, to) => set((old) => ({ load: applyLoadStroke(old.load, from, to) }))}
         onOwn={(owned) => set({ owned })}
       />

@@ -8,10 +8,10 @@ import { COMPONENT_RELATION_LABELS } from './text.ts'
 
 /** Draws the stacks side by side, with matching layers at the same height. */
 export function SoftwareStacksFigure({
-  place,
+  selection,
   onChoose,
 }: {
-  place: StackComponentSelection
+  selection: StackComponentSelection
   onChoose(part: BigDataComponent): void
 }) {
   return (
@@ -24,7 +24,7 @@ export function SoftwareStacksFigure({
           {BIG_DATA_LAYERS.map((layer) => (
             <div key={layer} className={styles.layer} role="group" aria-label={layer}>
               {BIG_DATA_COMPONENTS.filter((part) => part.stack === stack && part.layer === layer).map((part) => (
-                <ComponentBox key={part.id} part={part} place={place} onChoose={() => onChoose(part)} />
+                <ComponentBox key={part.id} part={part} selection={selection} onChoose={() => onChoose(part)} />
               ))}
             </div>
           ))}
@@ -36,15 +36,15 @@ export function SoftwareStacksFigure({
 
 function ComponentBox({
   part,
-  place,
+  selection,
   onChoose,
 }: {
   part: BigDataComponent
-  place: StackComponentSelection
+  selection: StackComponentSelection
   onChoose(): void
 }) {
   const { row, column, high, wide, columns } = componentGridArea(part)
-  const relation = relationToSelection(part, place)
+  const relation = relationToSelection(part, selection)
   const labelParts = [part.name, part.isThirdParty && 'third party', relation && COMPONENT_RELATION_LABELS[relation]]
   return (
     <button
@@ -52,7 +52,7 @@ function ComponentBox({
       className={styles.box}
       style={{ gridArea: `${row + 1} / ${column + 1} / span ${high} / span ${wide}` }}
       aria-label={labelParts.filter(Boolean).join(', ')}
-      aria-pressed={part === place.part}
+      aria-pressed={part === selection.part}
       data-relation={relation}
       data-third={part.isThirdParty}
       data-slim={high > 1 && columns > 5 && part.layer === 'processing'}

@@ -36,8 +36,8 @@ export function SoftwareStacksPage(props: LabPageProps) {
     <CalculatorPage
       title="Software stacks"
       sentence={softwareStacksHeadline(selection)}
-      figure={() => <SoftwareStacksFigure place={selection} onChoose={(to) => set({ part: to })} />}
-      table={<SoftwareStacksTables place={selection} />}
+      figure={() => <SoftwareStacksFigure selection={selection} onChoose={(to) => set({ part: to })} />}
+      table={<SoftwareStacksTables selection={selection} />}
       tools={
         <>
           <div className={styles.actions}>
@@ -90,14 +90,14 @@ export function SoftwareStacksPage(props: LabPageProps) {
   )
 }
 
-function SoftwareStacksTables({ place }: { place: StackComponentSelection }) {
+function SoftwareStacksTables({ selection }: { selection: StackComponentSelection }) {
   return typedKeys(BIG_DATA_STACK_NAMES).map((stack) => (
     <DataTable
       key={stack}
       caption={BIG_DATA_STACK_NAMES[stack]}
       titles={['Component', 'Layer', 'Purpose', 'Depends on', 'Equivalent', 'Status', 'Lab']}
       rows={BIG_DATA_COMPONENTS.filter((part) => part.stack === stack).map((part) => {
-        const relation = relationToSelection(part, place)
+        const relation = relationToSelection(part, selection)
         const link = part.labLink && <a href={`#/${part.labLink.path}`}>{part.labLink.words}</a>
         return [
           part.isThirdParty ? `${part.name} (third party)` : part.name,

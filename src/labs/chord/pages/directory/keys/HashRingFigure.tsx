@@ -25,12 +25,12 @@ import { formatHashRingRange, type KeyPlacement } from './keyPlacement.ts'
  * between nodes adds a node there. A click on a node offers to remove it.
  */
 export function HashRingFigure({
-  directories,
+  placement,
   selected,
   inMotion,
   onChange,
 }: {
-  directories: KeyPlacement
+  placement: KeyPlacement
   selected: DhtId
   inMotion: boolean
   onChange(change: RingMembershipChange): void
@@ -38,10 +38,10 @@ export function HashRingFigure({
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const [menu, setMenu] = useState<{ id: DhtId; x: number; y: number }>()
-  const { keys, after, hashing } = directories
+  const { keys, after, hashing } = placement
   const owner = findKeyOwner(selected, after) as DhtId
   const layout = useMemo(() => size && layOutHashRing(size), [size])
-  const shapes = useMemo(() => layout && buildHashRingShapes(directories, layout, owner), [directories, layout, owner])
+  const shapes = useMemo(() => layout && buildHashRingShapes(placement, layout, owner), [placement, layout, owner])
   const ringKeys = useMemo(() => layOutHashRingKeys(keys, after), [keys, after])
   const labelDepths = useMemo(
     () =>

@@ -24,35 +24,35 @@ import { MovedKeysCount } from './MovedKeysCount.tsx'
  * or leaves.
  */
 export function KeyPlacementSection({
-  place: given,
-  onPlace,
+  state: given,
+  onState,
   onPart,
 }: {
-  place: KeyPlacementState
-  onPlace(place: KeyPlacementState): void
+  state: KeyPlacementState
+  onState(state: KeyPlacementState): void
   onPart(part: DirectorySection): void
 }) {
   // Keys slide only on a step forward. All other changes appear instantly.
   const [inMotion, setInMotion] = useState(false)
   const [asTable, setAsTable] = useState(false)
-  const place = useMemo(() => withStoredKey(given), [given])
-  const { key, changes, cursor } = place
-  const directories = useMemo(() => computeKeyPlacement(place), [place])
-  const { keys, after } = directories
+  const state = useMemo(() => withStoredKey(given), [given])
+  const { key, changes, cursor } = state
+  const placement = useMemo(() => computeKeyPlacement(state), [state])
+  const { keys, after } = placement
   const counts = useMemo(() => [0, ...changes].map((_, cursor) => nodesAfterChanges(changes, cursor).length), [changes])
 
   const goToStep = (to: number) => {
     setInMotion(to === cursor + 1)
-    onPlace({ ...place, cursor: to })
+    onState({ ...state, cursor: to })
   }
   const change = (membershipChange: RingMembershipChange) => {
     if (cursor === MAX_MEMBERSHIP_CHANGES || !canApplyMembershipChange(after, membershipChange)) return
     setInMotion(true)
-    onPlace({ ...place, changes: [...changes.slice(0, cursor), membershipChange], cursor: cursor + 1 })
+    onState({ ...state, changes: [...changes.slice(0, cursor), membershipChange], cursor: cursor + 1 })
   }
   const edit = (fields: Partial<KeyPlacementState>) => {
     setInMotion(false)
-    onPlace({ ...place, ...fields })
+    onState({ ...state, ...fields })
   }
 
   const count = after.length
@@ -62,21 +62,21 @@ export function KeyPlacementSection({
       title: 'Modulo hashing',
       rule: `(key mod ${count}) + 1`,
       example: `(${key} mod ${count}) + 1 = ${nodeByModuloHashing(key, count)}`,
-      figure: <ModuloHashingFigure directories={directories} counts={counts} selected={key} inMotion={inMotion} />,
+      figure: <ModuloHashingFigure placement={placement} counts={counts} selected={key} inMotion={inMotion} />,
     },
     {
       id: 'hashing',
       title: 'Consistent hashing',
       rule: 'first node ≥ key',
       example: `${key} → ${findKeyOwner(key, after)}`,
-      figure: <HashRingFigure directories={directories} selected={key} inMotion={inMotion} onChange={change} />,
+      figure: <HashRingFigure placement={placement} selected={key} inMotion={inMotion} onChange={change} />,
     },
   ] as const
   return (
     <DirectoryPageFrame
       part="keys"
       onPart={onPart}
-      sentence={narrateKeyPlacement(directories, key)}
+      sentence={narrateKeyPlacement(placement, key)}
       steps={
         <DirectoryStepBar
           label="Changes"
@@ -87,7 +87,7 @@ export function KeyPlacementSection({
       }
       bar={
         <KeyPlacementToolbar
-          place={place}
+          state={state}
           keys={keys}
           asTable={asTable}
           onChange={change}
@@ -105,7 +105,7 @@ export function KeyPlacementSection({
                 <code>{rule}</code>
                 <code className={styles.worked}>{example}</code>
               </p>
-              <MovedKeysCount moves={directories.change && directories[id]} keys={keys.length} rule={id} />
+              <MovedKeysCount moves={placement.change && placement[id]} keys={keys.length} rule={id} />
             </header>
             {!asTable && (
               <div className={styles.figure}>
@@ -120,7 +120,7 @@ export function KeyPlacementSection({
         ))}
         {asTable && (
           <div className={styles.table}>
-            <KeyPlacementTables directories={directories} />
+            <KeyPlacementTables placement={placement} />
           </div>
         )}
       </div>
@@ -129,8 +129,8 @@ export function KeyPlacementSection({
 }
 
 /** If the selected key is not stored, it cannot be drawn, so select the key from the slides instead. */
-function withStoredKey(place: KeyPlacementState): KeyPlacementState {
-  return generateDirectoryKeys(place.keys, place.seed).includes(place.key) ? place : { ...place, key: LECTURE_KEY }
+function withStoredKey(state: KeyPlacementState): KeyPlacementState {
+  return generateDirectoryKeys(state.keys, state.seed).includes(state.key) ? state : { ...state, key: LECTURE_KEY }
 }
 
 function selectClickedKey(target: Element, edit: (fields: { key: DhtId }) => void): void {

@@ -6,8 +6,8 @@ import styles from './KeyPlacementTables.module.css'
 import { formatHashRingRange, type KeyPlacement } from './keyPlacement.ts'
 
 /** The table view of both figures: the old and new node of each key, and the key range of each node in the ring. */
-export function KeyPlacementTables({ directories }: { directories: KeyPlacement }) {
-  const { keys, before, after } = directories
+export function KeyPlacementTables({ placement }: { placement: KeyPlacement }) {
+  const { keys, before, after } = placement
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
     <div className={styles.tables} role="region" aria-label="Tables" tabIndex={0}>

@@ -17,14 +17,14 @@ import { pickRandomMembershipChange } from './keyPlacement.ts'
 
 /** The toolbar of the "Placing keys" section. It adds and removes nodes and sets the display options. */
 export function KeyPlacementToolbar({
-  place,
+  state,
   keys,
   asTable,
   onChange,
   onEdit,
   onTable,
 }: {
-  place: KeyPlacementState
+  state: KeyPlacementState
   keys: readonly DhtId[]
   asTable: boolean
   onChange(change: RingMembershipChange): void
@@ -32,7 +32,7 @@ export function KeyPlacementToolbar({
   onTable(on: boolean): void
 }) {
   const randomChangeButton = (verb: RingMembershipChange['do'], Icon: typeof Plus, label: string, title: string) => {
-    const change = pickRandomMembershipChange(place, verb)
+    const change = pickRandomMembershipChange(state, verb)
     return (
       <Button disabled={change === undefined} onClick={() => change && onChange(change)} title={title}>
         <Icon size={16} aria-hidden="true" />
@@ -46,11 +46,11 @@ export function KeyPlacementToolbar({
         {randomChangeButton('add', Plus, 'Add a node', 'Add a node with a random identifier')}
         {randomChangeButton('remove', Minus, 'Remove a node', 'Remove a random node')}
       </span>
-      <NodeIdForm nodes={nodesAfterChanges(place.changes, place.cursor)} onChange={onChange} />
+      <NodeIdForm nodes={nodesAfterChanges(state.changes, state.cursor)} onChange={onChange} />
       <span className={styles.grow} />
       <label className={styles.field}>
         Key
-        <select value={place.key} onChange={({ target }) => onEdit({ key: Number(target.value) })}>
+        <select value={state.key} onChange={({ target }) => onEdit({ key: Number(target.value) })}>
           {keys.map((key) => (
             <option key={key}>{key}</option>
           ))}
@@ -59,7 +59,7 @@ export function KeyPlacementToolbar({
       <NumberStepper
         label="Keys"
         title="Number of keys"
-        value={place.keys}
+        value={state.keys}
         min={DIRECTORY_KEY_LIMITS.min}
         max={DIRECTORY_KEY_LIMITS.max}
         step={DIRECTORY_KEY_LIMITS.step}
@@ -68,7 +68,7 @@ export function KeyPlacementToolbar({
       <NumberStepper
         label="Seed"
         title="Random seed. The same seed gives the same keys."
-        value={place.seed}
+        value={state.seed}
         min={0}
         max={MAX_DIRECTORY_SEED}
         onChange={(seed) => onEdit({ seed })}

@@ -11,12 +11,12 @@ import { layOutModuloBoxes } from './moduloLayout.ts'
  * Shows modulo hashing (CS162 slide 8): nodes 1 to M as boxes, each with the keys that `key mod M + 1` assigns to it.
  */
 export function ModuloHashingFigure({
-  directories,
+  placement,
   counts,
   selected,
   inMotion,
 }: {
-  directories: KeyPlacement
+  placement: KeyPlacement
   /** The number of nodes at every step. */
   counts: readonly number[]
   selected: DhtId
@@ -25,7 +25,7 @@ export function ModuloHashingFigure({
 }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
-  const { keys, after, before, modulo } = directories
+  const { keys, after, before, modulo } = placement
   const layout = useMemo(
     () => size && layOutModuloBoxes(size, keys, after.length, counts),
     [size, keys, after.length, counts],

@@ -20,34 +20,34 @@ const FAULT_BUTTONS = [
  * simulator.
  */
 export function LookupDesignSection({
-  place,
-  onPlace,
+  state,
+  onState,
   onPart,
 }: {
-  place: LookupDesignState
-  onPlace(place: LookupDesignState): void
+  state: LookupDesignState
+  onState(state: LookupDesignState): void
   onPart(part: DirectorySection): void
 }) {
-  const { power, design, trouble } = place
-  const { pairs, progress, isCurrent } = useLookupMeasurements(place)
-  const step = findLookupDesignStep(place)
+  const { power, design, trouble } = state
+  const { pairs, progress, isCurrent } = useLookupMeasurements(state)
+  const step = findLookupDesignStep(state)
   const goToStep = (to: number) => {
     const next = LOOKUP_DESIGN_STEPS[to]
-    if (next) onPlace({ ...place, design: next.design, trouble: next.trouble })
+    if (next) onState({ ...state, design: next.design, trouble: next.trouble })
   }
   const toggleFault = (fault: LookupFault) => {
-    if (trouble === fault) onPlace({ ...place, trouble: 'none' })
-    else onPlace({ ...place, design: fault === 'wrecked' ? 'fingers' : design, trouble: fault })
+    if (trouble === fault) onState({ ...state, trouble: 'none' })
+    else onState({ ...state, design: fault === 'wrecked' ? 'fingers' : design, trouble: fault })
   }
   return (
     <DirectoryPageFrame
       part="queries"
       onPart={onPart}
-      sentence={narrate(place, isCurrent(design) ? pairs[design] : undefined)}
+      sentence={narrate(state, isCurrent(design) ? pairs[design] : undefined)}
       steps={<DirectoryStepBar label="Designs" steps={LOOKUP_DESIGN_STEPS} current={step} onGo={goToStep} />}
       bar={
         <>
-          <NodeCountSlider power={power} onPower={(to) => onPlace({ ...place, power: to })} />
+          <NodeCountSlider power={power} onPower={(to) => onState({ ...state, power: to })} />
           <progress
             className={styles.progress}
             aria-label="Measuring"
@@ -89,7 +89,7 @@ export function LookupDesignSection({
                   type="button"
                   aria-pressed={item === design}
                   data-design={item}
-                  onClick={() => onPlace({ ...place, design: item })}
+                  onClick={() => onState({ ...state, design: item })}
                 >
                   {LOOKUP_DESIGN_TITLES[item]}
                 </button>
@@ -105,8 +105,8 @@ export function LookupDesignSection({
 }
 
 /** @param pair the measurements for the current state, or undefined while they are running. */
-function narrate(place: LookupDesignState, pair: LookupMeasurementPair | undefined): Sentence {
-  return pair ? narrateLookupDesign(place, pair.now, pair.base) : say`Running queries to measure each design…`
+function narrate(state: LookupDesignState, pair: LookupMeasurementPair | undefined): Sentence {
+  return pair ? narrateLookupDesign(state, pair.now, pair.base) : say`Running queries to measure each design…`
 }
 
 function describeFigure(design: LookupDesignState['design'], nodes: number, trouble: LookupFault): string {

@@ -29,8 +29,8 @@ export const LOOKUP_DESIGN_STEPS: readonly LookupDesignStep[] = [
  * design.
  */
 export function findLookupDesignStep({ design, trouble }: LookupDesignState): number {
-  const exact = LOOKUP_DESIGN_STEPS.findIndex((scene) => scene.design === design && scene.trouble === trouble)
-  return exact === -1 ? LOOKUP_DESIGN_STEPS.findIndex((scene) => scene.design === design) : exact
+  const exact = LOOKUP_DESIGN_STEPS.findIndex((step) => step.design === design && step.trouble === trouble)
+  return exact === -1 ? LOOKUP_DESIGN_STEPS.findIndex((step) => step.design === design) : exact
 }
 
 /** Formats a fraction as a percentage. It never rounds up to 100%. */
