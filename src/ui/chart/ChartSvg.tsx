@@ -1,8 +1,30 @@
-import { line } from 'd3-shape'
+import {
+  line,
+  type SymbolType,
+  symbol,
+  symbolCircle,
+  symbolDiamond,
+  symbolSquare,
+  symbolTriangle,
+  symbolWye,
+} from 'd3-shape'
 import type { ChartCurve, ChartModel } from './chartModel.ts'
 import type { ChartLabel, ChartLayout, PlacedChartCurve, PlacedChartPoint } from './layoutTypes.ts'
-import { getDashPattern, getMarkerPath } from './markers.ts'
 import { CHART_FONT_FAMILY, type ChartPalette } from './palette.ts'
+
+const SHAPES: readonly SymbolType[] = [symbolCircle, symbolSquare, symbolTriangle, symbolDiamond, symbolWye]
+
+const DASHES = ['5 6', '2 4', '9 4 2 4'] as const
+
+/** Returns the SVG path of a curve's point marker, centered on (0, 0). */
+function getMarkerPath(markerIndex: number): string {
+  return symbol(SHAPES[markerIndex % SHAPES.length] as SymbolType, 46)() ?? ''
+}
+
+/** Returns the `stroke-dasharray` of a reference curve. */
+function getDashPattern(markerIndex: number): string {
+  return DASHES[markerIndex % DASHES.length] as string
+}
 
 /** A curve with more points has no markers, because they would hide the line. */
 const MAX_MARKERS = 40

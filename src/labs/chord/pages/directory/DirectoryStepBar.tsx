@@ -14,7 +14,7 @@ export function DirectoryStepBar({
 }: {
   label: string
   /** Each step has a short visible label and a longer label for screen readers. */
-  steps: readonly { readonly text: string; readonly words: string }[]
+  steps: readonly { readonly text: string; readonly description: string }[]
   current: number
   onGo(step: number): void
 }) {
@@ -31,11 +31,11 @@ export function DirectoryStepBar({
         <ChevronLeft size={20} aria-hidden="true" />
       </Button>
       <ol ref={row} className={styles.row}>
-        {steps.map(({ text, words }, i) => (
+        {steps.map(({ text, description }, i) => (
           <li key={i}>
             <button
               type="button"
-              aria-label={words}
+              aria-label={description}
               aria-current={i === current ? 'step' : undefined}
               className={i > current ? styles.future : ''}
               onClick={() => onGo(i)}

@@ -1,10 +1,52 @@
 import type { ReactNode } from 'react'
+import { useRef } from 'react'
+import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { StepButtons } from '../../../../ui/controls/StepButtons.tsx'
+import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import styles from './DhtCompareTimeline.module.css'
-import { DhtLookupLanes } from './DhtLookupLanes.tsx'
 import type { DhtLookupComparison } from './model/lookupComparison.ts'
+import { getLookupHopsAtStep } from './model/lookupComparison.ts'
+import { formatDhtStepLabel } from './model/narration.ts'
+
+const CHARACTER_WIDTH = 8
+
+/** Draws the paths of the five lookups above the slider. A step shows a symbol if its node IDs do not fit. */
+function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison; step: number }) {
+  const frame = useRef<HTMLDivElement>(null)
+  const stepWidth = (useElementSize(frame)?.width ?? 0) / comparison.end
+  const positionOf = (at: number) => `${(100 * at) / comparison.end}%`
+  return (
+    <div className={styles.lanes} ref={frame} aria-hidden="true">
+      {comparison.runs.map((lookup) => (
+        <div key={lookup.name}>
+          <em>{comparedDhtTitle(lookup.name)}</em>
+          <hr style={{ width: positionOf(lookup.end) }} />
+          <hr style={{ width: positionOf(Math.min(step, lookup.end)) }} data-when="past" />
+          {Array.from({ length: lookup.end + 1 }, (_, at) => {
+            const label = formatDhtStepLabel(lookup, at)
+            const symbol =
+              at === lookup.end
+                ? '|'
+                : getLookupHopsAtStep(lookup, at)
+                    .map(({ isUnanswered }) => (isUnanswered ? '×' : '•'))
+                    .join('')
+            return (
+              <span
+                key={at}
+                style={{ left: positionOf(at) }}
+                data-when={at < step ? 'past' : at === step ? 'now' : undefined}
+              >
+                {at === 0 || (label.length + 1) * CHARACTER_WIDTH < stepWidth ? label : symbol}
+              </span>
+            )
+          })}
+        </div>
+      ))}
+    </div>
+  )
+}
 
 /** How long playback shows each step. */
 const STEP_DURATION_ms = 1100

@@ -80,7 +80,7 @@ export function KeyPlacementSection({
       steps={
         <DirectoryStepBar
           label="Changes"
-          steps={[{ text: 'Start', words: 'Start' }, ...changes.map(labelMembershipChange)]}
+          steps={[{ text: 'Start', description: 'Start' }, ...changes.map(labelMembershipChange)]}
           current={cursor}
           onGo={goToStep}
         />

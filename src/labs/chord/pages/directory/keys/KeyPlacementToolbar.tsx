@@ -84,8 +84,8 @@ export function KeyPlacementToolbar({
 /** Returns the short and the accessible label of a join or leave, for the step bar. */
 export function labelMembershipChange({ do: verb, id }: RingMembershipChange) {
   return verb === 'add'
-    ? { text: `+ ${id}`, words: `Node ${id} joins` }
-    : { text: `− ${id}`, words: `Node ${id} leaves` }
+    ? { text: `+ ${id}`, description: `Node ${id} joins` }
+    : { text: `− ${id}`, description: `Node ${id} leaves` }
 }
 
 /** A form that takes a node identifier. It removes the node if it exists and adds it otherwise. */

@@ -8,7 +8,7 @@ export interface LookupDesignStep {
   readonly trouble: LookupFault
   /** The short label in the step bar, and the longer label for screen readers. */
   readonly text: string
-  readonly words: string
+  readonly description: string
 }
 
 /**
@@ -16,12 +16,12 @@ export interface LookupDesignStep {
  * (CS162 slides 11 and 12).
  */
 export const LOOKUP_DESIGN_STEPS: readonly LookupDesignStep[] = [
-  { design: 'directory', trouble: 'none', text: 'Directory', words: 'A central directory' },
-  { design: 'successors', trouble: 'none', text: 'Successors', words: 'A ring with successors only' },
-  { design: 'fingers', trouble: 'none', text: 'Fingers', words: 'A ring with finger tables' },
-  { design: 'directory', trouble: 'crashed', text: '✕ Directory', words: 'The directory crashes' },
-  { design: 'fingers', trouble: 'crashed', text: '✕ Node', words: 'A node crashes' },
-  { design: 'fingers', trouble: 'wrecked', text: 'Wrong fingers', words: 'All fingers are wrong' },
+  { design: 'directory', trouble: 'none', text: 'Directory', description: 'A central directory' },
+  { design: 'successors', trouble: 'none', text: 'Successors', description: 'A ring with successors only' },
+  { design: 'fingers', trouble: 'none', text: 'Fingers', description: 'A ring with finger tables' },
+  { design: 'directory', trouble: 'crashed', text: '✕ Directory', description: 'The directory crashes' },
+  { design: 'fingers', trouble: 'crashed', text: '✕ Node', description: 'A node crashes' },
+  { design: 'fingers', trouble: 'wrecked', text: 'Wrong fingers', description: 'All fingers are wrong' },
 ]
 
 /**
