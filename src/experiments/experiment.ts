@@ -175,10 +175,8 @@ export class ExperimentCanceledError extends Error {
   }
 }
 
-/** Returns a numeric parameter. The values must already be validated. */
-export function getNumberParameter(values: ParameterValues, name: string): number {
-  return values[name] as number
-}
+/** Yields to the event loop during a long computation. `share` is the progress from 0 to 1. */
+export type YieldControl = (share: number) => Promise<void>
 
 /** How long an experiment may block its thread before it yields, in milliseconds of real time. */
 const TIME_SLICE_ms = 40
@@ -188,7 +186,7 @@ const TIME_SLICE_ms = 40
  * function reports the progress, yields to the event loop, and throws `ExperimentCanceledError` if the experiment was
  * canceled.
  */
-export function createYieldControl({ progress, cancelled }: ExperimentControl): (share: number) => Promise<void> {
+export function createYieldControl({ progress, cancelled }: ExperimentControl): YieldControl {
   let last = performance.now()
   return async (share) => {
     if (performance.now() - last < TIME_SLICE_ms) return

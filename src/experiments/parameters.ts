@@ -1,33 +1,39 @@
-import type { ExperimentParameter } from './experiment.ts'
-
-export const SEED_PARAMETER: ExperimentParameter = {
-  kind: 'number',
-  name: 'seed',
-  meaning: 'Seed of the random number generator. The same seed gives the same result.',
-  default: 1,
-  min: 0,
-  max: 2 ** 31,
-  integer: true,
-}
-
-/** Defines a parameter that accepts only integers. */
-export function integerParameter(
-  name: string,
-  meaning: string,
-  defaultValue: number,
-  max: number,
-  min = 1,
-): ExperimentParameter {
-  return { kind: 'number', name, meaning, default: defaultValue, min, max, integer: true }
-}
-
 /** Defines a numeric parameter that also accepts fractions. */
-export function decimalParameter(
-  name: string,
+export function decimalParameter<Name extends string>(
+  name: Name,
   meaning: string,
   defaultValue: number,
   max: number,
   min = 0,
-): ExperimentParameter {
-  return { kind: 'number', name, meaning, default: defaultValue, min, max }
+) {
+  return { kind: 'number', name, meaning, default: defaultValue, min, max } as const
 }
+
+/** Defines a parameter that accepts only integers. */
+export function integerParameter<Name extends string>(
+  name: Name,
+  meaning: string,
+  defaultValue: number,
+  max: number,
+  min = 1,
+) {
+  return { ...decimalParameter(name, meaning, defaultValue, max, min), integer: true } as const
+}
+
+/** Defines a parameter that accepts one of the given options. */
+export function choiceParameter<Name extends string, Option extends string>(
+  name: Name,
+  meaning: string,
+  defaultValue: NoInfer<Option>,
+  options: readonly Option[],
+) {
+  return { kind: 'choice', name, meaning, default: defaultValue, options } as const
+}
+
+export const SEED_PARAMETER = integerParameter(
+  'seed',
+  'Seed of the random number generator. The same seed gives the same result.',
+  1,
+  2 ** 31,
+  0,
+)

@@ -53,3 +53,11 @@ export function wilsonInterval95(hits: number, trials: number): readonly [low: n
     hits === trials ? 1 : Math.min(1, (center + halfWidth) / denominator),
   ]
 }
+
+/** Returns the points of a vertical line in a chart of fractions. */
+export function verticalLineAt(x: number): [number, number][] {
+  return [
+    [x, 0],
+    [x, 1],
+  ]
+}

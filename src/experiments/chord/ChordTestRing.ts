@@ -9,15 +9,13 @@ import { chordProtocol } from '../../protocols/chord/protocol.ts'
 import { drawDistinctIntegers, ITEMS_PER_SLICE } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 import type { DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
+import type { YieldControl } from '../experiment.ts'
 
 export type ChordKernel = Kernel<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
 /** The ring settings that an experiment specifies. The rest come from `DEFAULT_TEST_RING_CONFIG`. */
 export type ChordTestRingConfig = Partial<ChordConfig> & { readonly nodes: ChordNodes }
 type ChordNodes = Extract<ChordConfig['nodes'], { readonly count: number }>
-
-/** Yields to the event loop during a long computation. `share` is the progress from 0 to 1. */
-export type YieldControl = (share: number) => Promise<void>
 
 export const NEVER_YIELD: YieldControl = async () => {}
 

@@ -2,16 +2,23 @@ import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import { ITEMS_PER_SLICE } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
-import { createYieldControl, type Experiment, getNumberParameter, type ReferenceSeries } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
+import type { ReferenceSeries } from '../experiment.ts'
 import { aboveParameterError } from '../parameterErrors.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
+import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean } from '../statistics.ts'
 import {
   ChordTestRing,
   createPopulatedChordKernel,
   NO_LOOKUP_ANSWERED_NOTE,
   toChordLookupStats,
 } from './ChordTestRing.ts'
+import {
+  CHORD_LOOKUP_METRICS,
+  chordLookupHistogram,
+  chordLookupSeries,
+  SUCCESSOR_LIST_PARAMETER,
+} from './lookupMetrics.ts'
 import { CHORD_SERIES } from './seriesNames.ts'
 
 /** The paper's means for each churn rate (joins per second, with as many leaves). `failed` is per 10,000 lookups. */
@@ -52,62 +59,33 @@ const HOP_LATENCY_ms = { kind: 'uniform', min: 50, max: 600 } as const
 const ROUNDS_PER_FINGER_FIX = 2
 
 /** Measures lookups while nodes join and leave (Stoica et al. 2003, table III). */
-export const chordChurnExperiment: Experiment = {
+export const chordChurnExperiment = defineExperiment({
   name: 'chord/churn',
   title: 'Lookups under churn',
   summary:
     'Churn means that nodes keep joining and leaving, here at equal rates. Every node stabilizes periodically. One lookup starts per second, and a hop takes 50 to 600 ms.',
   figures: {
-    meanPath: 'Mean number of hops per answered lookup.',
-    meanTimeouts: 'Mean number of timeouts per lookup. A timeout occurs when a lookup contacts a dead node.',
+    ...CHORD_LOOKUP_METRICS,
     failedPer10000: 'Number of lookups, out of 10,000, that got no answer or a wrong answer.',
     nodes: 'Number of live nodes at the end.',
   },
   parameters: [
     integerParameter('nodes', 'Number of nodes at the start.', 1000, 100_000, 10),
-    integerParameter('successors', 'Length of each successor list.', 20, 64),
-    {
-      kind: 'number',
-      name: 'rate',
-      meaning: 'Number of nodes that join per second. Nodes leave voluntarily at the same rate.',
-      default: 0.05,
-      min: 0,
-      max: 10,
-    },
-    {
-      kind: 'number',
-      name: 'stabilizeMin_s',
-      meaning: 'Shortest interval between a node’s stabilization rounds.',
-      default: 15,
-      min: 0.1,
-      max: 3600,
-    },
-    {
-      kind: 'number',
-      name: 'stabilizeMax_s',
-      meaning: 'Longest interval between a node’s stabilization rounds.',
-      default: 45,
-      min: 0.1,
-      max: 3600,
-    },
+    SUCCESSOR_LIST_PARAMETER,
+    decimalParameter(
+      'rate',
+      'Number of nodes that join per second. Nodes leave voluntarily at the same rate.',
+      0.05,
+      10,
+    ),
+    decimalParameter('stabilizeMin_s', 'Shortest interval between a node’s stabilization rounds.', 15, 3600, 0.1),
+    decimalParameter('stabilizeMax_s', 'Longest interval between a node’s stabilization rounds.', 45, 3600, 0.1),
     integerParameter('lookups', 'Number of lookups. On average, one starts every second.', 2000, 100_000),
     SEED_PARAMETER,
   ],
   charts: [
-    {
-      title: 'Hops per lookup',
-      x: { label: 'Hops', scale: 'linear', from: 0 },
-      y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
-      kind: 'bars',
-      shows: [CHORD_SERIES.pathLength],
-    },
-    {
-      title: 'Timeouts per lookup',
-      x: { label: 'Timeouts', scale: 'linear', from: 0 },
-      y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
-      kind: 'bars',
-      shows: [CHORD_SERIES.timeouts],
-    },
+    chordLookupHistogram('Hops', CHORD_SERIES.pathLength),
+    chordLookupHistogram('Timeouts', CHORD_SERIES.timeouts),
   ],
   sweeps: [
     {
@@ -133,18 +111,17 @@ export const chordChurnExperiment: Experiment = {
     },
   ],
   validate(values) {
-    const [min, max] = [getNumberParameter(values, 'stabilizeMin_s'), getNumberParameter(values, 'stabilizeMax_s')]
+    const { stabilizeMin_s: min, stabilizeMax_s: max } = values
     return min <= max ? [] : [aboveParameterError('stabilizeMin_s', max, 'stabilizeMax_s', min)]
   },
-  async run(values, control) {
-    const yieldControl = createYieldControl(control)
-    const [min, max] = [getNumberParameter(values, 'stabilizeMin_s'), getNumberParameter(values, 'stabilizeMax_s')]
+  async run(values, yieldControl) {
+    const { stabilizeMin_s: min, stabilizeMax_s: max } = values
     const every = (rounds: number) => ({ min: rounds * min * 1000, max: rounds * max * 1000 })
-    const seed = getNumberParameter(values, 'seed')
+    const { seed } = values
     const kernel = await createPopulatedChordKernel(
       {
-        nodes: { count: getNumberParameter(values, 'nodes'), placement: 'random' },
-        successors: getNumberParameter(values, 'successors'),
+        nodes: { count: values.nodes, placement: 'random' },
+        successors: values.successors,
         maintenance: {
           stabilize_ms: every(1),
           fixFingers_ms: every(ROUNDS_PER_FINGER_FIX),
@@ -157,8 +134,7 @@ export const chordChurnExperiment: Experiment = {
     )
     const ring = new ChurningRing(kernel, seed)
     await ring.start(() => yieldControl(0))
-    const lookups = getNumberParameter(values, 'lookups')
-    const rate = getNumberParameter(values, 'rate')
+    const { lookups, rate } = values
     // Three Poisson processes are merged: lookups at one per second, and joins and leaves at `rate` each.
     const totalRate = 1 + 2 * rate
     let started = 0
@@ -174,23 +150,17 @@ export const chordChurnExperiment: Experiment = {
     await ring.advanceTime(60, () => yieldControl(1))
     const { lengths, timeouts, failed } = ring.outcome(lookups)
     return {
-      name: chordChurnExperiment.name,
-      parameters: values,
       summary: {
         meanPath: lengths.length === 0 ? 0 : arithmeticMean(lengths),
         meanTimeouts: timeouts.length === 0 ? 0 : arithmeticMean(timeouts),
         failedPer10000: (10_000 * failed) / lookups,
         nodes: ring.live.length,
       },
-      series: [
-        { name: CHORD_SERIES.pathLength, points: relativeFrequencies(lengths) },
-        { name: CHORD_SERIES.timeouts, points: relativeFrequencies(timeouts) },
-      ],
-      reference: [],
+      series: chordLookupSeries(lengths, timeouts),
       ...(lengths.length === 0 ? { note: NO_LOOKUP_ANSWERED_NOTE } : {}),
     }
   },
-}
+})
 
 class ChurningRing extends ChordTestRing {
   readonly #lengths: number[] = []

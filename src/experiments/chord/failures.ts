@@ -1,13 +1,14 @@
-import {
-  createYieldControl,
-  type Experiment,
-  getNumberParameter,
-  type ParameterValues,
-  type ReferenceSeries,
-} from '../experiment.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { arithmeticMean, percentileOfSorted, relativeFrequencies, sampleVariance, sortSamples } from '../statistics.ts'
+import { defineExperiment } from '../defineExperiment.ts'
+import type { ParameterValues, ReferenceSeries } from '../experiment.ts'
+import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean, percentileOfSorted, sampleVariance, sortSamples, verticalLineAt } from '../statistics.ts'
 import { buildChordTestRing, NO_LOOKUP_ANSWERED_NOTE, seedForRing } from './ChordTestRing.ts'
+import {
+  CHORD_LOOKUP_METRICS,
+  chordLookupHistogram,
+  chordLookupSeries,
+  SUCCESSOR_LIST_PARAMETER,
+} from './lookupMetrics.ts'
 import { CHORD_SERIES, CHORD_SERIES_LABELS } from './seriesNames.ts'
 
 /** Fewer lookups would say too little about a single ring. */
@@ -49,14 +50,13 @@ const FAILED_SWEEP = {
  * mean timeouts of 60 rings ranged from 0.40 to 0.68. The result therefore also includes the means of the individual
  * rings.
  */
-export const chordFailuresExperiment: Experiment = {
+export const chordFailuresExperiment = defineExperiment({
   name: 'chord/failures',
   title: 'Lookups after failures',
   summary:
     'Some of the nodes crash at once, and no stabilization runs. When a node does not reply, the lookup tries another node.',
   figures: {
-    meanPath: 'Mean number of hops per answered lookup.',
-    meanTimeouts: 'Mean number of timeouts per lookup. A timeout occurs when a lookup contacts a dead node.',
+    ...CHORD_LOOKUP_METRICS,
     p1Path: '1st percentile of hops per lookup.',
     p99Path: '99th percentile of hops per lookup.',
     correct: 'Fraction of lookups that found the live node responsible for the key.',
@@ -67,15 +67,8 @@ export const chordFailuresExperiment: Experiment = {
   },
   parameters: [
     integerParameter('nodes', 'Number of nodes in each ring.', 1000, 100_000, 2),
-    integerParameter('successors', 'Length of each successor list.', 20, 64),
-    {
-      kind: 'number',
-      name: 'failed',
-      meaning: 'Fraction of nodes that crash.',
-      default: 0.5,
-      min: 0,
-      max: 0.95,
-    },
+    SUCCESSOR_LIST_PARAMETER,
+    decimalParameter('failed', 'Fraction of nodes that crash.', 0.5, 0.95),
     integerParameter(
       'lookups',
       'Number of lookups. Each starts at a random live node and looks for a random key.',
@@ -91,20 +84,8 @@ export const chordFailuresExperiment: Experiment = {
     SEED_PARAMETER,
   ],
   charts: [
-    {
-      title: 'Hops per lookup',
-      x: { label: 'Hops', scale: 'linear', from: 0 },
-      y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
-      kind: 'bars',
-      shows: [CHORD_SERIES.pathLength, CHORD_SERIES.publishedPath],
-    },
-    {
-      title: 'Timeouts per lookup',
-      x: { label: 'Timeouts', scale: 'linear', from: 0 },
-      y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
-      kind: 'bars',
-      shows: [CHORD_SERIES.timeouts, CHORD_SERIES.publishedTimeouts],
-    },
+    chordLookupHistogram('Hops', CHORD_SERIES.pathLength, CHORD_SERIES.publishedPath),
+    chordLookupHistogram('Timeouts', CHORD_SERIES.timeouts, CHORD_SERIES.publishedTimeouts),
     {
       title: 'Variation in timeouts between rings',
       x: { label: 'Mean timeouts per lookup in one ring', scale: 'linear' },
@@ -142,13 +123,10 @@ export const chordFailuresExperiment: Experiment = {
       fixed: { nodes: 1024, successors: 10, lookups: 2000 },
     },
   ],
-  async run(values, control) {
-    const nodes = getNumberParameter(values, 'nodes')
-    const lookups = getNumberParameter(values, 'lookups')
-    const seed = getNumberParameter(values, 'seed')
-    const yieldControl = createYieldControl(control)
+  async run(values, yieldControl) {
+    const { nodes, lookups, seed } = values
     const maxRings = Math.min(Math.ceil(lookups / MIN_LOOKUPS_PER_RING), Math.floor(MAX_TOTAL_NODES / nodes))
-    const rings = Math.max(1, Math.min(getNumberParameter(values, 'rings'), maxRings))
+    const rings = Math.max(1, Math.min(values.rings, maxRings))
     const lengths: number[] = []
     const timeoutsByRing: number[][] = []
     let asked = 0
@@ -156,11 +134,11 @@ export const chordFailuresExperiment: Experiment = {
     for (let i = 0; i < rings; i++) {
       const yieldWithProgress = () => yieldControl(asked / lookups)
       const ring = await buildChordTestRing(
-        { nodes: { count: nodes, placement: 'random' }, successors: getNumberParameter(values, 'successors') },
+        { nodes: { count: nodes, placement: 'random' }, successors: values.successors },
         seedForRing(seed, i),
         yieldWithProgress,
       )
-      const dead = Math.min(nodes - 1, Math.round(nodes * getNumberParameter(values, 'failed')))
+      const dead = Math.min(nodes - 1, Math.round(nodes * values.failed))
       await ring.crashRandomNodes(dead, yieldWithProgress)
       const until = Math.round((lookups * (i + 1)) / rings)
       const timeouts: number[] = []
@@ -179,8 +157,6 @@ export const chordFailuresExperiment: Experiment = {
     const timeouts = timeoutsByRing.flat()
     const means = ringMeans(timeoutsByRing)
     return {
-      name: chordFailuresExperiment.name,
-      parameters: values,
       summary: {
         meanPath: arithmeticMean(sorted),
         meanTimeouts: arithmeticMean(timeouts),
@@ -193,15 +169,14 @@ export const chordFailuresExperiment: Experiment = {
         highestRing: means[means.length - 1] as number,
       },
       series: [
-        { name: CHORD_SERIES.pathLength, points: relativeFrequencies(lengths) },
-        { name: CHORD_SERIES.timeouts, points: relativeFrequencies(timeouts) },
+        ...chordLookupSeries(lengths, timeouts),
         { name: CHORD_SERIES.singleRings, points: means.map((one, i) => [one, (i + 1) / means.length]) },
       ],
       reference: publishedMeans(values),
       ...(noneAnswered ? { note: NO_LOOKUP_ANSWERED_NOTE } : {}),
     }
   },
-}
+})
 
 /**
  * Returns the mean of each ring in ascending order. With few lookups per ring, sampling noise adds to the spread. The
@@ -224,10 +199,7 @@ function publishedMeans({ nodes, successors, failed }: ParameterValues): Referen
     name,
     label,
     source: SOURCE,
-    points: [
-      [x, 0],
-      [x, 1],
-    ],
+    points: verticalLineAt(x),
   })
   return [
     verticalLine(CHORD_SERIES.publishedPath, CHORD_SERIES_LABELS.publishedPath, row.path),

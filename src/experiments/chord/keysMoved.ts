@@ -1,7 +1,7 @@
 import { keysMovedByModuloHashing } from '../../protocols/chord/keyAssignment.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import { buildChordTestRing, type ChordTestRing, seedForRing } from './ChordTestRing.ts'
@@ -19,7 +19,7 @@ const SIZES = [4, 8, 16, 32, 64, 128, 256]
  * Measures how many keys move when a node is added. It compares modulo hashing (CS162 slide 8) with consistent hashing
  * (slide 9).
  */
-export const keysMovedExperiment: Experiment = {
+export const keysMovedExperiment = defineExperiment({
   name: 'chord/keys-moved',
   title: 'Keys moved when a node joins',
   summary:
@@ -70,13 +70,8 @@ export const keysMovedExperiment: Experiment = {
       fixed: { keys: 5000 },
     },
   ],
-  async run(values, control) {
-    const [nodes, keys, seed] = ['nodes', 'keys', 'seed'].map((name) => getNumberParameter(values, name)) as [
-      number,
-      number,
-      number,
-    ]
-    const yieldControl = createYieldControl(control)
+  async run(values, yieldControl) {
+    const { nodes, keys, seed } = values
     const modulo: number[] = []
     const consistent: number[] = []
     const rings = Math.min(RINGS, Math.ceil(MAX_TOTAL_NODES / nodes))
@@ -92,8 +87,6 @@ export const keysMovedExperiment: Experiment = {
       await yieldControl((i + 1) / rings)
     }
     return {
-      name: keysMovedExperiment.name,
-      parameters: values,
       summary: { modulo: arithmeticMean(modulo), consistent: arithmeticMean(consistent), theory: 1 / (nodes + 1) },
       series: [
         { name: CHORD_SERIES.modulo, points: modulo.map((share, i) => [i + 1, share]) },
@@ -111,7 +104,7 @@ export const keysMovedExperiment: Experiment = {
       ],
     }
   },
-}
+})
 
 const keysOf = (ring: ChordTestRing, id: DhtId) => Object.keys((ring.kernel.state(id) as ChordState).keys).map(Number)
 

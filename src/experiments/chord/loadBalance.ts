@@ -1,6 +1,6 @@
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import { ITEMS_PER_SLICE } from '../../protocols/dht/distinctIntegers.ts'
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { aboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
@@ -24,7 +24,7 @@ const GAMMA_SOURCE = 'gamma distribution (the total size of a machine’s key ra
 const MAX_IDENTIFIERS = 1_000_000
 
 /** Measures how evenly keys are spread over the nodes (Stoica et al. 2003, section V-B, figures 8 and 9). */
-export const chordLoadBalanceExperiment: Experiment = {
+export const chordLoadBalanceExperiment = defineExperiment({
   name: 'chord/load-balance',
   title: 'Load balance',
   summary: 'Measures how evenly keys are spread over the machines, with one or more virtual nodes per machine.',
@@ -79,23 +79,21 @@ export const chordLoadBalanceExperiment: Experiment = {
     },
   ],
   validate(values) {
-    const [nodes, virtualNodes] = [getNumberParameter(values, 'nodes'), getNumberParameter(values, 'virtualNodes')]
+    const { nodes, virtualNodes } = values
     const maxVirtualNodes = Math.floor(MAX_IDENTIFIERS / nodes)
     if (virtualNodes <= maxVirtualNodes) return []
     const bound = `${maxVirtualNodes} with ${nodes} machines (${MAX_IDENTIFIERS} virtual nodes in total)`
     return [aboveLimitError('virtualNodes', bound, virtualNodes)]
   },
-  async run(values, control) {
-    const nodes = getNumberParameter(values, 'nodes')
-    const virtualNodes = getNumberParameter(values, 'virtualNodes')
-    const yieldControl = createYieldControl(control)
+  async run(values, yieldControl) {
+    const { nodes, virtualNodes } = values
     const ring = await buildChordTestRing(
       {
         nodes: { count: nodes, placement: 'random' },
         virtualNodes,
-        keys: { count: getNumberParameter(values, 'keys') },
+        keys: { count: values.keys },
       },
-      getNumberParameter(values, 'seed'),
+      values.seed,
       (share) => yieldControl(0.9 * share),
     )
     const loads = Array.from({ length: nodes }, () => 0)
@@ -109,8 +107,6 @@ export const chordLoadBalanceExperiment: Experiment = {
     const average = arithmeticMean(loads)
     const sorted = sortSamples(loads).map((load) => load / average)
     return {
-      name: chordLoadBalanceExperiment.name,
-      parameters: values,
       summary: {
         mean: average,
         p1: percentileOfSorted(sorted, 0.01),
@@ -131,7 +127,7 @@ export const chordLoadBalanceExperiment: Experiment = {
           : [],
     }
   },
-}
+})
 
 const SHARES = Array.from({ length: 99 }, (_, i) => (i + 1) / 100)
 

@@ -1,8 +1,9 @@
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { aboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { arithmeticMean, percentileOfSorted, relativeFrequencies, sortSamples } from '../statistics.ts'
+import { arithmeticMean, percentileOfSorted, relativeFrequencies, sortSamples, verticalLineAt } from '../statistics.ts'
 import { buildChordTestRing, seedForRing } from './ChordTestRing.ts'
+import { chordLookupHistogram } from './lookupMetrics.ts'
 import { CHORD_SERIES, CHORD_SERIES_LABELS } from './seriesNames.ts'
 
 /** A new random ring is built after this many lookups, because small rings differ a lot from each other. */
@@ -16,7 +17,7 @@ const SIZES = Array.from({ length: 12 }, (_, i) => 2 ** (i + 3))
  * Measures the path length of lookups with finger tables (Stoica et al. 2003, section V-C). The mean is about ½ log2 N
  * forwardings.
  */
-export const chordPathLengthExperiment: Experiment = {
+export const chordPathLengthExperiment = defineExperiment({
   name: 'chord/path-length',
   title: 'Path length of lookups',
   summary:
@@ -36,18 +37,10 @@ export const chordPathLengthExperiment: Experiment = {
       20_000,
       1_000_000,
     ),
-    { ...integerParameter('bits', 'Number of bits in an identifier.', 32, 32, 3) },
+    integerParameter('bits', 'Number of bits in an identifier.', 32, 32, 3),
     SEED_PARAMETER,
   ],
-  charts: [
-    {
-      title: 'Hops per lookup',
-      x: { label: 'Hops', scale: 'linear', from: 0 },
-      y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
-      kind: 'bars',
-      shows: [CHORD_SERIES.distribution, CHORD_SERIES.halfLogN],
-    },
-  ],
+  charts: [chordLookupHistogram('Hops', CHORD_SERIES.distribution, CHORD_SERIES.halfLogN)],
   sweeps: [
     {
       title: 'Mean path length vs. number of nodes',
@@ -68,15 +61,12 @@ export const chordPathLengthExperiment: Experiment = {
     },
   ],
   validate(values) {
-    const [nodes, bits] = [getNumberParameter(values, 'nodes'), getNumberParameter(values, 'bits')]
+    const { nodes, bits } = values
     if (nodes <= 2 ** bits) return []
     return [aboveLimitError('nodes', `${2 ** bits}, the number of ${bits}-bit identifiers`, nodes)]
   },
-  async run(values, control) {
-    const [nodes, lookups, bits, seed] = ['nodes', 'lookups', 'bits', 'seed'].map((name) =>
-      getNumberParameter(values, name),
-    ) as [number, number, number, number]
-    const yieldControl = createYieldControl(control)
+  async run(values, yieldControl) {
+    const { nodes, lookups, bits, seed } = values
     const rings = Math.max(1, Math.min(Math.ceil(lookups / LOOKUPS_PER_RING), Math.floor(MAX_TOTAL_NODES / nodes)))
     const lengths: number[] = []
     for (let i = 0; i < rings; i++) {
@@ -95,8 +85,6 @@ export const chordPathLengthExperiment: Experiment = {
     const sorted = sortSamples(lengths)
     const theory = Math.log2(nodes) / 2
     return {
-      name: chordPathLengthExperiment.name,
-      parameters: values,
       summary: {
         mean: arithmeticMean(lengths),
         theory,
@@ -110,12 +98,9 @@ export const chordPathLengthExperiment: Experiment = {
           name: CHORD_SERIES.halfLogN,
           label: CHORD_SERIES_LABELS.halfLogN,
           source: 'Stoica et al. 2003, section V-C',
-          points: [
-            [theory, 0],
-            [theory, 1],
-          ],
+          points: verticalLineAt(theory),
         },
       ],
     }
   },
-}
+})

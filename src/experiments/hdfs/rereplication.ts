@@ -1,7 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { cumulativeDistribution } from '../statistics.ts'
+import { defineExperiment } from '../defineExperiment.ts'
+import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { cumulativeDistribution, verticalLineAt } from '../statistics.ts'
 
 /** The replication factor. One replica of each block was lost. */
 const REPLICAS = 3
@@ -15,29 +15,15 @@ const ALL_COPIED = { name: 'all copied, the paper', label: 'Finish time in the G
  * model instead of the protocol: every transfer runs at the full rate, a node sends and receives one block at a time,
  * and the cluster limits the number of concurrent transfers.
  */
-export const rereplicationExperiment: Experiment = {
+export const rereplicationExperiment = defineExperiment({
   name: 'hdfs/rereplication',
   title: 'Re-replication',
   summary: 'How long it takes to restore every block of a crashed datanode to full replication.',
   parameters: [
     integerParameter('nodes', 'Number of surviving datanodes.', 226, 10_000, REPLICAS),
     integerParameter('blocks', 'Number of blocks on the crashed datanode.', 15_000, 100_000),
-    {
-      kind: 'number',
-      name: 'block_mb',
-      meaning: 'Mean block size in MB. Sizes vary from 50% to 150% of the mean.',
-      default: 40,
-      min: 0.1,
-      max: 10_000,
-    },
-    {
-      kind: 'number',
-      name: 'clone_mb_s',
-      meaning: 'Speed of one block transfer, in MB/s.',
-      default: 6.25,
-      min: 0.01,
-      max: 10_000,
-    },
+    decimalParameter('block_mb', 'Mean block size in MB. Sizes vary from 50% to 150% of the mean.', 40, 10_000, 0.1),
+    decimalParameter('clone_mb_s', 'Speed of one block transfer, in MB/s.', 6.25, 10_000, 0.01),
     integerParameter('concurrent', 'Maximum number of concurrent transfers in the cluster.', 91, 1000),
     SEED_PARAMETER,
   ],
@@ -71,12 +57,9 @@ export const rereplicationExperiment: Experiment = {
       reference: [{ name: 'the paper', label: 'GFS paper', source: SOURCE, points: [[91, PUBLISHED_s]] }],
     },
   ],
-  async run(values, control) {
-    const yieldControl = createYieldControl(control)
-    const [nodes, blocks, block_mb, rate, concurrent] = (
-      ['nodes', 'blocks', 'block_mb', 'clone_mb_s', 'concurrent'] as const
-    ).map((name) => getNumberParameter(values, name)) as [number, number, number, number, number]
-    const random = new RandomStream(getNumberParameter(values, 'seed'), 'workload')
+  async run(values, yieldControl) {
+    const { nodes, blocks, block_mb, clone_mb_s: rate, concurrent } = values
+    const random = new RandomStream(values.seed, 'workload')
     // The times at which each node can next send, each node can next receive, and each of the cluster's transfer slots
     // is free.
     const [sendFreeAt, receiveFreeAt, slotFreeAt] = [nodes, nodes, concurrent].map(
@@ -102,23 +85,18 @@ export const rereplicationExperiment: Experiment = {
     const stride = Math.ceil(share.length / 500)
     const points = share.filter((_, i) => i % stride === 0 || i >= share.length - 2)
     return {
-      name: rereplicationExperiment.name,
-      parameters: values,
       summary: { seconds },
       series: [{ ...COPIED, points }],
       reference: [
         {
           ...ALL_COPIED,
           source: SOURCE,
-          points: [
-            [PUBLISHED_s, 0],
-            [PUBLISHED_s, 1],
-          ],
+          points: verticalLineAt(PUBLISHED_s),
         },
       ],
     }
   },
-}
+})
 
 /** Returns the candidate that becomes free first. */
 function earliest(candidates: Iterable<number>, freeAt: Float64Array): number {

@@ -3,7 +3,8 @@ import { readSplitRecords } from '../../protocols/mapreduce/data/recordReader.ts
 import type { JobPipeline } from '../../protocols/mapreduce/data/taskExecution.ts'
 import { executeMapTask } from '../../protocols/mapreduce/data/taskExecution.ts'
 import type { ByteString } from '../../protocols/mapreduce/state.ts'
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
+import type { YieldControl } from '../experiment.ts'
 import { integerParameter } from '../parameters.ts'
 
 const WITH = { name: 'with combiner', label: 'With a combiner' }
@@ -15,7 +16,7 @@ const POINTS = 12
  * Measures how many bytes a combiner saves by summing each map task's counts before the shuffle (OSDI 2004, section
  * 4.3; R2). It uses the lab's own map and combine functions, and counts bytes like Hadoop's REDUCE_SHUFFLE_BYTES.
  */
-export const combinerExperiment: Experiment = {
+export const combinerExperiment = defineExperiment({
   name: 'mapreduce/combiner',
   title: 'How much a combiner saves',
   summary: 'The number of bytes shuffled in a word count, with and without a combiner.',
@@ -57,10 +58,9 @@ export const combinerExperiment: Experiment = {
       reference: [],
     },
   ],
-  async run(values, control) {
-    const text = encodeUtf8((await control.read?.(values.file as string)) ?? '')
-    const [splits, reducers] = [getNumberParameter(values, 'splits'), getNumberParameter(values, 'reducers')]
-    const yieldControl = createYieldControl(control)
+  async run(values, yieldControl, control) {
+    const text = encodeUtf8((await control.read?.(values.file)) ?? '')
+    const { splits, reducers } = values
     const curves = [true, false].map((combines) => ({
       ...(combines ? WITH : WITHOUT),
       points: [[0, 0]] as [number, number][],
@@ -74,21 +74,18 @@ export const combinerExperiment: Experiment = {
     }
     const [bytesWith, bytesWithout] = curves.map(({ points }) => points.at(-1)?.[1] ?? 0) as [number, number]
     return {
-      name: combinerExperiment.name,
-      parameters: values,
       summary: { bytesWith, bytesWithout },
       series: curves,
-      reference: [],
     }
   },
-}
+})
 
 /** Returns the bytes that all reducers fetch when the text is divided into equal splits. */
 async function fetchedBytes(
   text: ByteString,
   splits: number,
   shape: JobPipeline,
-  yieldControl: (share: number) => Promise<void>,
+  yieldControl: YieldControl,
   share: number,
 ): Promise<number> {
   const start = (split: number) => Math.floor((text.length * split) / splits)

@@ -1,14 +1,9 @@
-import * as v from 'valibot'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { ScenarioRun } from '../../engine/run/run.ts'
-import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
-import { mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
-import { mapReduceFormat } from '../../protocols/mapreduce/format.ts'
-import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { DataLocality } from '../../protocols/mapreduce/state.ts'
-import { formatFailureCode } from '../../protocols/mapreduce/text/failureCodes.ts'
-import { createYieldControl, type Experiment, getNumberParameter, type ParameterValues } from '../experiment.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
+import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { mapReduceExperimentScenario, runMapReduceJob } from './runJob.ts'
 
 const LOCALITY_LEVELS: readonly {
   readonly figure: string
@@ -33,34 +28,34 @@ const LOCALITY_LEVELS: readonly {
 /** The chart shows only these levels. All other map tasks ran on a node that stores their block. */
 const NON_LOCAL_LEVELS = LOCALITY_LEVELS.slice(1)
 const Y = { label: 'Fraction of map tasks', scale: 'linear', from: 0, to: 1 } as const
-const STEPS_PER_YIELD = 2000
 /** Every split and every block consists of exactly this line. */
 const LINE = 'a b\n'
+
+const PARAMETERS = [
+  integerParameter('workers', 'Number of workers. Each is also a datanode.', 40, 200),
+  integerParameter('racks', 'Number of racks. The workers are spread evenly over them.', 4, 50),
+  integerParameter('replicas', 'Number of replicas of each block.', 3, 10),
+  integerParameter('maps', 'Number of map tasks. Each reads a different block.', 1000, 2000),
+  integerParameter('slots', 'Number of map tasks that a worker can run at once.', 2, 16),
+  decimalParameter(
+    'spread',
+    'Variation in worker speed: with 0.5, speeds range from 0.5 to 1.5 times normal.',
+    0.5,
+    0.9,
+  ),
+  SEED_PARAMETER,
+] as const
+type Values = ParameterValuesOf<typeof PARAMETERS>
 
 /**
  * Measures how often the master schedules map tasks near their input (R4, "moves processes to data"; OSDI 2004, section
  * 3.4). Workers differ in speed, so a worker that finishes early takes the remaining tasks, wherever their input is.
  */
-export const dataLocalityExperiment: Experiment = {
+export const dataLocalityExperiment = defineExperiment({
   name: 'mapreduce/locality',
   title: 'Data locality',
   summary: 'How many map tasks read their block from the same node, from the same rack, or from another rack.',
-  parameters: [
-    integerParameter('workers', 'Number of workers. Each is also a datanode.', 40, 200),
-    integerParameter('racks', 'Number of racks. The workers are spread evenly over them.', 4, 50),
-    integerParameter('replicas', 'Number of replicas of each block.', 3, 10),
-    integerParameter('maps', 'Number of map tasks. Each reads a different block.', 1000, 2000),
-    integerParameter('slots', 'Number of map tasks that a worker can run at once.', 2, 16),
-    {
-      kind: 'number',
-      name: 'spread',
-      meaning: 'Variation in worker speed: with 0.5, speeds range from 0.5 to 1.5 times normal.',
-      default: 0.5,
-      min: 0,
-      max: 0.9,
-    },
-    SEED_PARAMETER,
-  ],
+  parameters: PARAMETERS,
   figures: {
     dataLocal: 'Fraction of map tasks that ran on a node with a replica of their block.',
     rackLocal: 'Fraction of map tasks that read their block from another node in the same rack.',
@@ -95,15 +90,9 @@ export const dataLocalityExperiment: Experiment = {
       reference: [],
     },
   ],
-  async run(values, control) {
-    const run = new ScenarioRun(mapReduceProtocol, scenarioOf(values))
-    const yieldControl = createYieldControl(control)
-    const maps = getNumberParameter(values, 'maps')
-    while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD)) {
-      await yieldControl((mapReduceClusterOf(run.kernel).master.job?.mapsDone ?? 0) / maps)
-    }
-    const { job } = mapReduceClusterOf(run.kernel).master
-    if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
+  async run(values, yieldControl) {
+    const { maps } = values
+    const { job } = await runMapReduceJob(scenarioOf(values), ({ mapsDone }) => yieldControl(mapsDone / maps))
     // Operations are numbered in the order in which the attempts start.
     const first = job.maps.flatMap(({ attempts }) => attempts.slice(0, 1))
     const started = first.sort((a, b) => a.operation - b.operation).map((attempt) => attempt.locality)
@@ -113,21 +102,16 @@ export const dataLocalityExperiment: Experiment = {
       return { name, label, points: [[0, 0] as const, ...points] }
     })
     return {
-      name: dataLocalityExperiment.name,
-      parameters: values,
       summary: Object.fromEntries(
         LOCALITY_LEVELS.map((level) => [level.figure, started.filter((item) => item === level.locality).length / maps]),
       ),
       series,
-      reference: [],
     }
   },
-}
+})
 
-function scenarioOf(values: ParameterValues): Scenario {
-  const [workers, racks, replicas, maps, slots, spread, seed] = (
-    ['workers', 'racks', 'replicas', 'maps', 'slots', 'spread', 'seed'] as const
-  ).map((name) => getNumberParameter(values, name)) as [number, number, number, number, number, number, number]
+function scenarioOf(values: Values): Scenario {
+  const { workers, racks, replicas, maps, slots, spread, seed } = values
   const random = new RandomStream(seed, 'workload')
   const config = {
     input: { text: LINE.repeat(maps) },
@@ -141,14 +125,5 @@ function scenarioOf(values: ParameterValues): Scenario {
     })),
     costs: { task_start_s: 20 },
   }
-  const document = {
-    schema: SCENARIO_SCHEMA_VERSION,
-    lab: 'mapreduce',
-    title: 'Locality',
-    seed,
-    network: { latency_ms: 0.1 },
-    config,
-    actions: [{ do: 'submit' }],
-  }
-  return v.parse(mapReduceFormat.schema, document) as Scenario
+  return mapReduceExperimentScenario('Locality', seed, config, [{ do: 'submit' }])
 }

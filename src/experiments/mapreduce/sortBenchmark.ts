@@ -1,27 +1,16 @@
-import * as v from 'valibot'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { ScenarioRun } from '../../engine/run/run.ts'
-import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
-import { mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
-import { mapReduceFormat } from '../../protocols/mapreduce/format.ts'
-import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
-import { formatFailureCode } from '../../protocols/mapreduce/text/failureCodes.ts'
-import {
-  createYieldControl,
-  type Experiment,
-  type ExperimentControl,
-  type ExperimentParameter,
-  getNumberParameter,
-  type ParameterValues,
-} from '../experiment.ts'
+import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
+import type { Experiment, ParameterValues, YieldControl } from '../experiment.ts'
 import { aboveLimitError, unmetRequirementError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { cumulativeDistribution } from '../statistics.ts'
+import { cumulativeDistribution, verticalLineAt } from '../statistics.ts'
+import { mapReduceExperimentScenario, runMapReduceJob } from './runJob.ts'
 
 export const SORT_BENCHMARK_SOURCE = 'Dean and Ghemawat 2004, sections 5.3 to 5.5'
 /** The defaults are one fortieth of the paper's 1,746 workers, 15,000 map tasks and 4,000 reduce tasks. */
-const PARAMETERS: readonly ExperimentParameter[] = [
+const PARAMETERS = [
   integerParameter('maps', 'Number of map tasks. Each takes 22 s.', 375, 1000),
   integerParameter('reducers', 'Number of reducers. Each takes 230 s after the map phase.', 100, 100),
   integerParameter('workers', 'Number of workers. Each runs one map task and one reducer at a time.', 44, 200, 2),
@@ -41,7 +30,9 @@ const PARAMETERS: readonly ExperimentParameter[] = [
     default: true,
   },
   SEED_PARAMETER,
-]
+] as const
+type Values = ParameterValuesOf<typeof PARAMETERS>
+
 const DONE = { name: 'reduces done', label: 'Reducers finished' }
 /** The number of killed workers that corresponds to the paper's 200 at this scale. */
 export const SCALED_KILLED_WORKERS = 5
@@ -77,10 +68,10 @@ export function createSortExperiment(
   own: Pick<Experiment, 'name' | 'title' | 'summary' | 'sweeps'>,
   defaults: ParameterValues = {},
 ): Experiment {
-  return {
+  return defineExperiment({
     ...own,
     parameters: PARAMETERS.map(
-      (parameter) => ({ ...parameter, default: defaults[parameter.name] ?? parameter.default }) as ExperimentParameter,
+      (parameter) => ({ ...parameter, default: defaults[parameter.name] ?? parameter.default }) as typeof parameter,
     ),
     figures: {
       makespan_s: 'Job time: seconds from submission until the last reducer finishes.',
@@ -104,12 +95,12 @@ export function createSortExperiment(
       },
     ],
     validate(values) {
-      if (getNumberParameter(values, 'maps') < MIN_MAPS) {
+      if (values.maps < MIN_MAPS) {
         const expected = `at least ${MIN_MAPS}, because fewer map tasks produce too little data to keep a reducer busy for ${REDUCE_s} s`
         return [unmetRequirementError('maps', expected, values.maps)]
       }
-      const maxKilled = getNumberParameter(values, 'workers') - getNumberParameter(values, 'slow') - 1
-      return getNumberParameter(values, 'killed') > Math.max(0, maxKilled)
+      const maxKilled = values.workers - values.slow - 1
+      return values.killed > Math.max(0, maxKilled)
         ? [
             aboveLimitError(
               'killed',
@@ -119,25 +110,20 @@ export function createSortExperiment(
           ]
         : []
     },
-    async run(values, control) {
-      const { summary, reduces_s } = await runSortJob(values, control)
+    async run(values, yieldControl) {
+      const { summary, reduces_s } = await runSortJob(values, yieldControl)
       return {
-        name: own.name,
-        parameters: values,
         summary,
         series: [{ ...DONE, points: cumulativeDistribution(reduces_s, LATEST_s) }],
         reference: PAPER_RESULTS.map(({ name, label, value }) => ({
           name,
           label,
           source: SORT_BENCHMARK_SOURCE,
-          points: [
-            [value, 0],
-            [value, 1],
-          ],
+          points: verticalLineAt(value),
         })),
       }
     },
-  }
+  })
 }
 
 const [MAP_s, REDUCE_s, SLOWNESS] = [22, 230, 4.7] as const
@@ -145,7 +131,6 @@ const [MAP_s, REDUCE_s, SLOWNESS] = [22, 230, 4.7] as const
 export const SORT_TOTAL_WORK_s = 375 * MAP_s + 100 * REDUCE_s
 /** Workers that are not stragglers are faster or slower by up to this fraction. */
 const SPEED_VARIATION = 0.05
-const STEPS_PER_YIELD = 2000
 
 interface SortOutcome {
   readonly summary: Readonly<Record<string, number>>
@@ -154,17 +139,12 @@ interface SortOutcome {
 }
 
 /** Runs the job in the simulation engine, with the real scheduler, heartbeats and backup tasks. */
-async function runSortJob(values: ParameterValues, control: ExperimentControl): Promise<SortOutcome> {
-  const run = new ScenarioRun(mapReduceProtocol, sortScenario(values))
-  const yieldControl = createYieldControl(control)
-  const tasks = getNumberParameter(values, 'maps') + getNumberParameter(values, 'reducers')
-  while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD)) {
-    const { job } = mapReduceClusterOf(run.kernel).master
-    await yieldControl(job === null ? 0 : Math.min(1, (job.mapsDone + job.reducesDone) / tasks))
-  }
-  const { job } = mapReduceClusterOf(run.kernel).master
-  if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
-  const timesOf = (operation: number) => run.kernel.operations[operation - 1]
+async function runSortJob(values: Values, yieldControl: YieldControl): Promise<SortOutcome> {
+  const tasks = values.maps + values.reducers
+  const { job, operations } = await runMapReduceJob(sortScenario(values), ({ mapsDone, reducesDone }) =>
+    yieldControl(Math.min(1, (mapsDone + reducesDone) / tasks)),
+  )
+  const timesOf = (operation: number) => operations[operation - 1]
   const start_us = timesOf(job.operation)?.invoked_us ?? 0
   const endOf = (operation: number) => ((timesOf(operation)?.returned_us ?? 0) - start_us) / 1e6
   const attempts = [...job.maps, ...job.reduces].flatMap((task) => task.attempts)
@@ -178,10 +158,8 @@ async function runSortJob(values: ParameterValues, control: ExperimentControl): 
   }
 }
 
-function sortScenario(values: ParameterValues): Scenario {
-  const [maps, reducers, workers, slow, killed, killedAt_s, seed] = (
-    ['maps', 'reducers', 'workers', 'slow', 'killed', 'killedAt_s', 'seed'] as const
-  ).map((name) => getNumberParameter(values, name)) as [number, number, number, number, number, number, number]
+function sortScenario(values: Values): Scenario {
+  const { maps, reducers, workers, slow, killed, killedAt_s, seed } = values
   const random = new RandomStream(seed, 'workload')
   const names = Array.from({ length: workers }, (_, i) => `w${i + 1}`)
   const line = `${oneKeyPerReducer(reducers).join(' ')}\n`
@@ -216,9 +194,7 @@ function sortScenario(values: ParameterValues): Scenario {
     ...victims.map((node) => ({ do: 'crash', node, at_ms: 1000 * killedAt_s })),
     ...victims.map((node) => ({ do: 'recover', node, at_ms: 1000 * killedAt_s + 1000 })),
   ]
-  const network = { latency_ms: 0.1 }
-  const document = { schema: SCENARIO_SCHEMA_VERSION, lab: 'mapreduce', title: 'Sort', seed, network, config, actions }
-  return v.parse(mapReduceFormat.schema, document) as Scenario
+  return mapReduceExperimentScenario('Sort', seed, config, actions)
 }
 
 const KEY_LETTERS = 5

@@ -3,7 +3,7 @@ import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { runAllocationRound } from '../../protocols/mesos/allocator/round.ts'
 import { AllocationSorter, type SorterEntry } from '../../protocols/mesos/allocator/sorter.ts'
 import { type AgentResources, NO_RESOURCES, sumResources } from '../../protocols/mesos/resources.ts'
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 
 /** The numbers of frameworks on the comparisons curve. */
@@ -23,7 +23,7 @@ const SORTED = { name: 'frameworks kept in order', label: 'sorted list of framew
 const SCANNED = { name: 'every framework looked at', label: 'scan of all frameworks' }
 
 /** Measures the master's cost for one allocation round as the cluster grows (NSDI 2011, section 6.4: scalability). */
-export const allocatorScaleExperiment: Experiment = {
+export const allocatorScaleExperiment = defineExperiment({
   name: 'mesos/allocator-scale',
   title: 'Scalability of the allocator',
   summary:
@@ -57,10 +57,8 @@ export const allocatorScaleExperiment: Experiment = {
       shows: [SORTED.name, SCANNED.name],
     },
   ],
-  async run(values, control) {
-    const yieldControl = createYieldControl(control)
-    const [agents, frameworks] = [getNumberParameter(values, 'agents'), getNumberParameter(values, 'frameworks')]
-    const seed = getNumberParameter(values, 'seed')
+  async run(values, yieldControl) {
+    const { agents, frameworks, seed } = values
     const points = AGENT_COUNTS.length + FRAMEWORK_COUNTS.length + 1
     const sorted: [number, number][] = []
     for (const [i, size] of FRAMEWORK_COUNTS.entries()) {
@@ -76,8 +74,6 @@ export const allocatorScaleExperiment: Experiment = {
     }
     const { comparisons, shares } = allocateAllAgents(createEqualAgents(agents), frameworks)
     return {
-      name: allocatorScaleExperiment.name,
-      parameters: values,
       summary: {
         round_ms: timeAllocation(createRandomAgents(agents, seed), frameworks),
         comparisons: comparisons / agents,
@@ -90,10 +86,9 @@ export const allocatorScaleExperiment: Experiment = {
         { ...SORTED, points: sorted },
         { ...SCANNED, points: sorted.map(([size]) => [size, size - 1] as const) },
       ],
-      reference: [],
     }
   },
-}
+})
 
 export const createEqualAgents = (count: number): AgentResources[] =>
   Array.from({ length: count }, (_, i) => ({ agent: `S${i + 1}`, cpus: 8, mem_gb: 16 }))

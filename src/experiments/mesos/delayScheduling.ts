@@ -1,9 +1,9 @@
 import { group } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
-import { createYieldControl, type Experiment, getNumberParameter, type ParameterValues } from '../experiment.ts'
+import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
 import { aboveLimitError } from '../parameterErrors.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
 import { mesosExperimentScenario, runAndCollectAttempts, type TimedTaskAttempt } from './runCluster.ts'
@@ -17,60 +17,46 @@ const REFUSAL_s = 0.5
 const SOURCE = 'Hindman et al. 2011, section 6.3'
 const WAITS_s = [0, 0.25, 0.5, 1, 2, 5]
 
+const PARAMETERS = [
+  choiceParameter(
+    'scheduler',
+    'static: each framework has its own partition of the agents. mesos: all frameworks share all agents through offers.',
+    'mesos',
+    ['static', 'mesos'],
+  ),
+  decimalParameter(
+    'wait_s',
+    'Seconds that a job waits for an agent that stores its input. With 0, the job accepts any offer.',
+    5,
+    600,
+  ),
+  integerParameter('nodes', 'Number of agents. Each agent runs four tasks at a time.', 93, 500, REPLICAS),
+  integerParameter('frameworks', 'Number of frameworks that share the agents.', 16, 20),
+  integerParameter('jobs', 'Total number of jobs.', 200, 1000),
+  integerParameter('tasks', 'Number of tasks per job. Each task reads one block, which has three replicas.', 10, 1000),
+  decimalParameter('task_s', 'Average task duration in seconds.', 10, 1000, 1),
+  decimalParameter(
+    'load',
+    'How much work arrives, as a fraction of the work that the cluster can handle.',
+    0.85,
+    2,
+    0.05,
+  ),
+  SEED_PARAMETER,
+] as const
+type Values = ParameterValuesOf<typeof PARAMETERS>
+
 /**
  * Jobs of several Hadoop frameworks read files that are spread over all agents. Each job waits a limited time for an
  * agent that stores its input (Zaharia et al., EuroSys 2010). The cluster, the frameworks and the waiting times follow
  * the Mesos paper.
  */
-export const delaySchedulingExperiment: Experiment = {
+export const delaySchedulingExperiment = defineExperiment({
   name: 'mesos/delay-scheduling',
   title: 'Delay scheduling',
   summary:
     'Measures how data locality improves when jobs wait longer. Data locality is the fraction of tasks that run on an agent that stores their input.',
-  parameters: [
-    {
-      kind: 'choice',
-      name: 'scheduler',
-      meaning:
-        'static: each framework has its own partition of the agents. mesos: all frameworks share all agents through offers.',
-      default: 'mesos',
-      options: ['static', 'mesos'],
-    },
-    {
-      kind: 'number',
-      name: 'wait_s',
-      meaning: 'Seconds that a job waits for an agent that stores its input. With 0, the job accepts any offer.',
-      default: 5,
-      min: 0,
-      max: 600,
-    },
-    integerParameter('nodes', 'Number of agents. Each agent runs four tasks at a time.', 93, 500, REPLICAS),
-    integerParameter('frameworks', 'Number of frameworks that share the agents.', 16, 20),
-    integerParameter('jobs', 'Total number of jobs.', 200, 1000),
-    integerParameter(
-      'tasks',
-      'Number of tasks per job. Each task reads one block, which has three replicas.',
-      10,
-      1000,
-    ),
-    {
-      kind: 'number',
-      name: 'task_s',
-      meaning: 'Average task duration in seconds.',
-      default: 10,
-      min: 1,
-      max: 1000,
-    },
-    {
-      kind: 'number',
-      name: 'load',
-      meaning: 'How much work arrives, as a fraction of the work that the cluster can handle.',
-      default: 0.85,
-      min: 0.05,
-      max: 2,
-    },
-    SEED_PARAMETER,
-  ],
+  parameters: PARAMETERS,
   figures: {
     local: 'Fraction of tasks that ran on an agent that stores their input.',
     meanJob_s:
@@ -102,66 +88,58 @@ export const delaySchedulingExperiment: Experiment = {
     },
   ],
   validate(values) {
-    const maxTasks = Math.floor(SCENARIO_LIMITS.actions / getNumberParameter(values, 'jobs'))
-    return getNumberParameter(values, 'tasks') > maxTasks
+    const maxTasks = Math.floor(SCENARIO_LIMITS.actions / values.jobs)
+    return values.tasks > maxTasks
       ? [aboveLimitError('tasks', `${maxTasks} tasks per job with this number of jobs`, values.tasks)]
       : []
   },
-  async run(values, control) {
+  async run(values, yieldControl) {
     const tasks = workload(values)
-    const scenario = mesosExperimentScenario(clusterOf(values), tasks, getNumberParameter(values, 'seed'))
+    const scenario = mesosExperimentScenario(clusterOf(values), tasks, values.seed)
     const attemptByTask = new Map<string, TimedTaskAttempt>()
-    for (const attempt of await runAndCollectAttempts(scenario, tasks.length, createYieldControl(control)))
+    for (const attempt of await runAndCollectAttempts(scenario, tasks.length, yieldControl))
       attemptByTask.set(attempt.task, attempt)
     const runOf = ({ task }: (typeof tasks)[number]) => attemptByTask.get(task.name) as TimedTaskAttempt
     const jobs_s = [...group(tasks, ({ task }) => task.job).values()].map(
       (all) => Math.max(...all.map((item) => runOf(item).ended_s)) - (all[0]?.at_ms ?? 0) / 1000,
     )
     return {
-      name: delaySchedulingExperiment.name,
-      parameters: values,
       summary: {
         local: arithmeticMean(tasks.map((task) => (task.task.prefers.includes(runOf(task).agent) ? 1 : 0))),
         meanJob_s: arithmeticMean(jobs_s),
       },
       series: [jobCompletionSeries(jobs_s)],
-      reference: [],
     }
   },
-}
+})
 
-const frameworkNames = (values: ParameterValues) =>
-  Array.from({ length: getNumberParameter(values, 'frameworks') }, (_, i) => `Hadoop ${i + 1}`)
+const frameworkNames = (values: Values) => Array.from({ length: values.frameworks }, (_, i) => `Hadoop ${i + 1}`)
 
-function clusterOf(values: ParameterValues) {
-  const wait_s = getNumberParameter(values, 'wait_s')
+function clusterOf(values: Values) {
+  const { wait_s } = values
   const policy = wait_s === 0 ? ('greedy' as const) : ('delay' as const)
   return {
-    agents: { count: getNumberParameter(values, 'nodes'), cpus: SLOTS, mem_gb: 15 },
+    agents: { count: values.nodes, cpus: SLOTS, mem_gb: 15 },
     // Refused resources skip the next allocation round. They must be offered again within the waiting times under test,
     // because an agent that lacks one job's input may have the next job's.
     allocation_interval_s: REFUSAL_s,
     frameworks: frameworkNames(values).map((name) => ({ name, policy, wait_s, refuse_s: REFUSAL_s })),
-    scheduler: values.scheduler as 'static' | 'mesos',
+    scheduler: values.scheduler,
   }
 }
 
 /** Generates the tasks of jobs that arrive at regular intervals. Each job goes to a random framework. */
-function workload(values: ParameterValues) {
-  const random = new RandomStream(getNumberParameter(values, 'seed'), 'workload')
-  const [nodes, tasks, task_s] = ['nodes', 'tasks', 'task_s'].map((name) => getNumberParameter(values, name)) as [
-    number,
-    number,
-    number,
-  ]
-  const between_s = (tasks * task_s) / (getNumberParameter(values, 'load') * nodes * SLOTS)
+function workload(values: Values) {
+  const random = new RandomStream(values.seed, 'workload')
+  const { nodes, tasks, task_s } = values
+  const between_s = (tasks * task_s) / (values.load * nodes * SLOTS)
   const names = frameworkNames(values)
   const holders = () => {
     const agents = new Set<string>()
     while (agents.size < REPLICAS) agents.add(`S${random.below(nodes) + 1}`)
     return [...agents]
   }
-  return Array.from({ length: getNumberParameter(values, 'jobs') }, (_, j) => {
+  return Array.from({ length: values.jobs }, (_, j) => {
     const framework = names[random.below(names.length)] as string
     return Array.from({ length: tasks }, (_, t) => ({
       do: 'submit' as const,

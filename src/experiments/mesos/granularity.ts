@@ -1,8 +1,8 @@
 import { group } from 'd3-array'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { unmetRequirementError } from '../parameterErrors.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import {
   cpuSecondsLostInCrashes,
@@ -21,28 +21,26 @@ const TASK_DURATIONS_s = [10, 20, 50, 100, 200]
  * Compares coarse-grained with fine-grained sharing. The same jobs are divided into a few long tasks or many short
  * tasks (CS162 slide 52).
  */
-export const taskGranularityExperiment: Experiment = {
+export const taskGranularityExperiment = defineExperiment({
   name: 'mesos/grain',
   title: 'Coarse-grained vs. fine-grained sharing',
   summary:
     'Splits large jobs into either a few long tasks or many short tasks. Measures how long the small jobs of a second framework must wait, and how much work is lost when agents crash.',
   parameters: [
-    {
-      kind: 'number',
-      name: 'task_s',
-      meaning: 'Task granularity: the duration of each task of a large job, in seconds.',
-      default: 10,
-      min: 1,
-      max: 10_000,
-    },
-    {
-      kind: 'number',
-      name: 'job_s',
-      meaning: 'Size of a large job: the number of seconds for which it keeps all agents busy.',
-      default: 200,
-      min: 10,
-      max: 10_000,
-    },
+    decimalParameter(
+      'task_s',
+      'Task granularity: the duration of each task of a large job, in seconds.',
+      10,
+      10_000,
+      1,
+    ),
+    decimalParameter(
+      'job_s',
+      'Size of a large job: the number of seconds for which it keeps all agents busy.',
+      200,
+      10_000,
+      10,
+    ),
     integerParameter('jobs', 'Number of large jobs. A small job arrives every 15 s.', 5, 50),
     integerParameter('agents', 'Number of agents. Each agent runs four tasks at a time.', 20, 500),
     integerParameter(
@@ -85,22 +83,22 @@ export const taskGranularityExperiment: Experiment = {
     },
   ],
   validate(values) {
-    const work_s = getNumberParameter(values, 'agents') * TASK_SLOTS_PER_AGENT * getNumberParameter(values, 'job_s')
+    const work_s = values.agents * TASK_SLOTS_PER_AGENT * values.job_s
     const minTask_s = Math.ceil(work_s / MESOS_LIMITS.tasks)
-    return getNumberParameter(values, 'task_s') < minTask_s
+    return values.task_s < minTask_s
       ? [unmetRequirementError('task_s', `at least ${minTask_s} for jobs of this size`, values.task_s)]
       : []
   },
-  async run(values, control) {
+  async run(values, yieldControl) {
     const load = createGranularityWorkload(values)
     const { large, small, crashes } = load
     const cluster = {
-      agents: { count: getNumberParameter(values, 'agents'), cpus: TASK_SLOTS_PER_AGENT, mem_gb: TASK_SLOTS_PER_AGENT },
+      agents: { count: values.agents, cpus: TASK_SLOTS_PER_AGENT, mem_gb: TASK_SLOTS_PER_AGENT },
       frameworks: [{ name: LARGE_JOB_FRAMEWORK }, { name: SMALL_JOB_FRAMEWORK }],
     }
-    const scenario = mesosExperimentScenario(cluster, granularityActions(load), getNumberParameter(values, 'seed'))
+    const scenario = mesosExperimentScenario(cluster, granularityActions(load), values.seed)
     const tasks = [...large, ...small].reduce((sum, job) => sum + job.tasks, 0)
-    const attempts = await runAndCollectAttempts(scenario, tasks, createYieldControl(control))
+    const attempts = await runAndCollectAttempts(scenario, tasks, yieldControl)
     const byJob = group(attempts, ({ task }) => task.slice(0, task.indexOf('.')))
     const timesOf = (jobs: readonly GranularityJob[], at: (all: readonly TimedTaskAttempt[]) => number) =>
       jobs.map(({ name, at_s }) => at(byJob.get(name) ?? []) - at_s)
@@ -108,8 +106,6 @@ export const taskGranularityExperiment: Experiment = {
     const lastEnd = (all: readonly TimedTaskAttempt[]) => Math.max(...all.map(({ ended_s }) => ended_s))
     const small_s = timesOf(small, lastEnd)
     return {
-      name: taskGranularityExperiment.name,
-      parameters: values,
       summary: {
         meanWait_s: arithmeticMean(timesOf(small, firstStart)),
         meanSmall_s: arithmeticMean(small_s),
@@ -117,7 +113,6 @@ export const taskGranularityExperiment: Experiment = {
         lost_s: cpuSecondsLostInCrashes(attempts, crashes),
       },
       series: [jobCompletionSeries(small_s)],
-      reference: [],
     }
   },
-}
+})

@@ -1,5 +1,4 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { getNumberParameter, type ParameterValues } from '../experiment.ts'
 import type { MesosActionInput, TimedTaskAttempt } from './runCluster.ts'
 
 export const TASK_SLOTS_PER_AGENT = 4
@@ -13,6 +12,8 @@ const DOWNTIME_s = 60
 /** The arrival interval and the size of the small jobs. */
 const SMALL_JOB = { every_s: 15, tasks: 4, task_s: 5 }
 
+type WorkloadValues = Readonly<Record<'task_s' | 'job_s' | 'jobs' | 'agents' | 'crashes' | 'seed', number>>
+
 export interface GranularityJob {
   readonly name: string
   readonly framework: string
@@ -22,11 +23,11 @@ export interface GranularityJob {
 }
 
 /** Returns the large jobs. Their total work is the same at every granularity. */
-function largeJobs(values: ParameterValues): GranularityJob[] {
-  const job_s = getNumberParameter(values, 'job_s')
-  const work_s = job_s * getNumberParameter(values, 'agents') * TASK_SLOTS_PER_AGENT
-  const tasks = Math.max(1, Math.round(work_s / getNumberParameter(values, 'task_s')))
-  return Array.from({ length: getNumberParameter(values, 'jobs') }, (_, i) => ({
+function largeJobs(values: WorkloadValues): GranularityJob[] {
+  const { job_s } = values
+  const work_s = job_s * values.agents * TASK_SLOTS_PER_AGENT
+  const tasks = Math.max(1, Math.round(work_s / values.task_s))
+  return Array.from({ length: values.jobs }, (_, i) => ({
     name: `large ${i + 1}`,
     framework: LARGE_JOB_FRAMEWORK,
     at_s: 1 + i * job_s * JOB_INTERVAL_FACTOR,
@@ -58,17 +59,17 @@ export interface GranularityWorkload {
   readonly crashes: readonly Crash[]
 }
 
-export function createGranularityWorkload(values: ParameterValues): GranularityWorkload {
-  const end_s = getNumberParameter(values, 'jobs') * getNumberParameter(values, 'job_s') * JOB_INTERVAL_FACTOR
+export function createGranularityWorkload(values: WorkloadValues): GranularityWorkload {
+  const end_s = values.jobs * values.job_s * JOB_INTERVAL_FACTOR
   return { large: largeJobs(values), small: smallJobs(end_s), crashes: crashesOf(values, end_s) }
 }
 
 /** Spreads the crashes evenly over the run. Each crash hits a random agent. */
-function crashesOf(values: ParameterValues, end_s: number): Crash[] {
-  const random = new RandomStream(getNumberParameter(values, 'seed'), 'workload')
-  const count = getNumberParameter(values, 'crashes')
+function crashesOf(values: WorkloadValues, end_s: number): Crash[] {
+  const random = new RandomStream(values.seed, 'workload')
+  const count = values.crashes
   return Array.from({ length: count }, (_, i) => ({
-    agent: `S${random.below(getNumberParameter(values, 'agents')) + 1}`,
+    agent: `S${random.below(values.agents) + 1}`,
     at_s: Math.round(((i + 0.5) * end_s) / count),
   }))
 }

@@ -7,6 +7,7 @@ import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
 import type { mesosActionSchema, mesosConfigSchema } from '../../protocols/mesos/scenario/config.ts'
 import { mesosFormat } from '../../protocols/mesos/scenario/format.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
+import type { YieldControl } from '../experiment.ts'
 
 /** The cluster settings that an experiment specifies. Omitted settings get the same defaults as in a scenario file. */
 export type MesosConfigInput = v.InferInput<typeof mesosConfigSchema>
@@ -40,7 +41,7 @@ const STEPS_PER_YIELD = 500
 export async function runAndCollectAttempts(
   scenario: Scenario,
   tasks: number,
-  yieldControl: (share: number) => Promise<void>,
+  yieldControl: YieldControl,
 ): Promise<readonly TimedTaskAttempt[]> {
   const run = new ScenarioRun(mesosProtocol, scenario)
   while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD))

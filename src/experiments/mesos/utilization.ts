@@ -1,36 +1,33 @@
 import type { SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
-import { createYieldControl, type Experiment, type ExperimentSeries, getNumberParameter } from '../experiment.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineExperiment } from '../defineExperiment.ts'
+import type { ExperimentSeries } from '../experiment.ts'
+import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES, type SchedulerRunResult } from './runScheduler.ts'
-import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from './schedulerWorkloads.ts'
+import { SCHEDULER_LOAD_NAMES } from './schedulerWorkloads.ts'
 
 /**
  * Compares static partitioning, a global scheduler, resource offers and shared state on the same workload (CS162 slides
  * 48 to 57).
  */
-export const utilizationExperiment: Experiment = {
+export const utilizationExperiment = defineExperiment({
   name: 'mesos/utilization',
   title: 'Utilization of four scheduler architectures',
   summary:
     'Runs the same workload under four scheduler architectures and compares cluster utilization and task waiting time.',
   parameters: [
     integerParameter('nodes', 'Number of machines. A larger cluster gets proportionally more tasks.', 8, 100, 4),
-    {
-      kind: 'choice',
-      name: 'scheduler',
-      meaning:
-        'The scheduler architecture that the summary numbers describe. The chart always shows all four architectures.',
-      default: 'mesos',
-      options: SCHEDULER_ARCHITECTURES,
-    },
-    {
-      kind: 'choice',
-      name: 'load',
-      meaning:
-        'bursts: the two frameworks are busy at different times. even: both have the same load all the time. slow: like bursts, but MPI needs 8 s per scheduling decision instead of 2 s.',
-      default: 'bursts',
-      options: SCHEDULER_LOAD_NAMES,
-    },
+    choiceParameter(
+      'scheduler',
+      'The scheduler architecture that the summary numbers describe. The chart always shows all four architectures.',
+      'mesos',
+      SCHEDULER_ARCHITECTURES,
+    ),
+    choiceParameter(
+      'load',
+      'bursts: the two frameworks are busy at different times. even: both have the same load all the time. slow: like bursts, but MPI needs 8 s per scheduling decision instead of 2 s.',
+      'bursts',
+      SCHEDULER_LOAD_NAMES,
+    ),
     SEED_PARAMETER,
   ],
   figures: {
@@ -50,28 +47,20 @@ export const utilizationExperiment: Experiment = {
       shows: SCHEDULER_ARCHITECTURES,
     },
   ],
-  async run(values, control) {
-    const yieldControl = createYieldControl(control)
-    const workload = {
-      load: values.load as SchedulerLoadName,
-      nodes: getNumberParameter(values, 'nodes'),
-      seed: getNumberParameter(values, 'seed'),
-    }
+  async run(values, yieldControl) {
+    const { load, nodes, seed } = values
     const outcomes = new Map<SchedulerArchitecture, SchedulerRunResult>()
     for (const scheduler of SCHEDULER_ARCHITECTURES) {
-      outcomes.set(scheduler, runSchedulerWorkload(scheduler, workload))
+      outcomes.set(scheduler, runSchedulerWorkload(scheduler, { load, nodes, seed }))
       await yieldControl(outcomes.size / SCHEDULER_ARCHITECTURES.length)
     }
-    const { figures } = outcomes.get(values.scheduler as SchedulerArchitecture) as SchedulerRunResult
+    const { figures } = outcomes.get(values.scheduler) as SchedulerRunResult
     return {
-      name: utilizationExperiment.name,
-      parameters: values,
       summary: { ...figures },
       series: [...outcomes].map(([name, outcome]) => ({ name, points: utilizationOverTime(outcome) })),
-      reference: [],
     }
   },
-}
+})
 
 /** Returns the fraction of machines that are running a task, at each time when it changes. */
 function utilizationOverTime({ tasks, machines }: SchedulerRunResult): ExperimentSeries['points'] {

@@ -1,7 +1,7 @@
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { YieldControl } from '../chord/ChordTestRing.ts'
+import type { YieldControl } from '../experiment.ts'
 import type { AnyDhtKernel, DhtAdapter, DhtNodeCommand } from './dhtAdapters.ts'
 import type { DhtWorkload } from './workload.ts'
 

@@ -1,5 +1,6 @@
-import { type Experiment, type ExperimentAxis, getNumberParameter } from '../experiment.ts'
-import { integerParameter } from '../parameters.ts'
+import { defineExperiment } from '../defineExperiment.ts'
+import type { ExperimentAxis } from '../experiment.ts'
+import { decimalParameter, integerParameter } from '../parameters.ts'
 import {
   describeMetricsPerDht,
   dhtComparisonChart,
@@ -39,7 +40,7 @@ const FORMULAS: readonly TheoreticalCurve[] = [
 ]
 
 /** Measures lookups after the same nodes have crashed in all five DHTs, without any repair. */
-export const dhtFailuresExperiment: Experiment = {
+export const dhtFailuresExperiment = defineExperiment({
   name: 'overlays/failures',
   title: 'Lookups after many nodes crash',
   summary:
@@ -56,14 +57,7 @@ export const dhtFailuresExperiment: Experiment = {
   },
   parameters: dhtExperimentParameters(
     [
-      {
-        kind: 'number',
-        name: 'failed',
-        meaning: 'Fraction of the nodes that crash.',
-        default: 0.3,
-        min: 0,
-        max: 0.9,
-      },
+      decimalParameter('failed', 'Fraction of the nodes that crash.', 0.3, 0.9),
       integerParameter(
         'lookups',
         'Number of lookups. Each one starts at a random live node and looks for a random key.',
@@ -91,12 +85,9 @@ export const dhtFailuresExperiment: Experiment = {
     dhtComparisonSweep('Correct lookups vs. number of nodes', 'Right', CORRECT_AXIS, NODE_COUNT_SWEEP),
   ],
   validate: validateDhtWorkload,
-  async run(values, control) {
-    const work = {
-      lookups: getNumberParameter(values, 'lookups'),
-      failedPercent: 100 * getNumberParameter(values, 'failed'),
-    }
-    const measured = await measureEachDht(values, work, control, async (testbed, lookups, yieldControl) => {
+  async run(values, yieldControl) {
+    const work = { lookups: values.lookups, failedPercent: 100 * values.failed }
+    return measureEachDht(values, work, yieldControl, async (testbed, lookups, yieldControl) => {
       const { right, hops, timeouts, messages, rightPaths } = await collectLookupStats(testbed, lookups, yieldControl)
       return {
         figures: { Right: right, Hops: hops, Timeouts: timeouts, Messages: messages },
@@ -106,6 +97,5 @@ export const dhtFailuresExperiment: Experiment = {
         ),
       }
     })
-    return { name: dhtFailuresExperiment.name, ...measured }
   },
-}
+})

@@ -1,4 +1,4 @@
-import { type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter } from '../parameters.ts'
 import { arithmeticMean, cumulativeDistribution } from '../statistics.ts'
 import {
@@ -27,7 +27,7 @@ const FORMULAS: readonly TheoreticalCurve[] = [
 ]
 
 /** Measures how many messages it takes to add one node. */
-export const dhtJoinCostExperiment: Experiment = {
+export const dhtJoinCostExperiment = defineExperiment({
   name: 'overlays/join-cost',
   title: 'Messages per join',
   summary:
@@ -69,10 +69,10 @@ export const dhtJoinCostExperiment: Experiment = {
     ),
   ],
   validate: validateDhtWorkload,
-  async run(values, control) {
+  async run(values, yieldControl) {
     const size = 2 ** toDhtWorkload(values).bits
-    const work = { lookups: getNumberParameter(values, 'joins') }
-    const measured = await measureEachDht(values, work, control, async (testbed, newcomers, yieldControl) => {
+    const work = { lookups: values.joins }
+    return measureEachDht(values, work, yieldControl, async (testbed, newcomers, yieldControl) => {
       const messages: number[] = []
       const nodes: number[] = []
       for (const { from: via, key: hash } of newcomers) {
@@ -87,6 +87,5 @@ export const dhtJoinCostExperiment: Experiment = {
       const points = [...new Map(cumulativeDistribution(messages, 0).slice(1))]
       return { figures: { Messages: arithmeticMean(messages), Nodes: arithmeticMean(nodes) }, points }
     })
-    return { name: dhtJoinCostExperiment.name, ...measured }
   },
-}
+})

@@ -1,4 +1,4 @@
-import type { YieldControl } from '../chord/ChordTestRing.ts'
+import type { YieldControl } from '../experiment.ts'
 import { arithmeticMean } from '../statistics.ts'
 import type { DhtTestbed } from './DhtTestbed.ts'
 import type { DhtLookupRequest } from './workload.ts'

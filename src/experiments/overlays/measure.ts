@@ -1,11 +1,5 @@
-import type { YieldControl } from '../chord/ChordTestRing.ts'
-import {
-  createYieldControl,
-  type ExperimentControl,
-  type ExperimentResult,
-  type ExperimentSeries,
-  type ParameterValues,
-} from '../experiment.ts'
+import type { ExperimentMeasurement } from '../defineExperiment.ts'
+import type { ExperimentSeries, ParameterValues, YieldControl } from '../experiment.ts'
 import { buildDhtNodeStates } from './buildTables.ts'
 import { DhtTestbed } from './DhtTestbed.ts'
 import { COMPARED_DHTS, comparedDhtTitle, createDhtAdapter } from './dhtAdapters.ts'
@@ -14,7 +8,7 @@ import { type DhtLookupRequest, generateLookupRequests, workloadNodeIds } from '
 
 /** The results for one DHT. */
 export interface DhtMeasurement {
-  /** The metrics by suffix. The summary adds the DHT's name as a prefix, so `OverlayHopArrows` becomes `canHops`. */
+  /** The metrics by suffix. The summary adds the DHT's name as a prefix, so `Hops` becomes `canHops`. */
   readonly figures: Readonly<Record<string, number>>
   readonly points: ExperimentSeries['points']
 }
@@ -23,17 +17,16 @@ export interface DhtMeasurement {
 export async function measureEachDht(
   values: ParameterValues,
   { lookups: count = 0, failedPercent = 0 }: { readonly lookups?: number; readonly failedPercent?: number },
-  control: ExperimentControl,
+  yieldControl: YieldControl,
   measure: (
     testbed: DhtTestbed,
     lookups: readonly DhtLookupRequest[],
     yieldControl: YieldControl,
   ) => Promise<DhtMeasurement>,
-): Promise<Omit<ExperimentResult, 'name'>> {
+): Promise<ExperimentMeasurement> {
   const workload = toDhtWorkload(values)
   const ids = workloadNodeIds(workload)
   const names = COMPARED_DHTS.filter((name) => values.overlay === 'all' || values.overlay === name)
-  const yieldControl = createYieldControl(control)
   const summary: Record<string, number> = {}
   const series: ExperimentSeries[] = []
   let lookups: readonly DhtLookupRequest[] | undefined
@@ -49,5 +42,5 @@ export async function measureEachDht(
     for (const [figure, value] of Object.entries(figures)) summary[name + figure] = value
     series.push({ name: comparedDhtTitle(name), points })
   }
-  return { parameters: values, summary, series, reference: [] }
+  return { summary, series }
 }

@@ -1,7 +1,7 @@
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import type { ExperimentParameter, ParameterValues } from '../experiment.ts'
 import { unmetRequirementError } from '../parameterErrors.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { COMPARED_DHTS } from './dhtAdapters.ts'
 import type { DhtWorkload } from './workload.ts'
 
@@ -12,33 +12,23 @@ const DEFAULT_DIGIT_BITS = 2
 export const DEFAULT_ID_DIGIT_COUNT = MAX_BITS / DEFAULT_DIGIT_BITS
 
 /** Returns the shared workload parameters together with an experiment's own parameters. */
-export function dhtExperimentParameters(own: readonly ExperimentParameter[], successors = 1): ExperimentParameter[] {
+export function dhtExperimentParameters<Own extends ExperimentParameter = never>(own: readonly Own[], successors = 1) {
   return [
     integerParameter('nodes', 'Number of nodes. All DHTs use the same nodes.', 1024, 4096, 8),
     ...own,
-    {
-      kind: 'choice',
-      name: 'overlay',
-      meaning: 'The DHT to measure.',
-      default: 'all',
-      options: ['all', ...COMPARED_DHTS],
-    },
-    {
-      kind: 'choice',
-      name: 'placement',
-      meaning:
-        'How node IDs are chosen: by hashing the node names, at random, or evenly spaced. Even spacing gives CAN equal zones if the number of nodes is a power of 2.',
-      default: 'hash',
-      options: ['hash', 'random', 'even'],
-    },
-    {
-      kind: 'choice',
-      name: 'tables',
-      meaning:
-        'How the routing tables are built: either computed directly from the list of nodes, or filled by simulating every join.',
-      default: 'computed',
-      options: ['computed', 'joined'],
-    },
+    choiceParameter('overlay', 'The DHT to measure.', 'all', ['all', ...COMPARED_DHTS]),
+    choiceParameter(
+      'placement',
+      'How node IDs are chosen: by hashing the node names, at random, or evenly spaced. Even spacing gives CAN equal zones if the number of nodes is a power of 2.',
+      'hash',
+      ['hash', 'random', 'even'],
+    ),
+    choiceParameter(
+      'tables',
+      'How the routing tables are built: either computed directly from the list of nodes, or filled by simulating every join.',
+      'computed',
+      ['computed', 'joined'],
+    ),
     integerParameter('successors', 'Chord: r, the length of a successor list.', successors, 64),
     integerParameter('dimensions', 'CAN: d, the number of dimensions.', 2, 4),
     integerParameter('digitBits', 'Pastry and Tapestry: b, the number of bits per digit.', DEFAULT_DIGIT_BITS, 4),
@@ -55,20 +45,7 @@ export function toDhtWorkload(values: ParameterValues): DhtWorkload {
   const { nodes, placement, tables, successors, dimensions, digitBits, leaves, backups, k, alpha, seed } =
     values as Omit<DhtWorkload, 'bits'>
   const bits = MAX_BITS - (MAX_BITS % digitBits)
-  return {
-    nodes,
-    placement,
-    tables,
-    successors,
-    dimensions,
-    digitBits,
-    leaves,
-    backups,
-    k,
-    alpha,
-    seed,
-    bits,
-  }
+  return { nodes, placement, tables, successors, dimensions, digitBits, leaves, backups, k, alpha, seed, bits }
 }
 
 export function validateDhtWorkload(values: ParameterValues): ValidationError[] {

@@ -1,5 +1,5 @@
 import { simulateDhtLookup } from '../../protocols/dht/simulateLookup.ts'
-import { type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter } from '../parameters.ts'
 import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
 import {
@@ -50,7 +50,7 @@ const FORMULAS: readonly TheoreticalCurve[] = [
 ]
 
 /** Measures the path length of the same lookups in all five DHTs. */
-export const dhtPathLengthExperiment: Experiment = {
+export const dhtPathLengthExperiment = defineExperiment({
   name: 'overlays/path-length',
   title: 'Path length in five DHTs',
   summary:
@@ -80,9 +80,9 @@ export const dhtPathLengthExperiment: Experiment = {
     ),
   ],
   validate: validateDhtWorkload,
-  async run(values, control) {
-    const work = { lookups: getNumberParameter(values, 'lookups') }
-    const measured = await measureEachDht(values, work, control, async (testbed, lookups, yieldControl) => {
+  async run(values, yieldControl) {
+    const work = { lookups: values.lookups }
+    return measureEachDht(values, work, yieldControl, async (testbed, lookups, yieldControl) => {
       const paths: number[] = []
       for (const lookup of lookups) await yieldControl(paths.push(hopsOf(testbed, lookup)) / lookups.length)
       const Hops = arithmeticMean(paths)
@@ -91,9 +91,8 @@ export const dhtPathLengthExperiment: Experiment = {
         points: relativeFrequencies(paths),
       }
     })
-    return { name: dhtPathLengthExperiment.name, ...measured }
   },
-}
+})
 
 function hopsOf(testbed: DhtTestbed, lookup: DhtLookupRequest): number {
   const { router, name } = testbed.adapter

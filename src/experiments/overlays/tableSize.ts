@@ -1,4 +1,4 @@
-import type { Experiment } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
 import {
   describeMetricsPerDht,
@@ -46,7 +46,7 @@ const FORMULAS: readonly TheoreticalCurve[] = [
 ]
 
 /** Measures how many routing entries each node must store to keep lookups short. */
-export const dhtTableSizeExperiment: Experiment = {
+export const dhtTableSizeExperiment = defineExperiment({
   name: 'overlays/state',
   title: 'Routing table size',
   summary:
@@ -72,14 +72,13 @@ export const dhtTableSizeExperiment: Experiment = {
     ),
   ],
   validate: validateDhtWorkload,
-  async run(values, control) {
-    const measured = await measureEachDht(values, {}, control, async (testbed) => {
+  async run(values, yieldControl) {
+    return measureEachDht(values, {}, yieldControl, async (testbed) => {
       const entries = testbed.live.map((id) => testbed.entriesOf(id))
       return {
         figures: { Entries: arithmeticMean(entries), Most: Math.max(...entries) },
         points: relativeFrequencies(entries),
       }
     })
-    return { name: dhtTableSizeExperiment.name, ...measured }
   },
-}
+})

@@ -1,15 +1,15 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineExperiment } from '../defineExperiment.ts'
+import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { binomialAtLeast } from './probability.ts'
 import { logarithmicallySpaced, tabulateFunction } from './samplePoints.ts'
-import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
+import { labeledQuorumSeries, QUORUM_SERIES } from './seriesNames.ts'
 import { validateParameterLimit } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 5000
 
 /** Measures how often enough replicas are up, and the load on each replica (Naor and Wool 1998). */
-export const quorumAvailabilityExperiment: Experiment = {
+export const quorumAvailabilityExperiment = defineExperiment({
   name: 'quorum/availability',
   title: 'Quorum availability',
   summary:
@@ -17,14 +17,7 @@ export const quorumAvailabilityExperiment: Experiment = {
   parameters: [
     integerParameter('n', 'Number of replicas.', 3, 100),
     integerParameter('q', 'Quorum size: the number of replicas that an operation needs.', 2, 100),
-    {
-      kind: 'number',
-      name: 'p',
-      meaning: 'Probability that a replica is down.',
-      default: 0.01,
-      min: 0,
-      max: 1,
-    },
+    decimalParameter('p', 'Probability that a replica is down.', 0.01, 1),
     integerParameter('trials', 'Number of random trials.', 100_000, 1_000_000),
     SEED_PARAMETER,
   ],
@@ -65,15 +58,9 @@ export const quorumAvailabilityExperiment: Experiment = {
     },
   ],
   validate: (values) => validateParameterLimit(values, ['q'], 'n'),
-  async run(values, control) {
-    const [n, q, p, trials] = ['n', 'q', 'p', 'trials'].map((name) => getNumberParameter(values, name)) as [
-      number,
-      number,
-      number,
-      number,
-    ]
-    const yieldControl = createYieldControl(control)
-    const random = new RandomStream(getNumberParameter(values, 'seed'), 'choices')
+  async run(values, yieldControl) {
+    const { n, q, p, trials } = values
+    const random = new RandomStream(values.seed, 'choices')
     const counts = Array.from({ length: n + 1 }, () => 0)
     for (let trial = 0; trial < trials; trial++) {
       let up = 0
@@ -84,8 +71,6 @@ export const quorumAvailabilityExperiment: Experiment = {
     const simulated = fractionsWithAtLeast(counts, trials)
     const sizes = Array.from({ length: n }, (_, i) => i + 1)
     return {
-      name: quorumAvailabilityExperiment.name,
-      parameters: values,
       summary: {
         probability: binomialAtLeast(q, n, 1 - p),
         simulated: simulated[q] as number,
@@ -100,11 +85,7 @@ export const quorumAvailabilityExperiment: Experiment = {
           points: tabulateFunction(sizes, (size) => binomialAtLeast(size, n, 1 - p)),
         },
         { name: QUORUM_SERIES.load, points: tabulateFunction(sizes, (size) => size / n) },
-        {
-          name: QUORUM_SERIES.simulated,
-          label: QUORUM_SERIES_LABELS.simulated,
-          points: tabulateFunction(sizes, (size) => simulated[size] as number),
-        },
+        { ...labeledQuorumSeries('simulated'), points: tabulateFunction(sizes, (size) => simulated[size] as number) },
         {
           name: QUORUM_SERIES.unavailability,
           points: tabulateFunction(PROBABILITIES, (down) => unavailable(q, n, down)),
@@ -122,7 +103,7 @@ export const quorumAvailabilityExperiment: Experiment = {
       ],
     }
   },
-}
+})
 
 const PROBABILITIES = logarithmicallySpaced(0.001, 0.5)
 

@@ -1,30 +1,29 @@
-import { createYieldControl, type Experiment, getNumberParameter, type ReferenceSeries } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
+import type { ReferenceSeries } from '../experiment.ts'
 import { aboveLimitError } from '../parameterErrors.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutCharts.ts'
-import { type FanOutSamples, SHARD_LATENCY_MODELS, type ShardLatencyModel, simulateFanOut } from './fanOutTrials.ts'
+import { type FanOutSamples, SHARD_LATENCY_MODELS, simulateFanOut } from './fanOutTrials.ts'
 import { logarithmicallySpaced, tabulateFunction } from './samplePoints.ts'
-import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
+import { labeledQuorumSeries, QUORUM_SERIES } from './seriesNames.ts'
 
 /** The limit for the number of shards times the number of trials. */
 const MAX_WORK = 1e8
 
 /** Shows that a request to many shards must wait for the slowest shard, and that hedged requests reduce this wait. */
-export const fanOutExperiment: Experiment = {
+export const fanOutExperiment = defineExperiment({
   name: 'quorum/fan-out',
   title: 'Fan-out and tail latency',
   summary:
     'A request goes to k shards and must wait for the slowest one. Hedging (sending a second request when a shard is slow) lowers the latency but adds load.',
   parameters: [
     integerParameter('shards', 'Number of shards that each request queries in parallel.', 100, 1000),
-    {
-      kind: 'choice',
-      name: 'fit',
-      meaning:
-        'Latency distribution of one shard: exponential, or based on read latencies measured in a production system.',
-      default: 'exponential',
-      options: SHARD_LATENCY_MODELS,
-    },
+    choiceParameter(
+      'fit',
+      'Latency distribution of one shard: exponential, or based on read latencies measured in a production system.',
+      'exponential',
+      SHARD_LATENCY_MODELS,
+    ),
     {
       kind: 'number',
       name: 'rate',
@@ -34,15 +33,13 @@ export const fanOutExperiment: Experiment = {
       min: 0.001,
       max: 1000,
     },
-    {
-      kind: 'number',
-      name: 'hedge',
-      meaning:
-        'How long to wait before sending a second (hedged) request to a slow shard. For example, 0.95 waits for the shard’s 95th percentile latency. The value 1 turns hedging off.',
-      default: 0.95,
-      min: 0.01,
-      max: 1,
-    },
+    decimalParameter(
+      'hedge',
+      'How long to wait before sending a second (hedged) request to a slow shard. For example, 0.95 waits for the shard’s 95th percentile latency. The value 1 turns hedging off.',
+      0.95,
+      1,
+      0.01,
+    ),
     integerParameter('trials', 'Number of simulated requests.', 20_000, 1_000_000),
     SEED_PARAMETER,
   ],
@@ -64,28 +61,17 @@ export const fanOutExperiment: Experiment = {
   charts: FAN_OUT_CHARTS,
   sweeps: FAN_OUT_SWEEPS,
   validate(values) {
-    const [shards, trials] = [getNumberParameter(values, 'shards'), getNumberParameter(values, 'trials')]
+    const { shards, trials } = values
     const maxTrials = Math.floor(MAX_WORK / shards)
     return trials > maxTrials ? [aboveLimitError('trials', `${maxTrials} with ${shards} shards`, trials)] : []
   },
-  async run(values, control) {
-    const [shards, rate, hedge] = ['shards', 'rate', 'hedge'].map((name) => getNumberParameter(values, name)) as [
-      number,
-      number,
-      number,
-    ]
-    const model = { shards, service: values.fit as ShardLatencyModel, rate, hedge }
-    const samples = await simulateFanOut(
-      model,
-      getNumberParameter(values, 'trials'),
-      getNumberParameter(values, 'seed'),
-      createYieldControl(control),
-    )
+  async run(values, yieldControl) {
+    const { shards, rate, hedge } = values
+    const model = { shards, service: values.fit, rate, hedge }
+    const samples = await simulateFanOut(model, values.trials, values.seed, yieldControl)
     const xs = logarithmicallySpaced(samples.shard_ms.percentile(0.01), samples.plain_ms.percentile(0.9995))
     const exponential = values.fit === 'exponential'
     return {
-      name: fanOutExperiment.name,
-      parameters: values,
       summary: {
         ...summaryOf(samples),
         ...(exponential ? { theory_ms: meanSlowestShardLatency(shards, rate, hedge) } : {}),
@@ -94,15 +80,14 @@ export const fanOutExperiment: Experiment = {
         { name: QUORUM_SERIES.oneShard, points: tabulateFunction(xs, (x) => samples.shard_ms.fractionAtMost(x)) },
         { name: QUORUM_SERIES.slowestShard, points: tabulateFunction(xs, (x) => samples.plain_ms.fractionAtMost(x)) },
         {
-          name: QUORUM_SERIES.slowestHedged,
-          label: QUORUM_SERIES_LABELS.slowestHedged,
+          ...labeledQuorumSeries('slowestHedged'),
           points: tabulateFunction(xs, (x) => samples.hedged_ms.fractionAtMost(x)),
         },
       ],
       reference: exponential ? [exactSlowest(xs, shards, rate)] : [],
     }
   },
-}
+})
 
 function summaryOf({ shard_ms, plain_ms, hedged_ms, ...rest }: FanOutSamples) {
   const slowShard_ms = shard_ms.percentile(0.99)
@@ -133,8 +118,7 @@ export function meanSlowestShardLatency(shards: number, rate: number, hedge: num
 }
 
 const exactSlowest = (xs: readonly number[], shards: number, rate: number): ReferenceSeries => ({
-  name: QUORUM_SERIES.exactSlowestShard,
-  label: QUORUM_SERIES_LABELS.exactSlowestShard,
+  ...labeledQuorumSeries('exactSlowestShard'),
   source: '(1 − exp(−rate x))^k',
   points: tabulateFunction(xs, (x) => (-Math.expm1(-rate * x)) ** shards),
 })

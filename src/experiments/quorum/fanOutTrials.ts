@@ -1,6 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { delaySampler } from '../../engine/network/latency.ts'
 import { EmpiricalDistribution } from '../EmpiricalDistribution.ts'
+import type { YieldControl } from '../experiment.ts'
 import { warsDelaysForFit } from './latencyFits.ts'
 
 export const SHARD_LATENCY_MODELS = ['exponential', 'SSD', 'YMMR'] as const
@@ -44,7 +45,7 @@ export async function simulateFanOut(
   model: FanOutModel,
   trials: number,
   seed: number,
-  yieldControl: (share: number) => Promise<void>,
+  yieldControl: YieldControl,
 ): Promise<FanOutSamples> {
   const { shards, hedge } = model
   const drawLatency = shardLatencySampler(model)
@@ -100,7 +101,7 @@ async function sampleOf(
   count: number,
   draw: (random: RandomStream) => number,
   random: RandomStream,
-  yieldControl: (share: number) => Promise<void>,
+  yieldControl: YieldControl,
 ): Promise<EmpiricalDistribution> {
   return EmpiricalDistribution.of(
     Float64Array.from({ length: count }, () => draw(random)),

@@ -1,16 +1,16 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { integrateToInfinity } from '../integrate.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { binomialAtLeast } from './probability.ts'
 import { tabulateFunction } from './samplePoints.ts'
-import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
+import { labeledQuorumSeries, QUORUM_SERIES } from './seriesNames.ts'
 import { validateParameterLimit } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 2000
 
 /** Measures how long an operation takes if it waits for the k-th of n replies. */
-export const orderStatisticsExperiment: Experiment = {
+export const orderStatisticsExperiment = defineExperiment({
   name: 'quorum/order-statistics',
   title: 'Waiting for the k-th reply',
   summary:
@@ -56,15 +56,9 @@ export const orderStatisticsExperiment: Experiment = {
     },
   ],
   validate: (values) => validateParameterLimit(values, ['k'], 'n'),
-  async run(values, control) {
-    const [n, k, legs, trials] = ['n', 'k', 'legs', 'trials'].map((name) => getNumberParameter(values, name)) as [
-      number,
-      number,
-      number,
-      number,
-    ]
-    const yieldControl = createYieldControl(control)
-    const random = new RandomStream(getNumberParameter(values, 'seed'), 'latency')
+  async run(values, yieldControl) {
+    const { n, k, legs, trials } = values
+    const random = new RandomStream(values.seed, 'latency')
     const trips = new Float64Array(n)
     const sums = new Float64Array(n)
     for (let trial = 0; trial < trials; trial++) {
@@ -75,13 +69,10 @@ export const orderStatisticsExperiment: Experiment = {
     }
     const ranks = Array.from({ length: n }, (_, i) => i + 1)
     return {
-      name: orderStatisticsExperiment.name,
-      parameters: values,
       summary: { mean: meanTimeOfKthReply(k, n, legs), simulated: (sums[k - 1] as number) / trials },
       series: [
         {
-          name: QUORUM_SERIES.simulated,
-          label: QUORUM_SERIES_LABELS.simulated,
+          ...labeledQuorumSeries('simulated'),
           points: tabulateFunction(ranks, (rank) => (sums[rank - 1] as number) / trials),
         },
       ],
@@ -94,7 +85,7 @@ export const orderStatisticsExperiment: Experiment = {
       ],
     }
   },
-}
+})
 
 function drawRoundTrip(legs: number, random: RandomStream): number {
   let sum = 0

@@ -1,11 +1,11 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { wilsonInterval95 } from '../statistics.ts'
 import { QUORUM_OVERLAP_CHARTS, QUORUM_OVERLAP_SWEEPS } from './overlapCharts.ts'
-import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
-import { quorumSizeParameters, readQuorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
+import { labeledQuorumSeries, QUORUM_SERIES } from './seriesNames.ts'
+import { quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
 import { countStaleQuorumPairs, estimateMissStepwise, simulateQuorumMisses } from './staleReads.ts'
 import { probabilityWithinVersions } from './versionStaleness.ts'
 
@@ -19,7 +19,7 @@ const MAX_CHARTED_LOSSES = 50
 const MAX_VERSIONS = 10
 
 /** Measures how often a read quorum misses the latest put, if no write arrives late. */
-export const quorumOverlapExperiment: Experiment = {
+export const quorumOverlapExperiment = defineExperiment({
   name: 'quorum/subsets',
   title: 'Overlap of write and read quorums',
   summary:
@@ -51,14 +51,8 @@ export const quorumOverlapExperiment: Experiment = {
     ...validateParameterLimit(values, ['w', 'r'], 'n'),
     ...validateParameterLimit(values, ['lost'], 'w'),
   ],
-  async run(values, control) {
-    const { n, w, r } = readQuorumSizeParameters(values)
-    const [lost, trials, seed] = ['lost', 'trials', 'seed'].map((name) => getNumberParameter(values, name)) as [
-      number,
-      number,
-      number,
-    ]
-    const yieldControl = createYieldControl(control)
+  async run(values, yieldControl) {
+    const { n, w, r, lost, trials, seed } = values
     const random = new RandomStream(seed, 'choices')
     const held = w - lost
     const probability = quorumMissProbability(n, held, r)
@@ -77,8 +71,6 @@ export const quorumOverlapExperiment: Experiment = {
       drawn.push([k, missed / draws])
     }
     return {
-      name: quorumOverlapExperiment.name,
-      parameters: values,
       summary: {
         stale,
         pairs,
@@ -94,10 +86,9 @@ export const quorumOverlapExperiment: Experiment = {
         within10: probabilityWithinVersions({ n, w: held, r }, 10),
       },
       series: [
-        { name: QUORUM_SERIES.simulated, label: QUORUM_SERIES_LABELS.simulated, points: drawn },
+        { ...labeledQuorumSeries('simulated'), points: drawn },
         {
-          name: QUORUM_SERIES.withinVersions,
-          label: QUORUM_SERIES_LABELS.withinVersions,
+          ...labeledQuorumSeries('withinVersions'),
           points: versionsOf((k) => probabilityWithinVersions({ n, w: held, r }, k)),
         },
       ],
@@ -110,7 +101,7 @@ export const quorumOverlapExperiment: Experiment = {
       ],
     }
   },
-}
+})
 
 const versionsOf = (within: (k: number) => number) =>
   Array.from({ length: MAX_VERSIONS }, (_, i): [number, number] => [i + 1, within(i + 1)])

@@ -1,22 +1,15 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import {
-  createYieldControl,
-  type Experiment,
-  type ExperimentParameter,
-  type ExperimentSeries,
-  getNumberParameter,
-  type ParameterValues,
-  type ReferenceSeries,
-} from '../experiment.ts'
+import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
+import type { ExperimentSeries, ReferenceSeries } from '../experiment.ts'
 import { aboveLimitError } from '../parameterErrors.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { computeExactWars, type ExactWarsDistributions } from './exactWars.ts'
-import { LATENCY_FITS, type LatencyFit, type WarsLegRates, warsDelaysForFit } from './latencyFits.ts'
+import { LATENCY_FITS, type WarsLegRates, warsDelaysForFit } from './latencyFits.ts'
 import { PBS_CHARTS, PBS_SWEEPS } from './pbsCharts.ts'
 import { PBS_METRIC_DESCRIPTIONS, PBS_PUBLISHED_METRICS } from './pbsMetrics.ts'
 import { logarithmicallySpaced, quadraticallySpaced, tabulateFunction } from './samplePoints.ts'
-import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
-import { quorumSizeParameters, readQuorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
+import { labeledQuorumSeries, QUORUM_SERIES } from './seriesNames.ts'
+import { quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
 import { probabilityWithinVersions, simulateVersionStaleness } from './versionStaleness.ts'
 import { simulateWars, type WarsSamples } from './wars.ts'
 
@@ -26,60 +19,59 @@ const MAX_WORK = 2e8
 const VERSION_TRIALS = 50_000
 const MAX_VERSIONS = 10
 
-const rateParameter = (name: string, meaning: string): ExperimentParameter => ({
-  kind: 'number',
-  name,
-  meaning: `${meaning}: 1 divided by their mean delay in ms. Used only with the exponential distribution.`,
+const rateParameter = <Name extends string>(name: Name, meaning: string) => ({
+  ...decimalParameter(
+    name,
+    `${meaning}: 1 divided by their mean delay in ms. Used only with the exponential distribution.`,
+    0.1,
+    1000,
+    0.001,
+  ),
   only: { parameter: 'fit', value: 'exponential' },
-  default: 0.1,
-  min: 0.001,
-  max: 1000,
 })
+
+const PARAMETERS = [
+  ...quorumSizeParameters(50),
+  choiceParameter(
+    'fit',
+    'Distribution of message delays. SSD and DISK are based on measurements at the company LinkedIn, and YMMR at the company Yammer. WAN is DISK plus a 75 ms wide-area network delay.',
+    'exponential',
+    LATENCY_FITS,
+  ),
+  rateParameter('rateW', 'Speed of write requests'),
+  rateParameter('rateA', 'Speed of write acknowledgments'),
+  rateParameter('rateR', 'Speed of read requests'),
+  rateParameter('rateS', 'Speed of read responses'),
+  integerParameter('trials', 'Number of simulated writes, each followed by a read.', 100_000, 10_000_000),
+  SEED_PARAMETER,
+] as const
+type Values = ParameterValuesOf<typeof PARAMETERS>
 
 /**
  * Probabilistically bounded staleness (Bailis et al., VLDB 2012). Measures how consistent partial quorums are, and how
  * soon after a write.
  */
-export const boundedStalenessExperiment: Experiment = {
+export const boundedStalenessExperiment = defineExperiment({
   name: 'quorum/pbs',
   title: 'Probabilistically bounded staleness',
   summary:
     'How likely is a read to see a write that returned t ms earlier? The experiment also measures latency. It uses the WARS model, named after four message delays: write, acknowledgment, read and response.',
-  parameters: [
-    ...quorumSizeParameters(50),
-    {
-      kind: 'choice',
-      name: 'fit',
-      meaning:
-        'Distribution of message delays. SSD and DISK are based on measurements at the company LinkedIn, and YMMR at the company Yammer. WAN is DISK plus a 75 ms wide-area network delay.',
-      default: 'exponential',
-      options: LATENCY_FITS,
-    },
-    rateParameter('rateW', 'Speed of write requests'),
-    rateParameter('rateA', 'Speed of write acknowledgments'),
-    rateParameter('rateR', 'Speed of read requests'),
-    rateParameter('rateS', 'Speed of read responses'),
-    integerParameter('trials', 'Number of simulated writes, each followed by a read.', 100_000, 10_000_000),
-    SEED_PARAMETER,
-  ],
+  parameters: PARAMETERS,
   figures: PBS_METRIC_DESCRIPTIONS,
   published: PBS_PUBLISHED_METRICS,
   charts: PBS_CHARTS,
   sweeps: PBS_SWEEPS,
   validate(values) {
-    const [n, trials] = [getNumberParameter(values, 'n'), getNumberParameter(values, 'trials')]
+    const { n, trials } = values
     const maxTrials = Math.floor(MAX_WORK / n)
     const tooMany = trials > maxTrials ? [aboveLimitError('trials', `${maxTrials} with ${n} replicas`, trials)] : []
     return [...validateParameterLimit(values, ['w', 'r'], 'n'), ...tooMany]
   },
-  async run(values, control) {
-    const sizes = readQuorumSizeParameters(values)
-    const seed = getNumberParameter(values, 'seed')
-    const yieldControl = createYieldControl(control)
-    const model = { ...sizes, ...warsDelaysForFit(values.fit as LatencyFit, ratesOf(values)) }
-    const samples = await simulateWars(model, getNumberParameter(values, 'trials'), seed, (share) =>
-      yieldControl(0.9 * share),
-    )
+  async run(values, yieldControl) {
+    const { n, w, r, seed } = values
+    const sizes = { n, w, r }
+    const model = { ...sizes, ...warsDelaysForFit(values.fit, ratesOf(values)) }
+    const samples = await simulateWars(model, values.trials, seed, (share) => yieldControl(0.9 * share))
     const random = new RandomStream(seed, 'choices')
     const versions = await simulateVersionStaleness(sizes, MAX_VERSIONS, VERSION_TRIALS, random, (share) =>
       yieldControl(0.9 + 0.1 * share),
@@ -87,37 +79,25 @@ export const boundedStalenessExperiment: Experiment = {
     const exact = values.fit === 'exponential' ? computeExactWars(sizes, ratesOf(values)) : undefined
     const grids = gridsOf(samples)
     return {
-      name: boundedStalenessExperiment.name,
-      parameters: values,
       summary: { ...summaryOf(samples), ...(exact ? { exactFreshAt0: exact.fresh(0) } : {}) },
       series: [
         ...measuredSeries(grids, samples),
-        {
-          name: QUORUM_SERIES.withinVersions,
-          label: QUORUM_SERIES_LABELS.withinVersions,
-          points: versions.map(toVersionPoint),
-        },
+        { ...labeledQuorumSeries('withinVersions'), points: versions.map(toVersionPoint) },
       ],
       reference: [
         ...(exact ? exactReferences(grids, exact) : []),
         {
-          name: QUORUM_SERIES.withinVersionsFormula,
-          label: QUORUM_SERIES_LABELS.withinVersionsFormula,
+          ...labeledQuorumSeries('withinVersionsFormula'),
           source: 'Bailis et al. 2012, section 3.1',
           points: versions.map((_, i) => toVersionPoint(probabilityWithinVersions(sizes, i + 1), i)),
         },
       ],
     }
   },
-}
+})
 
-function ratesOf(values: ParameterValues): WarsLegRates {
-  return {
-    W: getNumberParameter(values, 'rateW'),
-    A: getNumberParameter(values, 'rateA'),
-    R: getNumberParameter(values, 'rateR'),
-    S: getNumberParameter(values, 'rateS'),
-  }
+function ratesOf(values: Values): WarsLegRates {
+  return { W: values.rateW, A: values.rateA, R: values.rateR, S: values.rateS }
 }
 
 function summaryOf({ freshAfter_ms, read_ms, write_ms }: WarsSamples) {

@@ -24,10 +24,13 @@ export const QUORUM_SERIES = {
 } as const
 
 /** The text that readers see in place of a name. */
-export const QUORUM_SERIES_LABELS = {
+const LABELS = {
   withinVersions: 'one of the last k versions',
   withinVersionsFormula: '1 − P(stale)^k',
   simulated: 'simulated',
   slowestHedged: 'slowest shard, with hedging',
   exactSlowestShard: 'slowest shard, exact',
 } as const
+
+/** Returns the name and the label of a series that has both. */
+export const labeledQuorumSeries = (key: keyof typeof LABELS) => ({ name: QUORUM_SERIES[key], label: LABELS[key] })

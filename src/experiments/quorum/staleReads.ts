@@ -1,5 +1,6 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { listSubsetMasks } from '../../protocols/quorum/combinatorics.ts'
+import type { YieldControl } from '../experiment.ts'
 import { doesRandomQuorumMiss } from './versionStaleness.ts'
 
 const TRIALS_PER_YIELD = 10_000
@@ -29,7 +30,7 @@ export async function simulateQuorumMisses(
   r: number,
   trials: number,
   random: RandomStream,
-  yieldControl: (share: number) => Promise<void>,
+  yieldControl: YieldControl,
 ): Promise<number> {
   let misses = 0
   for (let trial = 0; trial < trials; trial++) {
@@ -50,7 +51,7 @@ export async function estimateMissStepwise(
   r: number,
   trials: number,
   random: RandomStream,
-  yieldControl: (share: number) => Promise<void>,
+  yieldControl: YieldControl,
 ): Promise<{ readonly probability: number; readonly error: number }> {
   const draws = Math.min(trials, Math.floor(MAX_DRAWS / r))
   let probability = 1

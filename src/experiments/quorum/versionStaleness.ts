@@ -1,5 +1,6 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
+import type { YieldControl } from '../experiment.ts'
 import type { QuorumSystemSizes } from './wars.ts'
 
 const TRIALS_PER_YIELD = 10_000
@@ -29,7 +30,7 @@ export async function simulateVersionStaleness(
   maxVersions: number,
   gets: number,
   random: RandomStream,
-  yieldControl: (share: number) => Promise<void>,
+  yieldControl: YieldControl,
 ): Promise<number[]> {
   const foundAt = Array.from({ length: maxVersions }, () => 0)
   for (let get = 0; get < gets; get++) {

@@ -1,6 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { delaySampler } from '../../engine/network/latency.ts'
 import { EmpiricalDistribution } from '../EmpiricalDistribution.ts'
+import type { YieldControl } from '../experiment.ts'
 import type { WarsDelays } from './latencyFits.ts'
 
 /** The number of replicas, and the sizes of the write quorum and the read quorum. */
@@ -36,7 +37,7 @@ export async function simulateWars(
   model: WarsModel,
   trials: number,
   seed: number,
-  yieldControl: (share: number) => Promise<void>,
+  yieldControl: YieldControl,
 ): Promise<WarsSamples> {
   const drawn = {
     freshAfter_ms: new Float64Array(trials),

@@ -1,5 +1,6 @@
 import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
-import { createYieldControl, type Experiment, getNumberParameter, type ParameterSweep } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
+import type { ParameterSweep } from '../experiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { binomialAtLeast } from '../quorum/probability.ts'
 import { wilsonInterval95 } from '../statistics.ts'
@@ -18,7 +19,7 @@ const CURVES = {
   reference: [],
 } satisfies Partial<ParameterSweep>
 
-export const raftAvailabilityExperiment: Experiment = {
+export const raftAvailabilityExperiment = defineExperiment({
   name: 'raft/availability',
   title: 'Availability while servers crash',
   summary:
@@ -78,17 +79,14 @@ export const raftAvailabilityExperiment: Experiment = {
       x: { label: 'Mean time to recover (s)', scale: 'log10' },
     },
   ],
-  async run(values, control) {
-    const of = (name: string) => getNumberParameter(values, name)
-    const [probe, yieldControl] = [createAvailabilityTrial(values), createYieldControl(control)]
+  async run(values, yieldControl) {
+    const probe = createAvailabilityTrial(values)
     const all: AvailabilityTrialResult[] = []
-    while (all.length < of('requests')) await yieldControl(all.push(probe()) / of('requests'))
+    while (all.length < values.requests) await yieldControl(all.push(probe()) / values.requests)
     const times = all.flatMap(({ time_ms }) => time_ms ?? [])
     const [servedLow, servedHigh] = wilsonInterval95(times.length, all.length)
-    const formula = binomialAtLeast(Math.floor(of('servers') / 2) + 1, of('servers'), 1 - of('down'))
+    const formula = binomialAtLeast(Math.floor(values.servers / 2) + 1, values.servers, 1 - values.down)
     return {
-      name: raftAvailabilityExperiment.name,
-      parameters: values,
       summary: {
         served: times.length / all.length,
         servedLow,
@@ -97,17 +95,17 @@ export const raftAvailabilityExperiment: Experiment = {
         majority: all.filter(({ hasMajority }) => hasMajority).length / all.length,
         led: all.filter(({ hasLeader }) => hasLeader).length / all.length,
       },
-      series: [{ name: 'served', points: trialCompletionCurve(times, all.length, of('patience_ms')) }],
+      series: [{ name: 'served', points: trialCompletionCurve(times, all.length, values.patience_ms) }],
       reference: [
         {
           ...MAJORITY,
           source: 'the binomial distribution',
           points: [
             [0, formula],
-            [of('patience_ms'), formula],
+            [values.patience_ms, formula],
           ],
         },
       ],
     }
   },
-}
+})

@@ -5,7 +5,7 @@ import { type RaftConfig, raftConfigSchema } from '../../protocols/raft/config.t
 import { raftInitialNodes } from '../../protocols/raft/initialNodes.ts'
 import { raftBehavior } from '../../protocols/raft/protocol.ts'
 import type { RaftCommand, RaftMessage, RaftState, RaftTimer } from '../../protocols/raft/state.ts'
-import { type ExperimentParameter, getNumberParameter, type ParameterValues } from '../experiment.ts'
+import type { ParameterValuesOf } from '../defineExperiment.ts'
 import { decimalParameter } from '../parameters.ts'
 
 export type RaftTestCluster = Kernel<RaftState, RaftMessage, RaftTimer, RaftCommand>
@@ -15,7 +15,7 @@ export type RaftTestCluster = Kernel<RaftState, RaftMessage, RaftTimer, RaftComm
  */
 export const FITTED_RAFT_TIMING = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
 
-export const raftTimingParameters = (spread_ms: number): readonly ExperimentParameter[] => [
+export const raftTimingParameters = (spread_ms: number) => [
   decimalParameter(
     'timeout_ms',
     'Minimum election timeout. The heartbeat interval is half of this time.',
@@ -39,12 +39,17 @@ export const raftTimingParameters = (spread_ms: number): readonly ExperimentPara
   ),
 ]
 
-export const raftExperimentServers = (values: ParameterValues): string[] =>
-  Array.from({ length: getNumberParameter(values, 'servers') }, (_, i) => `S${i + 1}`)
+/** The parameter values that every Raft experiment has. */
+export type RaftClusterValues = ParameterValuesOf<ReturnType<typeof raftTimingParameters>> & {
+  readonly servers: number
+}
+
+export const raftExperimentServers = (values: RaftClusterValues): string[] =>
+  Array.from({ length: values.servers }, (_, i) => `S${i + 1}`)
 
 /** Returns a function that creates a running cluster for a seed. The cluster uses the same roles as the Raft lab. */
 export function raftClusterFactory(
-  values: ParameterValues,
+  values: RaftClusterValues,
   more: Partial<RaftConfig>,
 ): (seed: number) => RaftTestCluster {
   const { timeout_ms, spread_ms, disk_ms } = values
@@ -55,8 +60,8 @@ export function raftClusterFactory(
     disk_ms,
     ...more,
   })
-  const min = getNumberParameter(values, 'delay_ms')
-  const latency_ms = { kind: 'uniform', min, max: min + getNumberParameter(values, 'jitter_ms') } as const
+  const min = values.delay_ms
+  const latency_ms = { kind: 'uniform', min, max: min + values.jitter_ms } as const
   const roles = raftBehavior(config)
   return (seed) => {
     const cluster = new Kernel(roles, { latency_ms, loss: 0, duplication: 0 }, seed)

@@ -2,14 +2,9 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
 import type { RaftServerState } from '../../protocols/raft/state.ts'
-import {
-  createYieldControl,
-  type Experiment,
-  getNumberParameter,
-  type ParameterSweep,
-  type ParameterValues,
-} from '../experiment.ts'
-import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
+import type { ParameterSweep } from '../experiment.ts'
+import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
 import {
   FITTED_RAFT_TIMING,
@@ -33,14 +28,14 @@ interface LeaderCrashResult {
  * Returns a function that runs one trial of §9.3 of the paper. The leader sends a heartbeat to all servers and crashes
  * before its next heartbeat.
  */
-function createLeaderCrashTrial(values: ParameterValues): () => LeaderCrashResult {
+function createLeaderCrashTrial(values: Values): () => LeaderCrashResult {
   const names = raftExperimentServers(values)
   const [leader, ...followers] = names as [string, ...string[]]
   const logs = Object.fromEntries(
     names.map((name, i) => [name, Array<number>(values.logs === 'equal' ? 1 : names.length - i).fill(1)]),
   )
   const clusterOf = raftClusterFactory(values, { leader, logs, term: 1 })
-  const random = new RandomStream(getNumberParameter(values, 'seed'), 'workload')
+  const random = new RandomStream(values.seed, 'workload')
   return () => {
     const cluster = clusterOf(random.below(2 ** 31))
     const servers = followers.map((name) => cluster.state(name) as RaftServerState)
@@ -48,7 +43,7 @@ function createLeaderCrashTrial(values: ParameterValues): () => LeaderCrashResul
     // Crash the leader immediately, so that it cannot make the logs equal. The downtime is measured from the random
     // crash time below.
     cluster.execute({ do: 'crash', node: leader })
-    const crash_us = random.below(fromMilliseconds(getNumberParameter(values, 'timeout_ms') / 2))
+    const crash_us = random.below(fromMilliseconds(values.timeout_ms / 2))
     const isElected = runClusterUntil(cluster, crash_us + fromMilliseconds(MAX_LEADERLESS_TIME_ms), () =>
       servers.some(({ role }) => role === 'leader'),
     )
@@ -74,24 +69,26 @@ const CURVES = {
   cutOff: { at: MAX_LEADERLESS_TIME_ms, means: `no leader within ${MAX_LEADERLESS_TIME_ms / 1000} s` },
 } satisfies Partial<ParameterSweep>
 
-export const raftElectionExperiment: Experiment = {
+const PARAMETERS = [
+  integerParameter('servers', 'Number of servers, including the leader that crashes.', 5, MAX_RAFT_SERVERS, 3),
+  ...raftTimingParameters(5),
+  choiceParameter(
+    'logs',
+    'Whether the servers’ logs have equal lengths. If they differ, some candidates cannot win.',
+    'different',
+    ['different', 'equal'],
+  ),
+  integerParameter('trials', 'Number of leader crashes, each simulated in a separate cluster.', 1000, 100_000),
+  SEED_PARAMETER,
+] as const
+type Values = ParameterValuesOf<typeof PARAMETERS>
+
+export const raftElectionExperiment = defineExperiment({
   name: 'raft/election',
   title: 'Time without a leader',
   summary:
     'Measures how long a cluster has no leader after its leader crashes, and how much randomness the election timeouts need.',
-  parameters: [
-    integerParameter('servers', 'Number of servers, including the leader that crashes.', 5, MAX_RAFT_SERVERS, 3),
-    ...raftTimingParameters(5),
-    {
-      kind: 'choice',
-      name: 'logs',
-      meaning: 'Whether the servers’ logs have equal lengths. If they differ, some candidates cannot win.',
-      default: 'different',
-      options: ['different', 'equal'],
-    },
-    integerParameter('trials', 'Number of leader crashes, each simulated in a separate cluster.', 1000, 100_000),
-    SEED_PARAMETER,
-  ],
+  parameters: PARAMETERS,
   figures: {
     median_ms: 'Median time from the crash until a new leader is elected.',
     mean_ms: 'Mean time from the crash until a new leader is elected.',
@@ -159,17 +156,14 @@ export const raftElectionExperiment: Experiment = {
       x: { label: 'One-way delay (ms)', scale: 'linear' },
     },
   ],
-  async run(values, control) {
-    const of = (name: string) => getNumberParameter(values, name)
-    const [crash, yieldControl] = [createLeaderCrashTrial(values), createYieldControl(control)]
+  async run(values, yieldControl) {
+    const crash = createLeaderCrashTrial(values)
     const trials: LeaderCrashResult[] = []
-    while (trials.length < of('trials')) await yieldControl(trials.push(crash()) / of('trials'))
+    while (trials.length < values.trials) await yieldControl(trials.push(crash()) / values.trials)
     const times = sortSamples(trials.map(({ time_ms }) => time_ms))
     const elected = trials.filter(({ isElected }) => isElected).length
     const unelected = trials.length - elected
     return {
-      name: raftElectionExperiment.name,
-      parameters: values,
       summary: {
         median_ms: percentileOfSorted(times, 0.5),
         mean_ms: arithmeticMean(times),
@@ -177,7 +171,7 @@ export const raftElectionExperiment: Experiment = {
         longest_ms: percentileOfSorted(times, 1),
         unelected: unelected / trials.length,
         terms: arithmeticMean(trials.map(({ terms }) => terms)),
-        broadcast_ms: 2 * of('delay_ms') + of('jitter_ms') + of('disk_ms'),
+        broadcast_ms: 2 * values.delay_ms + values.jitter_ms + values.disk_ms,
       },
       series: [
         {
@@ -185,10 +179,9 @@ export const raftElectionExperiment: Experiment = {
           points: trialCompletionCurve(times.slice(0, elected), trials.length, percentileOfSorted(times, 1)),
         },
       ],
-      reference: [],
       ...(unelected > 0 && {
         note: `${unelected} of ${trials.length} trials still had no leader after ${MAX_LEADERLESS_TIME_ms / 1000} s. They are counted as ${MAX_LEADERLESS_TIME_ms / 1000} s, so the true times are longer.`,
       }),
     }
   },
-}
+})

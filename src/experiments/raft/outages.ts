@@ -2,8 +2,13 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import { findRaftLeader, serversReachingMajority } from '../../protocols/raft/cluster.ts'
 import type { RaftRequestOutcome } from '../../protocols/raft/state.ts'
-import { getNumberParameter, type ParameterValues } from '../experiment.ts'
-import { type RaftTestCluster, raftClusterFactory, raftExperimentServers, runClusterUntil } from './cluster.ts'
+import {
+  type RaftClusterValues,
+  type RaftTestCluster,
+  raftClusterFactory,
+  raftExperimentServers,
+  runClusterUntil,
+} from './cluster.ts'
 
 const CLIENT = 'A'
 const PUT = { do: 'request', asked: { do: 'put', key: 'x', value: '1' }, via: null } as const
@@ -11,6 +16,8 @@ const PUT = { do: 'request', asked: { do: 'put', key: 'x', value: '1' }, via: nu
 const CLIENT_ATTEMPTS = 10
 /** The request is sent after this many maximum election timeouts, so that the initial election is not measured. */
 const WARM_UP_TIMEOUTS = 5
+
+type OutageValues = RaftClusterValues & Readonly<Record<'down' | 'repair_s' | 'patience_ms' | 'seed', number>>
 
 /** The state of the cluster when a request was sent, and the request's latency if it was served. */
 export interface AvailabilityTrialResult {
@@ -20,11 +27,10 @@ export interface AvailabilityTrialResult {
 }
 
 /** Returns a function that sends one put to a new cluster, so that all requests are independent trials. */
-export function createAvailabilityTrial(values: ParameterValues): () => AvailabilityTrialResult {
-  const of = (name: string) => getNumberParameter(values, name)
-  const clusterOf = raftClusterFactory(values, { clients: [CLIENT], retry_ms: of('patience_ms') / CLIENT_ATTEMPTS })
-  const random = new RandomStream(of('seed'), 'workload')
-  const sent_us = fromMilliseconds(WARM_UP_TIMEOUTS * (of('timeout_ms') + of('spread_ms')))
+export function createAvailabilityTrial(values: OutageValues): () => AvailabilityTrialResult {
+  const clusterOf = raftClusterFactory(values, { clients: [CLIENT], retry_ms: values.patience_ms / CLIENT_ATTEMPTS })
+  const random = new RandomStream(values.seed, 'workload')
+  const sent_us = fromMilliseconds(WARM_UP_TIMEOUTS * (values.timeout_ms + values.spread_ms))
   return () => {
     const cluster = clusterOf(random.below(2 ** 31))
     const run = withOutages(cluster, values, random)
@@ -35,7 +41,7 @@ export function createAvailabilityTrial(values: ParameterValues): () => Availabi
     }
     cluster.execute({ do: 'command', node: CLIENT, command: PUT })
     const isServed = run(
-      sent_us + fromMilliseconds(of('patience_ms')),
+      sent_us + fromMilliseconds(values.patience_ms),
       () => (cluster.operations[0]?.result as RaftRequestOutcome | undefined)?.status === 'ok',
     )
     return { ...found, time_ms: isServed ? (cluster.now_us - sent_us) / 1000 : undefined }
@@ -48,10 +54,10 @@ export function createAvailabilityTrial(values: ParameterValues): () => Availabi
  */
 function withOutages(
   cluster: RaftTestCluster,
-  values: ParameterValues,
+  values: OutageValues,
   random: RandomStream,
 ): (time_us: Microseconds, condition?: () => boolean) => boolean {
-  const [down, repair_s] = [getNumberParameter(values, 'down'), getNumberParameter(values, 'repair_s')]
+  const { down, repair_s } = values
   const isUp = (node: string) => cluster.status(node) === 'up'
   const nextChangeTime = (node: string) => {
     const mean_s = isUp(node) ? (repair_s * (1 - down)) / down : repair_s

@@ -5,9 +5,10 @@ import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from 
 import { formatThreadRange, threadsFormat } from '../../protocols/threads/format.ts'
 import { threadInterleavingsOf } from '../../protocols/threads/interleavings.ts'
 import { formatThreadsOutcome } from '../../protocols/threads/outcomeText.ts'
-import { createYieldControl, type Experiment, type ParameterValues } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
+import type { ParameterValues } from '../experiment.ts'
 import { unmetRequirementError } from '../parameterErrors.ts'
-import { integerParameter } from '../parameters.ts'
+import { choiceParameter, integerParameter } from '../parameters.ts'
 
 /** This many states take about half a gigabyte of memory. */
 const MAX_STATES = 500_000
@@ -22,20 +23,19 @@ function scenarioOf({ program: both, threads, rounds }: ParameterValues): Scenar
 }
 
 /** K8: counts the outcomes of all interleavings of a program. */
-export const interleavingsExperiment: Experiment = {
+export const interleavingsExperiment = defineExperiment({
   name: 'threads/orders',
   title: 'All interleavings of a program',
   summary: 'Counts the interleavings of a multithreaded program, and how many of them end in an error or a deadlock.',
   parameters: [
-    {
-      kind: 'choice',
-      name: 'program',
-      meaning: 'The program and its variant.',
-      default: 'counter-plain',
-      options: THREAD_PROGRAM_NAMES.flatMap((name) =>
+    choiceParameter(
+      'program',
+      'The program and its variant.',
+      'counter-plain',
+      THREAD_PROGRAM_NAMES.flatMap((name) =>
         Object.keys(THREAD_PROGRAMS[name].variants).map((variant) => `${name}-${variant}`),
       ),
-    },
+    ),
     integerParameter(
       'threads',
       'Number of threads, such as philosophers or customers. Enter 0 to use the program’s default.',
@@ -73,16 +73,13 @@ export const interleavingsExperiment: Experiment = {
       ),
     ]
   },
-  async run(values, control) {
+  async run(values, yieldControl) {
     const read = scenarioOf(values)
     if (!read.ok) throw new RangeError(read.faults[0]?.text)
     const search = threadInterleavingsOf(read.scenario)
-    const yieldControl = createYieldControl(control)
-    const head = { name: interleavingsExperiment.name, parameters: values, reference: [] }
     while (!search.search(100)) {
       if (search.states > MAX_STATES)
         return {
-          ...head,
           summary: {},
           series: [],
           note: `The program has more than ${MAX_STATES.toLocaleString('en')} states. Use fewer threads or rounds.`,
@@ -100,10 +97,9 @@ export const interleavingsExperiment: Experiment = {
       (result) => `${formatThreadsOutcome(result.words)} (${result.count?.toLocaleString('en') ?? 'infinitely many'})`,
     )
     return {
-      ...head,
       summary: { states: all.states, results: all.results.length, ...counted },
       series: [{ name: 'states', points: all.levels.map(({ states }, level) => [level, states]) }],
       note: `Results, with the number of interleavings for each: ${results.join('; ')}.`,
     }
   },
-}
+})

@@ -1,6 +1,6 @@
 import { createTiersConfig, TIERS_LIMITS } from '../../protocols/tiers/config.ts'
 import { SLOW_REPLY_ms } from '../../protocols/tiers/latencies.ts'
-import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { defineExperiment } from '../defineExperiment.ts'
 import { aboveLimitError } from '../parameterErrors.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { DATA_CENTER_NETWORK, slowRequestProbability, startTiersLoadTest } from './loadTest.ts'
@@ -11,7 +11,7 @@ const source = 'Dean and Barroso 2013, The Tail at Scale'
 const FAN_OUTS = [1, 3, 10, 30, 100, 300]
 const SHARE = { label: 'Fraction of requests', scale: 'linear', from: 0, to: 1 } as const
 
-export const tiersRequestsExperiment: Experiment = {
+export const tiersRequestsExperiment = defineExperiment({
   name: 'tiers/requests',
   title: 'Tail latency, cache hits and shard load',
   summary:
@@ -113,35 +113,31 @@ export const tiersRequestsExperiment: Experiment = {
     },
   ],
   validate(values) {
-    const maxRequests = Math.floor(MAX_WORK / getNumberParameter(values, 'k'))
-    return getNumberParameter(values, 'requests') > maxRequests
+    const maxRequests = Math.floor(MAX_WORK / values.k)
+    return values.requests > maxRequests
       ? [aboveLimitError('requests', `${maxRequests} with k = ${values.k}`, values.requests)]
       : []
   },
-  async run(values, control) {
-    const of = (name: string) => getNumberParameter(values, name)
+  async run(values, yieldControl) {
     const config = createTiersConfig({
-      fanOut: of('k'),
-      shards: Math.max(of('k'), of('shards')),
-      replicas: of('replicas'),
-      cacheSize: of('cache'),
-      skew: of('skew'),
-      slow: of('slow'),
-      hedge_ms: of('hedge'),
+      fanOut: values.k,
+      shards: Math.max(values.k, values.shards),
+      replicas: values.replicas,
+      cacheSize: values.cache,
+      skew: values.skew,
+      slow: values.slow,
+      hedge_ms: values.hedge,
     })
     const loadTest = startTiersLoadTest({
       config,
       network: DATA_CENTER_NETWORK,
-      seed: of('seed'),
-      requests: of('requests'),
+      seed: values.seed,
+      requests: values.requests,
     })
-    const yieldControl = createYieldControl(control)
-    for (let sent = 0; loadTest.next(); sent++) await yieldControl(sent / of('requests'))
+    for (let sent = 0; loadTest.next(); sent++) await yieldControl(sent / values.requests)
     const { slow, answered, incomplete, hits, misses, load, percentiles_ms } = loadTest.tally()
     const cacheLookups = hits + misses
     return {
-      name: tiersRequestsExperiment.name,
-      parameters: values,
       summary: {
         slowShare: slow / answered,
         formula: slowRequestProbability(config),
@@ -156,7 +152,6 @@ export const tiersRequestsExperiment: Experiment = {
         { name: 'done', points: percentiles_ms.map((ms, i) => [ms, (i + 1) / 100]) },
         { name: 'load', points: load.map((one, i) => [i + 1, one / cacheLookups]) },
       ],
-      reference: [],
     }
   },
-}
+})

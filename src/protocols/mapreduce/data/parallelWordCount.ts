@@ -133,7 +133,7 @@ export async function processTextInChunks<R>(
   // worker.
   const addInOrder = (done: ChunkResult<R>) =>
     new Promise<void>((resume) => {
-      early.set(done.index, { done, resume: resume })
+      early.set(done.index, { done, resume })
       for (let next = early.get(added); next !== undefined && shouldContinue; next = early.get(added)) {
         early.delete(added++)
         const { offset, bytes } = next.done.piece

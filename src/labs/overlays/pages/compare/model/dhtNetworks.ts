@@ -1,4 +1,4 @@
-import type { YieldControl } from '../../../../../experiments/chord/ChordTestRing.ts'
+import type { YieldControl } from '../../../../../experiments/experiment.ts'
 import { buildDhtNodeStates, type DhtNodeStates } from '../../../../../experiments/overlays/buildTables.ts'
 import { DhtTestbed } from '../../../../../experiments/overlays/DhtTestbed.ts'
 import { COMPARED_DHTS, createDhtAdapter } from '../../../../../experiments/overlays/dhtAdapters.ts'

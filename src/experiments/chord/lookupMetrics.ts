@@ -1,0 +1,26 @@
+import type { ExperimentChartSpec, ExperimentSeries } from '../experiment.ts'
+import { integerParameter } from '../parameters.ts'
+import { relativeFrequencies } from '../statistics.ts'
+import { CHORD_SERIES } from './seriesNames.ts'
+
+export const SUCCESSOR_LIST_PARAMETER = integerParameter('successors', 'Length of each successor list.', 20, 64)
+
+export const CHORD_LOOKUP_METRICS = {
+  meanPath: 'Mean number of hops per answered lookup.',
+  meanTimeouts: 'Mean number of timeouts per lookup. A timeout occurs when a lookup contacts a dead node.',
+}
+
+/** Describes a histogram of the hops or timeouts per lookup. */
+export const chordLookupHistogram = (label: 'Hops' | 'Timeouts', ...shows: string[]): ExperimentChartSpec => ({
+  title: `${label} per lookup`,
+  x: { label, scale: 'linear', from: 0 },
+  y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
+  kind: 'bars',
+  shows,
+})
+
+/** Returns the series for both histograms. */
+export const chordLookupSeries = (lengths: readonly number[], timeouts: readonly number[]): ExperimentSeries[] => [
+  { name: CHORD_SERIES.pathLength, points: relativeFrequencies(lengths) },
+  { name: CHORD_SERIES.timeouts, points: relativeFrequencies(timeouts) },
+]

@@ -1,0 +1,56 @@
+import {
+  createYieldControl,
+  type Experiment,
+  type ExperimentControl,
+  type ExperimentParameter,
+  type ExperimentResult,
+  type ParameterValidationError,
+  type YieldControl,
+} from './experiment.ts'
+
+type ValueOf<P extends ExperimentParameter> = P extends { kind: 'choice'; options: readonly (infer Option)[] }
+  ? Option
+  : { number: number; switch: boolean; choice: string; file: string }[P['kind']]
+
+/** The validated values of a list of parameters, by name. */
+export type ParameterValuesOf<Parameters extends readonly ExperimentParameter[]> = {
+  readonly [P in Parameters[number] as P['name']]: ValueOf<P>
+}
+
+/** The part of a result that an experiment computes itself. */
+export type ExperimentMeasurement = Pick<ExperimentResult, 'summary' | 'series' | 'note'> &
+  Partial<Pick<ExperimentResult, 'reference'>>
+
+interface ExperimentDefinition<Parameters extends readonly ExperimentParameter[]>
+  extends Omit<Experiment, 'parameters' | 'validate' | 'run'> {
+  readonly parameters: Parameters
+  validate?(values: ParameterValuesOf<Parameters>): readonly ParameterValidationError[]
+  run(
+    values: ParameterValuesOf<Parameters>,
+    yieldControl: YieldControl,
+    control: ExperimentControl,
+  ): Promise<ExperimentMeasurement>
+}
+
+/**
+ * Defines an experiment whose `validate` and `run` receive values with the types of its parameters. The experiment's
+ * name and the values are added to each result.
+ */
+export function defineExperiment<const Parameters extends readonly ExperimentParameter[]>(
+  definition: ExperimentDefinition<Parameters>,
+): Experiment {
+  // The cast is safe because callers pass only values that `validateParameters` has accepted.
+  const untyped = definition as unknown as ExperimentDefinition<readonly ExperimentParameter[]>
+  return {
+    ...untyped,
+    async run(values, control) {
+      const {
+        summary,
+        series,
+        reference = [],
+        ...rest
+      } = await untyped.run(values, createYieldControl(control), control)
+      return { name: definition.name, parameters: values, summary, series, reference, ...rest }
+    },
+  }
+}
