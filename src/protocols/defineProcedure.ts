@@ -2,6 +2,7 @@ import type { ListingProcedure } from '../engine/run/protocol.ts'
 
 /**
  * Builds a pseudocode procedure from a map of line names to line texts. Two leading spaces indent a line by one level.
+ * A line's id is `name.line`, unless the line name contains a dot and is therefore a complete id.
  */
 export function defineProcedure(
   name: string,
@@ -12,7 +13,7 @@ export function defineProcedure(
     name,
     signature,
     lines: Object.entries(lines).map(([line, text]) => ({
-      id: `${name}.${line}`,
+      id: line.includes('.') ? line : `${name}.${line}`,
       indent: 1 + text.search(/\S/) / 2,
       text: text.trimStart(),
     })),

@@ -1,125 +1,114 @@
-import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
-
-/** Builds a procedure from its lines. Each two leading spaces add one level of indentation. */
-function procedure(name: string, signature: string, lines: readonly (readonly [string, string])[]): ListingProcedure {
-  return {
-    name,
-    signature,
-    lines: lines.map(([id, text]): ListingLine => {
-      const indented = text.trimStart()
-      return { id: `${name}.${id}`, indent: 1 + (text.length - indented.length) / 2, text: indented }
-    }),
-  }
-}
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import { defineProcedure } from '../defineProcedure.ts'
 
 /** HDFS reads and writes as shown on the lecture slides, with Hadoop's names. */
 const HDFS: readonly ListingProcedure[] = [
-  procedure('write', 'client.write(file)', [
-    ['allocate', 'pipeline = namenode.addBlock()'],
-    ['send', 'send the block to pipeline[0]'],
-    ['retry', 'if a datanode fails: exclude it'],
-    ['complete', 'namenode.complete(file)'],
-  ]),
-  procedure('allocate', 'namenode.addBlock(file)', [
-    ['refuse', 'if the file name is in use: refuse'],
-    ['lease', 'create file or renew its lease'],
-    ['choose', 'pipeline = choose datanodes'],
-    ['return', 'return block ID, pipeline'],
-  ]),
-  procedure('complete', 'namenode.complete(file)', [
-    ['refuse', 'if the lease has ended: refuse'],
-    ['keep', 'if file is open: close it'],
-  ]),
-  procedure('store', 'datanode.write(block)', [
-    ['disk', 'store the block on disk'],
-    ['forward', 'forward to the next datanode'],
-    ['ack', 'acknowledge to the sender'],
-  ]),
-  procedure('read', 'client.read(file, range)', [
-    ['locate', 'replicas = namenode.locate()'],
-    ['local', 'if a replica is local: read it'],
-    ['remote', 'else read the nearest replica'],
-    ['next', 'if it fails: try the next one'],
-  ]),
-  procedure('locate', 'namenode.locate(file)', [['return', 'return block ID, locations']]),
-  procedure('serve', 'datanode.read(block, range)', [['return', 'return the data from disk']]),
-  procedure('watch', 'namenode.monitor()', [
-    ['lost', 'if no heartbeat: mark it dead'],
-    ['back', 'if heartbeats resume: mark alive'],
-  ]),
+  defineProcedure('write', 'client.write(file)', {
+    allocate: 'pipeline = namenode.addBlock()',
+    send: 'send the block to pipeline[0]',
+    retry: 'if a datanode fails: exclude it',
+    complete: 'namenode.complete(file)',
+  }),
+  defineProcedure('allocate', 'namenode.addBlock(file)', {
+    refuse: 'if the file name is in use: refuse',
+    lease: 'create file or renew its lease',
+    choose: 'pipeline = choose datanodes',
+    return: 'return block ID, pipeline',
+  }),
+  defineProcedure('complete', 'namenode.complete(file)', {
+    refuse: 'if the lease has ended: refuse',
+    keep: 'if file is open: close it',
+  }),
+  defineProcedure('store', 'datanode.write(block)', {
+    disk: 'store the block on disk',
+    forward: 'forward to the next datanode',
+    ack: 'acknowledge to the sender',
+  }),
+  defineProcedure('read', 'client.read(file, range)', {
+    locate: 'replicas = namenode.locate()',
+    local: 'if a replica is local: read it',
+    remote: 'else read the nearest replica',
+    next: 'if it fails: try the next one',
+  }),
+  defineProcedure('locate', 'namenode.locate(file)', { return: 'return block ID, locations' }),
+  defineProcedure('serve', 'datanode.read(block, range)', { return: 'return the data from disk' }),
+  defineProcedure('watch', 'namenode.monitor()', {
+    lost: 'if no heartbeat: mark it dead',
+    back: 'if heartbeats resume: mark alive',
+  }),
 ]
 
 /** Record append: GFS (SOSP 2003), sections 3.1 to 3.3. */
 const APPEND: readonly ListingProcedure[] = [
-  procedure('append', 'client.append(file, record)', [
-    ['locate', 'primary = namenode.findPrimary()'],
-    ['push', 'push the record to all replicas'],
-    ['order', 'primary.append(block)'],
-    ['full', 'if block is full: use a new block'],
-    ['retry', 'if the append failed: retry'],
-    ['done', 'return the record’s offset'],
-  ]),
-  procedure('findPrimary', 'namenode.findPrimary()', [
-    ['add', 'if last block is full: add a block'],
-    ['leave', 'if a replica failed: exclude it'],
-    ['wait', 'if the primary is unavailable:'],
-    ['until', '  wait until its lease expires'],
-    ['return', 'return primary, secondaries'],
-  ]),
-  procedure('push', 'datanode.push(record)', [
-    ['forward', 'forward to the next replica'],
-    ['tell', 'acknowledge to the client'],
-  ]),
-  procedure('order', 'primary.append(block)', [
-    ['lease', 'if no valid lease: request one'],
-    ['pad', 'if record does not fit: pad block'],
-    ['offset', 'else write at the end of block'],
-    ['others', 'each secondary: write(offset)'],
-    ['return', 'return offset once all confirm'],
-  ]),
-  procedure('lease', 'namenode.lease(block)', [
-    ['grant', 'grant the lease for 60 s'],
-    ['back', 'end the lease if it is returned'],
-  ]),
-  procedure('apply', 'secondary.write(offset)', [['put', 'write the record at offset']]),
+  defineProcedure('append', 'client.append(file, record)', {
+    locate: 'primary = namenode.findPrimary()',
+    push: 'push the record to all replicas',
+    order: 'primary.append(block)',
+    full: 'if block is full: use a new block',
+    retry: 'if the append failed: retry',
+    done: 'return the record’s offset',
+  }),
+  defineProcedure('findPrimary', 'namenode.findPrimary()', {
+    add: 'if last block is full: add a block',
+    leave: 'if a replica failed: exclude it',
+    wait: 'if the primary is unavailable:',
+    until: '  wait until its lease expires',
+    return: 'return primary, secondaries',
+  }),
+  defineProcedure('push', 'datanode.push(record)', {
+    forward: 'forward to the next replica',
+    tell: 'acknowledge to the client',
+  }),
+  defineProcedure('order', 'primary.append(block)', {
+    lease: 'if no valid lease: request one',
+    pad: 'if record does not fit: pad block',
+    offset: 'else write at the end of block',
+    others: 'each secondary: write(offset)',
+    return: 'return offset once all confirm',
+  }),
+  defineProcedure('lease', 'namenode.lease(block)', {
+    grant: 'grant the lease for 60 s',
+    back: 'end the lease if it is returned',
+  }),
+  defineProcedure('apply', 'secondary.write(offset)', { put: 'write the record at offset' }),
 ]
 
 /** Hadoop's balancer. */
 const BALANCE: readonly ListingProcedure[] = [
-  procedure('balance', 'namenode.rebalance()', [
-    ['pair', 'pair full and empty datanodes'],
-    ['racks', 'never reduce a block’s rack count'],
-    ['copy', 'source.copy(block, target)'],
-    ['delete', 'then source.delete(block)'],
-    ['end', 'repeat until disk use is even'],
-  ]),
+  defineProcedure('balance', 'namenode.rebalance()', {
+    pair: 'pair full and empty datanodes',
+    racks: 'never reduce a block’s rack count',
+    copy: 'source.copy(block, target)',
+    delete: 'then source.delete(block)',
+    end: 'repeat until disk use is even',
+  }),
 ]
 
 /** HDFS block maintenance: GFS (SOSP 2003), sections 4.3 and 4.4, with Hadoop's names. */
 const MAINTENANCE: readonly ListingProcedure[] = [
-  procedure('repair', 'namenode.reReplicate()', [
-    ['block', 'pick block with fewest replicas'],
-    ['lease', 'if it is leased: revoke the lease'],
-    ['place', 'target = choose a datanode'],
-    ['copy', 'source.copy(block, target)'],
-  ]),
-  procedure('copy', 'source.copy(block, target)', [['send', 'target.receive(block)']]),
-  procedure('keep', 'target.receive(block)', [
-    ['disk', 'store the block on disk'],
-    ['tell', 'namenode.received(block)'],
-  ]),
-  procedure('received', 'namenode.received(block)', [['note', 'record the new replica']]),
-  procedure('report', 'namenode.blockReport()', [
-    ['garbage', 'if block is in no file: delete it'],
-    ['stale', 'if replica is stale: delete it'],
-    ['surplus', 'if replica is surplus: delete it'],
-  ]),
-  procedure('discard', 'datanode.delete(block)', [['disk', 'remove the block from disk']]),
-  procedure('expire', 'namenode.checkLeases()', [
-    ['writer', 'if a file’s lease has expired'],
-    ['close', '  close it with its stored blocks'],
-  ]),
-  procedure('delete', 'namenode.delete(file)', [['name', 'remove file from the namespace']]),
+  defineProcedure('repair', 'namenode.reReplicate()', {
+    block: 'pick block with fewest replicas',
+    lease: 'if it is leased: revoke the lease',
+    place: 'target = choose a datanode',
+    copy: 'source.copy(block, target)',
+  }),
+  defineProcedure('copy', 'source.copy(block, target)', { send: 'target.receive(block)' }),
+  defineProcedure('keep', 'target.receive(block)', {
+    disk: 'store the block on disk',
+    tell: 'namenode.received(block)',
+  }),
+  defineProcedure('received', 'namenode.received(block)', { note: 'record the new replica' }),
+  defineProcedure('report', 'namenode.blockReport()', {
+    garbage: 'if block is in no file: delete it',
+    stale: 'if replica is stale: delete it',
+    surplus: 'if replica is surplus: delete it',
+  }),
+  defineProcedure('discard', 'datanode.delete(block)', { disk: 'remove the block from disk' }),
+  defineProcedure('expire', 'namenode.checkLeases()', {
+    writer: 'if a file’s lease has expired',
+    close: '  close it with its stored blocks',
+  }),
+  defineProcedure('delete', 'namenode.delete(file)', { name: 'remove file from the namespace' }),
 ]
 
 /**
@@ -127,56 +116,56 @@ const MAINTENANCE: readonly ListingProcedure[] = [
  * The numbers before the lines refer to the paper's figure 1. The HDFS procedures come last.
  */
 export const MAPREDUCE_LISTING: readonly ListingProcedure[] = [
-  procedure('submit', 'client.submit(job)', [
-    ['write', 'for each input file f: write(f)'],
-    ['job', '(1) master.run(job)'],
-    ['wait', 'wait until the job ends'],
-  ]),
-  procedure('run', 'master.run(job)', [
-    ['splits', 'splits = namenode.blocks(input)'],
-    ['tasks', 'create M map and R reduce tasks'],
-  ]),
-  procedure('schedule', 'master.schedule()', [
-    ['near', 'w = idle worker nearest the split'],
-    ['map', '(2) w.map(m, split)'],
-    ['barrier', 'if enough map tasks are done'],
-    ['reduce', '  (2) w.reduce(r, outputs)'],
-  ]),
-  procedure('map', 'worker.map(m, split)', [
-    ['read', '(3) lines = read(split)'],
-    ['finish', 'if last line is partial: read the rest'],
-    ['map', 'for each word: emit(word, 1)'],
-    ['combine', 'combine the values of each key'],
-    ['write', '(4) write R partitions to local disk'],
-    ['done', 'master.done(m)'],
-  ]),
-  procedure('reduce', 'worker.reduce(r, outputs)', [
-    ['for', 'for each map task m'],
-    ['fetch', '  (5) fetch(m, partition r)'],
-    ['wait', '  if the fetch fails: retry later'],
-    ['sort', 'sort and group the pairs by key'],
-    ['emit', 'for each key: emit(key, sum(values))'],
-    ['write', '(6) write the output to HDFS'],
-    ['done', 'master.done(r)'],
-  ]),
-  procedure('fetch', 'worker.fetch(m, r)', [['return', 'return partition r of m’s output']]),
-  procedure('done', 'master.done(task)', [
-    ['first', 'if this attempt finished first'],
-    ['keep', '  record the output’s location'],
-    ['kill', '  kill the other attempts'],
-    ['tell', '  notify the reducers'],
-    ['end', 'if all tasks are done: notify client'],
-  ]),
-  procedure('tick', 'master.checkWorkers()', [
-    ['lost', 'if worker w timed out: mark it dead'],
-    ['rerun', '  re-execute the tasks of w'],
-    ['backup', 'if a task is slow: start a backup'],
-    ['ping', 'for each live worker w: w.ping()'],
-  ]),
-  procedure('ping', 'worker.ping()', [
-    ['answer', 'send a heartbeat with task status'],
-    ['register', 'if no ping arrives: register again'],
-  ]),
+  defineProcedure('submit', 'client.submit(job)', {
+    write: 'for each input file f: write(f)',
+    job: '(1) master.run(job)',
+    wait: 'wait until the job ends',
+  }),
+  defineProcedure('run', 'master.run(job)', {
+    splits: 'splits = namenode.blocks(input)',
+    tasks: 'create M map and R reduce tasks',
+  }),
+  defineProcedure('schedule', 'master.schedule()', {
+    near: 'w = idle worker nearest the split',
+    map: '(2) w.map(m, split)',
+    barrier: 'if enough map tasks are done',
+    reduce: '  (2) w.reduce(r, outputs)',
+  }),
+  defineProcedure('map', 'worker.map(m, split)', {
+    read: '(3) lines = read(split)',
+    finish: 'if last line is partial: read the rest',
+    map: 'for each word: emit(word, 1)',
+    combine: 'combine the values of each key',
+    write: '(4) write R partitions to local disk',
+    done: 'master.done(m)',
+  }),
+  defineProcedure('reduce', 'worker.reduce(r, outputs)', {
+    for: 'for each map task m',
+    fetch: '  (5) fetch(m, partition r)',
+    wait: '  if the fetch fails: retry later',
+    sort: 'sort and group the pairs by key',
+    emit: 'for each key: emit(key, sum(values))',
+    write: '(6) write the output to HDFS',
+    done: 'master.done(r)',
+  }),
+  defineProcedure('fetch', 'worker.fetch(m, r)', { return: 'return partition r of m’s output' }),
+  defineProcedure('done', 'master.done(task)', {
+    first: 'if this attempt finished first',
+    keep: '  record the output’s location',
+    kill: '  kill the other attempts',
+    tell: '  notify the reducers',
+    end: 'if all tasks are done: notify client',
+  }),
+  defineProcedure('tick', 'master.checkWorkers()', {
+    lost: 'if worker w timed out: mark it dead',
+    rerun: '  re-execute the tasks of w',
+    backup: 'if a task is slow: start a backup',
+    ping: 'for each live worker w: w.ping()',
+  }),
+  defineProcedure('ping', 'worker.ping()', {
+    answer: 'send a heartbeat with task status',
+    register: 'if no ping arrives: register again',
+  }),
   ...HDFS,
   ...MAINTENANCE,
 ]

@@ -1,4 +1,5 @@
-import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import { defineProcedure } from '../defineProcedure.ts'
 import type { QuorumConfig } from './config.ts'
 import { createLeaderSchemeListing } from './scheme/leaderListing.ts'
 import { UNORDERED_SCHEME_LISTING } from './scheme/unordered.ts'
@@ -29,105 +30,69 @@ export function createQuorumListing(
   ]
 }
 
-const line = (id: string, text: string, indent = 1): ListingLine => ({ id, indent, text })
-
 function putProcedure({ versions, sloppy, hintedHandoff, unreachable }: Options): ListingProcedure {
   const version = versions === 'timestamp' ? 'now' : 'context + 1'
-  return {
-    name: 'put',
-    signature: 'client.put(k, v)',
-    lines: [
-      line('put.send', `send write(k, v, ${version}) to all N`),
-      ...(sloppy ? [line('put.standIn', 'replica h times out: use a fallback')] : []),
-      line('put.wait', 'wait for W acks'),
-      line('put.ok', 'return ok'),
-      ...(hintedHandoff && !sloppy ? [line('put.hint', 'replica h times out: store a hint')] : []),
-      line('put.failed', `if more than ${sloppy ? '#nodes' : 'N'} − W refuse: fail`),
-      ...(unreachable === 'answerLocal' ? [line('put.local', 'on timeout with ≥ 1 ack: return ok')] : []),
-      line('put.timeout', 'on timeout: return unavailable'),
-    ],
-  }
+  return defineProcedure('put', 'client.put(k, v)', {
+    send: `send write(k, v, ${version}) to all N`,
+    ...(sloppy && { standIn: 'replica h times out: use a fallback' }),
+    wait: 'wait for W acks',
+    ok: 'return ok',
+    ...(hintedHandoff && !sloppy && { hint: 'replica h times out: store a hint' }),
+    failed: `if more than ${sloppy ? '#nodes' : 'N'} − W refuse: fail`,
+    ...(unreachable === 'answerLocal' && { local: 'on timeout with ≥ 1 ack: return ok' }),
+    timeout: 'on timeout: return unavailable',
+  })
 }
 
 function writeProcedure({ versions, sloppy, hintedHandoff }: Options): ListingProcedure {
   const isByClock = versions === 'vectorClock'
-  return {
-    name: 'write',
-    signature: 'replica.write(k, v, t)',
-    lines: [
-      line('write.refuse', 'if write fails: return refused'),
-      ...(sloppy || hintedHandoff ? [line('write.hint', 'if for replica h: add hint(h, k, v, t)')] : []),
-      line('write.if', isByClock ? 'if no version in store[k] ≥ t' : 'if t > store[k].t'),
-      line('write.store', isByClock ? 'add (v, t); drop versions < t' : 'store[k] = (v, t)', 2),
-      line('write.ack', 'return ack'),
-    ],
-  }
+  return defineProcedure('write', 'replica.write(k, v, t)', {
+    refuse: 'if write fails: return refused',
+    ...((sloppy || hintedHandoff) && { hint: 'if for replica h: add hint(h, k, v, t)' }),
+    if: isByClock ? 'if no version in store[k] ≥ t' : 'if t > store[k].t',
+    store: isByClock ? '  add (v, t); drop versions < t' : '  store[k] = (v, t)',
+    ack: 'return ack',
+  })
 }
 
 function getProcedure({ read, versions, sloppy, unreachable }: Options): ListingProcedure {
   const found = versions === 'timestamp' ? 'the newest version' : 'all concurrent versions'
-  return {
-    name: 'get',
-    signature: 'client.get(k)',
-    lines: [
-      line('get.send', 'send read(k) to replicas'),
-      ...(sloppy ? [line('get.standIn', 'replica h times out: use a fallback')] : []),
-      line('get.wait', 'wait for R responses'),
-      ...(read === 'blockingRepair'
-        ? [
-            line('get.differ', 'if responses differ'),
-            line('get.repair', 'send newest value to the others', 2),
-            line('get.acks', 'wait until W replicas have it', 2),
-          ]
-        : []),
-      ...(read === 'writeBack'
-        ? [line('get.repair', 'write newest value back to all N'), line('get.acks', 'wait for W acks')]
-        : []),
-      line('get.return', `return ${found}`),
-      ...(read === 'asyncRepair' ? [line('get.repair', 'send newest value to stale replicas')] : []),
-      line('get.timeout', 'on timeout: ask remaining replicas'),
-      ...(unreachable === 'answerLocal' ? [line('get.local', 'on last timeout: return newest so far')] : []),
-      line(
-        'get.unavailable',
-        unreachable === 'answerLocal' ? 'with no response: return unavailable' : 'on last timeout: return unavailable',
-      ),
-    ],
-  }
+  return defineProcedure('get', 'client.get(k)', {
+    send: 'send read(k) to replicas',
+    ...(sloppy && { standIn: 'replica h times out: use a fallback' }),
+    wait: 'wait for R responses',
+    ...(read === 'blockingRepair' && {
+      differ: 'if responses differ',
+      repair: '  send newest value to the others',
+      acks: '  wait until W replicas have it',
+    }),
+    ...(read === 'writeBack' && { repair: 'write newest value back to all N', acks: 'wait for W acks' }),
+    return: `return ${found}`,
+    ...(read === 'asyncRepair' && { repair: 'send newest value to stale replicas' }),
+    timeout: 'on timeout: ask remaining replicas',
+    ...(unreachable === 'answerLocal' && { local: 'on last timeout: return newest so far' }),
+    unavailable:
+      unreachable === 'answerLocal' ? 'with no response: return unavailable' : 'on last timeout: return unavailable',
+  })
 }
 
-const READ: ListingProcedure = {
-  name: 'read',
-  signature: 'replica.read(k)',
-  lines: [line('read.return', 'return store[k]')],
-}
+const READ = defineProcedure('read', 'replica.read(k)', { return: 'return store[k]' })
 
 /** Hinted handoff (Dynamo 2007, section 4.6). */
-const HANDOFF: ListingProcedure = {
-  name: 'handoff',
-  signature: 'node.handoff(), periodically',
-  lines: [
-    line('handoff.send', 'for each hint(h, k, v, t): send to h'),
-    line('handoff.ack', 'at h: write(k, v, t); return ack'),
-    line('handoff.delete', 'on ack: delete the hint'),
-  ],
-}
+const HANDOFF = defineProcedure('handoff', 'node.handoff(), periodically', {
+  send: 'for each hint(h, k, v, t): send to h',
+  ack: 'at h: write(k, v, t); return ack',
+  delete: 'on ack: delete the hint',
+})
 
 /** Anti-entropy with Merkle trees (Dynamo 2007, section 4.7). */
 const SYNC: readonly ListingProcedure[] = [
-  {
-    name: 'antiEntropy',
-    signature: 'n.antiEntropy(m)',
-    lines: [line('sync.start', 'm.compare(root hash)')],
-  },
-  {
-    name: 'compare',
-    signature: 'n.compare(hashes)',
-    lines: [
-      line('sync.if', 'if hashes[x] ≠ tree[x] for some x'),
-      line('sync.down', 'return the hashes of x’s children', 2),
-      line('sync.leaf', 'at a leaf: return its keys and values', 2),
-      line('sync.same', 'else: return “in sync”'),
-      line('sync.merge', 'merge values; send back our newer ones'),
-    ],
-  },
+  defineProcedure('antiEntropy', 'n.antiEntropy(m)', { 'sync.start': 'm.compare(root hash)' }),
+  defineProcedure('compare', 'n.compare(hashes)', {
+    'sync.if': 'if hashes[x] ≠ tree[x] for some x',
+    'sync.down': '  return the hashes of x’s children',
+    'sync.leaf': '  at a leaf: return its keys and values',
+    'sync.same': 'else: return “in sync”',
+    'sync.merge': 'merge values; send back our newer ones',
+  }),
 ]

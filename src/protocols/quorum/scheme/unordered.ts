@@ -1,5 +1,6 @@
 import { changeSegment, type HandlerContext, keySegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { ListingProcedure } from '../../../engine/run/protocol.ts'
+import { defineProcedure } from '../../defineProcedure.ts'
 import { formatReplicaValue, type QuorumMessage, type QuorumReplicaState, type QuorumTimer } from '../messages.ts'
 import { cloneReplicaValue, haveSameVersions, type ReplicaValue } from '../versions.ts'
 
@@ -26,40 +27,24 @@ export function applyUnorderedUpdate(
 
 /** The pseudocode of the scheme `everyone`. */
 export const UNORDERED_SCHEME_LISTING: readonly ListingProcedure[] = [
-  {
-    name: 'put',
-    signature: 'client.put(k, v)',
-    lines: [
-      { id: 'put.send', indent: 1, text: 'send update(k, v) to all N' },
-      { id: 'put.wait', indent: 1, text: 'wait for W acks' },
-      { id: 'put.ok', indent: 1, text: 'return ok' },
-      { id: 'put.failed', indent: 1, text: 'if more than N − W refuse: fail' },
-      { id: 'put.timeout', indent: 1, text: 'on timeout: return unavailable' },
-    ],
-  },
-  {
-    name: 'apply',
-    signature: 'replica.update(k, v)',
-    lines: [
-      { id: 'write.refuse', indent: 1, text: 'if write fails: return refused' },
-      { id: 'apply.store', indent: 1, text: 'store[k] = v' },
-      { id: 'write.ack', indent: 1, text: 'return ack' },
-    ],
-  },
-  {
-    name: 'get',
-    signature: 'client.get(k)',
-    lines: [
-      { id: 'get.send', indent: 1, text: 'send read(k) to replicas' },
-      { id: 'get.wait', indent: 1, text: 'wait for R responses' },
-      { id: 'get.return', indent: 1, text: 'return the first response' },
-      { id: 'get.timeout', indent: 1, text: 'on timeout: ask remaining replicas' },
-      { id: 'get.unavailable', indent: 1, text: 'on last timeout: return unavailable' },
-    ],
-  },
-  {
-    name: 'read',
-    signature: 'replica.read(k)',
-    lines: [{ id: 'read.return', indent: 1, text: 'return store[k]' }],
-  },
+  defineProcedure('put', 'client.put(k, v)', {
+    send: 'send update(k, v) to all N',
+    wait: 'wait for W acks',
+    ok: 'return ok',
+    failed: 'if more than N − W refuse: fail',
+    timeout: 'on timeout: return unavailable',
+  }),
+  defineProcedure('apply', 'replica.update(k, v)', {
+    'write.refuse': 'if write fails: return refused',
+    store: 'store[k] = v',
+    'write.ack': 'return ack',
+  }),
+  defineProcedure('get', 'client.get(k)', {
+    send: 'send read(k) to replicas',
+    wait: 'wait for R responses',
+    return: 'return the first response',
+    timeout: 'on timeout: ask remaining replicas',
+    unavailable: 'on last timeout: return unavailable',
+  }),
+  defineProcedure('read', 'replica.read(k)', { return: 'return store[k]' }),
 ]
