@@ -1,6 +1,12 @@
 import * as v from 'valibot'
 import { describeJsonSyntaxError } from '../scenario/jsonSyntaxError.ts'
-import { isObject, strictObjectSchema, unionByShape, withDescription } from '../scenario/schemaHelpers.ts'
+import {
+  isObject,
+  optionalField,
+  strictObjectSchema,
+  unionByShape,
+  withDescription,
+} from '../scenario/schemaHelpers.ts'
 import { errorsFromSchemaIssues, type ValidationError, validationError } from '../scenario/validationError.ts'
 import {
   EdnJsonSyntaxError,
@@ -102,7 +108,7 @@ const time = v.union([v.pipe(v.number(), v.finite()), v.instance(LongNumber)], '
 
 const common = {
   client: v.optional(scalar),
-  key: v.optional(withDescription('Each key is checked for linearizability separately.', scalar), ''),
+  key: optionalField('Each key is checked for linearizability separately.', scalar, ''),
   ok: v.optional(v.boolean()),
   call: withDescription('The time at which the operation was invoked, in any unit.', time),
   return: withDescription(

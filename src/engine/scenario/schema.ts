@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import type { LatencyDistribution } from '../network/latency.ts'
 import { DEFAULT_NETWORK } from '../network/network.ts'
 import { SCENARIO_SCHEMA_VERSION } from './scenario.ts'
-import { isObject, strictObjectSchema, unionByShape, withDescription } from './schemaHelpers.ts'
+import { isObject, optionalField, strictObjectSchema, unionByShape, withDescription } from './schemaHelpers.ts'
 
 /** The maximum number of actions in a scenario, of nodes in a list, and of characters in a text field. */
 export const SCENARIO_LIMITS = { actions: 10_000, nodes: 1_000_000, text: 2_000 } as const
@@ -102,35 +102,25 @@ function isInOrder(latency: LatencyDistribution): boolean {
 const nameSchema = v.pipe(v.string(), v.maxLength(300, 'at most 300 characters'))
 
 export const commonActionFields = {
-  at_ms: v.optional(
-    withDescription(
-      'The simulated time at which the action starts. By default, it starts when the previous action has finished. If at_step is also given, the action happens after that step, and the clock first advances to this time.',
-      numberSchema(0),
-    ),
+  at_ms: optionalField(
+    'The simulated time at which the action starts. By default, it starts when the previous action has finished. If at_step is also given, the action happens after that step, and the clock first advances to this time.',
+    numberSchema(0),
   ),
-  at_step: v.optional(
-    withDescription(
-      'The number of a step in the run. The action happens right after that step, even if messages are still in flight.',
-      integerSchema(0, 10_000_000),
-    ),
+  at_step: optionalField(
+    'The number of a step in the run. The action happens right after that step, even if messages are still in flight.',
+    integerSchema(0, 10_000_000),
   ),
-  at_event: v.optional(
-    withDescription(
-      'The action happens right after this event. For example, "notify 50>58 #2" is the arrival of the second notify message from node 50 at node 58. If at_step selects a different step, at_event is used.',
-      nameSchema,
-    ),
+  at_event: optionalField(
+    'The action happens right after this event. For example, "notify 50>58 #2" is the arrival of the second notify message from node 50 at node 58. If at_step selects a different step, at_event is used.',
+    nameSchema,
   ),
-  mark: v.optional(
-    withDescription(
-      'A name for this action, such as "N3 recovers". The app’s timeline shows the name at the step in which the action starts.',
-      v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')),
-    ),
+  mark: optionalField(
+    'A name for this action, such as "N3 recovers". The app’s timeline shows the name at the step in which the action starts.',
+    v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')),
   ),
-  mark_id: v.optional(
-    withDescription(
-      'The name by which a key step (a step at which a lecture stops) refers to this action. By default, it is the text of the field "mark". Set it if you want to reword that text without editing the key steps.',
-      nameSchema,
-    ),
+  mark_id: optionalField(
+    'The name by which a key step (a step at which a lecture stops) refers to this action. By default, it is the text of the field "mark". Set it if you want to reword that text without editing the key steps.',
+    nameSchema,
   ),
 }
 
@@ -147,11 +137,9 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
     'The id of a message in flight, as printed by the command "clusterscope trace".',
     integerSchema(1, Number.MAX_SAFE_INTEGER, 'a message id'),
   )
-  const message_name = v.optional(
-    withDescription(
-      'The message’s kind, sender and receiver, such as "write alice>N3". Used if the id does not match.',
-      nameSchema,
-    ),
+  const message_name = optionalField(
+    'The message’s kind, sender and receiver, such as "write alice>N3". Used if the id does not match.',
+    nameSchema,
   )
   const node = withDescription('The node that the action applies to.', target)
   const group = v.pipe(v.array(address), v.maxLength(SCENARIO_LIMITS.nodes, `at most ${SCENARIO_LIMITS.nodes} nodes`))
@@ -222,7 +210,7 @@ const keyStepSchema = strictObjectSchema({
     'The step at which the lecture stops. Write "start", "end", a message such as "notify 50>58" (the notify message from node 50 arrives at node 58), or the mark_id that the command "clusterscope trace" prints for the step.',
     nameSchema,
   ),
-  label: v.optional(withDescription('A short name for the key step, shown on the timeline.', text(40))),
+  label: optionalField('A short name for the key step, shown on the timeline.', text(40)),
   claim: withDescription(
     'The headline of the key step. Write `*phrase*` to highlight a phrase, and `[N3]` to draw node N3.',
     text(200),
@@ -230,8 +218,8 @@ const keyStepSchema = strictObjectSchema({
   check: checks(
     'Conditions that the run must meet for the headline to be true. If a condition is not met, the headline is not shown.',
   ),
-  question: v.optional(withDescription('A question that the lecturer can ask the class at this key step.', text(200))),
-  notes: v.optional(withDescription('Speaker notes, which the audience does not see.', text(SCENARIO_LIMITS.text))),
+  question: optionalField('A question that the lecturer can ask the class at this key step.', text(200)),
+  notes: optionalField('Speaker notes, which the audience does not see.', text(SCENARIO_LIMITS.text)),
 })
 
 const goal = strictObjectSchema({
@@ -243,11 +231,9 @@ const goal = strictObjectSchema({
         strictObjectSchema({
           says: withDescription('A short description of the condition.', text(100)),
           check: checks('The checks that decide whether the condition is met.'),
-          ever: v.optional(
-            withDescription(
-              'If true, the condition is met if it holds at any step of the run, not only at the end.',
-              v.boolean(),
-            ),
+          ever: optionalField(
+            'If true, the condition is met if it holds at any step of the run, not only at the end.',
+            v.boolean(),
           ),
         }),
       ),
@@ -263,42 +249,32 @@ function challengeFields<Step extends Schema>(step: Step) {
   const verbs = options.map(({ entries }) => entries.do.literal)
   const allowance = strictObjectSchema({
     do: withDescription('The kind of action that the student may use.', v.picklist(verbs)),
-    times: v.optional(withDescription('How many times the student may use the action.', integerSchema(1, 100)), 1),
-    nodes: v.optional(
-      withDescription(
-        'The nodes that the action may be applied to. By default, any node.',
-        v.pipe(v.array(v.union([v.string(), v.number()], 'the name of a node')), v.maxLength(100, 'at most 100 nodes')),
-      ),
+    times: optionalField('How many times the student may use the action.', integerSchema(1, 100), 1),
+    nodes: optionalField(
+      'The nodes that the action may be applied to. By default, any node.',
+      v.pipe(v.array(v.union([v.string(), v.number()], 'the name of a node')), v.maxLength(100, 'at most 100 nodes')),
     ),
   })
   return {
-    goal: v.optional(
-      withDescription(
-        'Turns the scenario into a challenge: the student must reach this goal with their own moves.',
-        goal,
+    goal: optionalField(
+      'Turns the scenario into a challenge: the student must reach this goal with their own moves.',
+      goal,
+    ),
+    allowed: optionalField(
+      'The moves that are allowed in a challenge. By default, all moves are allowed.',
+      v.pipe(
+        v.array(allowance),
+        v.minLength(1, 'at least one allowed move'),
+        v.maxLength(20, 'at most 20 allowed moves'),
       ),
     ),
-    allowed: v.optional(
-      withDescription(
-        'The moves that are allowed in a challenge. By default, all moves are allowed.',
-        v.pipe(
-          v.array(allowance),
-          v.minLength(1, 'at least one allowed move'),
-          v.maxLength(20, 'at most 20 allowed moves'),
-        ),
-      ),
+    hints: optionalField(
+      'Hints for a student who is stuck. They are revealed one at a time.',
+      v.pipe(v.array(text(300)), v.maxLength(10, 'at most 10 hints')),
     ),
-    hints: v.optional(
-      withDescription(
-        'Hints for a student who is stuck. They are revealed one at a time.',
-        v.pipe(v.array(text(300)), v.maxLength(10, 'at most 10 hints')),
-      ),
-    ),
-    solution: v.optional(
-      withDescription(
-        'One of the shortest solutions: a list of actions that reach the goal. In each action, at_step is the number of the step after which the action happens.',
-        v.pipe(v.array(step), v.minLength(1, 'at least one action'), v.maxLength(20, 'at most 20 actions')),
-      ),
+    solution: optionalField(
+      'One of the shortest solutions: a list of actions that reach the goal. In each action, at_step is the number of the step after which the action happens.',
+      v.pipe(v.array(step), v.minLength(1, 'at least one action'), v.maxLength(20, 'at most 20 actions')),
     ),
   }
 }
@@ -313,13 +289,15 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
   step: Step,
 ) {
   const network = strictObjectSchema({
-    latency_ms: v.optional(
-      withDescription('The one-way delay of each message.', latencySchema),
+    latency_ms: optionalField(
+      'The one-way delay of each message.',
+      latencySchema,
       DEFAULT_NETWORK.latency_ms as number,
     ),
-    loss: v.optional(withDescription('The probability that a message is lost.', probability), DEFAULT_NETWORK.loss),
-    duplication: v.optional(
-      withDescription('The probability that a message is duplicated.', probability),
+    loss: optionalField('The probability that a message is lost.', probability, DEFAULT_NETWORK.loss),
+    duplication: optionalField(
+      'The probability that a message is duplicated.',
+      probability,
       DEFAULT_NETWORK.duplication,
     ),
   })
@@ -331,78 +309,61 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
   })
   return strictObjectSchema({
-    $schema: v.optional(withDescription('The JSON Schema of this format, for editors.', v.string())),
+    $schema: optionalField('The JSON Schema of this format, for editors.', v.string()),
     schema: withDescription('The version of the file format.', v.literal(SCENARIO_SCHEMA_VERSION)),
     lab: withDescription('The lab that runs this scenario.', v.literal(lab)),
     title: withDescription('The title shown in the scenario picker.', text(120)),
-    summary: v.optional(
-      withDescription('A one-paragraph description, shown in the scenario picker.', text(SCENARIO_LIMITS.text)),
+    summary: optionalField(
+      'A one-paragraph description, shown in the scenario picker.',
+      text(SCENARIO_LIMITS.text),
       '',
     ),
-    basedOn: v.optional(
-      withDescription(
-        'If this scenario is an edited copy of a built-in scenario, the name of the original.',
-        v.pipe(v.string(), v.regex(BUILT_IN_NAME, 'the name of a built-in scenario')),
-      ),
+    basedOn: optionalField(
+      'If this scenario is an edited copy of a built-in scenario, the name of the original.',
+      v.pipe(v.string(), v.regex(BUILT_IN_NAME, 'the name of a built-in scenario')),
     ),
-    seed: v.optional(
-      withDescription(
-        'The random seed. The same seed always gives the same run.',
-        integerSchema(0, Number.MAX_SAFE_INTEGER),
-      ),
+    seed: optionalField(
+      'The random seed. The same seed always gives the same run.',
+      integerSchema(0, Number.MAX_SAFE_INTEGER),
       1,
     ),
-    network: v.optional(withDescription('The latency, loss and duplication of messages.', network), {}),
+    network: optionalField('The latency, loss and duplication of messages.', network, {}),
     config: withDescription('The initial configuration of the system.', config),
     actions: withDescription(
       'The actions to perform, in order. An action without a time starts when the previous one has finished.',
       v.pipe(v.array(step), v.maxLength(SCENARIO_LIMITS.actions, `at most ${SCENARIO_LIMITS.actions} actions`)),
     ),
-    without: v.optional(
-      withDescription(
-        'Turns off lines of the algorithm’s pseudocode, to show why they are needed. Name each line by its id, such as "vote.once" in Raft.',
-        v.pipe(v.array(text(60)), v.maxLength(100, 'at most 100 lines')),
+    without: optionalField(
+      'Turns off lines of the algorithm’s pseudocode, to show why they are needed. Name each line by its id, such as "vote.once" in Raft.',
+      v.pipe(v.array(text(60)), v.maxLength(100, 'at most 100 lines')),
+    ),
+    instead: optionalField(
+      'The pseudocode lines to replace. Each key is the id of a line, and its value names a built-in replacement. For example, "put.wait" with the value "oneLess" makes a quorum write wait for one acknowledgment too few.',
+      v.record(text(60), text(60)),
+    ),
+    may: optionalField(
+      'Extra actions for the model checker, which searches many runs for a violated invariant. It may try these actions at any time and any number of times.',
+      v.pipe(v.array(step), v.maxLength(100, 'at most 100 actions')),
+    ),
+    until_ms: optionalField(
+      'The simulated time at which the run ends. By default, the run ends when no work is left.',
+      numberSchema(0),
+    ),
+    choices: optionalField(
+      'Sets the results of the first random choices that nodes make, so that a run can be replayed. Options are numbered from 0. For example, [0, 2] selects the first option of the first choice and the third option of the second choice. Later choices depend on the seed.',
+      v.pipe(
+        v.array(integerSchema(0, 1_000_000)),
+        v.maxLength(SCENARIO_LIMITS.actions, `at most ${SCENARIO_LIMITS.actions} choices`),
       ),
     ),
-    instead: v.optional(
-      withDescription(
-        'The pseudocode lines to replace. Each key is the id of a line, and its value names a built-in replacement. For example, "put.wait" with the value "oneLess" makes a quorum write wait for one acknowledgment too few.',
-        v.record(text(60), text(60)),
-      ),
-    ),
-    may: v.optional(
-      withDescription(
-        'Extra actions for the model checker, which searches many runs for a violated invariant. It may try these actions at any time and any number of times.',
-        v.pipe(v.array(step), v.maxLength(100, 'at most 100 actions')),
-      ),
-    ),
-    until_ms: v.optional(
-      withDescription(
-        'The simulated time at which the run ends. By default, the run ends when no work is left.',
-        numberSchema(0),
-      ),
-    ),
-    choices: v.optional(
-      withDescription(
-        'Sets the results of the first random choices that nodes make, so that a run can be replayed. Options are numbered from 0. For example, [0, 2] selects the first option of the first choice and the third option of the second choice. Later choices depend on the seed.',
-        v.pipe(
-          v.array(integerSchema(0, 1_000_000)),
-          v.maxLength(SCENARIO_LIMITS.actions, `at most ${SCENARIO_LIMITS.actions} choices`),
-        ),
-      ),
-    ),
-    expect: v.optional(
-      withDescription(
-        'The expected status of invariants at the end of the run. If an invariant ends with another status, the command line exits with status 1.',
-        v.pipe(v.array(expectation), v.maxLength(100, 'at most 100 expectations')),
-      ),
+    expect: optionalField(
+      'The expected status of invariants at the end of the run. If an invariant ends with another status, the command line exits with status 1.',
+      v.pipe(v.array(expectation), v.maxLength(100, 'at most 100 expectations')),
       [],
     ),
-    beats: v.optional(
-      withDescription(
-        'The key steps: the moments at which a lecture stops, in order.',
-        v.pipe(v.array(keyStepSchema), v.maxLength(50, 'at most 50 key steps')),
-      ),
+    beats: optionalField(
+      'The key steps: the moments at which a lecture stops, in order.',
+      v.pipe(v.array(keyStepSchema), v.maxLength(50, 'at most 50 key steps')),
     ),
     ...challengeFields(step),
   })

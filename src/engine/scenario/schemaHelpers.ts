@@ -6,6 +6,15 @@ export function withDescription<S extends v.GenericSchema>(description: string, 
   return v.pipe(schema, v.description(description))
 }
 
+/** Returns the schema of a described field that may be omitted. If it is, it gets `defaultValue`. */
+export function optionalField<S extends v.GenericSchema, const Default extends v.Default<S, undefined> = undefined>(
+  description: string,
+  schema: S,
+  defaultValue?: Default,
+) {
+  return v.optional(withDescription(description, schema), defaultValue as Default)
+}
+
 export function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

@@ -1,6 +1,12 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import {
+  isObject,
+  optionalField,
+  strictObjectSchema,
+  unionByShape,
+  withDescription,
+} from '../../engine/scenario/schemaHelpers.ts'
 import {
   type AllNodesFaultAction,
   addNamesToActionSchemas,
@@ -27,11 +33,9 @@ const nodeState = strictObjectSchema({
     'The node’s successor list, nearest successor first.',
     v.pipe(v.array(numericIdSchema), v.minLength(1, 'at least one successor'), v.maxLength(MAX_SUCCESSOR_LIST_LENGTH)),
   ),
-  predecessor: v.optional(
-    withDescription(
-      'The node’s predecessor, or null if the node does not know its predecessor.',
-      v.nullable(numericIdSchema),
-    ),
+  predecessor: optionalField(
+    'The node’s predecessor, or null if the node does not know its predecessor.',
+    v.nullable(numericIdSchema),
     null,
   ),
 })
@@ -59,17 +63,17 @@ const maintenance = unionByShape(
       v.literal('manual'),
     ),
     strictObjectSchema({
-      stabilize_ms: v.optional(
-        withDescription(
-          'The interval at which each node runs stabilize(), which checks and corrects its successor.',
-          interval,
-        ),
+      stabilize_ms: optionalField(
+        'The interval at which each node runs stabilize(), which checks and corrects its successor.',
+        interval,
       ),
-      fixFingers_ms: v.optional(
-        withDescription('The interval at which each node refreshes one entry of its finger table.', interval),
+      fixFingers_ms: optionalField(
+        'The interval at which each node refreshes one entry of its finger table.',
+        interval,
       ),
-      checkPredecessor_ms: v.optional(
-        withDescription('The interval at which each node checks that its predecessor is alive.', interval),
+      checkPredecessor_ms: optionalField(
+        'The interval at which each node checks that its predecessor is alive.',
+        interval,
       ),
     }),
   ],
@@ -88,103 +92,80 @@ export const chordConfigSchema = strictObjectSchema({
     'The nodes in the ring at the start. Their pointers are correct unless `state` overrides them.',
     dhtNodesSchema,
   ),
-  keys: v.optional(withDescription('The keys that the ring stores at the start.', dhtKeysSchema), {}),
+  keys: optionalField('The keys that the ring stores at the start.', dhtKeysSchema, {}),
   names: hashedNamesSchema,
-  state: v.optional(
-    withDescription(
-      'Maps the identifier of a node to its initial successors and predecessor. Use it to start with a ring whose pointers are wrong.',
-      v.record(keyTextSchema, nodeState),
-    ),
+  state: optionalField(
+    'Maps the identifier of a node to its initial successors and predecessor. Use it to start with a ring whose pointers are wrong.',
+    v.record(keyTextSchema, nodeState),
   ),
-  successors: v.optional(
-    withDescription(
-      'How many of the next nodes on the ring each node remembers (its successor list). The paper calls this number r.',
-      integerSchema(1, MAX_SUCCESSOR_LIST_LENGTH),
-    ),
+  successors: optionalField(
+    'How many of the next nodes on the ring each node remembers (its successor list). The paper calls this number r.',
+    integerSchema(1, MAX_SUCCESSOR_LIST_LENGTH),
     1,
   ),
-  replicas: v.optional(
-    withDescription(
-      'The number of nodes that store each key: the node that is responsible for the key, and the next nodes on the ring.',
-      integerSchema(1, MAX_SUCCESSOR_LIST_LENGTH),
-    ),
+  replicas: optionalField(
+    'The number of nodes that store each key: the node that is responsible for the key, and the next nodes on the ring.',
+    integerSchema(1, MAX_SUCCESSOR_LIST_LENGTH),
     1,
   ),
-  virtualNodes: v.optional(
-    withDescription(
-      'The number of positions on the ring (virtual nodes) that each machine has.',
-      integerSchema(1, 1000),
-    ),
+  virtualNodes: optionalField(
+    'The number of positions on the ring (virtual nodes) that each machine has.',
+    integerSchema(1, 1000),
     1,
   ),
-  variant: v.optional(
-    withDescription(
-      'The version of the protocol. "lecture": as on the lecture slides. "paper": as in the Chord paper (Stoica et al. 2003). "corrected": with the bugs of that paper fixed (Zave 2017).',
-      v.picklist(['lecture', 'paper', 'corrected']),
-    ),
+  variant: optionalField(
+    'The version of the protocol. "lecture": as on the lecture slides. "paper": as in the Chord paper (Stoica et al. 2003). "corrected": with the bugs of that paper fixed (Zave 2017).',
+    v.picklist(['lecture', 'paper', 'corrected']),
     'lecture',
   ),
-  routing: v.optional(
-    withDescription(
-      'How a lookup travels. "successor": from each node to the next node on the ring. "finger": in long jumps, using finger tables.',
-      routing,
-    ),
+  routing: optionalField(
+    'How a lookup travels. "successor": from each node to the next node on the ring. "finger": in long jumps, using finger tables.',
+    routing,
     'successor',
   ),
-  mode: v.optional(
-    withDescription(
-      'Which node sends the messages of a lookup. "recursive": each node forwards the request to the next node. "iterative": the starting node contacts each node on the path itself.',
-      v.picklist(['recursive', 'iterative']),
-    ),
+  mode: optionalField(
+    'Which node sends the messages of a lookup. "recursive": each node forwards the request to the next node. "iterative": the starting node contacts each node on the path itself.',
+    v.picklist(['recursive', 'iterative']),
     'recursive',
   ),
-  maintenance: v.optional(
-    withDescription(
-      'When nodes run maintenance (stabilization) to correct their pointers. For periodic maintenance, give an object with intervals, such as stabilize_ms.',
-      maintenance,
-    ),
+  maintenance: optionalField(
+    'When nodes run maintenance (stabilization) to correct their pointers. For periodic maintenance, give an object with intervals, such as stabilize_ms.',
+    maintenance,
     'manual',
   ),
 })
 
 const node = withDescription('The node that performs the action.', dhtIdSchema)
+const nodeOrAll = { node: nodeOrAllSchema }
 const ownActions = [
   dhtJoinActionSchema,
   defineActionSchema('create', 'A new node creates a ring with itself as the only member.', { node }),
   defineActionSchema(
     'stabilize',
     'The node asks its successor, “Who is your predecessor?” If that predecessor lies between the two nodes, it becomes the new successor. The node then notifies its successor.',
-    {
-      node: nodeOrAllSchema,
-    },
+    nodeOrAll,
   ),
   defineActionSchema(
     'reconcile',
     'The node asks its successor for that node’s successor list, and rebuilds its own list from the reply.',
-    {
-      node: nodeOrAllSchema,
-    },
+    nodeOrAll,
   ),
   defineActionSchema(
     'update',
     'The node pings its successor. If there is no reply, it removes that successor from its successor list and tries the next one.',
-    {
-      node: nodeOrAllSchema,
-    },
+    nodeOrAll,
   ),
-  defineActionSchema('fixFingers', 'The node refreshes its finger table, one entry at a time.', {
-    node: nodeOrAllSchema,
-  }),
+  defineActionSchema('fixFingers', 'The node refreshes its finger table, one entry at a time.', nodeOrAll),
   defineActionSchema(
     'checkPredecessor',
     'The node pings its predecessor. If there is no reply, the node forgets its predecessor.',
-    {
-      node: nodeOrAllSchema,
-    },
+    nodeOrAll,
   ),
-  defineActionSchema('leave', 'The node transfers its keys to its successor and leaves the ring permanently.', {
-    node: nodeOrAllSchema,
-  }),
+  defineActionSchema(
+    'leave',
+    'The node transfers its keys to its successor and leaves the ring permanently.',
+    nodeOrAll,
+  ),
   failPartActionSchema,
   defineActionSchema(
     'maintain',
@@ -196,11 +177,9 @@ const ownActions = [
   defineActionSchema('lookup', 'Finds the node that is responsible for a key.', {
     from: startNodeSchema,
     key: dhtKeySchema,
-    routing: v.optional(
-      withDescription(
-        'How this lookup travels: from each node to the next ("successor"), or using finger tables ("finger"). The default is `config.routing`.',
-        routing,
-      ),
+    routing: optionalField(
+      'How this lookup travels: from each node to the next ("successor"), or using finger tables ("finger"). The default is `config.routing`.',
+      routing,
     ),
   }),
   dhtGetActionSchema,

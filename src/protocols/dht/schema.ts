@@ -1,6 +1,12 @@
 import * as v from 'valibot'
 import { defineActionSchema, integerSchema, SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
-import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import {
+  isObject,
+  optionalField,
+  strictObjectSchema,
+  unionByShape,
+  withDescription,
+} from '../../engine/scenario/schemaHelpers.ts'
 import { NAMEABLE_FIELDS } from './hashedNames.ts'
 import { DHT_NAME_PATTERN, isDhtName, MAX_HASHED_NAMES, PREFIXED_NUMBER_PATTERN } from './nameHashing.ts'
 
@@ -39,14 +45,12 @@ export const dhtIdSchema = unionByShape(
 ) as v.GenericSchema<number>
 
 const nameList = v.pipe(v.array(name), v.maxLength(MAX_HASHED_NAMES, `at most ${MAX_HASHED_NAMES} names`))
-export const hashedNamesSchema = v.optional(
-  withDescription(
-    'If you gave names to nodes or keys, this field remembers them, because the saved file has only their hashes (identifiers). The app adds it when you save.',
-    strictObjectSchema({
-      nodes: v.optional(withDescription('The node names that were hashed to produce identifiers.', nameList)),
-      keys: v.optional(withDescription('The key names that were hashed to produce identifiers.', nameList)),
-    }),
-  ),
+export const hashedNamesSchema = optionalField(
+  'If you gave names to nodes or keys, this field remembers them, because the saved file has only their hashes (identifiers). The app adds it when you save.',
+  strictObjectSchema({
+    nodes: optionalField('The node names that were hashed to produce identifiers.', nameList),
+    keys: optionalField('The key names that were hashed to produce identifiers.', nameList),
+  }),
 )
 
 /** Adds the `hashedNamesSchema` field to each action that refers to nodes or keys. */
@@ -93,11 +97,9 @@ export const dhtNodesSchema = unionByShape(
         'The number of machines to create, if you do not list the nodes yourself.',
         integerSchema(0, SCENARIO_LIMITS.nodes),
       ),
-      placement: v.optional(
-        withDescription(
-          'How the created nodes get their identifiers. "hash": by hashing their names. "even": evenly spaced. "random": at random.',
-          v.picklist(['hash', 'even', 'random']),
-        ),
+      placement: optionalField(
+        'How the created nodes get their identifiers. "hash": by hashing their names. "even": evenly spaced. "random": at random.',
+        v.picklist(['hash', 'even', 'random']),
         'random',
       ),
     }),
@@ -133,10 +135,7 @@ export const failPartActionSchema = defineActionSchema(
   'Crashes a random fraction of the live nodes at the same time.',
   {
     percent: withDescription('The percentage of live nodes that crash.', integerSchema(1, 99)),
-    seed: v.optional(
-      withDescription('The random seed. The same seed selects the same nodes.', integerSchema(0, 999_999)),
-      1,
-    ),
+    seed: optionalField('The random seed. The same seed selects the same nodes.', integerSchema(0, 999_999), 1),
   },
 )
 

@@ -1,6 +1,12 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import {
+  isObject,
+  optionalField,
+  strictObjectSchema,
+  unionByShape,
+  withDescription,
+} from '../../engine/scenario/schemaHelpers.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 
 /**
@@ -134,11 +140,9 @@ const job = unionByShape(
           'The map function: `(file, line) → [[key, value], …]`. If the input is pairs: `(key, value) → [[key, value], …]`.',
           source,
         ),
-        combine: v.optional(
-          withDescription(
-            'The combine function: `(key, values) → value`. It merges the values of one key within one map task, and runs only if the field "combiner" is true. Defaults to the reduce function.',
-            source,
-          ),
+        combine: optionalField(
+          'The combine function: `(key, values) → value`. It merges the values of one key within one map task, and runs only if the field "combiner" is true. Defaults to the reduce function.',
+          source,
         ),
         reduce: withDescription('The reduce function: `(key, values) → value`.', source),
       }),
@@ -150,19 +154,14 @@ const job = unionByShape(
 
 const worker = strictObjectSchema({
   name: withDescription('The name of the worker.', workerName),
-  rack: v.optional(withDescription('The rack that contains the worker.', name), 'rack1'),
-  slots: v.optional(
-    withDescription(
-      'How many tasks of each kind the worker can run at once. For example, 2 allows two map tasks and two reduce tasks.',
-      integerSchema(1, MAPREDUCE_LIMITS.slots),
-    ),
+  rack: optionalField('The rack that contains the worker.', name, 'rack1'),
+  slots: optionalField(
+    'How many tasks of each kind the worker can run at once. For example, 2 allows two map tasks and two reduce tasks.',
+    integerSchema(1, MAPREDUCE_LIMITS.slots),
     2,
   ),
-  speed: v.optional(
-    withDescription('The relative speed of the worker: 2 is twice as fast as normal.', numberSchema(0.01, 100)),
-    1,
-  ),
-  disk_mb: v.optional(withDescription('The disk capacity in MB. Unlimited by default.', numberSchema(0.000_001, 1e6))),
+  speed: optionalField('The relative speed of the worker: 2 is twice as fast as normal.', numberSchema(0.01, 100), 1),
+  disk_mb: optionalField('The disk capacity in MB. Unlimited by default.', numberSchema(0.000_001, 1e6)),
 })
 
 const workers = unionByShape(
@@ -185,102 +184,76 @@ const workers = unionByShape(
 const rate = numberSchema(0.000_001, 1e6)
 
 const costs = strictObjectSchema({
-  read_mb_s: v.optional(withDescription('The disk read rate, in MB/s.', rate), 100),
-  map_mb_s: v.optional(withDescription('The rate at which a map task processes its input, in MB/s.', rate), 50),
-  reduce_mb_s: v.optional(
-    withDescription('The rate at which a reducer sorts and reduces its input, in MB/s.', rate),
-    50,
-  ),
-  net_mb_s: v.optional(withDescription('The network transfer rate, in MB/s.', rate), 100),
-  task_start_s: v.optional(withDescription('The time to start a task, in seconds.', numberSchema(0, 1000)), 1),
+  read_mb_s: optionalField('The disk read rate, in MB/s.', rate, 100),
+  map_mb_s: optionalField('The rate at which a map task processes its input, in MB/s.', rate, 50),
+  reduce_mb_s: optionalField('The rate at which a reducer sorts and reduces its input, in MB/s.', rate, 50),
+  net_mb_s: optionalField('The network transfer rate, in MB/s.', rate, 100),
+  task_start_s: optionalField('The time to start a task, in seconds.', numberSchema(0, 1000), 1),
 })
 
 const bytes = integerSchema(1, 1e9)
 
 export const mapReduceConfigSchema = strictObjectSchema({
-  input: v.optional(withDescription('The input of the job. If it is omitted, the scenario runs only HDFS.', input)),
-  job: v.optional(withDescription('The job to run: word count, or your own functions.', job), 'wordcount'),
-  words: v.optional(
-    withDescription(
-      'How the word count divides text into words. With "asTheyStand" (the default), it divides at whitespace, so "It" and "it," are different words. With "plain", it ignores case and punctuation. "plain" also handles languages without spaces, such as Chinese, but the result can depend on the browser or Node.js version.',
-      v.picklist(['asTheyStand', 'plain']),
-    ),
+  input: optionalField('The input of the job. If it is omitted, the scenario runs only HDFS.', input),
+  job: optionalField('The job to run: word count, or your own functions.', job, 'wordcount'),
+  words: optionalField(
+    'How the word count divides text into words. With "asTheyStand" (the default), it divides at whitespace, so "It" and "it," are different words. With "plain", it ignores case and punctuation. "plain" also handles languages without spaces, such as Chinese, but the result can depend on the browser or Node.js version.',
+    v.picklist(['asTheyStand', 'plain']),
   ),
-  reducers: v.optional(
-    withDescription(
-      'The number of reducers. Each writes one output file.',
-      integerSchema(1, MAPREDUCE_LIMITS.reducers),
-    ),
+  reducers: optionalField(
+    'The number of reducers. Each writes one output file.',
+    integerSchema(1, MAPREDUCE_LIMITS.reducers),
     1,
   ),
-  combiner: v.optional(
-    withDescription(
-      'If true, each map task merges its output pairs that have the same key before they go to the reducers.',
-      v.boolean(),
-    ),
+  combiner: optionalField(
+    'If true, each map task merges its output pairs that have the same key before they go to the reducers.',
+    v.boolean(),
     false,
   ),
-  partitioner: v.optional(
-    withDescription(
-      'How keys are assigned to reducers. "hash" and "text" both take a hash of the key modulo the number of reducers: "hash" uses Java’s hash function for strings, and "text" uses Hadoop’s. "firstLetter" gives each reducer an equal part of the alphabet; keys that do not start with a to z go to reducer 0.',
-      v.picklist(['hash', 'text', 'firstLetter']),
-    ),
+  partitioner: optionalField(
+    'How keys are assigned to reducers. "hash" and "text" both take a hash of the key modulo the number of reducers: "hash" uses Java’s hash function for strings, and "text" uses Hadoop’s. "firstLetter" gives each reducer an equal part of the alphabet; keys that do not start with a to z go to reducer 0.',
+    v.picklist(['hash', 'text', 'firstLetter']),
     'hash',
   ),
-  split_bytes: v.optional(
-    withDescription(
-      'The size of a split (the part of the input that one map task reads), in bytes. Defaults to the size of an HDFS block.',
-      bytes,
-    ),
+  split_bytes: optionalField(
+    'The size of a split (the part of the input that one map task reads), in bytes. Defaults to the size of an HDFS block.',
+    bytes,
   ),
-  block_bytes: v.optional(withDescription('The size of an HDFS block, in bytes.', bytes), 64 * 2 ** 20),
-  replication: v.optional(
-    withDescription('The replication factor: the number of datanodes that store each block.', integerSchema(1, 10)),
+  block_bytes: optionalField('The size of an HDFS block, in bytes.', bytes, 64 * 2 ** 20),
+  replication: optionalField(
+    'The replication factor: the number of datanodes that store each block.',
+    integerSchema(1, 10),
     3,
   ),
   workers: withDescription(
     'The worker machines. Each worker runs map and reduce tasks, and is also a datanode that stores HDFS blocks.',
     workers,
   ),
-  slowstart: v.optional(
-    withDescription(
-      'The fraction of map tasks that must finish before the reducers start to fetch map output. With 1, they wait for all map tasks.',
-      numberSchema(0, 1),
-    ),
+  slowstart: optionalField(
+    'The fraction of map tasks that must finish before the reducers start to fetch map output. With 1, they wait for all map tasks.',
+    numberSchema(0, 1),
     1,
   ),
-  speculative: v.optional(
-    withDescription(
-      'If true, the master starts a second copy of a slow task and uses the copy that finishes first (speculative execution).',
-      v.boolean(),
-    ),
+  speculative: optionalField(
+    'If true, the master starts a second copy of a slow task and uses the copy that finishes first (speculative execution).',
+    v.boolean(),
     false,
   ),
-  heartbeat_s: v.optional(
-    withDescription(
-      'The interval between heartbeats (regular messages that check whether a worker is alive), in seconds.',
-      numberSchema(0.1, 1000),
-    ),
+  heartbeat_s: optionalField(
+    'The interval between heartbeats (regular messages that check whether a worker is alive), in seconds.',
+    numberSchema(0.1, 1000),
     3,
   ),
-  timeout_s: v.optional(
-    withDescription(
-      'How long a node waits for a reply, in seconds. After this time, the request fails or the silent node is marked dead.',
-      numberSchema(0.1, 10_000),
-    ),
+  timeout_s: optionalField(
+    'How long a node waits for a reply, in seconds. After this time, the request fails or the silent node is marked dead.',
+    numberSchema(0.1, 10_000),
     10,
   ),
-  costs: v.optional(
-    withDescription('The processing and transfer rates that determine how long tasks take.', costs),
-    {},
-  ),
+  costs: optionalField('The processing and transfer rates that determine how long tasks take.', costs, {}),
 })
 
 const node = withDescription('The name of the worker.', name)
-const user = v.optional(
-  withDescription('The node that makes the request: the client or a running worker.', name),
-  MAPREDUCE_CLIENT,
-)
+const user = optionalField('The node that makes the request: the client or a running worker.', name, MAPREDUCE_CLIENT)
 const anyFile = withDescription(
   'The name of the file.',
   v.pipe(v.string('a name'), v.maxLength(60, 'at most 60 characters')),
@@ -303,10 +276,7 @@ const ownActions = [
   defineActionSchema('read', 'Reads a range of bytes from an HDFS file.', {
     client: user,
     file: anyFile,
-    offset: v.optional(
-      withDescription('The offset of the first byte to read.', integerSchema(0, MAPREDUCE_LIMITS.bytes * 10)),
-      0,
-    ),
+    offset: optionalField('The offset of the first byte to read.', integerSchema(0, MAPREDUCE_LIMITS.bytes * 10), 0),
     length: withDescription('The number of bytes to read.', integerSchema(1, MAPREDUCE_LIMITS.bytes * 10)),
   }),
   defineActionSchema(

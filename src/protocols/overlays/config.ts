@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema } from '../../engine/scenario/schema.ts'
-import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import {
   type AllNodesFaultAction,
   addNamesToActionSchemas,
@@ -32,60 +32,47 @@ export const overlayConfigSchema = strictObjectSchema({
     'The initial nodes, in the order in which they joined. There can be at most 4,096 nodes.',
     dhtNodesSchema,
   ),
-  keys: v.optional(
-    withDescription(
-      'The keys and values that are stored at the start. There can be at most 1,000 keys.',
-      dhtKeysSchema,
-    ),
+  keys: optionalField(
+    'The keys and values that are stored at the start. There can be at most 1,000 keys.',
+    dhtKeysSchema,
     {},
   ),
   names: hashedNamesSchema,
-  tables: v.optional(
-    withDescription(
-      `How the initial routing tables are built: "joined" simulates every join, and "computed" calculates them from the list of nodes. The default is "joined" for up to ${MAX_SIMULATED_JOINS} nodes.`,
-      v.picklist(['joined', 'computed']),
-    ),
+  tables: optionalField(
+    `How the initial routing tables are built: "joined" simulates every join, and "computed" calculates them from the list of nodes. The default is "joined" for up to ${MAX_SIMULATED_JOINS} nodes.`,
+    v.picklist(['joined', 'computed']),
   ),
-  dimensions: v.optional(
-    withDescription(
-      'Only for CAN: the number of dimensions of the space that the nodes divide among themselves. With 2, the space is a square.',
-      integerSchema(1, 4),
-    ),
+  dimensions: optionalField(
+    'Only for CAN: the number of dimensions of the space that the nodes divide among themselves. With 2, the space is a square.',
+    integerSchema(1, 4),
     2,
   ),
-  digitBits: v.optional(
-    withDescription(
-      'Only for Pastry and Tapestry, which read an identifier as a sequence of digits: the number of bits per digit. The field `bits` must be a multiple of this number.',
-      integerSchema(1, 4),
-    ),
+  digitBits: optionalField(
+    'Only for Pastry and Tapestry, which read an identifier as a sequence of digits: the number of bits per digit. The field `bits` must be a multiple of this number.',
+    integerSchema(1, 4),
     2,
   ),
-  leaves: v.optional(
-    withDescription(
-      'Only for Pastry: how many nodes with nearby identifiers each node remembers (its leaf set). Half of them come before the node, and half come after it.',
-      v.pipe(
-        integerSchema(2, 32),
-        v.check((size) => size % 2 === 0, 'an even number'),
-      ),
+  leaves: optionalField(
+    'Only for Pastry: how many nodes with nearby identifiers each node remembers (its leaf set). Half of them come before the node, and half come after it.',
+    v.pipe(
+      integerSchema(2, 32),
+      v.check((size) => size % 2 === 0, 'an even number'),
     ),
     8,
   ),
-  backups: v.optional(
-    withDescription(
-      'Only for Tapestry: the number of extra nodes in each routing table entry. They are used if the first node of the entry fails.',
-      integerSchema(0, 4),
-    ),
+  backups: optionalField(
+    'Only for Tapestry: the number of extra nodes in each routing table entry. They are used if the first node of the entry fails.',
+    integerSchema(0, 4),
     2,
   ),
-  k: v.optional(
-    withDescription(
-      'Only for Kademlia: the number of replicas of each key. It is also the size of a k-bucket, the list of nodes that a node knows in one range of distances.',
-      integerSchema(2, 20),
-    ),
+  k: optionalField(
+    'Only for Kademlia: the number of replicas of each key. It is also the size of a k-bucket, the list of nodes that a node knows in one range of distances.',
+    integerSchema(2, 20),
     20,
   ),
-  alpha: v.optional(
-    withDescription('Only for Kademlia: the number of nodes that a lookup queries in parallel.', integerSchema(1, 8)),
+  alpha: optionalField(
+    'Only for Kademlia: the number of nodes that a lookup queries in parallel.',
+    integerSchema(1, 8),
     3,
   ),
 })
@@ -97,11 +84,9 @@ const ownActions = [
     'The node detects crashed nodes, repairs its routing table and sends keys to the nodes responsible for them.',
     {
       node: nodeOrAllSchema,
-      via: v.optional(
-        withDescription(
-          'An extra node to contact. Use it to reconnect groups of nodes that no longer know each other.',
-          dhtIdSchema,
-        ),
+      via: optionalField(
+        'An extra node to contact. Use it to reconnect groups of nodes that no longer know each other.',
+        dhtIdSchema,
       ),
     },
   ),

@@ -6,7 +6,7 @@ import {
   latencySchema,
   numberSchema,
 } from '../../engine/scenario/schema.ts'
-import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 
 /**
  * Upper limits on the size of a scenario.
@@ -52,7 +52,7 @@ const key = nameSchema('a key')
 const value = v.pipe(v.string(), v.minLength(1, 'at least 1 character'), v.maxLength(60, 'at most 60 characters'))
 
 const count = integerSchema(1, QUORUM_LIMITS.replicas)
-const legLatency = (meaning: string) => v.optional(withDescription(meaning, latencySchema))
+const legLatency = (meaning: string) => optionalField(meaning, latencySchema)
 
 export const quorumConfigSchema = strictObjectSchema({
   nodes: withDescription(
@@ -66,119 +66,90 @@ export const quorumConfigSchema = strictObjectSchema({
   n: withDescription('N: the number of replicas of each key.', count),
   w: withDescription('W: the size of the write quorum. A write waits for this many acknowledgments.', count),
   r: withDescription('R: the size of the read quorum. A read waits for this many responses.', count),
-  placement: v.optional(
-    withDescription(
-      'Maps a key to the list of the N nodes that store it. For a key that is not listed, consistent hashing chooses the nodes.',
-      v.record(key, v.array(replica)),
-    ),
+  placement: optionalField(
+    'Maps a key to the list of the N nodes that store it. For a key that is not listed, consistent hashing chooses the nodes.',
+    v.record(key, v.array(replica)),
     {},
   ),
-  scheme: v.optional(
-    withDescription(
-      'How writes are ordered. "quorum": each write has a version, and clients use write and read quorums. "leader": one leader orders the writes and forwards them. "everyone": writes are not ordered, so each replica keeps the write that arrives last.',
-      v.picklist(['quorum', 'leader', 'everyone']),
-    ),
+  scheme: optionalField(
+    'How writes are ordered. "quorum": each write has a version, and clients use write and read quorums. "leader": one leader orders the writes and forwards them. "everyone": writes are not ordered, so each replica keeps the write that arrives last.',
+    v.picklist(['quorum', 'leader', 'everyone']),
     'quorum',
   ),
-  ackAfter: v.optional(
-    withDescription(
-      'Only if scheme is "leader": the number of followers (other replicas) that must store a write before the leader acknowledges it. If there are fewer followers, the leader waits for all of them.',
-      integerSchema(0, QUORUM_LIMITS.replicas - 1),
-    ),
+  ackAfter: optionalField(
+    'Only if scheme is "leader": the number of followers (other replicas) that must store a write before the leader acknowledges it. If there are fewer followers, the leader waits for all of them.',
+    integerSchema(0, QUORUM_LIMITS.replicas - 1),
     0,
   ),
-  forward_ms: v.optional(
-    withDescription(
-      'If ackAfter is 0, the leader acknowledges a write first and sends it to the other replicas later. This field is the delay between the two, in milliseconds.',
-      numberSchema(0, 1e6),
-    ),
+  forward_ms: optionalField(
+    'If ackAfter is 0, the leader acknowledges a write first and sends it to the other replicas later. This field is the delay between the two, in milliseconds.',
+    numberSchema(0, 1e6),
     20,
   ),
-  read: v.optional(
-    withDescription(
-      'How a read repairs outdated replicas. "none": no repair. "asyncRepair": the read returns first and repairs afterward. "blockingRepair": if the responses differ, the read returns only when W replicas have the newest value. "writeBack": the read always writes the value to W replicas before it returns.',
-      v.picklist(['none', 'asyncRepair', 'blockingRepair', 'writeBack']),
-    ),
+  read: optionalField(
+    'How a read repairs outdated replicas. "none": no repair. "asyncRepair": the read returns first and repairs afterward. "blockingRepair": if the responses differ, the read returns only when W replicas have the newest value. "writeBack": the read always writes the value to W replicas before it returns.',
+    v.picklist(['none', 'asyncRepair', 'blockingRepair', 'writeBack']),
     'none',
   ),
-  sloppy: v.optional(
-    withDescription(
-      'Whether to use a sloppy quorum, in which the client asks another node when a replica does not respond. The reply of that node counts toward the quorum.',
-      v.boolean(),
-    ),
+  sloppy: optionalField(
+    'Whether to use a sloppy quorum, in which the client asks another node when a replica does not respond. The reply of that node counts toward the quorum.',
+    v.boolean(),
     false,
   ),
-  standIn_ms: v.optional(
-    withDescription(
-      'How many milliseconds a client waits for a replica before it sends the request to another node. Used only if sloppy or hintedHandoff is true.',
-      numberSchema(1, 1e8),
-    ),
+  standIn_ms: optionalField(
+    'How many milliseconds a client waits for a replica before it sends the request to another node. Used only if sloppy or hintedHandoff is true.',
+    numberSchema(1, 1e8),
     200,
   ),
-  hintedHandoff: v.optional(
-    withDescription(
-      'Whether to use hinted handoff: a node stores a write for an unreachable replica (a hint) and delivers it later. Without a sloppy quorum, a replica that already has the write keeps the hint, and the hint is not one of the W acknowledgments.',
-      v.boolean(),
-    ),
+  hintedHandoff: optionalField(
+    'Whether to use hinted handoff: a node stores a write for an unreachable replica (a hint) and delivers it later. Without a sloppy quorum, a replica that already has the write keeps the hint, and the hint is not one of the W acknowledgments.',
+    v.boolean(),
     false,
   ),
-  handoff_ms: v.optional(
-    withDescription(
-      'How many milliseconds a node waits before it first tries to deliver a write that it keeps for an unreachable replica (a hint). The waiting time doubles after each attempt, and the node makes at most 12 attempts.',
-      numberSchema(1, 1e6),
-    ),
+  handoff_ms: optionalField(
+    'How many milliseconds a node waits before it first tries to deliver a write that it keeps for an unreachable replica (a hint). The waiting time doubles after each attempt, and the node makes at most 12 attempts.',
+    numberSchema(1, 1e6),
     500,
   ),
-  versions: v.optional(
-    withDescription(
-      'How a replica decides which of two writes is newer. "timestamp": it compares the clients’ timestamps (last write wins). "vectorClock": it compares vector clocks and keeps both values (siblings) if the writes are concurrent.',
-      v.picklist(['timestamp', 'vectorClock']),
-    ),
+  versions: optionalField(
+    'How a replica decides which of two writes is newer. "timestamp": it compares the clients’ timestamps (last write wins). "vectorClock": it compares vector clocks and keeps both values (siblings) if the writes are concurrent.',
+    v.picklist(['timestamp', 'vectorClock']),
     'timestamp',
   ),
-  unreachable: v.optional(
-    withDescription(
-      'What a client does when it cannot reach a quorum in time (the CAP trade-off). "refuse": the operation fails, which favors consistency. "answerLocal": it uses the replicas that it reached, which favors availability.',
-      v.picklist(['refuse', 'answerLocal']),
-    ),
+  unreachable: optionalField(
+    'What a client does when it cannot reach a quorum in time (the CAP trade-off). "refuse": the operation fails, which favors consistency. "answerLocal": it uses the replicas that it reached, which favors availability.',
+    v.picklist(['refuse', 'answerLocal']),
     'refuse',
   ),
-  antiEntropy_s: v.optional(
-    withDescription(
-      'How often, in seconds, each replica compares its data with another replica (anti-entropy). It chooses a different replica each time, in turn. This happens at most 2,000 times in a run.',
-      numberSchema(0.01, 1e6),
-    ),
+  antiEntropy_s: optionalField(
+    'How often, in seconds, each replica compares its data with another replica (anti-entropy). It chooses a different replica each time, in turn. This happens at most 2,000 times in a run.',
+    numberSchema(0.01, 1e6),
   ),
-  merkleDepth: v.optional(
-    withDescription(
-      'The number of levels below the root of a Merkle tree, the tree of hashes that two replicas compare to find keys that differ.',
-      integerSchema(1, 8),
-    ),
+  merkleDepth: optionalField(
+    'The number of levels below the root of a Merkle tree, the tree of hashes that two replicas compare to find keys that differ.',
+    integerSchema(1, 8),
     3,
   ),
-  legs: v.optional(
-    withDescription(
-      'Separate network delays for write requests, read requests and their replies. Each delay is a number of milliseconds or a random distribution. The default is the latency of the network.',
-      strictObjectSchema({
-        W: legLatency('The delay of a write request, from client to replica.'),
-        A: legLatency('The delay of an acknowledgment, from replica to client.'),
-        R: legLatency('The delay of a read request, from client to replica.'),
-        S: legLatency('The delay of a read response, from replica to client.'),
-      }),
-    ),
+  legs: optionalField(
+    'Separate network delays for write requests, read requests and their replies. Each delay is a number of milliseconds or a random distribution. The default is the latency of the network.',
+    strictObjectSchema({
+      W: legLatency('The delay of a write request, from client to replica.'),
+      A: legLatency('The delay of an acknowledgment, from replica to client.'),
+      R: legLatency('The delay of a read request, from client to replica.'),
+      S: legLatency('The delay of a read response, from replica to client.'),
+    }),
     {},
   ),
-  timeout_ms: v.optional(
-    withDescription('How many milliseconds a client waits for a quorum before it times out.', numberSchema(1, 1e8)),
+  timeout_ms: optionalField(
+    'How many milliseconds a client waits for a quorum before it times out.',
+    numberSchema(1, 1e8),
     1000,
   ),
 })
 
-const beside = v.optional(
-  withDescription(
-    'A replica. If a network partition does not list the client, the client is on this replica’s side.',
-    replica,
-  ),
+const beside = optionalField(
+  'A replica. If a network partition does not list the client, the client is on this replica’s side.',
+  replica,
 )
 const client = withDescription(
   'The name of the client. It must differ from the names of the replicas.',
@@ -196,21 +167,19 @@ const ownActions = [
   defineActionSchema('get', 'A client reads a key from its replicas and waits for R responses.', {
     client,
     key: keyField,
-    from: v.optional(
-      withDescription(
-        'The replicas to ask first. The other replicas are asked only after a timeout.',
-        v.pipe(
-          v.array(replica),
-          v.minLength(1, 'at least one replica'),
-          v.maxLength(QUORUM_LIMITS.replicas, `at most ${QUORUM_LIMITS.replicas} replicas`),
-        ),
+    from: optionalField(
+      'The replicas to ask first. The other replicas are asked only after a timeout.',
+      v.pipe(
+        v.array(replica),
+        v.minLength(1, 'at least one replica'),
+        v.maxLength(QUORUM_LIMITS.replicas, `at most ${QUORUM_LIMITS.replicas} replicas`),
       ),
     ),
     beside,
   }),
   defineActionSchema('refuse', 'Makes the next writes fail on one replica, to simulate a storage failure.', {
     node: withDescription('The replica on which the writes fail.', replica),
-    count: v.optional(withDescription('How many of the next writes fail.', integerSchema(0, 1000)), 1),
+    count: optionalField('How many of the next writes fail.', integerSchema(0, 1000), 1),
   }),
   defineActionSchema('clockSkew', 'Sets the clock skew of a client, which shifts the timestamps of its later writes.', {
     node: withDescription('The client whose clock is changed.', address),

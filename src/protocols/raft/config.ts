@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 
 export const MAX_RAFT_SERVERS = 9
@@ -19,115 +19,80 @@ const text = v.pipe(v.string(), v.minLength(1, 'at least one character'), v.maxL
 const term = integerSchema(1, 1000, 'a term number')
 
 export const raftConfigSchema = strictObjectSchema({
-  servers: v.optional(
-    withDescription(
-      'The names of all servers, including servers that join the cluster later.',
-      names(1, MAX_RAFT_SERVERS),
-    ),
+  servers: optionalField(
+    'The names of all servers, including servers that join the cluster later.',
+    names(1, MAX_RAFT_SERVERS),
     ['S1', 'S2', 'S3', 'S4', 'S5'],
   ),
-  members: v.optional(
-    withDescription(
-      'The servers that are voting members at the start. Default: all servers.',
-      names(1, MAX_RAFT_SERVERS),
-    ),
+  members: optionalField(
+    'The servers that are voting members at the start. Default: all servers.',
+    names(1, MAX_RAFT_SERVERS),
   ),
-  clients: v.optional(withDescription('The names of the clients that send requests.', names(1, 4)), ['A', 'B']),
-  leader: v.optional(
-    withDescription('The server that has just been elected leader when the run starts. Default: no leader.', name),
+  clients: optionalField('The names of the clients that send requests.', names(1, 4), ['A', 'B']),
+  leader: optionalField('The server that has just been elected leader when the run starts. Default: no leader.', name),
+  term: optionalField(
+    'The current term of all servers at the start. Default: the highest term in the logs, plus 1 if a leader is given.',
+    term,
   ),
-  term: v.optional(
-    withDescription(
-      'The current term of all servers at the start. Default: the highest term in the logs, plus 1 if a leader is given.',
-      term,
-    ),
-  ),
-  logs: v.optional(
-    withDescription(
-      'Maps the name of a server to its initial log. Write each log entry as the number of its term: a list of 1, 1 and 2 is a log with three entries.',
-      v.record(name, v.pipe(v.array(term), v.maxLength(100, 'at most 100 entries'))),
-    ),
+  logs: optionalField(
+    'Maps the name of a server to its initial log. Write each log entry as the number of its term: a list of 1, 1 and 2 is a log with three entries.',
+    v.record(name, v.pipe(v.array(term), v.maxLength(100, 'at most 100 entries'))),
     {},
   ),
-  committed: v.optional(
-    withDescription('The number of initial log entries that are already committed.', integerSchema(0, 100)),
-    0,
-  ),
-  timeout_ms: v.optional(
-    withDescription('The minimum election timeout, in milliseconds.', numberSchema(5, 10_000)),
+  committed: optionalField('The number of initial log entries that are already committed.', integerSchema(0, 100), 0),
+  timeout_ms: optionalField('The minimum election timeout, in milliseconds.', numberSchema(5, 10_000), 150),
+  spread_ms: optionalField(
+    'Each election timeout is timeout_ms plus a random time of up to this many milliseconds.',
+    numberSchema(0, 1000),
     150,
   ),
-  spread_ms: v.optional(
-    withDescription(
-      'Each election timeout is timeout_ms plus a random time of up to this many milliseconds.',
-      numberSchema(0, 1000),
-    ),
-    150,
+  heartbeat_ms: optionalField(
+    'The time between two heartbeats, in milliseconds. Default: half of timeout_ms.',
+    numberSchema(2, 10_000),
   ),
-  heartbeat_ms: v.optional(
-    withDescription(
-      'The time between two heartbeats, in milliseconds. Default: half of timeout_ms.',
-      numberSchema(2, 10_000),
-    ),
-  ),
-  disk_ms: v.optional(
-    withDescription(
-      'The time that a server needs to write a vote or log entries to disk before it replies, in milliseconds.',
-      numberSchema(0, 1000),
-    ),
+  disk_ms: optionalField(
+    'The time that a server needs to write a vote or log entries to disk before it replies, in milliseconds.',
+    numberSchema(0, 1000),
     0,
   ),
-  retry_ms: v.optional(
-    withDescription(
-      'The time that a client waits for a reply before it tries the next server, in milliseconds.',
-      numberSchema(5, 10_000),
-    ),
+  retry_ms: optionalField(
+    'The time that a client waits for a reply before it tries the next server, in milliseconds.',
+    numberSchema(5, 10_000),
     200,
   ),
-  batch: v.optional(
-    withDescription(
-      'The maximum number of log entries that the leader sends to a follower in one message (AppendEntries).',
-      integerSchema(1, 1000),
-    ),
+  batch: optionalField(
+    'The maximum number of log entries that the leader sends to a follower in one message (AppendEntries).',
+    integerSchema(1, 1000),
     16,
   ),
-  noop: v.optional(
-    withDescription(
-      'Whether a new leader appends a no-op entry (an entry with no command). Committing this entry also commits the entries from earlier terms.',
-      v.boolean(),
-    ),
+  noop: optionalField(
+    'Whether a new leader appends a no-op entry (an entry with no command). Committing this entry also commits the entries from earlier terms.',
+    v.boolean(),
     true,
   ),
-  preVote: v.optional(
-    withDescription('Whether a server checks that it could win an election before it starts a new term.', v.boolean()),
+  preVote: optionalField(
+    'Whether a server checks that it could win an election before it starts a new term.',
+    v.boolean(),
     false,
   ),
-  readIndex: v.optional(
-    withDescription(
-      'Whether the leader answers reads without adding them to the log. It first sends heartbeats to check that it is still the leader.',
-      v.boolean(),
-    ),
+  readIndex: optionalField(
+    'Whether the leader answers reads without adding them to the log. It first sends heartbeats to check that it is still the leader.',
+    v.boolean(),
     false,
   ),
-  snapshotEvery: v.optional(
-    withDescription(
-      'A server takes a snapshot each time it has applied this many entries. 0 disables automatic snapshots.',
-      integerSchema(0, 10_000),
-    ),
+  snapshotEvery: optionalField(
+    'A server takes a snapshot each time it has applied this many entries. 0 disables automatic snapshots.',
+    integerSchema(0, 10_000),
     0,
   ),
-  membership: v.optional(
-    withDescription(
-      'How servers are added or removed. "joint": during the change, decisions need a majority of both the old and the new members (joint consensus). "single": one server at a time. "direct": all at once, which can produce two leaders.',
-      v.picklist(['joint', 'single', 'direct']),
-    ),
+  membership: optionalField(
+    'How servers are added or removed. "joint": during the change, decisions need a majority of both the old and the new members (joint consensus). "single": one server at a time. "direct": all at once, which can produce two leaders.',
+    v.picklist(['joint', 'single', 'direct']),
     'joint',
   ),
-  held: v.optional(
-    withDescription(
-      'Whether the run starts with all timers stopped, so that elections and heartbeats happen only when your actions cause them. The "release" action starts the timers.',
-      v.boolean(),
-    ),
+  held: optionalField(
+    'Whether the run starts with all timers stopped, so that elections and heartbeats happen only when your actions cause them. The "release" action starts the timers.',
+    v.boolean(),
     false,
   ),
 })
@@ -135,12 +100,10 @@ export const raftConfigSchema = strictObjectSchema({
 export type RaftConfig = v.InferOutput<typeof raftConfigSchema>
 
 const requestFields = {
-  client: v.optional(withDescription('The client that sends the request. Default: the first client.', name)),
-  via: v.optional(
-    withDescription(
-      'The server that the client contacts first. Default: the server that it believes is the leader.',
-      name,
-    ),
+  client: optionalField('The client that sends the request. Default: the first client.', name),
+  via: optionalField(
+    'The server that the client contacts first. Default: the server that it believes is the leader.',
+    name,
   ),
 }
 const key = withDescription('The key to read or write.', text)
@@ -161,17 +124,13 @@ export const raftActionSchema = v.variant('do', [
     'The election timeout of a server expires immediately, so the server tries to become the leader.',
     {
       node: withDescription('The server that times out.', name),
-      reaches: v.optional(
-        withDescription(
-          'Only these servers receive its vote requests. Default: all other voting members.',
-          names(0, MAX_RAFT_SERVERS),
-        ),
+      reaches: optionalField(
+        'Only these servers receive its vote requests. Default: all other voting members.',
+        names(0, MAX_RAFT_SERVERS),
       ),
-      noop: v.optional(
-        withDescription(
-          'If the server wins the election, it appends an entry with no command (a no-op), even if the configuration turns such entries off.',
-          v.literal(true),
-        ),
+      noop: optionalField(
+        'If the server wins the election, it appends an entry with no command (a no-op), even if the configuration turns such entries off.',
+        v.literal(true),
       ),
     },
   ),

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { mapReduceConfigSchema } from '../mapreduce/config.ts'
 import { mesosConfigSchema } from '../mesos/scenario/config.ts'
 import { quorumConfigSchema } from '../quorum/config.ts'
@@ -14,21 +14,15 @@ function pickFields<E extends v.ObjectEntries, K extends keyof E>(
 
 /** Every heartbeat of every layer is a step, so the stack restricts its intervals more than the individual labs do. */
 const seconds = (meaning: string, defaultValue: number, max: number) =>
-  v.optional(withDescription(meaning, numberSchema(1, max)), defaultValue)
+  optionalField(meaning, numberSchema(1, max), defaultValue)
 
 export const stackConfigSchema = strictObjectSchema({
   machines: withDescription(
     'The machines, named w1, w2 and so on. Each runs a MapReduce worker, a datanode, a Mesos agent, a Chord node and a replica of the store.',
     strictObjectSchema({
       count: withDescription('Number of machines.', integerSchema(4, 8)),
-      cpus: v.optional(
-        withDescription('Number of CPUs per machine. Each map or reduce task uses 2 CPUs.', integerSchema(2, 16)),
-        4,
-      ),
-      mem_gb: v.optional(
-        withDescription('Memory per machine, in GB. Each map or reduce task uses 4 GB.', integerSchema(4, 64)),
-        8,
-      ),
+      cpus: optionalField('Number of CPUs per machine. Each map or reduce task uses 2 CPUs.', integerSchema(2, 16), 4),
+      mem_gb: optionalField('Memory per machine, in GB. Each map or reduce task uses 4 GB.', integerSchema(4, 64), 8),
     }),
   ),
   parts: withDescription(

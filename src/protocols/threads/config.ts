@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema } from '../../engine/scenario/schema.ts'
-import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 
 export const THREAD_PROGRAM_NAMES = [
   'counter',
@@ -25,27 +25,18 @@ export const threadsConfigSchema = strictObjectSchema({
     'The example program that the threads run. Each program shows one classic synchronization problem, such as the dining philosophers.',
     v.picklist(THREAD_PROGRAM_NAMES),
   ),
-  variant: v.optional(
-    withDescription(
-      'The version of the program, such as "plain" (no lock) or "lock" for the program "counter". The default is a version with a concurrency bug.',
-      name,
-    ),
+  variant: optionalField(
+    'The version of the program, such as "plain" (no lock) or "lock" for the program "counter". The default is a version with a concurrency bug.',
+    name,
   ),
-  threads: v.optional(
-    withDescription(
-      'The number of threads, such as philosophers or customers. Threads that always exist, such as the barber, are not counted.',
-      integerSchema(1, 7),
-    ),
+  threads: optionalField(
+    'The number of threads, such as philosophers or customers. Threads that always exist, such as the barber, are not counted.',
+    integerSchema(1, 7),
   ),
-  rounds: v.optional(
-    withDescription('How many times each thread repeats its work.', integerSchema(1, MAX_THREAD_ROUNDS)),
-    1,
-  ),
-  scheduler: v.optional(
-    withDescription(
-      'How the next thread is chosen after the last action of the scenario. "chance": at random. "hand": you choose each thread in the app.',
-      v.picklist(['chance', 'hand']),
-    ),
+  rounds: optionalField('How many times each thread repeats its work.', integerSchema(1, MAX_THREAD_ROUNDS), 1),
+  scheduler: optionalField(
+    'How the next thread is chosen after the last action of the scenario. "chance": at random. "hand": you choose each thread in the app.',
+    v.picklist(['chance', 'hand']),
     'chance',
   ),
 })

@@ -1,77 +1,58 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
-import { strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 
 export const TIERS_LIMITS = { shards: 2000, replicas: 3, keys: 200 } as const
 export const TIERS_USERS = ['u1', 'u2', 'u3'] as const
 
 export const tiersConfigSchema = strictObjectSchema({
-  shards: v.optional(
-    withDescription(
-      'The number of shards (parts) into which the cached data is divided.',
-      integerSchema(1, TIERS_LIMITS.shards),
-    ),
+  shards: optionalField(
+    'The number of shards (parts) into which the cached data is divided.',
+    integerSchema(1, TIERS_LIMITS.shards),
     8,
   ),
-  replicas: v.optional(
-    withDescription(
-      'The number of replicas of each shard. The replicas of shard 1 are named 1a, 1b and 1c.',
-      integerSchema(1, TIERS_LIMITS.replicas),
-    ),
+  replicas: optionalField(
+    'The number of replicas of each shard. The replicas of shard 1 are named 1a, 1b and 1c.',
+    integerSchema(1, TIERS_LIMITS.replicas),
     2,
   ),
-  fanOut: v.optional(
-    withDescription(
-      'The fan-out k: each page has k parts, stored on k different shards. k cannot exceed the number of shards.',
-      integerSchema(1, TIERS_LIMITS.shards),
-    ),
+  fanOut: optionalField(
+    'The fan-out k: each page has k parts, stored on k different shards. k cannot exceed the number of shards.',
+    integerSchema(1, TIERS_LIMITS.shards),
     1,
   ),
-  keys: v.optional(
-    withDescription(
-      'The number of web pages. The key of a page is its number. Pages are numbered from 1, and page 1 is the most popular.',
-      integerSchema(1, TIERS_LIMITS.keys),
-    ),
+  keys: optionalField(
+    'The number of web pages. The key of a page is its number. Pages are numbered from 1, and page 1 is the most popular.',
+    integerSchema(1, TIERS_LIMITS.keys),
     100,
   ),
-  cacheSize: v.optional(
-    withDescription('The number of keys that each replica can cache.', integerSchema(0, TIERS_LIMITS.keys)),
-    100,
-  ),
-  warm: v.optional(
-    withDescription(
-      'If true, each cache starts with its most popular keys. If false, the caches start empty.',
-      v.boolean(),
-    ),
+  cacheSize: optionalField('The number of keys that each replica can cache.', integerSchema(0, TIERS_LIMITS.keys), 100),
+  warm: optionalField(
+    'If true, each cache starts with its most popular keys. If false, the caches start empty.',
+    v.boolean(),
     true,
   ),
-  skew: v.optional(
-    withDescription(
-      'How strongly the simulated users of the load test favor popular keys. Key i is requested with a probability proportional to 1 / i^skew, so 0 makes all keys equally popular.',
-      numberSchema(0, 4),
-    ),
+  skew: optionalField(
+    'How strongly the simulated users of the load test favor popular keys. Key i is requested with a probability proportional to 1 / i^skew, so 0 makes all keys equally popular.',
+    numberSchema(0, 4),
     1,
   ),
-  slow: v.optional(withDescription('The probability that a replica’s reply is slow.', numberSchema(0, 1)), 0.01),
-  hedge_ms: v.optional(
-    withDescription(
-      'How many milliseconds the web server waits for a replica before it also asks a second replica (a hedged request). 0 turns hedged requests off.',
-      numberSchema(0, 100),
-    ),
+  slow: optionalField('The probability that a replica’s reply is slow.', numberSchema(0, 1), 0.01),
+  hedge_ms: optionalField(
+    'How many milliseconds the web server waits for a replica before it also asks a second replica (a hedged request). 0 turns hedged requests off.',
+    numberSchema(0, 100),
     0,
   ),
-  updates: v.optional(
-    withDescription(
-      'When an update is confirmed to the user: after all replicas have it ("wait"), or before they have it ("background").',
-      v.picklist(['wait', 'background']),
-    ),
+  updates: optionalField(
+    'When an update is confirmed to the user: after all replicas have it ("wait"), or before they have it ("background").',
+    v.picklist(['wait', 'background']),
     'wait',
   ),
 })
 
 const name = v.pipe(v.string('the name of a node'), v.maxLength(8, 'the name of a node'))
 const requestFields = {
-  user: v.optional(withDescription('The user who sends the request.', v.picklist(TIERS_USERS)), 'u2'),
+  user: optionalField('The user who sends the request.', v.picklist(TIERS_USERS), 'u2'),
   key: withDescription('The number of the page.', integerSchema(1, TIERS_LIMITS.keys)),
 }
 const node = withDescription('A replica of a shard, such as "3a".', name)

@@ -5,7 +5,13 @@ import {
   integerSchema,
   numberSchema,
 } from '../../../engine/scenario/schema.ts'
-import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../../engine/scenario/schemaHelpers.ts'
+import {
+  isObject,
+  optionalField,
+  strictObjectSchema,
+  unionByShape,
+  withDescription,
+} from '../../../engine/scenario/schemaHelpers.ts'
 
 /** Size limits of a scenario, chosen so that the page can display the run and the recording fits in memory. */
 export const MESOS_LIMITS = {
@@ -99,22 +105,20 @@ const quotaFields = {
   cpus: v.optional(quantity('Number of CPUs guaranteed to the role.', 0, 10_000)),
   mem_gb: v.optional(quantity('Memory in GB guaranteed to the role.', 0, 1_000_000)),
   ...optionalResources,
-  limit: v.optional(
-    withDescription(
-      'The maximum resources that the role may hold. If omitted, there is no limit.',
-      strictObjectSchema({
-        cpus: v.optional(quantity('Number of CPUs.', 0, 10_000)),
-        mem_gb: v.optional(quantity('Memory in GB.', 0, 1_000_000)),
-        ...optionalResources,
-      }),
-    ),
+  limit: optionalField(
+    'The maximum resources that the role may hold. If omitted, there is no limit.',
+    strictObjectSchema({
+      cpus: v.optional(quantity('Number of CPUs.', 0, 10_000)),
+      mem_gb: v.optional(quantity('Memory in GB.', 0, 1_000_000)),
+      ...optionalResources,
+    }),
   ),
 }
 
 const agent = strictObjectSchema({
   name: withDescription('The name of the agent.', nodeName),
   ...resources,
-  rack: v.optional(withDescription('The rack that contains the agent.', nodeName)),
+  rack: optionalField('The rack that contains the agent.', nodeName),
 })
 
 const agents = unionByShape(
@@ -138,23 +142,17 @@ const agents = unionByShape(
 const prefers = v.pipe(v.array(nodeName), v.maxLength(MESOS_LIMITS.prefers, `at most ${MESOS_LIMITS.prefers} agents`))
 
 const task = strictObjectSchema({
-  name: v.optional(
-    withDescription('The name of the task. If omitted, a framework’s tasks are named task 1, task 2, …', taskName),
-  ),
-  job: v.optional(withDescription('The job that the task belongs to.', taskName)),
+  name: optionalField('The name of the task. If omitted, a framework’s tasks are named task 1, task 2, …', taskName),
+  job: optionalField('The job that the task belongs to.', taskName),
   ...resources,
-  duration_s: v.optional(
-    withDescription(
-      'Running time in seconds. If omitted, the task runs until a finish action ends it.',
-      seconds(0.001),
-    ),
+  duration_s: optionalField(
+    'Running time in seconds. If omitted, the task runs until a finish action ends it.',
+    seconds(0.001),
   ),
-  prefers: v.optional(withDescription('The agents that store the task’s input.', prefers), []),
-  count: v.optional(
-    withDescription(
-      'Number of identical tasks to create. For example, a count of 3 with the name "task 1" creates task 1, task 2 and task 3.',
-      integerSchema(1, MESOS_LIMITS.tasks),
-    ),
+  prefers: optionalField('The agents that store the task’s input.', prefers, []),
+  count: optionalField(
+    'Number of identical tasks to create. For example, a count of 3 with the name "task 1" creates task 1, task 2 and task 3.',
+    integerSchema(1, MESOS_LIMITS.tasks),
     1,
   ),
 })
@@ -167,17 +165,13 @@ const refuse_s = withDescription(
 
 /** A framework's own decision times override those of the cluster. */
 const decisionTimeFields = {
-  decision_s: v.optional(
-    withDescription(
-      'Seconds that a scheduler needs per job to decide where the tasks run. A framework’s own value overrides the value for the whole cluster.',
-      seconds(0),
-    ),
+  decision_s: optionalField(
+    'Seconds that a scheduler needs per job to decide where the tasks run. A framework’s own value overrides the value for the whole cluster.',
+    seconds(0),
   ),
-  per_task_s: v.optional(
-    withDescription(
-      'Seconds that a scheduler needs for each task of a job to decide where it runs. This time is added to decision_s, the time per job.',
-      seconds(0),
-    ),
+  per_task_s: optionalField(
+    'Seconds that a scheduler needs for each task of a job to decide where it runs. This time is added to decision_s, the time per job.',
+    seconds(0),
   ),
 }
 
@@ -185,41 +179,31 @@ const framework = strictObjectSchema({
   name: withDescription('The name of the framework.', nodeName),
   role: v.optional(role, '*'),
   weight: v.optional(weight, 1),
-  policy: v.optional(
-    withDescription(
-      'How the framework answers the master’s offers. With "greedy", it starts a task at once, if possible on an agent that stores the task’s input. With "delay", it waits up to wait_s seconds for such an agent. With "manual", you answer each offer.',
-      v.picklist(['greedy', 'delay', 'manual']),
-    ),
+  policy: optionalField(
+    'How the framework answers the master’s offers. With "greedy", it starts a task at once, if possible on an agent that stores the task’s input. With "delay", it waits up to wait_s seconds for such an agent. With "manual", you answer each offer.',
+    v.picklist(['greedy', 'delay', 'manual']),
     'greedy',
   ),
-  wait_s: v.optional(
-    withDescription(
-      'The number of seconds that a job waits for an agent that stores its input. Used only if the policy is "delay".',
-      seconds(0),
-    ),
+  wait_s: optionalField(
+    'The number of seconds that a job waits for an agent that stores its input. Used only if the policy is "delay".',
+    seconds(0),
     5,
   ),
   refuse_s: v.optional(refuse_s, 5),
-  suppresses: v.optional(
-    withDescription(
-      'If true, the framework asks the master to stop sending offers while it has no waiting tasks. If false, it keeps receiving and declining offers.',
-      v.boolean('true or false'),
-    ),
+  suppresses: optionalField(
+    'If true, the framework asks the master to stop sending offers while it has no waiting tasks. If false, it keeps receiving and declining offers.',
+    v.boolean('true or false'),
     true,
   ),
-  tasksPerOffer: v.optional(
-    withDescription(
-      'Maximum number of tasks that the framework launches per offer. It declines the rest of the offer, and the master may offer those resources to it again at once.',
-      integerSchema(1, MESOS_LIMITS.tasks),
-    ),
+  tasksPerOffer: optionalField(
+    'Maximum number of tasks that the framework launches per offer. It declines the rest of the offer, and the master may offer those resources to it again at once.',
+    integerSchema(1, MESOS_LIMITS.tasks),
   ),
-  failover_timeout_s: v.optional(
-    withDescription(
-      'Seconds that the framework’s tasks keep running after its scheduler disconnects. If omitted, they are never killed.',
-      seconds(0),
-    ),
+  failover_timeout_s: optionalField(
+    'Seconds that the framework’s tasks keep running after its scheduler disconnects. If omitted, they are never killed.',
+    seconds(0),
   ),
-  tasks: v.optional(withDescription('The framework’s tasks, in queue order.', tasks), []),
+  tasks: optionalField('The framework’s tasks, in queue order.', tasks, []),
   ...decisionTimeFields,
 })
 
@@ -229,51 +213,40 @@ export const mesosConfigSchema = strictObjectSchema({
     'The frameworks that share the cluster.',
     v.pipe(v.array(framework), v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} frameworks`)),
   ),
-  allocator: v.optional(
-    withDescription(
-      'How the master picks the framework that gets the next offer. "drf" (dominant resource fairness) takes each framework’s largest share of any resource, and picks the framework for which this share is lowest. "fair" picks the framework with the lowest share of the CPUs. "priority" prefers frameworks that are earlier in the list.',
-      v.picklist(['drf', 'fair', 'priority']),
-    ),
+  allocator: optionalField(
+    'How the master picks the framework that gets the next offer. "drf" (dominant resource fairness) takes each framework’s largest share of any resource, and picks the framework for which this share is lowest. "fair" picks the framework with the lowest share of the CPUs. "priority" prefers frameworks that are earlier in the list.',
+    v.picklist(['drf', 'fair', 'priority']),
     'drf',
   ),
-  allocation_interval_s: v.optional(
-    withDescription(
-      'Seconds between allocation rounds, in which the master offers free resources. An extra round runs when a framework registers or asks for offers again.',
-      seconds(0.1),
-    ),
+  allocation_interval_s: optionalField(
+    'Seconds between allocation rounds, in which the master offers free resources. An extra round runs when a framework registers or asks for offers again.',
+    seconds(0.1),
     1,
   ),
-  offer_timeout_s: v.optional(
-    withDescription(
-      'Seconds after which the master withdraws an offer that the framework has not answered.',
-      seconds(0.001),
-    ),
+  offer_timeout_s: optionalField(
+    'Seconds after which the master withdraws an offer that the framework has not answered.',
+    seconds(0.001),
   ),
-  report_interval_s: v.optional(
-    withDescription(
-      'Seconds between the status reports (heartbeats) that each agent sends to the master. The master marks an agent dead after five missed reports.',
-      seconds(0.1),
-    ),
+  report_interval_s: optionalField(
+    'Seconds between the status reports (heartbeats) that each agent sends to the master. The master marks an agent dead after five missed reports.',
+    seconds(0.1),
     DEFAULT_REPORT_INTERVAL_s,
   ),
-  quota: v.optional(
-    withDescription(
-      'Quotas: resources that are reserved for a role (a group of frameworks), even if other roles want them.',
-      v.pipe(
-        v.array(strictObjectSchema(quotaFields)),
-        v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} roles`),
-      ),
+  quota: optionalField(
+    'Quotas: resources that are reserved for a role (a group of frameworks), even if other roles want them.',
+    v.pipe(
+      v.array(strictObjectSchema(quotaFields)),
+      v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} roles`),
     ),
   ),
-  masters: v.optional(
-    withDescription('Number of masters. The first is the leader, and the others are standbys.', integerSchema(1, 5)),
+  masters: optionalField(
+    'Number of masters. The first is the leader, and the others are standbys.',
+    integerSchema(1, 5),
     1,
   ),
-  scheduler: v.optional(
-    withDescription(
-      'The scheduler architecture. "mesos": the master offers resources, and the frameworks place their tasks. "static": each framework has its own fixed set of agents. "global": the master knows all tasks in advance and places them. "sharedState": all frameworks see all free resources, and the first framework to claim a resource gets it.',
-      v.picklist(['mesos', 'static', 'global', 'sharedState']),
-    ),
+  scheduler: optionalField(
+    'The scheduler architecture. "mesos": the master offers resources, and the frameworks place their tasks. "static": each framework has its own fixed set of agents. "global": the master knows all tasks in advance and places them. "sharedState": all frameworks see all free resources, and the first framework to claim a resource gets it.',
+    v.picklist(['mesos', 'static', 'global', 'sharedState']),
     'mesos',
   ),
   ...decisionTimeFields,
@@ -288,11 +261,9 @@ const launch = strictObjectSchema({
   cpus: v.optional(cpus),
   mem_gb: v.optional(mem_gb),
   ...optionalResources,
-  duration_s: v.optional(
-    withDescription(
-      'Running time of a new task in seconds. If omitted, the task runs until a finish action ends it.',
-      seconds(0.001),
-    ),
+  duration_s: optionalField(
+    'Running time of a new task in seconds. If omitted, the task runs until a finish action ends it.',
+    seconds(0.001),
   ),
 })
 
@@ -328,14 +299,12 @@ const ownActions = [
     'Declines the offers that a framework has not answered yet, either completely or only for some agents.',
     {
       framework: frameworkName,
-      agents: v.optional(
-        withDescription(
-          'The agents whose resources are declined. If omitted, all offered resources are declined.',
-          v.pipe(
-            v.array(nodeName),
-            v.minLength(1, 'at least one agent'),
-            v.maxLength(MESOS_LIMITS.agents, `at most ${MESOS_LIMITS.agents} agents`),
-          ),
+      agents: optionalField(
+        'The agents whose resources are declined. If omitted, all offered resources are declined.',
+        v.pipe(
+          v.array(nodeName),
+          v.minLength(1, 'at least one agent'),
+          v.maxLength(MESOS_LIMITS.agents, `at most ${MESOS_LIMITS.agents} agents`),
         ),
       ),
       refuse_s: refuse,
@@ -356,11 +325,9 @@ const ownActions = [
   defineActionSchema('configure', 'Changes how a framework answers future offers.', {
     framework: frameworkName,
     refuse_s: refuse,
-    suppresses: v.optional(
-      withDescription(
-        'If true, the framework asks the master to stop sending offers while it has no waiting tasks.',
-        v.boolean('true or false'),
-      ),
+    suppresses: optionalField(
+      'If true, the framework asks the master to stop sending offers while it has no waiting tasks.',
+      v.boolean('true or false'),
     ),
   }),
   defineActionSchema('finish', 'Finishes a running task immediately.', {
