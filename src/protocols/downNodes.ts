@@ -1,4 +1,4 @@
-import { formatDocumentPath, type ValidationError, validationError } from '../engine/scenario/validationError.ts'
+import { type DocumentPath, type ValidationError, validationError } from '../engine/scenario/validationError.ts'
 
 /** Tracks which nodes are down while a scenario's actions are validated in order. */
 export class DownNodeTracker {
@@ -36,9 +36,9 @@ export class DownNodeTracker {
   }
 
   /** Validates a `recover` action, which is allowed only for a node that is down, and marks the node as up. */
-  recover(name: unknown, path: readonly (string | number)[]): ValidationError[] {
+  recover(name: unknown, path: DocumentPath): ValidationError[] {
     const isFine = this.#down.has(name) || this.isUncertain(name)
     this.markUp(name)
-    return isFine ? [] : [validationError(formatDocumentPath(path), 'a node that has crashed earlier in the run', name)]
+    return isFine ? [] : [validationError(path, 'a node that has crashed earlier in the run', name)]
   }
 }

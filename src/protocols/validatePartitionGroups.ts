@@ -1,4 +1,4 @@
-import { formatDocumentPath, type ValidationError, validationError } from '../engine/scenario/validationError.ts'
+import { type DocumentPath, type ValidationError, validationError } from '../engine/scenario/validationError.ts'
 
 /**
  * Validates the groups of a network partition action. For a name that is not a node, `expected` returns a description
@@ -6,7 +6,7 @@ import { formatDocumentPath, type ValidationError, validationError } from '../en
  */
 export function validatePartitionGroups<Name>(
   groups: readonly (readonly Name[])[],
-  path: readonly (string | number)[],
+  path: DocumentPath,
   expected: (name: Name) => string | undefined,
   known?: Iterable<unknown>,
 ): ValidationError[] {
@@ -15,9 +15,7 @@ export function validatePartitionGroups<Name>(
     return group.flatMap((name, i) => {
       const expectation = expected(name) ?? (seen.has(name) ? 'each node at most once per group' : undefined)
       seen.add(name)
-      return expectation === undefined
-        ? []
-        : [validationError(formatDocumentPath([...path, g, i]), expectation, name, known)]
+      return expectation === undefined ? [] : [validationError([...path, g, i], expectation, name, known)]
     })
   })
 }

@@ -243,11 +243,7 @@ function validateActionTimes(
     if (at_ms === undefined) return
     if (at_ms < latest)
       errors.push(
-        validationError(
-          formatDocumentPath(['actions', i, 'at_ms']),
-          `at least ${latest}, which is the time of an earlier action`,
-          at_ms,
-        ),
+        validationError(['actions', i, 'at_ms'], `at least ${latest}, which is the time of an earlier action`, at_ms),
       )
     else latest = at_ms
   })

@@ -17,16 +17,23 @@ export interface ValidationError {
   readonly suggestions?: readonly string[]
 }
 
+/** The position of a value in a scenario file, such as `['actions', 2, 'node']`. */
+export type DocumentPath = readonly (string | number)[]
+
+/** Whether the schema accepted the value at a path. */
+export type IsValidAtPath = (path: DocumentPath) => boolean
+
 /**
  * Creates an error of the form `expected …, got …`.
  * @param known The valid names, if `got` may be a misspelling of one of them.
  */
 export function validationError(
-  path: string,
+  location: string | DocumentPath,
   expected: string,
   got: unknown,
   known?: Iterable<unknown>,
 ): ValidationError {
+  const path = typeof location === 'string' ? location : formatDocumentPath(location)
   const mismatch = got === undefined ? { expected } : { expected, got: formatValueForError(got) }
   const spelling = known !== undefined && typeof got === 'string' && { spelling: { given: got, known } }
   return { path, text: `expected ${expected}, got ${formatValueForError(got)}`, mismatch, ...spelling }

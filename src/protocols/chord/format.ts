@@ -1,17 +1,16 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { SCENARIO_LIMITS, scenarioSchema } from '../../engine/scenario/schema.ts'
-import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import {
+  type DocumentPath,
+  type IsValidAtPath,
+  type ValidationError,
+  validationError,
+} from '../../engine/scenario/validationError.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { identifierNameWarnings } from '../dht/nameWarnings.ts'
 import { resolveIdentifiers } from '../dht/resolveIdentifiers.ts'
-import {
-  type IsValidAtPath,
-  validateDhtActions,
-  validateDhtKeys,
-  validateDhtNodes,
-  validateIdRange,
-} from '../dht/validation.ts'
+import { validateDhtActions, validateDhtKeys, validateDhtNodes, validateIdRange } from '../dht/validation.ts'
 import { chordProperties } from './checks/properties.ts'
 import { type ChordConfig, chordActionSchema, chordConfigSchema } from './config.ts'
 import { initialRingIdentifiers } from './initialNodes.ts'
@@ -39,7 +38,7 @@ export const chordFormat: ScenarioFormat = {
 function validateConfig(config: ChordConfig, isValid: IsValidAtPath): ValidationError[] {
   const size = 2 ** config.bits
   const errors: ValidationError[] = []
-  const checkRange = (path: readonly (string | number)[], found: number) => {
+  const checkRange = (path: DocumentPath, found: number) => {
     errors.push(...validateIdRange(size, path, found))
   }
   const machines = machineCount(config, isValid)
@@ -65,7 +64,7 @@ function validateConfig(config: ChordConfig, isValid: IsValidAtPath): Validation
   return errors
 }
 
-type CheckRange = (path: readonly (string | number)[], found: number) => void
+type CheckRange = (path: DocumentPath, found: number) => void
 
 /** Returns the number of machines in the scenario, or undefined if `nodes` is missing or invalid. */
 function machineCount(config: ChordConfig, isValid: IsValidAtPath): number | undefined {
@@ -122,12 +121,10 @@ function validateInitialPointers(
   for (const [node, { successors, predecessor }] of Object.entries(config.state ?? {})) {
     const path = ['config', 'state', node] as const
     if (isValid(['config', 'nodes']) && named?.has(Number(node)) !== true) {
-      errors.push(validationError(formatDocumentPath(path), 'a node that is listed in `nodes`', Number(node)))
+      errors.push(validationError(path, 'a node that is listed in `nodes`', Number(node)))
     }
     if (length !== undefined && successors.length > length) {
-      errors.push(
-        validationError(formatDocumentPath([...path, 'successors']), `at most ${length} successors`, successors),
-      )
+      errors.push(validationError([...path, 'successors'], `at most ${length} successors`, successors))
     }
     successors.forEach((successor, i) => {
       checkRange([...path, 'successors', i], successor)
@@ -168,13 +165,7 @@ function validateRounds(actions: readonly Fields[], config: ChordConfig, isValid
     if (action?.do !== 'maintain' || !isValid(['actions', i])) return []
     const rounds = action.rounds as number
     return rounds > limit
-      ? [
-          validationError(
-            formatDocumentPath(['actions', i, 'rounds']),
-            `at most ${limit} for a ring of this size`,
-            rounds,
-          ),
-        ]
+      ? [validationError(['actions', i, 'rounds'], `at most ${limit} for a ring of this size`, rounds)]
       : []
   })
 }

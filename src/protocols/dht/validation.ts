@@ -1,17 +1,18 @@
-import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import {
+  type DocumentPath,
+  type IsValidAtPath,
+  type ValidationError,
+  validationError,
+} from '../../engine/scenario/validationError.ts'
 import { DownNodeTracker } from '../downNodes.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import type { DhtId } from './identifiers.ts'
 
-type Path = readonly (string | number)[]
 type Fields = Record<string, unknown>
 
-/** Whether the schema accepted the value at a path. */
-export type IsValidAtPath = (path: Path) => boolean
-
 /** Returns an error if `found` is outside an identifier space of this size. */
-export function validateIdRange(size: number, path: Path, found: number): ValidationError[] {
-  return found < size ? [] : [validationError(formatDocumentPath(path), `an identifier from 0 to ${size - 1}`, found)]
+export function validateIdRange(size: number, path: DocumentPath, found: number): ValidationError[] {
+  return found < size ? [] : [validationError(path, `an identifier from 0 to ${size - 1}`, found)]
 }
 
 /** Checks that the node identifiers are unique and in range. */
@@ -20,8 +21,7 @@ export function validateDhtNodes(nodes: readonly DhtId[], size: number): Validat
   return nodes.flatMap((node, i) => {
     const path = ['config', 'nodes', i]
     const errors = validateIdRange(size, path, node)
-    if (seen.has(node))
-      errors.push(validationError(formatDocumentPath(path), 'an identifier that is not already in the list', node))
+    if (seen.has(node)) errors.push(validationError(path, 'an identifier that is not already in the list', node))
     seen.add(node)
     return errors
   })
@@ -76,8 +76,7 @@ function validateActionIds(action: Fields, index: number, size: number): Validat
     typeof found === 'number' && found >= size ? `an identifier from 0 to ${size - 1}` : undefined
   for (const field of ['node', 'via', 'from', 'key']) {
     const expectation = expected(action[field])
-    if (expectation !== undefined)
-      errors.push(validationError(formatDocumentPath(['actions', index, field]), expectation, action[field]))
+    if (expectation !== undefined) errors.push(validationError(['actions', index, field], expectation, action[field]))
   }
   if (action.do !== 'partition') return errors
   const groups = action.groups as readonly (readonly DhtId[])[]
@@ -119,7 +118,7 @@ function validateMembership(
       continue
     }
     const expectation = expected(field, found)
-    if (expectation !== undefined) errors.push(validationError(formatDocumentPath(path), expectation, found))
+    if (expectation !== undefined) errors.push(validationError(path, expectation, found))
   }
   if (action.do === 'failPart') down.crashSomeOf(present)
   const moving = node === 'all' ? [...present] : [node as DhtId]

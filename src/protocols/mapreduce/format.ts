@@ -4,7 +4,8 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { type IsValidAtPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { acceptedActionsOf, validateAtMost, validateUnique } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import {
   MAPREDUCE_LIMITS,
@@ -21,7 +22,6 @@ import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 import { mapReduceUserCode } from './user-functions/precompute.ts'
 import { loadSandbox } from './user-functions/sandbox.ts'
 
-type IsValidPath = (path: readonly (string | number)[]) => boolean
 type Fields = Record<string, unknown>
 type Sizes = Pick<MapReduceConfig, 'workers'> & Partial<Pick<MapReduceConfig, 'block_bytes'>>
 
@@ -63,18 +63,12 @@ function readConfig({ config }: Fields): MapReduceConfig | undefined {
 
 /** Reports duplicate worker names and file names. */
 function validateNames({ workers, input }: MapReduceConfig): ValidationError[] {
-  const errors: ValidationError[] = []
-  const requireUnique = (names: readonly string[], path: readonly (string | number)[]) => {
-    const seen = new Set<string>()
-    names.forEach((name, i) => {
-      if (seen.has(name))
-        errors.push(validationError(formatDocumentPath([...path, i, 'name']), 'a name that is not already used', name))
-      seen.add(name)
-    })
-  }
-  if (typeof workers !== 'number') requireUnique(names(workers), ['config', 'workers'])
-  if (input !== undefined && 'files' in input) requireUnique(names(input.files), ['config', 'input', 'files'])
-  return errors
+  const validateList = (list: readonly { readonly name: string }[], ...path: string[]) =>
+    validateUnique(names(list), (i) => ['config', ...path, i, 'name'], 'a name that is not already used')
+  return [
+    ...(typeof workers === 'number' ? [] : validateList(workers, 'workers')),
+    ...(input !== undefined && 'files' in input ? validateList(input.files, 'input', 'files') : []),
+  ]
 }
 
 const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name)
@@ -95,28 +89,21 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
   const { block_bytes, split_bytes = block_bytes, reducers } = config
   const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
   const maps = sizes.reduce((sum, size) => sum + countInputSplits(size, split_bytes), 0)
-  const errors: ValidationError[] = []
-  const atMost = (limit: number, what: string) => `at most ${limit} ${what}`
-  if (blocks > MAPREDUCE_LIMITS.blocks) {
-    errors.push(validationError('config.block_bytes', atMost(MAPREDUCE_LIMITS.blocks, 'input blocks'), blocks))
-  }
-  if (maps > MAPREDUCE_LIMITS.splits) {
-    const path = config.split_bytes === undefined ? 'config.block_bytes' : 'config.split_bytes'
-    errors.push(validationError(path, atMost(MAPREDUCE_LIMITS.splits, 'splits'), maps))
-  }
-  if (maps * reducers > MAPREDUCE_LIMITS.fetches) {
-    errors.push(
-      validationError(
-        'config.reducers',
-        atMost(MAPREDUCE_LIMITS.fetches, 'shuffle fetches (map tasks × reducers)'),
-        maps * reducers,
-      ),
-    )
-  }
+  const splitPath = config.split_bytes === undefined ? 'config.block_bytes' : 'config.split_bytes'
+  const errors = [
+    ...validateAtMost('config.block_bytes', MAPREDUCE_LIMITS.blocks, 'input blocks', blocks),
+    ...validateAtMost(splitPath, MAPREDUCE_LIMITS.splits, 'splits', maps),
+    ...validateAtMost(
+      'config.reducers',
+      MAPREDUCE_LIMITS.fetches,
+      'shuffle fetches (map tasks × reducers)',
+      maps * reducers,
+    ),
+  ]
   // Reduce output is also stored in blocks. Each word needs up to its own bytes plus a count.
   const outputBlocks = Math.ceil((4 * bytes) / block_bytes) + reducers
   if (errors.length === 0 && outputBlocks > 4 * MAPREDUCE_LIMITS.blocks + MAPREDUCE_LIMITS.reducers) {
-    errors.push(validationError('config.block_bytes', atMost(MAPREDUCE_LIMITS.blocks, 'output blocks'), outputBlocks))
+    errors.push(validationError('config.block_bytes', `at most ${MAPREDUCE_LIMITS.blocks} output blocks`, outputBlocks))
   }
   const heartbeatCount = estimateHeartbeats(config, bytes, maps, document)
   if (heartbeatCount > MAPREDUCE_LIMITS.heartbeats) {
@@ -136,8 +123,7 @@ function validateWriteSizes({ block_bytes }: MapReduceConfig, { actions }: Field
   const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
   if (bytes > MAPREDUCE_LIMITS.bytes)
     return [validationError('actions', `at most ${MAPREDUCE_LIMITS.bytes} written bytes in total`, bytes)]
-  if (blocks <= MAPREDUCE_LIMITS.blocks) return []
-  return [validationError('config.block_bytes', `at most ${MAPREDUCE_LIMITS.blocks} written blocks in total`, blocks)]
+  return validateAtMost('config.block_bytes', MAPREDUCE_LIMITS.blocks, 'written blocks in total', blocks)
 }
 
 /** The number of timeouts that the estimate of a job's duration allows for. */
@@ -181,17 +167,14 @@ function typicalLatency(latency: LatencyDistribution): number {
 }
 
 /** Reports invalid actions, such as unknown node names, a second submit, or a submit without input. */
-function validateActions(document: Fields, config: Sizes, isValid: IsValidPath): ValidationError[] {
-  if (!Array.isArray(document.actions)) return []
+function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath): ValidationError[] {
   const workers = names(workerConfigsOf(config))
   const nodes = [MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE, ...workers]
   let submitted = false
-  return (document.actions as Fields[]).flatMap((action, i) => {
-    if (!isValid(['actions', i])) return []
+  return acceptedActionsOf(document, isValid).flatMap(({ action, path }) => {
     const errors: ValidationError[] = []
-    const path = (...rest: (string | number)[]) => formatDocumentPath(['actions', i, ...rest])
     if (action.do === 'submit') {
-      if (submitted) errors.push(validationError(path('do'), 'at most one submit action', 'submit'))
+      if (submitted) errors.push(validationError([...path, 'do'], 'at most one submit action', 'submit'))
       submitted = true
     }
     const hasInput = isObject(document.config) && document.config.input !== undefined
@@ -199,33 +182,38 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidPath):
       errors.push(validationError('config.input', 'an input for the job', undefined))
     }
     if (hasInput && (action.do === 'append' || action.do === 'rebalance')) {
-      errors.push(validationError(path('do'), 'a scenario without config.input (HDFS without a job)', action.do))
+      errors.push(validationError([...path, 'do'], 'a scenario without config.input (HDFS without a job)', action.do))
     }
     const { block_bytes } = config
     if (action.do === 'append' && block_bytes !== undefined && (action.bytes as number) > block_bytes / 4) {
       const atMost = Math.floor(block_bytes / 4)
       errors.push(
-        validationError(path('bytes'), `a record of at most ${atMost} bytes (a quarter of a block)`, action.bytes),
+        validationError([...path, 'bytes'], `a record of at most ${atMost} bytes (a quarter of a block)`, action.bytes),
       )
     }
     const client = action.client as string | undefined
     if (client !== undefined && client !== MAPREDUCE_CLIENT && !workers.includes(client)) {
       errors.push(
-        validationError(path('client'), `${MAPREDUCE_CLIENT} or a worker`, client, [MAPREDUCE_CLIENT, ...workers]),
+        validationError([...path, 'client'], `${MAPREDUCE_CLIENT} or a worker`, client, [MAPREDUCE_CLIENT, ...workers]),
       )
     }
     const node = action.node as string | undefined
     if (action.do === 'slow' && !workers.includes(node ?? '')) {
-      errors.push(validationError(path('node'), 'the name of a worker', node, workers))
+      errors.push(validationError([...path, 'node'], 'the name of a worker', node, workers))
     } else if (node !== undefined && !nodes.includes(node)) {
       errors.push(
-        validationError(path('node'), `${MAPREDUCE_CLIENT}, ${MAPREDUCE_MASTER}, ${NAMENODE} or a worker`, node, nodes),
+        validationError(
+          [...path, 'node'],
+          `${MAPREDUCE_CLIENT}, ${MAPREDUCE_MASTER}, ${NAMENODE} or a worker`,
+          node,
+          nodes,
+        ),
       )
     }
     if (action.do === 'partition') {
       const groups = action.groups as readonly (readonly string[])[]
       const expected = (name: string) => (nodes.includes(name) ? undefined : 'the name of a node in the cluster')
-      errors.push(...validatePartitionGroups(groups, ['actions', i, 'groups'], expected, nodes))
+      errors.push(...validatePartitionGroups(groups, [...path, 'groups'], expected, nodes))
     }
     return errors
   })

@@ -2,18 +2,16 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import {
-  formatDocumentPath,
   formatValueForError,
+  type IsValidAtPath,
   type ValidationError,
   validationError,
 } from '../../engine/scenario/validationError.ts'
+import { validateAtMost, validateUnique } from '../formatChecks.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { quorumMutations } from './mutations.ts'
 import { validateQuorumActions } from './validation/validateActions.ts'
-
-type Path = readonly (string | number)[]
-type IsValidAt = (path: Path) => boolean
 
 /** The defaults that the validation below depends on. */
 const DEFAULTS = {
@@ -47,9 +45,9 @@ export const quorumFormat: ScenarioFormat = {
   },
 }
 
-function validateConfig(config: QuorumConfig, isValidAt: IsValidAt): ValidationError[] {
+function validateConfig(config: QuorumConfig, isValidAt: IsValidAtPath): ValidationError[] {
   const { nodes, n } = config
-  const errors = validateUnique(nodes, ['config', 'nodes'], 'a replica that is not already in the list')
+  const errors = validateUnique(nodes, (i) => ['config', 'nodes', i], 'a replica that is not already in the list')
   if (!isCount(n, 'n', isValidAt)) return errors
   if (n > nodes.length) errors.push(validationError('config.n', `at most ${nodes.length}, the number of nodes`, n))
   for (const field of ['w', 'r'] as const) {
@@ -61,7 +59,7 @@ function validateConfig(config: QuorumConfig, isValidAt: IsValidAt): ValidationE
 }
 
 /** Rejects options that the chosen scheme does not support. */
-function validatePolicies(config: QuorumConfig, isValidAt: IsValidAt): ValidationError[] {
+function validatePolicies(config: QuorumConfig, isValidAt: IsValidAtPath): ValidationError[] {
   const { scheme, ackAfter } = config
   const errors: ValidationError[] = []
   if (!isValidAt(['config', 'scheme'])) return errors
@@ -92,10 +90,10 @@ const NON_QUORUM_VALUES = {
   antiEntropy_s: undefined,
 } as const
 
-const isCount = (value: unknown, field: string, isValidAt: IsValidAt): value is number =>
+const isCount = (value: unknown, field: string, isValidAt: IsValidAtPath): value is number =>
   typeof value === 'number' && isValidAt(['config', field])
 
-function validatePlacement({ nodes, n, placement }: QuorumConfig, isValidAt: IsValidAt): ValidationError[] {
+function validatePlacement({ nodes, n, placement }: QuorumConfig, isValidAt: IsValidAtPath): ValidationError[] {
   if (!isValidAt(['config', 'placement']) || placement === undefined) return []
   const known = new Set(nodes)
   const entries = Object.entries(placement)
@@ -104,20 +102,12 @@ function validatePlacement({ nodes, n, placement }: QuorumConfig, isValidAt: IsV
   return entries.flatMap(([key, replicas]) => {
     const path = ['config', 'placement', key]
     const unknownNodeErrors = replicas.flatMap((name, i) =>
-      known.has(name)
-        ? []
-        : [validationError(formatDocumentPath([...path, i]), `one of ${formatNameList(nodes)}`, name, nodes)],
+      known.has(name) ? [] : [validationError([...path, i], `one of ${formatNameList(nodes)}`, name, nodes)],
     )
     if (unknownNodeErrors.length > 0) return unknownNodeErrors
-    if (replicas.length !== n) return [validationError(formatDocumentPath(path), `exactly n = ${n} replicas`, replicas)]
-    return validateUnique(replicas, path, 'a replica that is not already in the list')
+    if (replicas.length !== n) return [validationError(path, `exactly n = ${n} replicas`, replicas)]
+    return validateUnique(replicas, (i) => [...path, i], 'a replica that is not already in the list')
   })
-}
-
-function validateUnique(names: readonly string[], path: Path, expected: string): ValidationError[] {
-  return names.flatMap((name, i) =>
-    names.indexOf(name) < i ? [validationError(formatDocumentPath([...path, i]), expected, name)] : [],
-  )
 }
 
 /**
@@ -127,7 +117,7 @@ function validateUnique(names: readonly string[], path: Path, expected: string):
 function validateWorkload(
   actions: readonly ScenarioAction[],
   config: QuorumConfig,
-  isValidAt: IsValidAt,
+  isValidAt: IsValidAtPath,
 ): ValidationError[] {
   const { n, nodes, sloppy } = config
   const validActions = actions.filter((_, i) => isValidAt(['actions', i]))
@@ -136,8 +126,7 @@ function validateWorkload(
   const keys = new Set(requests.map(({ key }) => key)).size
   const comparisons = validActions.filter((action) => action.do === 'antiEntropy').length
   const { operations, work, copies, compared, concurrent } = QUORUM_LIMITS
-  const tooMany = (limit: number, of: string, got: number): ValidationError[] =>
-    got > limit ? [validationError('actions', `at most ${limit} ${of}`, got)] : []
+  const tooMany = (limit: number, noun: string, found: number) => validateAtMost('actions', limit, noun, found)
   const first = tooMany(operations, 'reads and writes', count)
   if (first.length > 0) return first
   const leaves = isValidAt(['config', 'merkleDepth']) ? 2 ** config.merkleDepth : 0

@@ -2,7 +2,8 @@ import * as v from 'valibot'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
-import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { type DocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { acceptedActionsOf } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { type RaftConfig, raftActionSchema, raftConfigSchema } from './config.ts'
 import { highestInitialTerm } from './initialNodes.ts'
@@ -19,17 +20,15 @@ export const raftFormat: ScenarioFormat = {
   check(document, isValid) {
     const { success, output: config } = v.safeParse(raftConfigSchema, document.config)
     if (!success) return []
-    const actionErrors = ['actions', 'may', 'solution'].flatMap((list) =>
-      (Array.isArray(document[list]) ? (document[list] as ScenarioAction[]) : []).flatMap((one, i) =>
-        isValid([list, i]) ? validateAction(one, list, i, config) : [],
-      ),
+    const actionErrors = acceptedActionsOf(document, isValid, ['actions', 'may', 'solution']).flatMap(
+      ({ action, path }) => validateAction(action, path, config),
     )
     return [...validateConfig(config), ...validateInitialLogs(config), ...actionErrors]
   },
 }
 
 /** Checks that a name, or each name in a list, is known and not repeated. */
-function validateNames(path: string, named: unknown, known: readonly string[]): ValidationError[] {
+function validateNames(path: string | DocumentPath, named: unknown, known: readonly string[]): ValidationError[] {
   return [named ?? []].flat().flatMap((name, i, all) => {
     if (!known.includes(name as string)) return validationError(path, `one of ${known.join(', ')}`, name, known)
     return all.indexOf(name) < i ? validationError(path, 'a list without duplicate names', name) : []
@@ -94,8 +93,7 @@ function validateInitialLogs({
 
 function validateAction(
   action: ScenarioAction,
-  list: string,
-  i: number,
+  path: DocumentPath,
   { servers, clients }: RaftConfig,
 ): ValidationError[] {
   const nodes = [...servers, ...clients]
@@ -108,10 +106,10 @@ function validateAction(
     to: servers.filter((name) => name !== action.node),
   }
   return [
-    ...Object.entries(known).flatMap(([field, names]) => validateNames(`${list}[${i}].${field}`, action[field], names)),
+    ...Object.entries(known).flatMap(([field, names]) => validateNames([...path, field], action[field], names)),
     ...validatePartitionGroups(
       (action.groups ?? []) as string[][],
-      [list, i, 'groups'],
+      [...path, 'groups'],
       (name) => (nodes.includes(name) ? undefined : `one of ${nodes.join(', ')}`),
       nodes,
     ),

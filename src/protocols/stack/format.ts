@@ -4,8 +4,9 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
-import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
+import { acceptedActionsOf, validateAtMost } from '../formatChecks.ts'
 import { HADOOP_FRAMEWORK, isValidFrameworkName, STACK_PART_NAMES } from './addresses.ts'
 import { type StackConfig, stackActionSchema, stackConfigSchema } from './config.ts'
 import { parseStackPart, stackMachineNames } from './parts.ts'
@@ -31,8 +32,8 @@ export const stackFormat: ScenarioFormat = {
       ...(isObject(network) && isValidAt(['network'])
         ? validateLatency(network.latency_ms as LatencyDistribution | undefined)
         : []),
-      ...(Array.isArray(actions) ? (actions as ScenarioAction[]) : []).flatMap((one, i) =>
-        isValidAt(['actions', i]) ? validateAction(one, `actions[${i}]`, config) : [],
+      ...acceptedActionsOf({ actions }, isValidAt).flatMap(({ action, path }) =>
+        validateAction(action, formatDocumentPath(path), config),
       ),
     ]
   },
@@ -64,7 +65,7 @@ const validateKey = (path: string, word: string): ValidationError[] =>
     ? [validationError(path, 'a different word, because JavaScript reserves this one as a property name', word)]
     : []
 const atMost = (path: string, what: keyof typeof LIMITS, count: number): ValidationError[] =>
-  count > LIMITS[what] ? [validationError(path, `at most ${LIMITS[what]} ${what}`, count)] : []
+  validateAtMost(path, LIMITS[what], what, count)
 
 function validateJob({
   parts: {

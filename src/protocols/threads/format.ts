@@ -1,8 +1,8 @@
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { acceptedActionsOf } from '../formatChecks.ts'
 import { programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
 import {
   MAX_THREAD_ROUNDS,
@@ -38,9 +38,9 @@ export const threadsFormat: ScenarioFormat = {
           ? validationError(`network.${field}`, '0, because all threads run on one machine', network[field])
           : [],
       ),
-      ...(Array.isArray(actions) ? (actions as ScenarioAction[]) : []).flatMap((one, i) =>
-        isValidAt(['actions', i]) && one.node !== undefined && !threads.includes(one.node as string)
-          ? validationError(`actions[${i}].node`, `one of ${threads.join(', ')}`, one.node, threads)
+      ...acceptedActionsOf({ actions }, isValidAt).flatMap(({ action: { node }, path }) =>
+        node !== undefined && !threads.includes(node as string)
+          ? validationError([...path, 'node'], `one of ${threads.join(', ')}`, node, threads)
           : [],
       ),
     ]

@@ -1,8 +1,8 @@
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { validationError } from '../../engine/scenario/validationError.ts'
+import { acceptedActionsOf } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { createTiersConfig, type TiersConfig, tiersActionSchema, tiersConfigSchema } from './config.ts'
 import { tiersMutations } from './mutations.ts'
@@ -26,28 +26,27 @@ export const tiersFormat: ScenarioFormat = {
     const replicaNames = new Set<unknown>(getAllCacheReplicas(config))
     const expectedReplica = `a replica from 1a to ${getAllCacheReplicas(config).at(-1)}`
     const expectedNode = `u1 to u3, lb, w1 to w3, index, db, jobs or ${expectedReplica}`
-    const validateActions = (list: string) =>
-      (Array.isArray(document[list]) ? (document[list] as ScenarioAction[]) : []).flatMap((action, i) => {
-        if (!isValidAt([list, i])) return []
+    const actionErrors = acceptedActionsOf(document, isValidAt, ['actions', 'may', 'solution']).flatMap(
+      ({ action, path }) => {
         const { do: verb, node, key, groups } = action
         if (verb === 'partition')
           return validatePartitionGroups(
             groups as string[][],
-            [list, i, 'groups'],
+            [...path, 'groups'],
             (name) => (nodes.has(name) ? undefined : expectedNode),
             nodes,
           )
-        if (Number(key) > config.keys)
-          return validationError(`${list}[${i}].key`, `a key from 1 to ${config.keys}`, key)
+        if (Number(key) > config.keys) return validationError([...path, 'key'], `a key from 1 to ${config.keys}`, key)
         const [known, expected] =
           verb === 'stall' || verb === 'clear' ? [replicaNames, expectedReplica] : [nodes, expectedNode]
-        return node === undefined || known.has(node) ? [] : validationError(`${list}[${i}].node`, expected, node, known)
-      })
+        return node === undefined || known.has(node) ? [] : validationError([...path, 'node'], expected, node, known)
+      },
+    )
     return [
       ...(config.fanOut > config.shards
         ? [validationError('config.fanOut', `at most ${config.shards}, the number of shards`, config.fanOut)]
         : []),
-      ...['actions', 'may', 'solution'].flatMap(validateActions),
+      ...actionErrors,
     ]
   },
 }

@@ -1,17 +1,17 @@
 import type { ScenarioFormat } from '../../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../../engine/scenario/schema.ts'
-import { formatDocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import {
+  type DocumentPath,
+  type IsValidAtPath,
+  type ValidationError,
+  validationError,
+} from '../../../engine/scenario/validationError.ts'
+import { validateAtMost } from '../../formatChecks.ts'
 import { mesosProperties } from '../invariants/properties.ts'
 import { mesosMutations } from '../mutations.ts'
 import { MESOS_LIMITS, mesosActionSchema, mesosConfigSchema } from './config.ts'
 import { validateReportInterval } from './reportInterval.ts'
-import {
-  ClusterRoster,
-  type MesosFieldPath,
-  type MesosPathValidity,
-  objectListAt,
-  type RawScenarioObject,
-} from './roster.ts'
+import { ClusterRoster, objectListAt, type RawScenarioObject } from './roster.ts'
 import { validateMesosActions } from './validateActions.ts'
 
 /** The format of Mesos scenarios: the schema and the checks that involve several fields. */
@@ -39,11 +39,7 @@ export const mesosFormat: ScenarioFormat = {
   },
 }
 
-function validateAgents(
-  config: RawScenarioObject,
-  roster: ClusterRoster,
-  isValidAt: MesosPathValidity,
-): ValidationError[] {
+function validateAgents(config: RawScenarioObject, roster: ClusterRoster, isValidAt: IsValidAtPath): ValidationError[] {
   if (!isValidAt(['config', 'agents'])) roster.isIncomplete = true
   const { agents } = config
   if (!Array.isArray(agents)) {
@@ -61,7 +57,7 @@ function validateAgents(
 function validateFrameworks(
   config: RawScenarioObject,
   roster: ClusterRoster,
-  isValidAt: MesosPathValidity,
+  isValidAt: IsValidAtPath,
 ): ValidationError[] {
   if (!isValidAt(['config', 'frameworks'])) roster.isIncomplete = true
   return objectListAt(config, 'frameworks').flatMap((framework, i) => {
@@ -72,25 +68,25 @@ function validateFrameworks(
 }
 
 /** Checks that each role has at most one initial quota, and that no guarantee exceeds its limit. */
-function validateQuotas(document: RawScenarioObject, isValidAt: MesosPathValidity): ValidationError[] {
-  const validQuotas = (quotas: RawScenarioObject[], path: MesosFieldPath) =>
+function validateQuotas(document: RawScenarioObject, isValidAt: IsValidAtPath): ValidationError[] {
+  const validQuotas = (quotas: RawScenarioObject[], path: DocumentPath) =>
     quotas.map((quota, i) => ({ quota, path: [...path, i] })).filter((item) => isValidAt(item.path))
   const given = validQuotas(objectListAt(document.config as RawScenarioObject, 'quota'), ['config', 'quota'])
   const set = validQuotas(objectListAt(document, 'actions'), ['actions']).filter(({ quota }) => quota.do === 'setQuota')
   const roles = given.map(({ quota }) => quota.role)
   const repeated = given.flatMap(({ quota: { role }, path }, i) =>
     roles.indexOf(role) < i
-      ? [validationError(formatDocumentPath([...path, 'role']), 'a role that does not already have a quota', role)]
+      ? [validationError([...path, 'role'], 'a role that does not already have a quota', role)]
       : [],
   )
   return [...repeated, ...[...given, ...set].flatMap(({ quota, path }) => validateGuarantee(quota, path))]
 }
 
-function validateGuarantee(quota: RawScenarioObject, path: MesosFieldPath): ValidationError[] {
+function validateGuarantee(quota: RawScenarioObject, path: DocumentPath): ValidationError[] {
   const limit = (quota.limit ?? {}) as Readonly<Record<string, number>>
   return Object.entries(limit).flatMap(([kind, max]) =>
     Number(quota[kind] ?? 0) > max
-      ? [validationError(formatDocumentPath([...path, kind]), `at most ${max}, the role’s limit`, quota[kind])]
+      ? [validationError([...path, kind], `at most ${max}, the role’s limit`, quota[kind])]
       : [],
   )
 }
@@ -99,7 +95,7 @@ function validateGuarantee(quota: RawScenarioObject, path: MesosFieldPath): Vali
 function validatePreferredAgents(
   config: RawScenarioObject,
   roster: ClusterRoster,
-  isValidAt: MesosPathValidity,
+  isValidAt: IsValidAtPath,
 ): ValidationError[] {
   return objectListAt(config, 'frameworks').flatMap((framework, f) =>
     objectListAt(framework, 'tasks').flatMap((task, t) => {
@@ -110,12 +106,9 @@ function validatePreferredAgents(
 }
 
 function validateTotals(roster: ClusterRoster): ValidationError[] {
-  const errors: ValidationError[] = []
-  const limit = (path: string, what: string, max: number, found: number) => {
-    if (found > max) errors.push(validationError(path, `at most ${max} ${what} in total`, found))
-  }
-  limit('config.agents', 'agents', MESOS_LIMITS.agents, roster.count('agent'))
-  limit('config.frameworks', 'frameworks', MESOS_LIMITS.frameworks, roster.count('framework'))
-  limit('config.frameworks', 'tasks', MESOS_LIMITS.tasks, roster.tasks)
-  return errors
+  return [
+    ...validateAtMost('config.agents', MESOS_LIMITS.agents, 'agents in total', roster.count('agent')),
+    ...validateAtMost('config.frameworks', MESOS_LIMITS.frameworks, 'frameworks in total', roster.count('framework')),
+    ...validateAtMost('config.frameworks', MESOS_LIMITS.tasks, 'tasks in total', roster.tasks),
+  ]
 }

@@ -1,7 +1,7 @@
-import { type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { type IsValidAtPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
 import { RESOURCE_KINDS, type Resources, resourceAmount, sumResources } from '../resources.ts'
 import { DEFAULT_REPORT_INTERVAL_s, type MesosConfig, type MesosTaskConfig } from './config.ts'
-import { type MesosPathValidity, objectListAt, type RawScenarioObject } from './roster.ts'
+import { objectListAt, type RawScenarioObject } from './roster.ts'
 import { toAgentSpecs } from './specs.ts'
 
 type TaskInFile = Partial<Pick<MesosTaskConfig, 'count' | 'duration_s'>> & Resources
@@ -17,7 +17,7 @@ const MAX_REPORTS = 500_000
  * agents and a short interval would consist almost entirely of reports. The error names the shortest allowed interval.
  * The check is skipped unless the schema has accepted the config, the actions and `until_ms`.
  */
-export function validateReportInterval(document: RawScenarioObject, isValidAt: MesosPathValidity): ValidationError[] {
+export function validateReportInterval(document: RawScenarioObject, isValidAt: IsValidAtPath): ValidationError[] {
   if (!isValidAt(['config']) || !isValidAt(['actions']) || !isValidAt(['until_ms'])) return []
   const config = document.config as RawScenarioObject
   const agents = toAgentSpecs(config.agents as MesosConfig['agents'])

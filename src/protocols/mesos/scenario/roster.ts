@@ -1,11 +1,8 @@
-import { formatDocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { type DocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
 import { mesosMasterNames } from '../state.ts'
 import { expandTaskNames } from './specs.ts'
 
 export type RawScenarioObject = Record<string, unknown>
-export type MesosFieldPath = readonly (string | number)[]
-/** Returns whether the schema accepted the value at a path. */
-export type MesosPathValidity = (path: MesosFieldPath) => boolean
 
 /** Returns the list of objects in the field `name`, or an empty list if that field is not an array. */
 export function objectListAt(fields: RawScenarioObject, name: string): RawScenarioObject[] {
@@ -30,9 +27,9 @@ export class ClusterRoster {
   }
 
   /** Adds an agent or a framework. Returns a validation error if the name is already in use. */
-  addNode(name: unknown, role: 'agent' | 'framework', path: MesosFieldPath): ValidationError[] {
+  addNode(name: unknown, role: 'agent' | 'framework', path: DocumentPath): ValidationError[] {
     if (this.#roles.has(name) || this.masters.includes(name as string)) {
-      return [validationError(formatDocumentPath(path), 'a name that is not already in use', name)]
+      return [validationError(path, 'a name that is not already in use', name)]
     }
     this.#roles.set(name, role)
     return []
@@ -67,13 +64,13 @@ export class ClusterRoster {
   }
 
   /** Adds the tasks of a framework. Returns validation errors for duplicate task names. */
-  addTasks(framework: RawScenarioObject, path: MesosFieldPath): ValidationError[] {
+  addTasks(framework: RawScenarioObject, path: DocumentPath): ValidationError[] {
     return objectListAt(framework, 'tasks').flatMap((task, i) =>
       this.addTask(framework.name, task, [...path, 'tasks', i]),
     )
   }
 
-  addTask(framework: unknown, task: RawScenarioObject, path: MesosFieldPath): ValidationError[] {
+  addTask(framework: unknown, task: RawScenarioObject, path: DocumentPath): ValidationError[] {
     const count = (task.count as number | undefined) ?? 1
     const known = this.#tasksOf.get(framework) ?? new Set<string>()
     this.#tasksOf.set(framework, known)
@@ -83,22 +80,16 @@ export class ClusterRoster {
     for (const name of names) known.add(name)
     return duplicate === undefined
       ? []
-      : [
-          validationError(
-            formatDocumentPath([...path, 'name']),
-            'a task name that is unique within the framework',
-            duplicate,
-          ),
-        ]
+      : [validationError([...path, 'name'], 'a task name that is unique within the framework', duplicate)]
   }
 
   /** Returns a validation error for each name that is not an agent at any time in the scenario. */
-  validateAgentNames(names: unknown, path: MesosFieldPath): ValidationError[] {
+  validateAgentNames(names: unknown, path: DocumentPath): ValidationError[] {
     if (this.isIncomplete || !Array.isArray(names)) return []
     return names.flatMap((name, i) =>
       this.#roles.get(name) === 'agent'
         ? []
-        : [validationError(formatDocumentPath([...path, i]), 'the name of an agent', name, this.namesOf('agent'))],
+        : [validationError([...path, i], 'the name of an agent', name, this.namesOf('agent'))],
     )
   }
 }

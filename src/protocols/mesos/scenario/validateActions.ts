@@ -1,13 +1,12 @@
-import { formatDocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import {
+  type DocumentPath,
+  type IsValidAtPath,
+  type ValidationError,
+  validationError,
+} from '../../../engine/scenario/validationError.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
-import {
-  type ClusterRoster,
-  type MesosFieldPath,
-  type MesosPathValidity,
-  objectListAt,
-  type RawScenarioObject,
-} from './roster.ts'
+import { type ClusterRoster, objectListAt, type RawScenarioObject } from './roster.ts'
 
 /**
  * Validates the actions in order and tracks which nodes are in the cluster after each one. Interventions (`at_step`)
@@ -17,7 +16,7 @@ import {
 export function validateMesosActions(
   document: RawScenarioObject,
   roster: ClusterRoster,
-  isValidAt: MesosPathValidity,
+  isValidAt: IsValidAtPath,
 ): ValidationError[] {
   if (!Array.isArray(document.actions)) return []
   const actions = document.actions as RawScenarioObject[]
@@ -25,7 +24,7 @@ export function validateMesosActions(
   const down = new DownNodeTracker(
     actions.filter((action, i) => isValidAt(['actions', i]) && action.at_step !== undefined).map(({ node }) => node),
   )
-  const interventions: [RawScenarioObject, MesosFieldPath][] = []
+  const interventions: [RawScenarioObject, DocumentPath][] = []
   actions.forEach((action, i) => {
     const path = ['actions', i]
     if (!isValidAt(path)) {
@@ -44,7 +43,7 @@ export function validateMesosActions(
 /** Validates an action against the current cluster membership, then applies the action's changes to that membership. */
 function validateAndApplyAction(
   action: RawScenarioObject,
-  path: MesosFieldPath,
+  path: DocumentPath,
   roster: ClusterRoster,
   down: DownNodeTracker,
 ): ValidationError[] {
@@ -60,7 +59,7 @@ function validateAndApplyAction(
 }
 
 /** Records the agent, framework or tasks that an action adds. Returns errors for duplicate names. */
-function registerAdditions(action: RawScenarioObject, path: MesosFieldPath, roster: ClusterRoster): ValidationError[] {
+function registerAdditions(action: RawScenarioObject, path: DocumentPath, roster: ClusterRoster): ValidationError[] {
   if (action.do === 'addAgent') {
     return roster.addNode((action.agent as RawScenarioObject).name, 'agent', [...path, 'agent', 'name'])
   }
@@ -81,7 +80,7 @@ type RoleOf = (name: unknown) => 'agent' | 'framework' | undefined
 /** Checks that every name in an action refers to a node of the right kind. */
 function validateNames(
   action: RawScenarioObject,
-  path: MesosFieldPath,
+  path: DocumentPath,
   roster: ClusterRoster,
   roleOf: RoleOf,
 ): ValidationError[] {
@@ -93,15 +92,9 @@ function validateNames(
     const descriptions = { agent: 'the name of an agent', framework: 'the name of a framework' }
     return `${role === 'node' ? 'the name of a master, agent or framework' : descriptions[role]} that exists at that time`
   }
-  const requireRole = (
-    name: unknown,
-    role: 'agent' | 'framework' | 'node',
-    where: MesosFieldPath,
-  ): ValidationError[] => {
+  const requireRole = (name: unknown, role: 'agent' | 'framework' | 'node', where: DocumentPath): ValidationError[] => {
     const expected = typeof name === 'string' ? describeExpected(name, role) : undefined
-    return expected === undefined
-      ? []
-      : [validationError(formatDocumentPath([...path, ...where]), expected, name, roster.namesOf(role))]
+    return expected === undefined ? [] : [validationError([...path, ...where], expected, name, roster.namesOf(role))]
   }
   const agents = Array.isArray(action.agents) ? action.agents : []
   const groups = Array.isArray(action.groups) ? action.groups : []

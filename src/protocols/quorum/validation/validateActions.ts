@@ -1,5 +1,10 @@
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { formatDocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import {
+  formatDocumentPath,
+  type IsValidAtPath,
+  type ValidationError,
+  validationError,
+} from '../../../engine/scenario/validationError.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
 import { QUORUM_LIMITS, type QuorumConfig } from '../config.ts'
@@ -7,14 +12,12 @@ import type { QuorumNodeName } from '../messages.ts'
 import { createReplicaPlacement } from '../placement.ts'
 import { getClientOfAction } from '../population.ts'
 
-type IsValidAt = (path: readonly (string | number)[]) => boolean
-
 /** Returns an error for each action that names an unknown node or a node that is down at that point. */
 export function validateQuorumActions(
   actions: readonly ScenarioAction[],
   config: QuorumConfig,
   isConfigValid: boolean,
-  isValidAt: IsValidAt,
+  isValidAt: IsValidAtPath,
 ): ValidationError[] {
   const parsed = actions.map((action, i) => (isValidAt(['actions', i]) ? action : undefined))
   const validActions = parsed.filter((action) => action !== undefined)
@@ -137,8 +140,7 @@ function validateCrashOrder(action: ScenarioAction, index: number, down: DownNod
   if (name === undefined) return []
   const path = ['actions', index, field]
   if (action.do === 'recover') return down.recover(name, path)
-  if (down.isDown(name))
-    return [validationError(formatDocumentPath(path), 'a node that has not crashed before this action', name)]
+  if (down.isDown(name)) return [validationError(path, 'a node that has not crashed before this action', name)]
   if (action.do === 'crash' || action.do === 'fail') down.crash(name)
   return []
 }

@@ -1,0 +1,39 @@
+import type { ScenarioAction } from '../engine/scenario/scenario.ts'
+import {
+  type DocumentPath,
+  type IsValidAtPath,
+  type ValidationError,
+  validationError,
+} from '../engine/scenario/validationError.ts'
+
+/** Returns an error if `count` exceeds `limit`: "expected at most 8 reducers, got 9". */
+export function validateAtMost(path: string, limit: number, noun: string, count: number): ValidationError[] {
+  return count > limit ? [validationError(path, `at most ${limit} ${noun}`, count)] : []
+}
+
+/** Returns an error for each item that repeats an earlier item. */
+export function validateUnique(
+  items: readonly unknown[],
+  pathOf: (index: number) => DocumentPath,
+  expected: string,
+): ValidationError[] {
+  const seen = new Set<unknown>()
+  return items.flatMap((item, i) => {
+    if (seen.has(item)) return validationError(pathOf(i), expected, item)
+    seen.add(item)
+    return []
+  })
+}
+
+/** Returns the actions in the given lists of a document that the schema accepted, each with its position. */
+export function acceptedActionsOf(
+  document: Readonly<Record<string, unknown>>,
+  isValidAt: IsValidAtPath,
+  lists: readonly string[] = ['actions'],
+) {
+  return lists.flatMap((list) =>
+    (Array.isArray(document[list]) ? (document[list] as ScenarioAction[]) : []).flatMap((action, i) =>
+      isValidAt([list, i]) ? { action, path: [list, i] as DocumentPath } : [],
+    ),
+  )
+}
