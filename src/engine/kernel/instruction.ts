@@ -41,3 +41,8 @@ export type MessageInstruction =
   | { readonly do: 'delay'; readonly message: MessageId; readonly by_us: Microseconds }
   | { readonly do: 'drop'; readonly message: MessageId }
   | { readonly do: 'duplicate'; readonly message: MessageId }
+
+/** Returns the instruction that gives a command to a node. */
+export function commandTo<const C>(node: Address, command: C): KernelInstruction<C> {
+  return { do: 'command', node, command }
+}

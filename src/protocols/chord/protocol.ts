@@ -1,4 +1,5 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { commandTo } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
@@ -61,7 +62,7 @@ export const chordProtocol: ChordProtocol = {
   script: {
     *startupInstructions(scenario, world) {
       if (chordSettingsOf(scenario).periods === undefined) return
-      for (const node of world.addresses) yield { do: 'command', node, command: { do: 'start' } }
+      for (const node of world.addresses) yield commandTo(node, { do: 'start' })
     },
     checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.successor !== null, 'ring'),
     skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.successor !== null),
@@ -91,16 +92,11 @@ function* instructions(
   world: World<ChordState>,
   scenario: Scenario,
 ): Generator<KernelInstruction<ChordCommand>> {
-  const command = (node: DhtId, command: ChordCommand): KernelInstruction<ChordCommand> => ({
-    do: 'command',
-    node,
-    command,
-  })
   switch (action.do) {
     case 'join':
     case 'create': {
       if (world.status(action.node) === 'crashed') yield { do: 'recover', node: action.node }
-      yield command(action.node, action.do === 'join' ? { do: 'join', via: action.via } : { do: 'create' })
+      yield commandTo(action.node, action.do === 'join' ? { do: 'join', via: action.via } : { do: 'create' })
       return
     }
     case 'stabilize':
@@ -109,7 +105,7 @@ function* instructions(
     case 'fixFingers':
     case 'checkPredecessor':
     case 'leave':
-      for (const node of actionTargetNodes(action.node, world)) yield command(node, { do: action.do })
+      for (const node of actionTargetNodes(action.node, world)) yield commandTo(node, { do: action.do })
       return
     case 'crash':
     case 'fail':
@@ -122,7 +118,7 @@ function* instructions(
       for (let i = 0; i < action.rounds; i++) {
         for (const part of parts) {
           for (const node of liveDhtNodes(world)) {
-            for (const verb of part) yield command(node, { do: verb })
+            for (const verb of part) yield commandTo(node, { do: verb })
           }
         }
       }
@@ -130,14 +126,14 @@ function* instructions(
     }
     case 'lookup': {
       const { key, routing } = action
-      yield command(action.from, { do: 'lookup', key, ...(routing === undefined ? {} : { routing }) })
+      yield commandTo(action.from, { do: 'lookup', key, ...(routing === undefined ? {} : { routing }) })
       return
     }
     case 'get':
-      yield command(action.from, { do: 'get', key: action.key })
+      yield commandTo(action.from, { do: 'get', key: action.key })
       return
     case 'put':
-      yield command(action.from, { do: 'put', key: action.key, value: action.value })
+      yield commandTo(action.from, { do: 'put', key: action.key, value: action.value })
   }
 }
 

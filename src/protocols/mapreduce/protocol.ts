@@ -1,4 +1,5 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { commandTo } from '../../engine/kernel/instruction.ts'
 import type { Address, Role } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
@@ -37,11 +38,8 @@ import { findUserFunctionFailure, mapReduceStuckWork } from './stuckWork.ts'
 
 export type MapReduceProtocol = LabProtocol<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 
-const userInstruction = (user: string | undefined, command: HdfsUserCommand): KernelInstruction<MapReduceCommand> => ({
-  do: 'command',
-  node: user ?? MAPREDUCE_CLIENT,
-  command,
-})
+const userInstruction = (user: string | undefined, command: HdfsUserCommand): KernelInstruction<MapReduceCommand> =>
+  commandTo(user ?? MAPREDUCE_CLIENT, command)
 
 type AnyRole = Role<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 
@@ -78,9 +76,9 @@ export const mapReduceProtocol: MapReduceProtocol = {
     switch (own.do) {
       case 'submit':
       case 'resubmit':
-        return [{ do: 'command', node: MAPREDUCE_CLIENT, command: { do: own.do } }]
+        return [commandTo(MAPREDUCE_CLIENT, { do: own.do })]
       case 'slow':
-        return [{ do: 'command', node: own.node, command: { do: 'slow', factor: own.factor } }]
+        return [commandTo(own.node, { do: 'slow', factor: own.factor })]
       case 'read': {
         // A user action comes directly from the UI, so fields with defaults may be missing.
         const { file, length } = own
@@ -94,7 +92,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
       case 'append':
         return [userInstruction(own.client, { do: 'append', file: own.file, bytes: own.bytes })]
       case 'rebalance':
-        return [{ do: 'command', node: NAMENODE, command: { do: 'rebalance' } }]
+        return [commandTo(NAMENODE, { do: 'rebalance' })]
     }
   },
   label: mapReduceMessageLabel,
@@ -106,7 +104,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
     startupInstructions: ({ config }) => {
       const { input, workers } = config as MapReduceConfig
       if (input !== undefined) return []
-      return workerConfigsOf({ workers }).map(({ name }) => ({ do: 'command', node: name, command: { do: 'beat' } }))
+      return workerConfigsOf({ workers }).map(({ name }) => commandTo(name, { do: 'beat' }))
     },
     checkPreconditions: mapReducePreconditionErrors,
     isTimerAddedAfterRelease: ({ kind }) => kind === 'mapped',

@@ -1,4 +1,5 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { commandTo } from '../../engine/kernel/instruction.ts'
 import type { Role } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
@@ -90,7 +91,7 @@ export const mesosProtocol: MesosProtocol = {
   script: {
     skipsAction: skipsMesosAction,
     startupInstructions: (scenario) =>
-      createMesosNodes(scenario).map(([address]) => command(String(address), { do: 'start' })),
+      createMesosNodes(scenario).map(([address]) => commandTo(String(address), { do: 'start' })),
     checkPreconditions: checkMesosPreconditions,
   },
   progress: { hasUnfinishedWork: mesosHasPendingWork, stuck: diagnoseMesosStuck },
@@ -114,12 +115,6 @@ function spawn(_: unknown, { ...given }: MesosCommand): MesosState | undefined {
   return given.framework && createFrameworkState(given.framework)
 }
 
-const command = (address: string, given: MesosCommand): MesosInstruction => ({
-  do: 'command',
-  node: address,
-  command: given,
-})
-
 function instructions(action: MesosAction, world: World<MesosState>, config: MesosConfig): MesosInstruction[] {
   switch (action.do) {
     case 'addAgent': {
@@ -134,15 +129,15 @@ function instructions(action: MesosAction, world: World<MesosState>, config: Mes
         world,
       )
     case 'removeAgent':
-      return [command(mesosLeaderOf(world), { do: 'removeAgent', agent: action.agent })]
+      return [commandTo(mesosLeaderOf(world), { do: 'removeAgent', agent: action.agent })]
     case 'removeFramework':
-      return [command(mesosLeaderOf(world), { do: 'removeFramework', framework: action.framework })]
+      return [commandTo(mesosLeaderOf(world), { do: 'removeFramework', framework: action.framework })]
     case 'setWeight':
-      return [command(mesosLeaderOf(world), { do: 'setWeight', role: action.role, weight: action.weight })]
+      return [commandTo(mesosLeaderOf(world), { do: 'setWeight', role: action.role, weight: action.weight })]
     case 'setQuota':
-      return [command(mesosLeaderOf(world), { do: 'setQuota', role: action.role, quota: toRoleQuota(action) })]
+      return [commandTo(mesosLeaderOf(world), { do: 'setQuota', role: action.role, quota: toRoleQuota(action) })]
     case 'allocate':
-      return [command(mesosLeaderOf(world), { do: 'allocate' })]
+      return [commandTo(mesosLeaderOf(world), { do: 'allocate' })]
     case 'failMaster':
       return [
         { do: 'crash', node: mesosLeaderOf(world), note: { says: describeMesosCrash(mesosLeaderOf(world), world) } },
@@ -156,7 +151,7 @@ function instructions(action: MesosAction, world: World<MesosState>, config: Mes
 
 /** Starts a new node. Does nothing if a node with that name already exists. */
 function startNewNode(name: string, start: MesosCommand, world: World<MesosState>): MesosInstruction[] {
-  return world.status(name) === undefined ? [command(name, start)] : []
+  return world.status(name) === undefined ? [commandTo(name, start)] : []
 }
 
 /**
@@ -171,7 +166,7 @@ function finishTask(framework: string, task: string, world: World<MesosState>): 
     return run === undefined ? [] : [{ agent: String(address), attempt: run.attempt }]
   })
   const [last] = runs.sort((a, b) => b.attempt - a.attempt)
-  return last === undefined ? [] : [command(last.agent, { do: 'finish', framework, task })]
+  return last === undefined ? [] : [commandTo(last.agent, { do: 'finish', framework, task })]
 }
 
 type FrameworkAction = Extract<
@@ -186,20 +181,20 @@ function frameworkInstructions(action: FrameworkAction, world: World<MesosState>
   switch (action.do) {
     case 'submit': {
       const tasks = toMesosTaskSpecs([action.task], Object.keys(state.tasks).length)
-      return [command(action.framework, { do: 'submit', tasks })]
+      return [commandTo(action.framework, { do: 'submit', tasks })]
     }
     case 'accept': {
       const launches = action.launches.map(({ duration_s, ...launch }) => ({
         ...launch,
         duration_us: duration_s === undefined ? null : fromSeconds(duration_s),
       }))
-      return [command(action.framework, { do: 'accept', launches, refuse_us })]
+      return [commandTo(action.framework, { do: 'accept', launches, refuse_us })]
     }
     case 'configure':
-      return [command(action.framework, { do: 'configure', refuse_us, suppresses: action.suppresses ?? null })]
+      return [commandTo(action.framework, { do: 'configure', refuse_us, suppresses: action.suppresses ?? null })]
     case 'decline':
-      return [command(action.framework, { do: 'decline', agents: action.agents ?? null, refuse_us })]
+      return [commandTo(action.framework, { do: 'decline', agents: action.agents ?? null, refuse_us })]
     default:
-      return [command(action.framework, { do: action.do })]
+      return [commandTo(action.framework, { do: action.do })]
   }
 }

@@ -1,4 +1,5 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { commandTo } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { formatCount } from '../../engine/text/plural.ts'
@@ -88,28 +89,23 @@ export const overlayProtocol: OverlayProtocol = {
 }
 
 function* instructions(action: OverlayAction, world: World<OverlayPeer>): Generator<KernelInstruction<OverlayCommand>> {
-  const to = (node: DhtId, command: OverlayCommand): KernelInstruction<OverlayCommand> => ({
-    do: 'command',
-    node,
-    command,
-  })
   switch (action.do) {
     case 'join':
       if (world.status(action.node) === 'crashed') yield { do: 'recover', node: action.node }
       // A script may retry a join that turns out to have succeeded.
       else if (world.state(action.node)?.isMember) return
-      return yield to(action.node, { do: 'join', via: action.via })
+      return yield commandTo(action.node, { do: 'join', via: action.via })
     case 'repair':
-      for (const node of actionTargetNodes(action.node, world)) yield to(node, { do: 'repair', via: action.via })
+      for (const node of actionTargetNodes(action.node, world)) yield commandTo(node, { do: 'repair', via: action.via })
       return
     case 'maintain':
       for (let i = 0; i < action.rounds; i++) yield* instructions({ do: 'repair', node: 'all' }, world)
       return
     case 'lookup':
     case 'get':
-      return yield to(action.from, { do: action.do, key: action.key })
+      return yield commandTo(action.from, { do: action.do, key: action.key })
     case 'put':
-      return yield to(action.from, { do: 'put', key: action.key, value: action.value })
+      return yield commandTo(action.from, { do: 'put', key: action.key, value: action.value })
     default:
       yield* bulkFaultInstructions(action, world)
   }

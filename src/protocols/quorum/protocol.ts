@@ -1,4 +1,5 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { commandTo } from '../../engine/kernel/instruction.ts'
 import type { Behavior } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
@@ -78,7 +79,7 @@ function createBehavior(scenario: Scenario): QuorumBehavior {
 /** If periodic anti-entropy is enabled, every replica schedules it at the start of the run. */
 function opening({ config }: Scenario): KernelInstruction<QuorumCommand>[] {
   const { antiEntropy_s, nodes } = config as QuorumConfig
-  return antiEntropy_s === undefined ? [] : nodes.map((node) => ({ do: 'command', node, command: { do: 'schedule' } }))
+  return antiEntropy_s === undefined ? [] : nodes.map((node) => commandTo(node, { do: 'schedule' }))
 }
 
 /** Whether a message is background traffic between replicas, which no client waits for. */
@@ -136,14 +137,14 @@ function instructions(action: QuorumAction, world: World<QuorumState>): KernelIn
         },
       ]
     case 'refuse':
-      return [{ do: 'command', node: action.node, command: { do: 'refuse', count: action.count } }]
+      return [commandTo(action.node, { do: 'refuse', count: action.count })]
     case 'wipe':
-      return [{ do: 'command', node: action.node, command: { do: 'wipe' } }]
+      return [commandTo(action.node, { do: 'wipe' })]
     case 'antiEntropy':
-      return [{ do: 'command', node: action.node, command: { do: 'antiEntropy', with: action.with } }]
+      return [commandTo(action.node, { do: 'antiEntropy', with: action.with })]
     case 'clockSkew': {
       const skew_us = fromMilliseconds(action.ms)
-      return [{ do: 'command', node: action.node, command: { do: 'skew', skew_us } }]
+      return [commandTo(action.node, { do: 'skew', skew_us })]
     }
   }
 }

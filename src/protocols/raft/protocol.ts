@@ -1,4 +1,5 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { commandTo } from '../../engine/kernel/instruction.ts'
 import { type Address, type Behavior, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
@@ -24,11 +25,6 @@ import { raftSkipsAction } from './skipsAction.ts'
 import type { RaftClientRequest, RaftCommand, RaftMessage, RaftRequestOutcome, RaftState, RaftTimer } from './state.ts'
 
 const configOf = ({ config }: Scenario) => config as RaftConfig
-const commandTo = (name: Address, command: RaftCommand): KernelInstruction<RaftCommand> => ({
-  do: 'command',
-  node: name,
-  command,
-})
 const isBeat = (message: RaftMessage) => 'isBeat' in message && message.isBeat
 const followsWrite = (message: RaftMessage) =>
   (message.kind === 'vote' && message.voteGranted) ||

@@ -1,6 +1,7 @@
 import { prefixListing } from '../../engine/compose/composeBehaviors.ts'
 import { type PartEnvelope, toPartOperation, worldOfPart } from '../../engine/compose/protocolPart.ts'
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { commandTo } from '../../engine/kernel/instruction.ts'
 import { errorSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { LiveWorld, UserOperation, World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
@@ -126,8 +127,8 @@ export const stackProtocol: LabProtocol<unknown, PartEnvelope, unknown, unknown>
 }
 
 function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
-  if (action.do === 'submit') return [{ do: 'command', node: MAPREDUCE_CLIENT, command: { do: 'submit' } }]
-  if (action.do === 'get') return [{ do: 'command', node: STORE_CLIENT, command: { do: 'get', key: action.key } }]
+  if (action.do === 'submit') return [commandTo(MAPREDUCE_CLIENT, { do: 'submit' })]
+  if (action.do === 'get') return [commandTo(STORE_CLIENT, { do: 'get', key: action.key })]
   const machine = action.node as string
   const nodes = nodesOnMachine(machine)
   if (action.do === 'recover') return nodes.map((node) => ({ do: 'recover', node }))

@@ -1,4 +1,5 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { commandTo } from '../../engine/kernel/instruction.ts'
 import { nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
@@ -67,11 +68,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
   script: {
     skipsAction: skipsThreadsAction,
     startupInstructions: (scenario) =>
-      ThreadProgramCode.of(programSetupOf(scenario)).threads.map((name) => ({
-        do: 'command',
-        node: name,
-        command: { do: 'start' },
-      })),
+      ThreadProgramCode.of(programSetupOf(scenario)).threads.map((name) => commandTo(name, { do: 'start' })),
     checkPreconditions: ({ do: verb, node: name }, world) =>
       verb === 'run' && !new ThreadsSnapshot(world).ready.includes(name as string)
         ? [{ path: '', text: `Thread ${name} cannot run now.` }]
@@ -153,10 +150,9 @@ function* instructions(
   const { scheduler, isTakenOver } = world.state(SHARED_MEMORY_ADDRESS) as SharedMemoryState
   const isUserAction = action.at_step !== undefined
   if (isTakenOver && !isUserAction) return
-  if (action.do === 'chance')
-    return yield { do: 'command', node: SHARED_MEMORY_ADDRESS, command: { do: 'schedule', by: 'chance' } }
+  if (action.do === 'chance') return yield commandTo(SHARED_MEMORY_ADDRESS, { do: 'schedule', by: 'chance' })
   if (isUserAction && !(isTakenOver && scheduler === 'hand'))
-    yield { do: 'command', node: SHARED_MEMORY_ADDRESS, command: { do: 'schedule', by: 'hand' } }
+    yield commandTo(SHARED_MEMORY_ADDRESS, { do: 'schedule', by: 'hand' })
   yield { do: 'fire', node: action.node as string, timer: THREAD_TURN_TIMER }
 }
 

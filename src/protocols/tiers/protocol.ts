@@ -1,4 +1,5 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { commandTo } from '../../engine/kernel/instruction.ts'
 import { type Address, type Behavior, errorSegment, say } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
@@ -81,6 +82,6 @@ export function createTiersBehavior(
 
 function instructions(action: TiersAction): KernelInstruction<TiersCommand>[] {
   if (action.do === 'request' || action.do === 'update')
-    return [{ do: 'command', node: action.user, command: { do: action.do, key: action.key } }]
-  return [{ do: 'command', node: action.do === 'rebuild' ? JOBS_NODE : action.node, command: { do: action.do } }]
+    return [commandTo(action.user, { do: action.do, key: action.key })]
+  return [commandTo(action.do === 'rebuild' ? JOBS_NODE : action.node, { do: action.do })]
 }
