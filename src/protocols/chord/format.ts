@@ -1,4 +1,5 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
+import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { SCENARIO_LIMITS, scenarioSchema } from '../../engine/scenario/schema.ts'
 import {
@@ -14,7 +15,23 @@ import { validateDhtActions, validateDhtKeys, validateDhtNodes, validateIdRange 
 import { chordProperties } from './checks/properties.ts'
 import { type ChordConfig, chordActionSchema, chordConfigSchema } from './config.ts'
 import { initialRingIdentifiers } from './initialNodes.ts'
-import { chordMutations } from './mutations.ts'
+
+/**
+ * The lines of Chord's pseudocode that the user can disable or replace. The model checker finds what breaks as a
+ * result.
+ */
+const chordMutations: readonly CodeMutation[] = [
+  // If the successor's predecessor is the node itself, this mutation makes the node its own successor, forming a
+  // separate ring.
+  { line: 'stabilize.if', instead: { withSelf: 'if x ∈ [n, succ)' } },
+  { line: 'stabilize.adopt', canDisable: true },
+  { line: 'stabilize.notify', canDisable: true },
+  { line: 'notify.if', instead: { nilOnly: 'if pred = nil' } },
+  { line: 'notify.transfer', canDisable: true },
+  { line: 'check.nil', canDisable: true },
+  { line: 'left.successor', canDisable: true },
+  { line: 'rectify.query', canDisable: true },
+]
 
 /** The format of Chord scenarios: the schema, and the constraints between fields. */
 export const chordFormat: ScenarioFormat = {

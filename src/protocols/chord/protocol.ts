@@ -1,5 +1,6 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { commandTo } from '../../engine/kernel/instruction.ts'
+import { type Address, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
@@ -27,7 +28,6 @@ import {
   chordMessageLabel,
 } from './messages.ts'
 import { chordModelCheckSpec } from './modelCheckSpec.ts'
-import { explainChordMessageLoss } from './narration/messageLoss.ts'
 import { withAwaitedMaintenance } from './node/awaitedMaintenance.ts'
 import { clearChordRequests, isPeriodicMaintenance, isRelayedChordMessage } from './node/requests.ts'
 import { chordNodeRole } from './node/role.ts'
@@ -156,4 +156,14 @@ function result(world: World<ChordState>): Record<string, unknown> {
     }),
     operations: world.operations.map(toCheckedDhtLookup),
   }
+}
+
+/**
+ * Explains that a lost query will not be retried, because the lecture's Chord has no timeouts (slide 13). Returns
+ * undefined with successor lists (slide 30), where requests are numbered and their senders wait for a reply.
+ */
+function explainChordMessageLoss(message: ChordMessage, from: Address): Sentence | undefined {
+  const isForUser = message.kind === 'query' && message.query.operation !== 0
+  if (!isForUser || message.request !== undefined) return undefined
+  return say`Without successor lists, this protocol has no timeouts, so node ${nodeSegment(from)} will not retry`
 }

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
+import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
@@ -16,11 +17,22 @@ import {
 } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
 import { countInputSplits } from './data/inputSplits.ts'
-import { mapReduceMutations } from './mutations.ts'
 import { mapReduceProperties } from './properties.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 import { mapReduceUserCode } from './user-functions/precompute.ts'
 import { loadSandbox } from './user-functions/sandbox.ts'
+
+/** The lines of the MapReduce and HDFS pseudocode that the user can disable or replace. */
+const mapReduceMutations: readonly CodeMutation[] = [
+  // Without the barrier, a reducer uses only the outputs that exist so far, and finishes before the other map tasks.
+  { line: 'schedule.barrier', instead: { early: 'if any map task is done (no barrier)' } },
+  { line: 'map.finish', canDisable: true },
+  // A combiner is a partial reduce. An average of averages is neither the overall average nor the sum.
+  { line: 'map.combine', instead: { average: 'average the values of each key' } },
+  { line: 'reduce.sort', canDisable: true },
+  { line: 'tick.rerun', canDisable: true },
+  { line: 'store.forward', canDisable: true },
+]
 
 type Fields = Record<string, unknown>
 type Sizes = Pick<MapReduceConfig, 'workers'> & Partial<Pick<MapReduceConfig, 'block_bytes'>>

@@ -1,8 +1,10 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { commandTo } from '../../engine/kernel/instruction.ts'
 import type { Address, Role } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { namenodeRole } from '../hdfs/namenode/namenode.ts'
 import {
   isMaintenancePending,
@@ -32,7 +34,6 @@ import { mapReduceClientRole } from './roles/client.ts'
 import { mapReduceMasterRole } from './roles/master.ts'
 import { mapReduceWorkerRole } from './roles/workerRole.ts'
 import { mapReduceSettingsOf } from './settings.ts'
-import { mapReduceSkipsAction } from './skipsAction.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from './state.ts'
 import { findUserFunctionFailure, mapReduceStuckWork } from './stuckWork.ts'
 
@@ -122,4 +123,13 @@ export const mapReduceProtocol: MapReduceProtocol = {
   checking: { monitors: mapReduceMonitors, modelCheckSpec: mapReduceModelCheckSpec },
   narration: { lessonStartsAt: 'inputWritten' },
   display: { fieldLabels: mapReduceFieldLabels, parameters: describeMapReduceParameters },
+}
+
+/**
+ * The client ignores a submission if it has no job to submit. A refused HDFS request is not skipped: the result lists
+ * its outcome. See `Protocol.mapReduceSkipsAction`.
+ */
+function mapReduceSkipsAction(action: ScenarioAction, world: World<MapReduceState>): true | undefined {
+  const isSubmission = action.do === 'submit' || action.do === 'resubmit'
+  return isSubmission && mapReducePreconditionErrors(action, world).length > 0 ? true : undefined
 }

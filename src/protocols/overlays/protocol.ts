@@ -1,9 +1,13 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { commandTo } from '../../engine/kernel/instruction.ts'
+import type { Behavior } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import type { LabProtocol } from '../../engine/run/protocol.ts'
+import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
+import type { LabProtocol, ListingProcedure } from '../../engine/run/protocol.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { SEQUENCE_FIELDS } from '../dht/duplicateSuppression.ts'
+import { defineProcedure } from '../defineProcedure.ts'
+import { SEQUENCE_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
 import { namedIdentifiersLegend } from '../dht/hashedNames.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
 import { actionTargetNodes, bulkFaultInstructions } from '../dht/liveNodes.ts'
@@ -14,15 +18,11 @@ import { skipsMaintenance } from '../dht/skipsMaintenance.ts'
 import { createDhtTrialRun } from '../dht/trialRun.ts'
 import { checkOverlayAnswer, explainWrongOverlayAnswer } from './checkAnswer.ts'
 import type { OverlayAction, OverlayConfig } from './config.ts'
-import {
-  addOverlayDuplicateSuppression,
-  hasNetworkDuplication,
-  OVERLAY_RECEIVE_PROCEDURE,
-} from './duplicateSuppression.ts'
 import { OVERLAY_FIELD_LABELS } from './fieldLabels.ts'
 import { overlayFormat } from './format.ts'
+import type { KademliaState } from './kademlia/buckets.ts'
+import { hasBucketOutOfRange } from './kademlia/kademlia.ts'
 import { formatOverlayMessage, type OverlayCommand, type OverlayMessage } from './messages.ts'
-import { createOverlayMonitors } from './monitors.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import { clearPendingOverlayWork, type OverlayPeer } from './peer.ts'
 import { createInitialOverlayNodes } from './population.ts'
@@ -30,6 +30,33 @@ import { overlayProperties } from './properties.ts'
 import { createOverlayBehavior } from './role.ts'
 import { getOverlaySettings } from './settings.ts'
 import { findOverlayStuckWork } from './stuckWork.ts'
+
+type OverlayBehavior = Behavior<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
+
+const OVERLAY_RECEIVE_PROCEDURE: ListingProcedure = defineProcedure('receive', 'n.receive(msg)', {
+  duplicate: 'discard msg if it is a duplicate',
+})
+
+/**
+ * Only runs with random duplication need sequence numbers. A message that the user duplicates is copied once, not again
+ * at every hop.
+ */
+const hasNetworkDuplication = ({ network }: Scenario): boolean => network.duplication > 0
+
+/**
+ * Adds sequence numbers to every kind of message, because updates, announcements and multicasts trigger further
+ * messages, just as queries do.
+ */
+function addOverlayDuplicateSuppression(behavior: OverlayBehavior): OverlayBehavior {
+  return {
+    ...behavior,
+    role: (address) =>
+      withDuplicateSuppression(behavior.role(address), () => true, {
+        line: 'receive.duplicate',
+        routine: true,
+      }),
+  }
+}
 
 export type OverlayProtocol = LabProtocol<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
@@ -127,5 +154,16 @@ function result(world: World<OverlayPeer>): Record<string, unknown> {
       }
     }),
     operations: world.operations.map(toCheckedDhtLookup),
+  }
+}
+
+function createOverlayMonitors(world: World<OverlayPeer>): InvariantMonitors {
+  return {
+    BucketsInRange: {
+      afterStep(node) {
+        const peer = world.state(node) as KademliaState
+        return peer.isMember && world.status(node) === 'up' && hasBucketOutOfRange(peer, node as DhtId)
+      },
+    },
   }
 }

@@ -1,3 +1,4 @@
+import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
@@ -10,8 +11,20 @@ import {
 import { validateAtMost, validateUnique } from '../formatChecks.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
 import { quorumProperties } from './invariants/properties.ts'
-import { quorumMutations } from './mutations.ts'
 import { validateQuorumActions } from './validation/validateActions.ts'
+
+/**
+ * The lines of quorum consensus that the user can disable or replace. The model checker can then find the resulting
+ * violations.
+ */
+const quorumMutations: readonly CodeMutation[] = [
+  { line: 'put.wait', instead: { oneLess: 'wait for W − 1 acks' } },
+  { line: 'get.wait', instead: { oneLess: 'wait for R − 1 responses' } },
+  { line: 'get.return', instead: { first: 'return the first response' } },
+  { line: 'get.repair', canDisable: true },
+  { line: 'get.acks', canDisable: true },
+  { line: 'write.if', canDisable: true },
+]
 
 /** The defaults that the validation below depends on. */
 const DEFAULTS = {

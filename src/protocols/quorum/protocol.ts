@@ -1,22 +1,25 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { commandTo } from '../../engine/kernel/instruction.ts'
 import type { Behavior } from '../../engine/kernel/role.ts'
+import { errorSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
-import type { World } from '../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { latencySampler } from '../../engine/network/latency.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { createQuorumClientRole } from './client/clientRole.ts'
 import type { QuorumAction, QuorumConfig } from './config.ts'
 import { quorumFieldLabels } from './fieldLabels.ts'
 import { quorumFormat } from './format.ts'
 import { hasHintToDeliver } from './hintedHandoff.ts'
-import { checkQuorumOperation } from './invariants/checkOperation.ts'
-import { explainWrongQuorumRead } from './invariants/explainWrongRead.ts'
+import { checkQuorumOperation, findPutByVersion, type QuorumOperationVerdict } from './invariants/checkOperation.ts'
+import { lastReturnBrokeLinearizability } from './invariants/linearizability.ts'
 import { createQuorumMonitors } from './invariants/monitors.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { createQuorumListing } from './listing.ts'
+import type { QuorumRequest } from './messages.ts'
 import {
   formatQuorumMessage,
   type QuorumCommand,
@@ -26,13 +29,12 @@ import {
 } from './messages.ts'
 import { createQuorumModelCheckSpec } from './modelCheckSpec.ts'
 import { describeQuorumParameters } from './parameters.ts'
-import { createInitialQuorumNodes, createQuorumClientState } from './population.ts'
+import { createInitialQuorumNodes, createQuorumClientState, getClientOfAction } from './population.ts'
 import { createQuorumReplicaRole } from './replica.ts'
 import { buildQuorumResult } from './result.ts'
 import { createLeaderReplicaRole } from './scheme/leader.ts'
 import { createQuorumSettings } from './settings.ts'
 import { findQuorumStuckWork } from './stuckWork.ts'
-import { checkQuorumPreconditions } from './validation/preconditions.ts'
 
 export type QuorumProtocol = LabProtocol<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
 
@@ -147,4 +149,38 @@ function instructions(action: QuorumAction, world: World<QuorumState>): KernelIn
       return [commandTo(action.node, { do: 'skew', skew_us })]
     }
   }
+}
+
+/** Returns the reasons why a manual action cannot be performed in the current state. */
+function checkQuorumPreconditions(action: ScenarioAction, world: World<QuorumState>): ValidationError[] {
+  const [client] = getClientOfAction(action)
+  const name = client ?? action.node
+  if (name === undefined) return []
+  const status = world.status(name)
+  const errorWith = (text: string): ValidationError[] => [{ path: '', text }]
+  // A client with a new name is created by its first action.
+  if (status === undefined) return client === undefined ? errorWith(`There is no node ${name} at this step.`) : []
+  if (action.do === 'antiEntropy' && world.state(action.with as string)?.role !== 'replica')
+    return errorWith(`${action.with as string} is not a replica.`)
+  if (action.do === 'recover')
+    return status === 'crashed' ? [] : errorWith(`Node ${name} cannot recover, because it has not crashed.`)
+  return status === 'up' ? [] : errorWith(`Node ${name} is down at this step.`)
+}
+
+/**
+ * Returns a clause that says why a get's result is wrong. The client cannot know this, because it sees only its own
+ * messages.
+ */
+function explainWrongQuorumRead(operation: UserOperation, world: World<unknown>): Sentence | undefined {
+  const { description, judgement } = operation
+  const readVerdict = (judgement as QuorumOperationVerdict | undefined)?.get
+  if (readVerdict === undefined) return undefined
+  if (!readVerdict.fresh) {
+    const missed = findPutByVersion(readVerdict.newest, world.operations)
+    return say`: ${errorSegment('a stale read')}, because it misses the write of ${missed?.value ?? 'a newer value'}`
+  }
+  const { key } = description as QuorumRequest
+  return lastReturnBrokeLinearizability(world, key)
+    ? say`. This result makes the history ${errorSegment('not linearizable')}`
+    : undefined
 }

@@ -3,9 +3,11 @@ import { commandTo } from '../../engine/kernel/instruction.ts'
 import { type Address, type Behavior, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import type { InvariantMonitor, InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
+import { isViolation } from '../../engine/run/violations.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { areRaftTimersFrozen, findRaftLeader, raftServersOf } from './cluster.ts'
 import type { RaftAction, RaftConfig } from './config.ts'
@@ -16,13 +18,19 @@ import { encodeRaftCommand, raftMessageLabel } from './labels.ts'
 import { raftListing } from './listing.ts'
 import { latestConfiguration, logIncludingSnapshot } from './log.ts'
 import { raftModelCheckSpec } from './modelCheckSpec.ts'
-import { raftMonitors } from './monitors.ts'
 import { raftClientRole } from './node/client.ts'
 import { raftServerRole } from './node/server.ts'
 import { hasRaftPendingWork, hasRaftWaitedTooLong, raftStuckWork } from './progress.ts'
 import { raftProperties } from './properties.ts'
-import { raftSkipsAction } from './skipsAction.ts'
-import type { RaftClientRequest, RaftCommand, RaftMessage, RaftRequestOutcome, RaftState, RaftTimer } from './state.ts'
+import type {
+  RaftClientRequest,
+  RaftCommand,
+  RaftMessage,
+  RaftRequestOutcome,
+  RaftServerState,
+  RaftState,
+  RaftTimer,
+} from './state.ts'
 
 const configOf = ({ config }: Scenario) => config as RaftConfig
 const isBeat = (message: RaftMessage) => 'isBeat' in message && message.isBeat
@@ -211,5 +219,36 @@ function result(world: World<RaftState>): Record<string, unknown> {
         returned_us,
       }),
     ),
+  }
+}
+
+/** A leader has no election timeout, and only a leader replicates. See `Protocol.raftSkipsAction`. */
+function raftSkipsAction({ do: verb, node }: ScenarioAction, world: World<RaftState>): true | undefined {
+  const isLeader = node !== undefined && world.state(node)?.role === 'leader'
+  return verb === (isLeader ? 'timeout' : 'replicate') ? true : undefined
+}
+
+/**
+ * Checks these invariants only when their inputs change. Most steps are heartbeats and timers, which change nothing
+ * that they read.
+ */
+function raftMonitors(world: World<RaftState>): InvariantMonitors {
+  /** @param inputs the fields that the invariant reads. Servers replace them and never change them in place. */
+  function checkOnChange(property: string, inputs: (server: RaftServerState) => readonly unknown[]): InvariantMonitor {
+    const lastInputs = new Map<Address, readonly unknown[]>()
+    return {
+      afterStep(node) {
+        const state = world.state(node)
+        if (state === undefined || state.role === 'client') return false
+        const [before, now] = [lastInputs.get(node), inputs(state)]
+        if (before?.every((value, i) => value === now[i])) return false
+        lastInputs.set(node, now)
+        return isViolation(raftProperties.checkProperty(world, property))
+      },
+    }
+  }
+  return {
+    LogMatching: checkOnChange('LogMatching', (s) => [s.log, s.snapshot]),
+    LeaderCompleteness: checkOnChange('LeaderCompleteness', (s) => [s.log, s.snapshot, s.past, s.role, s.currentTerm]),
   }
 }

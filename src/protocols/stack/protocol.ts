@@ -20,7 +20,6 @@ import {
   type StackPartName,
 } from './addresses.ts'
 import type { StackConfig } from './config.ts'
-import { stackFieldLabels } from './fieldLabels.ts'
 import { stackFormat } from './format.ts'
 import { formatLayerRequest, type LayerRequest } from './layerRequests.ts'
 import {
@@ -36,6 +35,21 @@ import { createStackBehavior, createStackNodes, isMaintenanceRequest, stackStart
 import { nodesOnMachine, STACK_PART_PROTOCOLS, stackRingId } from './parts.ts'
 import { diagnoseStackStuck, shouldStopAwaitingRepairs, stackHasPendingWork } from './progress.ts'
 import { stackProperties } from './properties.ts'
+
+/** Display names of the state fields of all layers, and of the fields that the stack adds. */
+const stackFieldLabels: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(
+    STACK_PART_NAMES.flatMap((part) => Object.entries(STACK_PART_PROTOCOLS[part].display?.fieldLabels ?? {})),
+  ),
+  slots: 'Mesos allocations',
+  slotsAsked: 'resource requests',
+  patience: 'job timeout',
+  errands: 'queued requests',
+  postponed: 'postponed writes',
+  lookupTimer: 'lookup timer',
+  entry: 'node where lookups start',
+  neighbours: 'neighbors',
+}
 
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
 export const stackProtocol: LabProtocol<unknown, PartEnvelope, unknown, unknown> = {

@@ -8,11 +8,9 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import { programSetupOf, routineLinesOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
 import type { ThreadsConfig } from './config.ts'
-import { threadsFieldLabels } from './fieldLabels.ts'
 import { threadsFormat } from './format.ts'
 import { createSharedMemoryRole } from './memory.ts'
 import { threadsProperties } from './properties.ts'
-import { skipsThreadsAction } from './skipsAction.ts'
 import { ThreadsSnapshot } from './snapshot.ts'
 import {
   SHARED_MEMORY_ADDRESS,
@@ -26,6 +24,22 @@ import {
 import { diagnoseThreadsStuck } from './stuck.ts'
 import { formatThreadsMessage } from './text.ts'
 import { createThreadRole, MEAN_TURN_DELAY_us } from './thread.ts'
+
+/** Display names of the state fields of threads and shared memory. */
+const threadsFieldLabels: Readonly<Record<string, string>> = {
+  phase: 'status',
+  line: 'next line',
+  round: 'completed rounds',
+  locals: 'local variables',
+  wrong: 'error',
+  cells: 'shared objects',
+  holder: 'lock holder',
+  queue: 'waiting threads',
+  gaveWay: 'threads that released a lock to retry',
+  isTakenOver: 'scheduled by the user',
+  setup: 'program settings',
+  without: 'disabled lines',
+}
 
 /**
  * Random scheduling stops at this time, because a livelock may never end. The longest program needs only a fraction of
@@ -177,4 +191,14 @@ function result(world: World<ThreadsNodeState>): Record<string, unknown> {
     deadlocked: snapshot.deadlocked,
     outcome: snapshot.outcome?.code ?? null,
   }
+}
+
+/** Skips a `run` action for a thread that is blocked or finished. See `Protocol.script.skipsAction`. */
+function skipsThreadsAction(action: ScenarioAction, world: World<ThreadsNodeState>): boolean | undefined {
+  if (action.do !== 'run' && action.do !== 'chance') return undefined
+  // When the user schedules the threads, the scenario's schedule is replaced on purpose, so its actions do not count as
+  // skipped.
+  if (action.at_step === undefined && (world.state(SHARED_MEMORY_ADDRESS) as SharedMemoryState).isTakenOver)
+    return false
+  return action.do === 'run' && !new ThreadsSnapshot(world).ready.includes(String(action.node)) ? true : undefined
 }

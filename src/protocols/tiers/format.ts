@@ -1,3 +1,4 @@
+import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
@@ -5,9 +6,13 @@ import { validationError } from '../../engine/scenario/validationError.ts'
 import { acceptedActionsOf } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { createTiersConfig, type TiersConfig, tiersActionSchema, tiersConfigSchema } from './config.ts'
-import { tiersMutations } from './mutations.ts'
 import { getAllCacheReplicas, getAllTiersNodes } from './names.ts'
 import { tiersProperties } from './properties.ts'
+
+const LINES = ['answer.hedge', 'answer.retry', 'answer.index', 'update.wait', 'ask.keep', 'put.keep', 'keep.if']
+
+/** The lines that the user can disable. Disabling some makes pages incorrect, and disabling others makes them slow. */
+const tiersMutations: readonly CodeMutation[] = LINES.map((line) => ({ line, canDisable: true }))
 
 export const tiersFormat: ScenarioFormat = {
   schema: scenarioSchema('tiers', tiersConfigSchema, tiersActionSchema),

@@ -1,13 +1,13 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { commandTo } from '../../engine/kernel/instruction.ts'
-import { type Address, type Behavior, errorSegment, say } from '../../engine/kernel/role.ts'
-import type { LabProtocol } from '../../engine/run/protocol.ts'
+import { type Address, type Behavior, callSegment, errorSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
+import type { LabProtocol, StuckWork } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { validationError } from '../../engine/scenario/validationError.ts'
 import { createCacheReplicaRole } from './cacheReplica.ts'
 import { TIERS_USERS, type TiersAction, type TiersConfig } from './config.ts'
-import { tiersFieldLabels } from './fieldLabels.ts'
 import { tiersFormat } from './format.ts'
 import { createTiersMessageDelay } from './latencies.ts'
 import { createTiersListing } from './listing.ts'
@@ -23,12 +23,32 @@ import { tiersModelCheckSpec } from './modelCheckSpec.ts'
 import { DATABASE_NODE, INDEX_NODE, JOBS_NODE, LOAD_BALANCER_NODE, WEB_SERVER_NODES } from './names.ts'
 import { describeTiersParameters } from './parameters.ts'
 import { createInitialTiersNodes } from './population.ts'
-import { checkPageIsStale, isStalePage, tiersProperties } from './properties.ts'
+import { checkPageIsStale, getTiersRequest, isStalePage, tiersProperties } from './properties.ts'
 import { buildTiersResult, getTiersLatency } from './result.ts'
 import { backgroundJobsRole, indexServerRole, tiersDatabaseRole } from './secondTier.ts'
-import { findTiersStuckWork } from './stuckWork.ts'
 import { loadBalancerRole, tiersUserRole } from './userAndBalancer.ts'
 import { createWebServerRole } from './webServer.ts'
+
+/** Display names of the fields in the states of the cloud's nodes. */
+const tiersFieldLabels: Readonly<Record<string, string>> = {
+  turn: 'request number',
+  open: 'pending requests',
+  do: 'type',
+  kind: 'message type',
+  op: 'request ID',
+  tries: 'attempts',
+  missing: 'replies still missing',
+  cache: 'cached keys',
+  hits: 'number of cache hits',
+  misses: 'number of cache misses',
+  isStalled: 'stalled',
+  line: 'queue',
+  web: 'web server',
+  asker: 'requester',
+  refused: 'number of dropped lookups',
+  reads: 'number of disk reads',
+  input: 'input of the background job',
+}
 
 /** The protocol definition of the cloud tiers lab. */
 export const tiersProtocol: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersCommand> = {
@@ -84,4 +104,26 @@ function instructions(action: TiersAction): KernelInstruction<TiersCommand>[] {
   if (action.do === 'request' || action.do === 'update')
     return [commandTo(action.user, { do: action.do, key: action.key })]
   return [commandTo(action.do === 'rebuild' ? JOBS_NODE : action.node, { do: action.do })]
+}
+
+/** Returns the requests that got no reply, except those that the user repeated later. */
+function findTiersStuckWork(world: World<TiersState>): StuckWork[] {
+  const repairActions = [
+    ...(world.networkPartition === undefined ? [] : [{ do: 'heal' }]),
+    ...world.addresses
+      .filter((name) => world.status(name) === 'crashed')
+      .map((name) => ({ do: 'recover', node: name })),
+  ]
+  const latest = new Map(
+    world.operations.map((operation) => [JSON.stringify([operation.node, operation.description]), operation]),
+  )
+  return [...latest.values()]
+    .filter((item) => item.returned_us === undefined)
+    .map((item) => ({
+      says: say`User ${nodeSegment(item.node)} has received no reply to ${callSegment(`${getTiersRequest(item).do}(${getTiersRequest(item).key})`)}`,
+      remedy: {
+        label: repairActions.length > 0 ? 'Repair all failures and retry' : 'Retry the request',
+        actions: [...repairActions, { ...getTiersRequest(item), user: item.node }],
+      },
+    }))
 }
