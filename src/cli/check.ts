@@ -59,11 +59,11 @@ const BOUND_DESCRIPTIONS: Readonly<Record<keyof ModelCheckBounds, string>> = {
 export const checkCommandOptions: Readonly<Record<string, CliOptionSpec>> = {
   property: { description: 'the invariant to check; by default, all safety invariants' },
   ...Object.fromEntries(
-    Object.entries(BOUND_DESCRIPTIONS).map(([name, means]) => [
+    Object.entries(BOUND_DESCRIPTIONS).map(([name, description]) => [
       name,
       name === 'memory'
-        ? { means }
-        : { default: String(DEFAULT_MODEL_CHECK_BOUNDS[name as keyof ModelCheckBounds]), means },
+        ? { description }
+        : { default: String(DEFAULT_MODEL_CHECK_BOUNDS[name as keyof ModelCheckBounds]), description },
     ]),
   ),
 }
