@@ -9,7 +9,7 @@ import type { Feature } from '../ui/slots.tsx'
 export const FEATURES: readonly Feature[] = [
   predictFeature,
   whyFeature,
-  whatIfFeature,
   modelCheckFeature,
+  whatIfFeature,
   challengeFeature,
 ]

@@ -8,6 +8,7 @@ import type { LaneSource } from '../scene/timeline/spaceTimeLayout.ts'
 import type { LayerLens } from '../store/layerLens.ts'
 import type { OpenRun } from '../store/session/openRun.ts'
 import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
+import type { TryItOptions } from '../ui/tryIt.ts'
 import type { LabLessons } from './lesson.ts'
 
 /** A built-in scenario: a file in `public/scenarios`. */
@@ -150,15 +151,7 @@ export interface LabViews extends LabExplanations, LabQuestions, LaneSource {
   readonly lessons?: LabLessons
   /** Whether operations stay open in a healthy run, as Mesos's agents and running tasks do. The summary omits them. */
   readonly hasOpenEndedOperations?: true
-  /** Adapts the Try it tab to the lab. */
-  readonly tryIt?: {
-    /** The menu item that crashes a node, if it is not called "Crash". */
-    readonly crashLabel?: string
-    /** The lab's messages are an implementation detail, which users cannot drop or reorder. */
-    readonly hasNoNetwork?: true
-    /** Built-in scenarios that an entry opens if it cannot start in the current run. */
-    readonly examples?: Readonly<Partial<Record<'disable', string>>>
-  }
+  readonly tryIt?: TryItOptions
   /** A remedy for a stuck run that changes its settings. It replaces the remedy that the protocol offers. */
   readonly remedy?: (opened: OpenRun) => LabRemedy | undefined
   /** A screen that replaces the stage, the sidebar and the timeline at step 0 of some runs. */

@@ -10,6 +10,7 @@ import type { InvariantRowModel } from './invariants/InvariantRow.tsx'
 import type { MenuItem } from './menus/ContextMenu.tsx'
 import type { LineVariant } from './panes/lineVariant.ts'
 import type { SidebarPane } from './panes/sidebarPane.ts'
+import type { TryItFeature } from './tryIt.ts'
 
 /** The places where a feature can add a component, with the props that the component receives. */
 export interface SlotProps {
@@ -44,6 +45,8 @@ export interface Feature extends SlotComponents {
   readonly panel?: SidebarPane
   /** Appears in the sidebar of every lab, before the lab's own panes. */
   readonly pane?: SidebarPane
+  /** Entries of the sidebar's Try it tab. */
+  readonly tryIt?: readonly TryItFeature[]
   /** Replaces the plain list in the Invariants pane. */
   readonly InvariantList?: ComponentType<InvariantListProps>
   /** Returns the last items of a message's menu. */

@@ -1,6 +1,6 @@
 import { useSession } from '../../store/session/session.ts'
+import type { TryItContext, TryItExample, TryItFeature } from '../../ui/tryIt.ts'
 import { openPath } from '../routing/openPath.ts'
-import type { TryItContext, TryItExample, TryItFeature } from './tryItFeatures.ts'
 
 /**
  * An entry of the "Try it" tab for the current run. If `start` is absent, the description explains why it cannot start.

@@ -6,10 +6,15 @@ import { LineMutationMenu } from './LineMutationMenu.tsx'
 import { ModelCheckButton } from './ModelCheckButton.tsx'
 import { ModelCheckPanel } from './ModelCheckPanel.tsx'
 import { useModelCheckStore } from './modelCheckStore.ts'
+import { MODEL_CHECK_TRY_IT } from './tryItEntries.ts'
 import { useFinalVerdictChanges } from './useFinalVerdictChanges.ts'
 
 /** "Can this break?" searches for a violation of an invariant, and mutations show why a line of code is needed. */
-export const modelCheckFeature: Feature = { InvariantList: CheckableInvariantList, ListingLineMenu: LineMutationMenu }
+export const modelCheckFeature: Feature = {
+  InvariantList: CheckableInvariantList,
+  ListingLineMenu: LineMutationMenu,
+  tryIt: MODEL_CHECK_TRY_IT,
+}
 
 /** While the user model-checks an invariant, the list shows only that invariant and the result of the check. */
 function CheckableInvariantList({ opened, rows }: InvariantListProps) {

@@ -1,0 +1,62 @@
+import { ListX, Search } from 'lucide-react'
+import { findFromCursor, suggestLineToDisable, suggestStepForFault } from '../../scene/startingPoints.ts'
+import { requestMenu } from '../../store/menuRequest.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { useSidebar } from '../../store/sidebar.ts'
+import { useView } from '../../store/view.ts'
+import type { TryItContext, TryItFeature, TryItPlan } from '../../ui/tryIt.ts'
+import { useModelCheckStore } from './modelCheckStore.ts'
+
+export const MODEL_CHECK_TRY_IT: readonly TryItFeature[] = [
+  {
+    id: 'disable',
+    title: 'Disable a line of code',
+    description: 'Run without a line to see why it is needed.',
+    Icon: ListX,
+    plan: planDisableLine,
+  },
+  {
+    id: 'break',
+    title: 'Can this break?',
+    description: 'Search for a run that violates an invariant.',
+    Icon: Search,
+    plan: planModelCheck,
+  },
+]
+
+function planDisableLine({ opened: { recording, cursor, protocol, listing } }: TryItContext): TryItPlan {
+  const lines = (protocol.format.mutations ?? []).filter(({ canDisable }) => canDisable).map(({ line }) => line)
+  if (lines.length === 0) return undefined
+  const point = findFromCursor(recording, cursor, (frame) => suggestLineToDisable(frame, listing, lines))
+  if (point === undefined) return { obstacle: 'This run uses no line that can be disabled.' }
+  return {
+    start() {
+      usePlayer.getState().seek(point.step)
+      useView.getState().showPane('Code')
+      useSidebar.getState().reveal('Code')
+      requestMenu({
+        line: point.found,
+        instruction:
+          'Choose “Disable this line”, then step forward to see the effect. Every line marked ⋮ has this menu.',
+      })
+    },
+  }
+}
+
+function planModelCheck({ opened: { recording, cursor, protocol, scenario }, views }: TryItContext): TryItPlan {
+  const step = suggestStepForFault(recording, cursor)
+  const { verdicts } = recording.frame(step)
+  const hidden = views.hiddenProperties?.(scenario.config) ?? []
+  const relevant = protocol.suite.properties
+    .map((property, i) => ({ ...property, holds: verdicts[i]?.holds }))
+    .filter(({ name }) => !hidden.includes(name))
+  const property = relevant.find(({ holds }) => holds) ?? relevant[0]
+  if (property === undefined) return undefined
+  return {
+    start() {
+      usePlayer.getState().seek(step)
+      useModelCheckStore.getState().startCheck(property.name)
+      useSidebar.getState().reveal('Checks')
+    },
+  }
+}

@@ -1,0 +1,42 @@
+import type { LucideIcon } from 'lucide-react'
+import type { LaneSource } from '../scene/timeline/spaceTimeLayout.ts'
+import type { OpenRun } from '../store/session/openRun.ts'
+/** Adapts the Try it tab to a lab. */
+export interface TryItOptions {
+  /** The menu item that crashes a node, if it is not called "Crash". */
+  readonly crashLabel?: string
+  /** The lab's messages are an implementation detail, which users cannot drop or reorder. */
+  readonly hasNoNetwork?: true
+  /** Built-in scenarios that an entry opens if it cannot start in the current run. */
+  readonly examples?: Readonly<Partial<Record<'disable', string>>>
+}
+
+/** The current run and the parts of its lab that the entries of the Try it tab read. */
+export interface TryItContext {
+  readonly opened: OpenRun
+  readonly views: LaneSource & { readonly tryIt?: TryItOptions }
+  readonly scenarios: readonly { readonly name: string }[]
+}
+
+/** How a feature starts in this run, or why it cannot start. Undefined if the lab does not have the feature. */
+export type TryItPlan = { start(): void } | { readonly obstacle: string } | undefined
+
+/** A built-in scenario that an entry opens if it cannot start in the current run. */
+export interface TryItExample {
+  readonly lab: string
+  readonly name: string
+  readonly step?: number
+  /** Tells the user that the entry leaves the current run. */
+  readonly notice: string
+}
+
+/** An entry of the Try it tab. */
+export interface TryItFeature {
+  readonly id: string
+  readonly title: string
+  readonly description: string
+  readonly Icon: LucideIcon
+  /** The fallback for labs that have no example of their own. */
+  readonly example?: TryItExample
+  plan(context: TryItContext): TryItPlan
+}
