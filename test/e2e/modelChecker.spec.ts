@@ -14,11 +14,11 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the shortest trace from a step to a violation, and the branch that replays it. */
 function counterexample({ protocol, scenario }: RunModel, property: string, step: number) {
-  const { way } = new CounterexampleSearch(protocol, { scenario, step, property, bounds: {} }).runFor(
+  const { counterexample: trace } = new CounterexampleSearch(protocol, { scenario, step, property, bounds: {} }).runFor(
     Number.POSITIVE_INFINITY,
   )
-  const tree = BranchTree.of(protocol, scenario).addBranch({ parent: 0, ...way.origin })
-  return { way, branch: new RunModel(tree.branch(1).scenario) }
+  const tree = BranchTree.of(protocol, scenario).addBranch({ parent: 0, ...trace.origin })
+  return { trace, branch: new RunModel(tree.branch(1).scenario) }
 }
 
 test('join(50) without succ.notify(n): the violated invariant, its counterexample, and restoring the line', async ({
@@ -59,8 +59,8 @@ test('join(50) without succ.notify(n): the violated invariant, its counterexampl
     await expect(common.branchMenu(page, 2, 2)).toBeVisible()
     await expectStep(page, 11)
     for (const step of [12, 13]) await pressTo(page, 'ArrowRight', step)
-    const { branch, way } = counterexample(mutated, 'Ideal', 10)
-    expect(way.steps).toHaveLength(3)
+    const { branch, trace } = counterexample(mutated, 'Ideal', 10)
+    expect(trace.steps).toHaveLength(3)
     await expect(result.getByRole('listitem').nth(2)).toHaveAttribute('aria-current', 'step')
     await expectNarration(page, branch, 13)
     // The successor pointer of node 44 skips node 50, and the figure marks it as wrong.

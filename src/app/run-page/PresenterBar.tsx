@@ -25,13 +25,13 @@ const NONE: readonly never[] = []
 /** The footer of presenter mode: the question to the class or a hint at the next step, and the progress of the run. */
 export function PresenterBar() {
   const opened = useSession((session) => session.opened)
-  const pace = usePlayer((player) => player.steppingMode)
+  const mode = usePlayer((player) => player.steppingMode)
   const isSummaryAvailable = useRunSummary(({ isAvailable }) => isAvailable)
   const isSummaryOpen = useView((view) => view.pane === 'Summary')
   if (opened === undefined) return <section className={styles.bar} aria-label="Timeline" />
   const { cursor, length } = opened
   const player = usePlayer.getState()
-  const keySteps = pace === 'beats' ? keyStepsOfRun(opened) : NONE
+  const keySteps = mode === 'beats' ? keyStepsOfRun(opened) : NONE
   const isAtEnd = nextPlaybackStop(opened) <= cursor
   const isOver = !player.isWaitingForRecording() && (isAtEnd || player.isPastKeySteps())
   const lectureStop = isOver ? adjacentLectureStop(1) : undefined

@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import { create } from 'zustand'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { describeAllowedMoves } from '../../store/session/allowedMoves.ts'
@@ -11,7 +12,9 @@ import { InFlightMessageList } from '../../ui/panes/InFlightMessageList.tsx'
 import { ChallengeAttemptList } from './AttemptList.tsx'
 import styles from './ChallengePane.module.css'
 import { type ChallengeAttempt, evaluateChallengeAttempt, listChallengeAttempts } from './evaluateAttempts.ts'
-import { useHintStore } from './hintStore.ts'
+
+/** The number of revealed hints, by the text of the goal. The counts persist when the student opens another run. */
+const useRevealedHints = create<Readonly<Record<string, number>>>()(() => ({}))
 
 /** The menu labels of the actions on a message in flight. */
 const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
@@ -102,8 +105,7 @@ function describeSolution({ moves, isSampleSolution }: ChallengeAttempt, { solut
 function ChallengeHelp({ opened, attempts }: { opened: OpenRun; attempts: readonly ChallengeAttempt[] }) {
   const { goal, hints = [], solution } = opened.scenario
   const name = goal?.says ?? ''
-  const taken = useHintStore((state) => state.taken[name] ?? 0)
-  const take = useHintStore((state) => state.take)
+  const taken = useRevealedHints((counts) => counts[name] ?? 0)
   const shown = attempts.find(({ isSampleSolution }) => isSampleSolution)
   const isSolved = attempts.some(({ met }) => met)
   const mayShow = solution !== undefined && (attempts.length > 0 || taken >= hints.length)
@@ -126,7 +128,9 @@ function ChallengeHelp({ opened, attempts }: { opened: OpenRun; attempts: readon
           </Button>
         )}
         {taken < hints.length && !isSolved && (
-          <Button onClick={() => take(name)}>{taken === 0 ? 'Hint' : 'Next hint'}</Button>
+          <Button onClick={() => useRevealedHints.setState({ [name]: taken + 1 })}>
+            {taken === 0 ? 'Hint' : 'Next hint'}
+          </Button>
         )}
         {mayShow && (
           <Button

@@ -81,11 +81,11 @@ export function ModelCheckPanel() {
         </p>
         {isWorking && <Button onClick={stop}>Stop</Button>}
         {!isWorking && canContinue && <Button onClick={continueSearch}>Continue search</Button>}
-        {found?.way && <CounterexampleButton way={found.way} />}
+        {found?.counterexample && <CounterexampleButton counterexample={found.counterexample} />}
       </div>
       {isWorking && <p className={styles.small}>{formatModelCheckProgress(found)}</p>}
-      {found?.way ? (
-        <CounterexampleSteps way={found.way} />
+      {found?.counterexample ? (
+        <CounterexampleSteps counterexample={found.counterexample} />
       ) : (
         <p className={styles.small}>
           The model checker explores the states that the system can reach from step {numberOf(target.step)}. A state is
@@ -124,16 +124,16 @@ function ResultSummary({ found, property }: { found: ModelCheckProgress; propert
 }
 
 /** Returns the current step if the current branch is this counterexample, and undefined otherwise. */
-const useCounterexampleCursor = (way: NarratedCounterexample): number | undefined =>
+const useCounterexampleCursor = (counterexample: NarratedCounterexample): number | undefined =>
   useSession(({ opened }) => {
     const origin = opened?.tree.branch(opened.branch).origin
-    return origin?.action === way.origin.action ? opened?.cursor : undefined
+    return origin?.action === counterexample.origin.action ? opened?.cursor : undefined
   })
 
 /** The first click opens the counterexample at its first step. Each later click shows the next step. */
-function CounterexampleButton({ way }: { way: NarratedCounterexample }) {
-  const cursor = useCounterexampleCursor(way)
-  const next = way.steps.find(({ step }) => cursor !== undefined && step > cursor)
+function CounterexampleButton({ counterexample }: { counterexample: NarratedCounterexample }) {
+  const cursor = useCounterexampleCursor(counterexample)
+  const next = counterexample.steps.find(({ step }) => cursor !== undefined && step > cursor)
   return (
     <Button
       weight="solid"
@@ -147,9 +147,9 @@ function CounterexampleButton({ way }: { way: NarratedCounterexample }) {
 }
 
 /** Lists the steps of the counterexample. While it is shown, the current step is highlighted and scrolled into view. */
-function CounterexampleSteps({ way }: { way: NarratedCounterexample }) {
+function CounterexampleSteps({ counterexample }: { counterexample: NarratedCounterexample }) {
   const toneOf = useNodeChipStyle()
-  const cursor = useCounterexampleCursor(way)
+  const cursor = useCounterexampleCursor(counterexample)
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
     const row = list.current?.querySelector<HTMLElement>('[aria-current]')
@@ -157,9 +157,9 @@ function CounterexampleSteps({ way }: { way: NarratedCounterexample }) {
       list.current?.scrollTo({ top: row.offsetTop - (list.current.clientHeight - row.offsetHeight) / 2 })
   }, [cursor])
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long way scrolls
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls
     <ol ref={list} className={styles.steps} tabIndex={0} aria-label="Steps of the counterexample">
-      {way.steps.map(({ step, says }, i) => (
+      {counterexample.steps.map(({ step, says }, i) => (
         <li key={step} aria-current={step === cursor ? 'step' : undefined}>
           <span>{i + 1}</span>
           <StaticNarration sentence={says} toneOf={toneOf} />

@@ -26,7 +26,7 @@ export interface ModelCheckProgress extends ModelCheckResult {
   readonly bounds: ReportedSearchBounds
   /** The assumptions of the search, one sentence each: which events were tried and which were excluded. */
   readonly rules: readonly string[]
-  readonly way?: NarratedCounterexample
+  readonly counterexample?: NarratedCounterexample
 }
 
 /**
@@ -45,7 +45,7 @@ const BOUND_GROWTH_FACTOR = 4
 
 /** Runs the model checker in short time slices to find a violation of a property. */
 export class CounterexampleSearch {
-  readonly #question: ModelCheckQuery<unknown, unknown, unknown, unknown>
+  readonly #query: ModelCheckQuery<unknown, unknown, unknown, unknown>
   readonly #checker: ModelChecker<unknown, unknown, unknown, unknown>
   readonly #move: string | undefined
   readonly #step: number
@@ -53,11 +53,11 @@ export class CounterexampleSearch {
   #bounds: ModelCheckBounds
 
   constructor(protocol: AnyProtocol, { scenario, step, property, bounds }: ModelCheckRequest) {
-    this.#question = createModelCheckQuery(protocol, scenario, step, { property, bounds })
+    this.#query = createModelCheckQuery(protocol, scenario, step, { property, bounds })
     this.#step = step
     this.#move = defaultSearchSettings(protocol, scenario, property).move
-    this.#checker = new ModelChecker(this.#question)
-    this.#rules = describeSearchRules(this.#question)
+    this.#checker = new ModelChecker(this.#query)
+    this.#rules = describeSearchRules(this.#query)
     this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
   }
 
@@ -65,9 +65,11 @@ export class CounterexampleSearch {
   runFor(milliseconds: number): ModelCheckProgress {
     const end = performance.now() + milliseconds
     const result = this.#checker.search(() => performance.now() >= end)
-    const bounds = describeSearchBounds({ ...this.#question, bounds: this.#bounds })
+    const bounds = describeSearchBounds({ ...this.#query, bounds: this.#bounds })
     const found = { ...result, bounds, rules: this.#rules }
-    return result.outcome === 'violated' && result.depth > 0 ? { ...found, way: this.#buildCounterexample() } : found
+    return result.outcome === 'violated' && result.depth > 0
+      ? { ...found, counterexample: this.#buildCounterexample() }
+      : found
   }
 
   /** Raises the depth and state bounds, and keeps the states that were already visited. */
@@ -78,8 +80,8 @@ export class CounterexampleSearch {
   }
 
   #buildCounterexample(): NarratedCounterexample {
-    const { protocol, run, scenario: original } = this.#question
-    const { scenario, steps } = traceToScenario(this.#question, this.#checker.counterexampleTrace())
+    const { protocol, run, scenario: original } = this.#query
+    const { scenario, steps } = traceToScenario(this.#query, this.#checker.counterexampleTrace())
     const from = run.kernel.steps
     const [action, ...later] = scenario.actions.filter(({ at_step = -1 }) => at_step >= this.#step) as [
       ScenarioAction,

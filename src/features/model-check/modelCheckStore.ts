@@ -99,7 +99,7 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
 
     showCounterexample() {
       const { target, report } = get()
-      const counterexample = report?.kind === 'resting' ? report.found.way : undefined
+      const counterexample = report?.kind === 'resting' ? report.found.counterexample : undefined
       const { opened, addBranch, switchTo } = useSession.getState()
       if (target === undefined || counterexample === undefined || opened === undefined) return
       // Reuse the existing branch if this counterexample was opened before.

@@ -5,13 +5,15 @@ import type { ModelCheckProgress } from './counterexampleSearch.ts'
 
 /** Formats the answer to "Can this break?", based on the search so far. */
 export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Property): string {
-  const { outcome, depth, way } = found
+  const { outcome, depth, counterexample } = found
   if (outcome !== 'violated') return formatNoViolation(found)
-  if (way === undefined)
+  if (counterexample === undefined)
     return kind === 'always'
       ? 'Yes, it is already violated at this step.'
       : 'Yes, it is false at this step and can never hold again.'
-  const length = way.move ? formatGroupedCount(depth, way.move) : formatGroupedCount(way.steps.length, 'step')
+  const length = counterexample.move
+    ? formatGroupedCount(depth, counterexample.move)
+    : formatGroupedCount(counterexample.steps.length, 'step')
   return kind === 'always'
     ? `Yes, it can be violated in ${length}.`
     : `Yes, it can become permanently false in ${length}.`

@@ -4,19 +4,13 @@ import { CHOICE_LETTERS } from './quizControls.ts'
 import { useChoiceOutlines } from './useChoiceOutlines.ts'
 import type { QuizState } from './useQuiz.ts'
 
+type Props = { quiz: QuizState; question: QuizQuestion; figure: HTMLElement }
+
 /**
  * Outlines the clickable choices in the figure. After the answer, it shows only the user's guess and the correct
  * choice.
  */
-export function QuizChoiceOverlay({
-  quiz,
-  question,
-  figure,
-}: {
-  quiz: QuizState
-  question: QuizQuestion
-  figure: HTMLElement
-}) {
+export function QuizChoiceOverlay({ quiz, question, figure }: Props) {
   const { choices, guess, highlighted, highlight, choose } = quiz
   const outlines = useChoiceOutlines(figure, question.choices)
   const shown = guess ? [...new Set([guess, question.right])] : choices

@@ -5,40 +5,12 @@ import { usePlayer } from '../../store/player/player.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { poseNextStepQuestion, poseQuestion, submitQuizAnswer, useQuizAnswers } from './answerStore.ts'
-import type { QuizAnswer } from './answers.ts'
-import {
-  limitChoices,
-  type QuestionGenerator,
-  type QuizChoice,
-  type QuizContext,
-  type QuizQuestion,
-} from './question.ts'
+import { limitChoices, type QuestionGenerator, type QuizChoice, type QuizContext } from './question.ts'
 import { CHOICE_LETTERS, useQuizControls } from './quizControls.ts'
 import { generateQuestion, selectQuizSteps } from './selectQuestions.ts'
 
 /** The current question and the state of the whole quiz. */
-export interface QuizState {
-  readonly context: QuizContext
-  readonly question: QuizQuestion | undefined
-  /**
-   * Whether the question replaces the narration. If the user arrived by stepping, the narration describes the last step
-   * instead.
-   */
-  readonly isPosed: boolean
-  /** The user's choice. Undefined until the step has been played. */
-  readonly guess: QuizChoice | undefined
-  readonly choices: readonly QuizChoice[]
-  readonly isNarrowed: boolean
-  /** The steps of the quiz, plus any other steps that the user has answered. */
-  readonly steps: readonly number[]
-  readonly answers: readonly QuizAnswer[]
-  /** The hovered or focused choice, which both the list and the figure highlight. */
-  readonly highlighted: QuizChoice | undefined
-  readonly goToNextQuestion: (() => void) | undefined
-  highlight(choice: QuizChoice | undefined): void
-  choose(choice: QuizChoice): void
-  setNarrowed(on: boolean): void
-}
+export type QuizState = ReturnType<typeof useQuiz>
 
 function useQuestions(
   { recording, protocol, listing, tree, branch, isRecording }: OpenRun,
@@ -57,7 +29,7 @@ function useQuestions(
   return { context, quizSteps }
 }
 
-export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerator[]): QuizState {
+export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerator[]) {
   const { recording, cursor, frame } = opened
   const { context, quizSteps } = useQuestions(opened, labGenerators)
   const posed = useView((view) => view.posedQuestion)
@@ -110,12 +82,16 @@ export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerat
   return {
     context,
     question,
+    /** Whether the question replaces the narration. After plain stepping, the narration describes the last step. */
     isPosed,
+    /** The user's choice. Undefined until the step has been played. */
     guess,
     choices,
     isNarrowed,
+    /** The steps of the quiz, plus any other steps that the user has answered. */
     steps,
     answers,
+    /** The hovered or focused choice, which both the list and the figure highlight. */
     highlighted,
     goToNextQuestion,
     highlight,

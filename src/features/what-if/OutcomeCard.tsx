@@ -12,12 +12,12 @@ import { previewDeliveryOrder } from './whatIfStore.ts'
 interface Props {
   readonly outcome: WhatIfOutcome
   readonly all: readonly WhatIfOutcome[]
-  readonly travellers: readonly ReorderedMessage[]
+  readonly messages: readonly ReorderedMessage[]
   onWatch(result: DeliveryOrderOutcome): void
 }
 
 /** Describes one outcome, shows how many delivery orders lead to it, and lets the user watch one of these orders. */
-export function WhatIfOutcomeCard({ outcome, all, travellers, onWatch }: Props) {
+export function WhatIfOutcomeCard({ outcome, all, messages, onWatch }: Props) {
   const { results, violated } = outcome
   const [index, setIndex] = useState(0)
   const result = results[index] as DeliveryOrderOutcome
@@ -66,7 +66,7 @@ export function WhatIfOutcomeCard({ outcome, all, travellers, onWatch }: Props) 
         <summary>Messages in this order</summary>
         <ol data-order={result.order.join()}>
           {result.order.map((id, i) => {
-            const { label, from, to } = travellers.find((message) => message.id === id) as ReorderedMessage
+            const { label, from, to } = messages.find((message) => message.id === id) as ReorderedMessage
             return (
               <li key={id}>
                 The message <code dir="auto">{label}</code> from {formatNodeName(from)} arrives at {formatNodeName(to)}.

@@ -6,14 +6,14 @@ import styles from './WhatIfPanel.module.css'
 
 interface Props {
   readonly outcomes: readonly WhatIfOutcome[]
-  readonly travellers: readonly ReorderedMessage[]
+  readonly messages: readonly ReorderedMessage[]
 }
 
 /** All outcomes in one table, which is collapsed at first. */
-export function WhatIfOutcomeTable({ outcomes, travellers }: Props) {
+export function WhatIfOutcomeTable({ outcomes, messages }: Props) {
   const formatOrder = ({ order }: DeliveryOrderOutcome) =>
     order
-      .flatMap((id) => travellers.filter((message) => message.id === id))
+      .flatMap((id) => messages.filter((message) => message.id === id))
       .map(({ label, to }) => `${label} to ${formatNodeName(to)}`)
       .join(', then ')
   return (

@@ -1,14 +1,12 @@
-import { X } from 'lucide-react'
 import { use, useEffect, useMemo, useRef } from 'react'
 import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
-import { closePanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
-import { Button } from '../../ui/controls/Button.tsx'
 import { useFocusWhileOpen } from '../../ui/hooks/useFocusWhileOpen.ts'
 import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { PanelCloseButton } from '../PanelCloseButton.tsx'
 import { branchOriginForOrder } from './deliveryOrderBranch.ts'
 import { WhatIfOutcomeCard } from './OutcomeCard.tsx'
 import { WhatIfOutcomeTable } from './OutcomeTable.tsx'
@@ -28,7 +26,8 @@ export function WhatIfPanel() {
 function WhatIfContent({ opened }: { opened: OpenRun }) {
   const { tree, branch, cursor, protocol } = opened
   const { scenario } = tree.branch(branch)
-  const { reordering, results, state, why, cancel } = useWhatIfSimulation({ scenario, step: cursor })
+  const simulation = useWhatIfSimulation(scenario, cursor)
+  const { reordering, results, state } = simulation
   const lab = use(LaneSourceContext)
   const outcomes = useMemo(
     () => groupByOutcome(results, protocol.suite.properties, lab?.hiddenProperties?.(scenario.config)),
@@ -57,27 +56,25 @@ function WhatIfContent({ opened }: { opened: OpenRun }) {
     >
       <header>
         <h2 className={presenting ? 'visually-hidden' : undefined}>What if the order changes?</h2>
-        <Button className={styles.close} weight="quiet" aria-label="Close" title="Close (Esc)" onClick={closePanel}>
-          <X size={18} aria-hidden="true" />
-        </Button>
+        <PanelCloseButton className={styles.close} />
       </header>
-      <WhatIfProgress state={state} done={results.length} total={reordering?.total} why={why} onCancel={cancel} />
+      <WhatIfProgress {...simulation} />
       <ul className={styles.outcomes}>
         {outcomes.map((outcome) => (
           <WhatIfOutcomeCard
             key={outcome.results[0]?.order.join()}
             outcome={outcome}
             all={outcomes}
-            travellers={reordering?.travellers ?? []}
+            messages={reordering?.messages ?? []}
             onWatch={watch}
           />
         ))}
       </ul>
-      {reordering && state === 'done' && <WhatIfOutcomeTable outcomes={outcomes} travellers={reordering.travellers} />}
+      {reordering && state === 'done' && <WhatIfOutcomeTable outcomes={outcomes} messages={reordering.messages} />}
       {reordering && !presenting && (
         <p className={styles.note}>
-          The simulator delivered {reordering.travellers.length} messages in every possible order. All other messages
-          kept their usual delays.
+          The simulator delivered {reordering.messages.length} messages in every possible order. All other messages kept
+          their usual delays.
         </p>
       )}
     </section>
@@ -85,11 +82,11 @@ function WhatIfContent({ opened }: { opened: OpenRun }) {
 }
 
 /** Shows a summary of the outcomes above the figure while the panel is open. */
-function useOutcomeNarration(tried: ReorderingSummary | undefined, outcomes: readonly WhatIfOutcome[]): void {
+function useOutcomeNarration(reordering: ReorderingSummary | undefined, outcomes: readonly WhatIfOutcome[]): void {
   useEffect(() => {
-    if (tried === undefined) return
+    if (reordering === undefined) return
     const { overrideNarration } = useView.getState()
-    overrideNarration(summarizeOutcomes({ ...tried, moved: tried.travellers.length }, outcomes))
+    overrideNarration(summarizeOutcomes({ ...reordering, moved: reordering.messages.length }, outcomes))
     return () => overrideNarration(undefined)
-  }, [tried, outcomes])
+  }, [reordering, outcomes])
 }

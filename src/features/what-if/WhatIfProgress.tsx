@@ -5,33 +5,21 @@ import styles from './WhatIfProgress.module.css'
 /**
  * Shows how many delivery orders have been simulated, or why the simulation ended early. Shows nothing when it is done.
  */
-export function WhatIfProgress({
-  state,
-  done,
-  total,
-  why,
-  onCancel,
-}: {
-  state: WhatIfSimulation['state']
-  done: number
-  total: number | undefined
-  why: string | undefined
-  onCancel: () => void
-}) {
+export function WhatIfProgress({ state, results, reordering, error, cancel }: WhatIfSimulation) {
   if (state === 'done') return null
   if (state === 'failed')
     return (
       <p className={styles.failed} role="alert">
-        Could not simulate the delivery orders: {why}.
+        Could not simulate the delivery orders: {error}.
       </p>
     )
-  const count = `${done} of ${total ?? '…'} delivery orders`
+  const count = `${results.length} of ${reordering?.total ?? '…'} delivery orders`
   if (state === 'cancelled') return <p className={styles.progress}>Canceled after {count}.</p>
   return (
     <p className={styles.progress}>
-      <progress aria-label="Delivery orders simulated" max={total ?? 1} value={done} />
+      <progress aria-label="Delivery orders simulated" max={reordering?.total ?? 1} value={results.length} />
       {count}
-      <Button onClick={onCancel}>Cancel</Button>
+      <Button onClick={cancel}>Cancel</Button>
     </p>
   )
 }

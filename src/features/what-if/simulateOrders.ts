@@ -17,7 +17,7 @@ export interface WhatIfRequest {
 
 /** The messages that are reordered after a step, and the resulting number of delivery orders. */
 export interface ReorderingSummary {
-  readonly travellers: readonly ReorderedMessage[]
+  readonly messages: readonly ReorderedMessage[]
   /** The number of in-flight messages that keep their original delays. */
   readonly others: number
   /** The number of delivery orders. */
@@ -25,9 +25,9 @@ export interface ReorderingSummary {
 }
 
 export type WhatIfReport =
-  | { readonly kind: 'begun'; readonly tried: ReorderingSummary }
-  | { readonly kind: 'found'; readonly futures: readonly DeliveryOrderOutcome[] }
-  | { readonly kind: 'failed'; readonly why: string }
+  | { readonly kind: 'begun'; readonly reordering: ReorderingSummary }
+  | { readonly kind: 'found'; readonly results: readonly DeliveryOrderOutcome[] }
+  | { readonly kind: 'failed'; readonly error: string }
 
 /** Results are batched, because each report re-renders the page. */
 const REPORT_INTERVAL_ms = 100
@@ -41,18 +41,18 @@ export async function simulateDeliveryOrders(
     await prepareScenario(scenario)
     const simulation = new DeliveryOrderSearch(getLoadedProtocol(scenario.lab), scenario, step)
     const { messages, others, total } = simulation
-    report({ kind: 'begun', tried: { travellers: messages, others, total } })
+    report({ kind: 'begun', reordering: { messages, others, total } })
     let found: DeliveryOrderOutcome[] = []
     let lastReport_ms = performance.now()
     for (let result = simulation.next(); result !== undefined; result = simulation.next()) {
       found.push(result)
       if (performance.now() - lastReport_ms < REPORT_INTERVAL_ms) continue
-      report({ kind: 'found', futures: found })
+      report({ kind: 'found', results: found })
       found = []
       lastReport_ms = performance.now()
     }
-    report({ kind: 'found', futures: found })
+    report({ kind: 'found', results: found })
   } catch (error) {
-    report({ kind: 'failed', why: error instanceof Error ? error.message : String(error) })
+    report({ kind: 'failed', error: error instanceof Error ? error.message : String(error) })
   }
 }

@@ -1,41 +1,41 @@
 import { useMemo, useState } from 'react'
 import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { useWorkerTask } from '../../ui/hooks/useWorkerTask.ts'
-import type { ReorderingSummary, simulateDeliveryOrders, WhatIfReport, WhatIfRequest } from './simulateOrders.ts'
+import type { ReorderingSummary, simulateDeliveryOrders, WhatIfReport } from './simulateOrders.ts'
 
 /** The progress and results of simulating all delivery orders after a step. */
-export interface WhatIfSimulation {
+interface SimulationState {
   /** Undefined until the worker has reported which messages are in flight. */
   readonly reordering: ReorderingSummary | undefined
   readonly results: readonly DeliveryOrderOutcome[]
   readonly state: 'working' | 'done' | 'cancelled' | 'failed'
   /** The error message, if the simulation failed. */
-  readonly why?: string
+  readonly error?: string
 }
 
-const INITIAL_SIMULATION: WhatIfSimulation = { reordering: undefined, results: [], state: 'working' }
+export type WhatIfSimulation = SimulationState & { readonly cancel: () => void }
+
+const INITIAL_SIMULATION: SimulationState = { reordering: undefined, results: [], state: 'working' }
 
 const createWorker = () => new Worker(new URL('./whatIfWorker.ts', import.meta.url), { type: 'module' })
 
 /** Simulates all delivery orders in a worker. Stops the worker when the component unmounts. */
-export function useWhatIfSimulation({
-  scenario,
-  step,
-}: WhatIfRequest): WhatIfSimulation & { readonly cancel: () => void } {
+export function useWhatIfSimulation(scenario: Scenario, step: number): WhatIfSimulation {
   const [simulation, setSimulation] = useState(INITIAL_SIMULATION)
   const request = useMemo(() => ({ scenario, step }), [scenario, step])
   const addReport = (report: WhatIfReport) => setSimulation((before) => withReport(before, report))
   useWorkerTask<typeof simulateDeliveryOrders>(createWorker, simulation.state === 'working' ? request : undefined, {
     onProgress: addReport,
     onError: (message) =>
-      addReport({ kind: 'failed', why: message || 'the simulator did not load. Check your connection' }),
+      addReport({ kind: 'failed', error: message || 'the simulator did not load. Check your connection' }),
   })
   return { ...simulation, cancel: () => setSimulation({ ...simulation, state: 'cancelled' }) }
 }
 
-function withReport(before: WhatIfSimulation, report: WhatIfReport): WhatIfSimulation {
-  if (report.kind === 'begun') return { ...before, reordering: report.tried }
-  if (report.kind === 'failed') return { ...before, state: 'failed', why: report.why }
-  const results = [...before.results, ...report.futures]
+function withReport(before: SimulationState, report: WhatIfReport): SimulationState {
+  if (report.kind === 'begun') return { ...before, reordering: report.reordering }
+  if (report.kind === 'failed') return { ...before, state: 'failed', error: report.error }
+  const results = [...before.results, ...report.results]
   return { ...before, results, state: results.length === before.reordering?.total ? 'done' : 'working' }
 }

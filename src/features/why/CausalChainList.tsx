@@ -1,5 +1,4 @@
 import { useCallback, useMemo, useState } from 'react'
-import { CauseAnalyzer } from '../../engine/causes/causeAnalyzer.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
@@ -9,6 +8,7 @@ import { CausalLinkRow } from './CausalLinkRow.tsx'
 import { traceCauses, traceEffects } from './causalChain.ts'
 import { useLabExplanations } from './labExplanations.ts'
 import { useCausalChain } from './useCausalChain.ts'
+import { useCauseAnalyzer } from './useCauseAnalyzer.ts'
 import styles from './WhyPanel.module.css'
 import type { WhyQuestion } from './whyStore.ts'
 
@@ -17,15 +17,11 @@ const PAGE_SIZE = 8
 /** Lists the causes or effects of the step or value in question. */
 export function CausalChainList({ opened, question }: { opened: OpenRun; question: WhyQuestion }) {
   const { recording, protocol, listing, cursor, length } = opened
-  const { scenario } = opened.tree.branch(opened.branch)
   const { tab, value } = question
   const { wordTracing } = useLabExplanations()
   const word = tab === 'causes' && wordTracing ? question.word : undefined
   const horizon = opened.frame.revealsFuture ? undefined : cursor
-  const causes = useMemo(
-    () => new CauseAnalyzer(recording, protocol.behavior(scenario)),
-    [recording, protocol, scenario],
-  )
+  const causes = useCauseAnalyzer(opened)
   const at = Math.min(question.step, horizon ?? length)
   const step = useMemo(
     () => (value ? causes.lastWrite(value.node, value.path, at) : recording.step(at)),

@@ -1,10 +1,10 @@
-import { ArrowLeft, X } from 'lucide-react'
+import { ArrowLeft } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { closePanel } from '../../store/panel.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useFocusWhileOpen } from '../../ui/hooks/useFocusWhileOpen.ts'
+import { PanelCloseButton } from '../PanelCloseButton.tsx'
 import { CausalChainList } from './CausalChainList.tsx'
 import { GlossaryTab } from './GlossaryTab.tsx'
 import { WhyValuesTab } from './ValuesTab.tsx'
@@ -49,9 +49,7 @@ export function WhyPanel() {
             {title}
           </button>
         ))}
-        <Button weight="quiet" aria-label="Close" title="Close (Esc)" onClick={closePanel}>
-          <X size={18} aria-hidden="true" />
-        </Button>
+        <PanelCloseButton />
       </header>
       {questions.length > 1 && (
         <Button weight="quiet" onClick={showPreviousWhyQuestion}>

@@ -1,10 +1,10 @@
 import { useMemo } from 'react'
-import { CauseAnalyzer } from '../../engine/causes/causeAnalyzer.ts'
 import { useOpenPanel } from '../../store/panel.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { mainSession, SessionStoreContext, useSession } from '../../store/session/session.ts'
 import { StaticNarration } from '../../ui/narration/Narration.tsx'
 import { describeDirectCause } from './directCause.ts'
+import { useCauseAnalyzer } from './useCauseAnalyzer.ts'
 import styles from './WhyThisStep.module.css'
 import { toggleWhyPanel } from './whyStore.ts'
 
@@ -29,12 +29,10 @@ function CauseInWholeRun() {
   return opened && <Cause opened={opened} />
 }
 
-function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opened: OpenRun }) {
+function Cause({ opened }: { opened: OpenRun }) {
+  const { recording, protocol, tree, branch, frame } = opened
   const { scenario } = tree.branch(branch)
-  const causes = useMemo(
-    () => new CauseAnalyzer(recording, protocol.behavior(scenario)),
-    [recording, protocol, scenario],
-  )
+  const causes = useCauseAnalyzer(opened)
   const step = frame.last
   const sentence = useMemo(
     () => describeDirectCause(step, { causes, recording, names: protocol, actions: scenario.actions }),

@@ -13,14 +13,19 @@ const SHOW_DELAY_ms = 200
  */
 export function RecordingProgress({ opened }: { opened: OpenRun }) {
   const cancelRecording = useSession((session) => session.cancelRecording)
-  const recordOn = useSession((session) => session.resumeRecording)
+  const resumeRecording = useSession((session) => session.resumeRecording)
   const { recording, isRecording, length, cursor } = opened
   const shown = useHasLasted(isRecording ? recording : undefined)
   if (!isRecording && !recording.complete && cursor === length) {
     return (
       <div className={styles.progress}>
         <span>The run is not finished</span>
-        <button type="button" className={styles.cancel} title="Simulate more steps of this run" onClick={recordOn}>
+        <button
+          type="button"
+          className={styles.cancel}
+          title="Simulate more steps of this run"
+          onClick={resumeRecording}
+        >
           Continue
         </button>
       </div>

@@ -22,9 +22,9 @@ const MAX_CHARACTERS = 17
 /** "Key step 6 of 8", "Step 8 of 16" or "End of run", and the simulated time. */
 function StepCounter({ opened }: { opened: OpenRun }) {
   const { cursor, frame } = opened
-  const pace = usePlayer((player) => player.steppingMode)
-  const heading = usePlayer((player) => player.targetKeyStep)
-  const { position, total = '' } = getStepCounterText(opened, pace, heading ?? cursor)
+  const mode = usePlayer((player) => player.steppingMode)
+  const targetKeyStep = usePlayer((player) => player.targetKeyStep)
+  const { position, total = '' } = getStepCounterText(opened, mode, targetKeyStep ?? cursor)
   return (
     <>
       <p
@@ -50,7 +50,7 @@ function StepCounter({ opened }: { opened: OpenRun }) {
  */
 export function Timeline({ lab }: { lab: LaneSource }) {
   const opened = useSession((session) => session.opened)
-  const pace = usePlayer((player) => player.steppingMode)
+  const mode = usePlayer((player) => player.steppingMode)
   if (opened === undefined) return <section className={styles.timeline} aria-label="Timeline" />
   return (
     <section
@@ -58,7 +58,7 @@ export function Timeline({ lab }: { lab: LaneSource }) {
       aria-label="Timeline"
       data-step={opened.cursor}
       data-steps={opened.length}
-      data-pace={pace}
+      data-pace={mode}
       data-branch={opened.branch}
     >
       <div className={styles.left}>
@@ -70,7 +70,7 @@ export function Timeline({ lab }: { lab: LaneSource }) {
         <div className={styles.controls}>
           <SteppingModeSwitch opened={opened} />
           <PlaybackControls
-            atStart={opened.cursor === firstPlaybackStop(opened, pace)}
+            atStart={opened.cursor === firstPlaybackStop(opened, mode)}
             atLastStop={nextPlaybackStop(opened) <= opened.cursor && !opened.isRecording}
           />
         </div>

@@ -70,16 +70,12 @@ export function describeStepEvent(step: Step<unknown>, names: NarrationLabels): 
       return 'the network heals'
     case 'advance':
       return 'time passes'
-    case 'drop':
-      return `message “${names.label(step.input)}” is dropped`
-    case 'delay':
-      return `message “${names.label(step.input)}” is delayed`
-    case 'duplicate':
-      return `message “${names.label(step.input)}” is duplicated`
-    case 'deliver':
-      return `message “${names.label(step.input)}” is delivered now`
+    default:
+      return `message “${names.label(step.input)}” is ${MESSAGE_ACTION_RESULTS[step.kind]}`
   }
 }
+
+const MESSAGE_ACTION_RESULTS = { drop: 'dropped', delay: 'delayed', duplicate: 'duplicated', deliver: 'delivered now' }
 
 /** The phrases for commands that "starts <verb>" does not fit, such as commands that complete immediately. */
 const COMMAND_PHRASES: Readonly<Record<string, string>> = {

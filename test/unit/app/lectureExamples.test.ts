@@ -133,7 +133,7 @@ test('the shortest counterexamples have 3 steps without notify, and 12 steps for
     const protocol = getLoadedProtocol(scenario.lab)
     const found = new CounterexampleSearch(protocol, { scenario, step, property: name, bounds: {} }).runFor(Infinity)
     const property = protocol.suite.properties.find((property) => property.name === name)
-    return { length: found.way?.steps.length, answer: formatModelCheckAnswer(found, property) }
+    return { length: found.counterexample?.steps.length, answer: formatModelCheckAnswer(found, property) }
   }
   const join = publicScenario('chord-join-50')
   const results = [

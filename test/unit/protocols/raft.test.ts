@@ -64,14 +64,14 @@ test.each([0, 7, 17])(
   'a counterexample found at step %i, while timers are running, reproduces the violation as a branch',
   (step) => {
     const scenario = builtIn('request', ['vote.once'])
-    const { way } = new CounterexampleSearch(raftProtocol, {
+    const { counterexample } = new CounterexampleSearch(raftProtocol, {
       scenario,
       step,
       property: 'ElectionSafety',
       bounds: {},
     }).runFor(Number.POSITIVE_INFINITY)
     const branch = BranchTree.of(raftProtocol, scenario)
-      .addBranch({ parent: 0, ...way.origin })
+      .addBranch({ parent: 0, ...counterexample.origin })
       .branch(1)
     expect(simulate(raftProtocol, branch.scenario).properties.ElectionSafety).toBe('violated')
   },

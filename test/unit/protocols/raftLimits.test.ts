@@ -75,9 +75,11 @@ test.each([
   const scenario = raftScenario(WITH_LEADER, [PUT], { without: ['vote.once'], ...more })
   const query = { property: 'ElectionSafety', bounds: {} }
   const file = read(runModelCheck(createModelCheckQuery(raftProtocol, scenario, step, query)).counterexample)
-  const { way } = new CounterexampleSearch(raftProtocol, { scenario, step, ...query }).runFor(Number.POSITIVE_INFINITY)
+  const { counterexample } = new CounterexampleSearch(raftProtocol, { scenario, step, ...query }).runFor(
+    Number.POSITIVE_INFINITY,
+  )
   const branch = BranchTree.of(raftProtocol, scenario)
-    .addBranch({ parent: 0, ...way.origin })
+    .addBranch({ parent: 0, ...counterexample.origin })
     .branch(1)
   for (const one of [file, branch.scenario])
     expect(simulate(raftProtocol, one).properties.ElectionSafety).toBe('violated')

@@ -24,16 +24,16 @@ export function BranchMenuItems({
 }) {
   return (
     <DropdownMenu.RadioGroup value={String(chosen)} onValueChange={(value) => onChoose(Number(value))}>
-      {layOutBranchTree(opened.tree.branches).map((twig) => (
+      {layOutBranchTree(opened.tree.branches).map((line) => (
         <DropdownMenu.RadioItem
-          key={twig.id}
-          value={String(twig.id)}
+          key={line.id}
+          value={String(line.id)}
           className={`${menu.item} ${styles.item}`}
-          data-branch={twig.id}
+          data-branch={line.id}
         >
-          <TreeLines twig={twig} />
-          <span>Branch {twig.id + 1}</span>
-          <span className={menu.hint}>{describeBranch(opened, twig.id)}</span>
+          <TreeLines line={line} />
+          <span>Branch {line.id + 1}</span>
+          <span className={menu.hint}>{describeBranch(opened, line.id)}</span>
         </DropdownMenu.RadioItem>
       ))}
     </DropdownMenu.RadioGroup>
@@ -45,9 +45,9 @@ const CORNER_RADIUS = 10
 /** Vertical lines extend this many pixels, past the edge of even a multi-line row. The row clips them. */
 const LINE_OVERFLOW = 200
 
-function TreeLines({ twig: { id, from, forks, passing } }: { twig: BranchLine }) {
-  const down = (places: readonly number[], top: number) =>
-    places.map((x) => `M${x * WIDTH} ${top}V${LINE_OVERFLOW}`).join('')
+function TreeLines({ line: { id, from, forks, passing } }: { line: BranchLine }) {
+  const down = (positions: readonly number[], top: number) =>
+    positions.map((x) => `M${x * WIDTH} ${top}V${LINE_OVERFLOW}`).join('')
   const start =
     id === 0
       ? 'M0 0'

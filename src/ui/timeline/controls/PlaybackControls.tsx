@@ -5,7 +5,7 @@ import styles from './PlaybackControls.module.css'
 import { PlaybackSpeedMenu } from './PlaybackSpeedMenu.tsx'
 
 /** The buttons for go to start, step back, play and step forward, and the speed menu. */
-export const PlaybackControls = memo(function Transport({
+export const PlaybackControls = memo(function PlaybackControls({
   atStart,
   atLastStop,
 }: {

@@ -4,8 +4,8 @@ import type { OpenRun } from '../../../store/session/openRun.ts'
 import styles from './SteppingModeSwitch.module.css'
 
 const MODES = [
-  { pace: 'beats', label: 'Key steps', hint: 'Stop only at the important steps (B)' },
-  { pace: 'events', label: 'All messages', hint: 'Stop at every message (B)' },
+  { mode: 'beats', label: 'Key steps', hint: 'Stop only at the important steps (B)' },
+  { mode: 'events', label: 'All messages', hint: 'Stop at every message (B)' },
 ] as const
 
 /** Chooses whether → goes to the next key step or to the next message. Absent in a run without key steps. */
@@ -14,13 +14,13 @@ export function SteppingModeSwitch({ opened }: { opened: OpenRun }) {
   if (!hasKeySteps(opened)) return null
   return (
     <div className={styles.switch} role="group" aria-label="Stepping mode">
-      {MODES.map(({ pace, label, hint }) => (
+      {MODES.map(({ mode, label, hint }) => (
         <button
-          key={pace}
+          key={mode}
           type="button"
           title={hint}
-          aria-pressed={pace === current}
-          onClick={() => usePlayer.getState().setSteppingMode(pace)}
+          aria-pressed={mode === current}
+          onClick={() => usePlayer.getState().setSteppingMode(mode)}
         >
           {label}
         </button>

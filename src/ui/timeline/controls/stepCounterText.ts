@@ -15,11 +15,11 @@ export function formatStepPosition({ recording, cursor, length }: OpenRun): stri
 }
 
 /** Returns the counter text for a step. Counts only the steps at which the → key stops in the given mode. */
-export function getStepCounterText(opened: OpenRun, pace: SteppingMode, step: number): StepCounterText {
+export function getStepCounterText(opened: OpenRun, mode: SteppingMode, step: number): StepCounterText {
   const { recording, length } = opened
   if (step > 0 && step === length && recording.complete) return { position: 'End of run' }
-  const keySteps = pace === 'beats' ? [...new Set(keyStepsOfRun(opened).map((beat) => beat.step))] : []
-  const isWaiting = pace === 'beats' && opened.isRecording && hasKeySteps(opened)
+  const keySteps = mode === 'beats' ? [...new Set(keyStepsOfRun(opened).map((beat) => beat.step))] : []
+  const isWaiting = mode === 'beats' && opened.isRecording && hasKeySteps(opened)
   if (isWaiting && keySteps.length === 0) return { position: 'Before key step 1' }
   if (keySteps.length === 0) {
     return {

@@ -14,7 +14,13 @@ const NAMES_X = -16
 const NAME_WIDTH = 76
 
 /** Draws a horizontal line for each node, and marks the periods in which the node is joining or down. */
-export const DiagramLanes = memo(function Lanes({ lanes, axis }: { lanes: readonly SpaceTimeLane[]; axis: StepAxis }) {
+export const DiagramLanes = memo(function DiagramLanes({
+  lanes,
+  axis,
+}: {
+  lanes: readonly SpaceTimeLane[]
+  axis: StepAxis
+}) {
   return (
     <g>
       {lanes.map(({ address, y, stretches }) => (

@@ -5,7 +5,7 @@ import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { describeStepEvent, formatSimulatedTime } from '../timelineText.ts'
 
 /** The space-time diagram as a table for screen readers, with a row for each step in the window. */
-export const DiagramTable = memo(function StepTable({
+export const DiagramTable = memo(function DiagramTable({
   recording,
   first,
   last,

@@ -17,59 +17,48 @@ export interface DiagramTooltipAnchor {
   readonly y: number
 }
 
-/** Describes an event or a message of the space-time diagram. */
-export function DiagramTooltip({
-  id,
-  opened,
-  target,
-  at,
-  width,
-}: {
+interface Props {
   id: string
   opened: OpenRun
   target: SpaceTimeTarget
   at: DiagramTooltipAnchor
   /** Width of the diagram. */
   width: number
-}) {
-  const { recording, protocol } = opened
+}
+
+/** Describes an event or a message of the space-time diagram. */
+export function DiagramTooltip({ id, opened, target, at, width }: Props) {
+  const content = describeTarget(opened, target)
+  if (content === undefined) return null
   const after = at.right + GAP
   const left = after + WIDTH <= width + 28 ? after : Math.max(-8, at.left - GAP - WIDTH)
-  if ('message' in target) {
-    const record = recording.message(target.message)
-    if (record === undefined) return null
-    return (
-      <div id={id} role="tooltip" className={styles.tip} style={{ left, top: getTooltipTop(at), width: WIDTH }}>
-        <p className={styles.title}>
-          <code>{protocol.label(record.message)}</code>
-          <span>
-            {record.from} → {record.to}
-          </span>
-        </p>
-        <p>
-          {describeMessageTiming(
-            record,
-            (step) => recording.step(step)?.time_us,
-            (step) => formatStepNumber(recording, step),
-          )}
-        </p>
-      </div>
-    )
-  }
-  const step = recording.step(target.event)
-  if (step === undefined) return null
+  // Keep the tooltip inside the timeline, so that it never covers the stage above.
+  const top = Math.max(4, Math.min(at.y - 30, 62))
   return (
-    <div id={id} role="tooltip" className={styles.tip} style={{ left, top: getTooltipTop(at), width: WIDTH }}>
+    <div id={id} role="tooltip" className={styles.tip} style={{ left, top, width: WIDTH }}>
       <p className={styles.title}>
-        <b>Step {formatStepNumber(recording, step.index)}</b>
-        <span>{formatSimulatedTime(step.time_us)}</span>
+        {content.title}
+        <span>{content.subtitle}</span>
       </p>
-      <p>{narrateStepAsText(step, protocol)}</p>
+      <p>{content.text}</p>
     </div>
   )
 }
 
-/** Keeps the tooltip inside the timeline, so that it never covers the stage above. */
-function getTooltipTop(at: DiagramTooltipAnchor): number {
-  return Math.max(4, Math.min(at.y - 30, 62))
+function describeTarget({ recording, protocol }: OpenRun, target: SpaceTimeTarget) {
+  const numberOf = (step: number) => formatStepNumber(recording, step)
+  const record = 'message' in target ? recording.message(target.message) : undefined
+  if (record !== undefined)
+    return {
+      title: <code>{protocol.label(record.message)}</code>,
+      subtitle: `${record.from} → ${record.to}`,
+      text: describeMessageTiming(record, (step) => recording.step(step)?.time_us, numberOf),
+    }
+  const step = 'event' in target ? recording.step(target.event) : undefined
+  if (step === undefined) return undefined
+  return {
+    title: <b>Step {numberOf(step.index)}</b>,
+    subtitle: formatSimulatedTime(step.time_us),
+    text: narrateStepAsText(step, protocol),
+  }
 }

@@ -1,6 +1,7 @@
 import { type ReactNode, useId, useRef } from 'react'
 import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
-import { type PlayheadPosition, usePlayhead } from '../scrubber/usePlayhead.ts'
+import type { PlayheadPosition } from '../scrubber/playhead.ts'
+import { usePlayhead } from '../scrubber/playhead.ts'
 import styles from './GanttBars.module.css'
 
 /** Narrower bars have no space for a label. In pixels. */

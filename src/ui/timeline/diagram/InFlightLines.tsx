@@ -2,7 +2,8 @@ import { useId, useRef } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import { type MessageArrow, pointOnMessageArrow } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { MessageTone } from '../../../scene/visibleMessages.ts'
-import { type PlayheadPosition, usePlayhead } from '../scrubber/usePlayhead.ts'
+import type { PlayheadPosition } from '../scrubber/playhead.ts'
+import { usePlayhead } from '../scrubber/playhead.ts'
 import styles from './SpaceTimeDiagram.module.css'
 
 /** Draws each message in flight as a solid line up to the playhead, with a dot at its current position. */

@@ -17,7 +17,7 @@ import { useView } from '../../../store/view.ts'
 import { LaneSourceContext } from '../../narration/useNodeChipStyle.ts'
 import { getCursorPosition, getThumbPosition } from '../scrubber/playhead.ts'
 import { DiagramLaneNames, DiagramLanes } from './DiagramLanes.tsx'
-import { DiagramEvents, DiagramMessages, DiagramNetworkEvents } from './DiagramShapes.tsx'
+import { DiagramEvent, DiagramMessage } from './DiagramShapes.tsx'
 import { FollowedWordTrail } from './FollowedWordTrail.tsx'
 import { GanttBars } from './GanttBars.tsx'
 import { InFlightLines } from './InFlightLines.tsx'
@@ -98,9 +98,33 @@ export function SpaceTimeDiagram({
             <FollowedWordTrail touches={touches} lanes={layout.lanes} axis={axis} />
           </GanttBars>
         )}
-        <DiagramNetworkEvents marks={layout.world} top={top - 8} bottom={bottom + 8} />
-        <DiagramMessages messages={layout.messages} cursor={cursor} highlighted={hoveredMessage} marked={marked} />
-        <DiagramEvents events={layout.events} scale={layout.scale} cursor={cursor} highlighted={hoveredEvent} />
+        {/* An event that affects the whole network is a vertical line across all lanes. */}
+        {layout.world.map(({ step, kind, x }) => (
+          <path
+            key={step}
+            className={styles.world}
+            data-event={step}
+            data-kind={kind}
+            d={`M${x.toFixed(1)} ${top - 8}V${bottom + 8}`}
+          />
+        ))}
+        {layout.messages.map((message) => (
+          <DiagramMessage
+            key={message.id}
+            message={message}
+            tense={messageTense(message, cursor)}
+            highlighted={message.id === hoveredMessage || marked.has(message.id)}
+          />
+        ))}
+        {layout.events.map((event) => (
+          <DiagramEvent
+            key={event.step}
+            event={event}
+            scale={layout.scale}
+            past={event.step <= cursor}
+            highlighted={event.step === hoveredEvent}
+          />
+        ))}
         <InFlightLines messages={inFlight} tones={tones} playhead={playhead} />
       </g>
     </g>

@@ -1,4 +1,5 @@
 import { type MouseEvent, type RefObject, useCallback, useEffect, useState } from 'react'
+import { isSameData } from '../../../engine/record/difference.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import {
   findSpaceTimeTarget,
@@ -12,24 +13,18 @@ import { useView } from '../../../store/view.ts'
 const HIT_RADIUS = 9
 
 /** The hovered or focused event or message, and the handlers that update it. */
-export interface DiagramHover {
-  readonly target: SpaceTimeTarget | undefined
-  readonly point: (target: SpaceTimeTarget | undefined) => void
-  readonly onMove: (event: MouseEvent) => void
-  readonly onLeave: () => void
-  readonly onClick: (event: MouseEvent) => void
-}
+export type DiagramHover = ReturnType<typeof useDiagramHover>
 
 /** Tracks the pointer over the diagram. A hovered message is also highlighted on the stage. */
 export function useDiagramHover(
   origin: RefObject<HTMLElement | null>,
   layout: SpaceTimeLayout,
   recording: Recording<unknown>,
-): DiagramHover {
+) {
   const [target, setTarget] = useState<SpaceTimeTarget>()
   const point = useCallback(
     (next: SpaceTimeTarget | undefined) => {
-      setTarget((old) => (isSameTarget(old, next) ? old : next))
+      setTarget((old) => (isSameData(old, next) ? old : next))
       useView.getState().hoverMessage(messageOf(next, recording))
     },
     [recording],
@@ -37,7 +32,7 @@ export function useDiagramHover(
   // Clear the highlight on the stage when the diagram unmounts.
   useEffect(() => () => useView.getState().hoverMessage(undefined), [])
 
-  const targetOf = (event: MouseEvent) => {
+  const targetOf = (event: MouseEvent): SpaceTimeTarget | undefined => {
     const element = (event.target as Element).closest<SVGElement>('[data-event],[data-message]')
     if (element?.dataset.event !== undefined) return { event: Number(element.dataset.event) }
     if (element?.dataset.message !== undefined) return { message: Number(element.dataset.message) }
@@ -48,9 +43,9 @@ export function useDiagramHover(
   return {
     target,
     point,
-    onMove: (event) => point(targetOf(event)),
+    onMove: (event: MouseEvent) => point(targetOf(event)),
     onLeave: () => point(undefined),
-    onClick: (event) => {
+    onClick: (event: MouseEvent) => {
       const clicked = targetOf(event)
       if (clicked === undefined) return
       const step = 'event' in clicked ? clicked.event : recording.message(clicked.message)?.sentStep
@@ -62,10 +57,4 @@ export function useDiagramHover(
 function messageOf(target: SpaceTimeTarget | undefined, recording: Recording<unknown>): number | undefined {
   if (target === undefined) return undefined
   return 'message' in target ? target.message : (recording.step(target.event)?.messageId ?? undefined)
-}
-
-function isSameTarget(a: SpaceTimeTarget | undefined, b: SpaceTimeTarget | undefined): boolean {
-  if (a === undefined || b === undefined) return a === b
-  if ('event' in a) return 'event' in b && a.event === b.event
-  return 'message' in b && a.message === b.message
 }

@@ -8,11 +8,10 @@ import type { ViolationRange } from '../../../scene/timeline/violationRanges.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { currentStepAnimation } from '../../../store/player/stepAnimation.ts'
 import type { OpenRun } from '../../../store/session/openRun.ts'
-import { getPlayheadStep, getThumbPosition } from './playhead.ts'
+import { getPlayheadStep, getThumbPosition, usePlayhead } from './playhead.ts'
 import styles from './Scrubber.module.css'
 import { type ScrubberSizes, ScrubberTrack } from './ScrubberTrack.tsx'
 import { StepRangeInput } from './StepRangeInput.tsx'
-import { usePlayhead } from './usePlayhead.ts'
 import { useScrubbing } from './useScrubbing.ts'
 
 /** The vertical positions of the scrubber's parts, in pixels from the top of the drawing. */

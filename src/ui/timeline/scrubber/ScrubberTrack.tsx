@@ -3,8 +3,9 @@ import type { PlacedMilestone } from '../../../scene/timeline/milestoneLayout.ts
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { ViolationRange } from '../../../scene/timeline/violationRanges.ts'
 import { patternTileAttributes } from '../../dom/patternTile.ts'
+import type { PlayheadPosition } from './playhead.ts'
+import { usePlayhead } from './playhead.ts'
 import styles from './Scrubber.module.css'
-import { type PlayheadPosition, usePlayhead } from './usePlayhead.ts'
 
 /** The track's height and the radii of its dots and its thumb, in pixels. */
 export interface ScrubberSizes {
@@ -13,16 +14,7 @@ export interface ScrubberSizes {
   readonly thumb: number
 }
 
-/** Draws the track behind the scrubber's thumb, with its ticks, milestones and invariant violations. */
-export function ScrubberTrack({
-  playhead,
-  y,
-  sizes,
-  milestones,
-  violations,
-  end,
-  showTicks,
-}: {
+interface Props {
   playhead: PlayheadPosition
   y: number
   sizes: ScrubberSizes
@@ -31,7 +23,10 @@ export function ScrubberTrack({
   /** The last step of a complete run. Its mark is square. */
   end: number | undefined
   showTicks: boolean
-}) {
+}
+
+/** Draws the track behind the scrubber's thumb, with its ticks, milestones and invariant violations. */
+export function ScrubberTrack({ playhead, y, sizes, milestones, violations, end, showTicks }: Props) {
   const { axis, cursor } = playhead
   const fill = useRef<SVGRectElement>(null)
   usePlayhead(playhead, (x) => fill.current?.setAttribute('width', Math.max(0, Math.min(axis.width, x)).toFixed(1)))
@@ -75,15 +70,9 @@ const Ticks = memo(function Ticks({ axis, y }: { axis: StepAxis; y: number }) {
   )
 })
 
-const Violations = memo(function Violations({
-  axis,
-  y,
-  violations,
-}: {
-  axis: StepAxis
-  y: number
-  violations: readonly ViolationRange[]
-}) {
+type ViolationsProps = Pick<Props, 'y' | 'violations'> & { axis: StepAxis }
+
+const Violations = memo(function Violations({ axis, y, violations }: ViolationsProps) {
   const hatch = useId()
   if (violations.length === 0) return null
   return (

@@ -10,14 +10,17 @@ export function StepRangeInput({ opened }: { opened: OpenRun }) {
   const { cursor, length, frame, protocol } = opened
   const { back, forward, seek, toStart } = usePlayer.getState()
   const position = formatStepPosition(opened)
+  const keyActions: Readonly<Record<string, () => void>> = {
+    ArrowRight: forward,
+    ArrowUp: forward,
+    ArrowLeft: back,
+    ArrowDown: back,
+    Home: toStart,
+    End: () => seek(Number.POSITIVE_INFINITY),
+  }
   const onKeyDown = (event: KeyboardEvent) => {
-    const action = actionOf(event, () => ({
-      back,
-      forward,
-      toStart,
-      toEnd: () => seek(Number.POSITIVE_INFINITY),
-    }))
-    if (action === undefined) return
+    const action = keyActions[event.key]
+    if (action === undefined || event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return
     // Keep the input's native stepping and the page's shortcuts from also handling this key press.
     event.preventDefault()
     event.stopPropagation()
@@ -46,21 +49,4 @@ export function StepRangeInput({ opened }: { opened: OpenRun }) {
       onKeyDown={onKeyDown}
     />
   )
-}
-
-type KeyActions = Record<'back' | 'forward' | 'toStart' | 'toEnd', () => void>
-
-const KEY_ACTIONS: Readonly<Record<string, keyof KeyActions>> = {
-  ArrowRight: 'forward',
-  ArrowUp: 'forward',
-  ArrowLeft: 'back',
-  ArrowDown: 'back',
-  Home: 'toStart',
-  End: 'toEnd',
-}
-
-function actionOf(event: KeyboardEvent, getActions: () => KeyActions): (() => void) | undefined {
-  const name = KEY_ACTIONS[event.key]
-  const isUnmodified = !event.ctrlKey && !event.metaKey && !event.altKey && !event.defaultPrevented
-  return name === undefined || !isUnmodified ? undefined : getActions()[name]
 }

@@ -1,6 +1,8 @@
+import { useLayoutEffect } from 'react'
 import { easeInOut } from '../../../scene/graphics/geometry.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { StepAnimation } from '../../../store/player/stepAnimation.ts'
+import { currentStepAnimation, onStepAnimation } from '../../../store/player/stepAnimation.ts'
 import type { OpenRun } from '../../../store/session/openRun.ts'
 
 /** While messages are in flight, the playhead waits at this fraction of the distance to the next stop. */
@@ -24,7 +26,7 @@ export function getCursorPosition({ cursor, recording, frame }: OpenRun): Cursor
  * Returns the position of the scrubber's thumb. When key steps are evenly spaced, the thumb stays on its marker even
  * with messages in flight.
  */
-export function getThumbPosition(opened: OpenRun, axis: StepAxis): CursorPosition & { readonly axis: StepAxis } {
+export function getThumbPosition(opened: OpenRun, axis: StepAxis): PlayheadPosition {
   const position = { axis, ...getCursorPosition(opened) }
   return axis.keyStepInterval === undefined ? position : { ...position, messagesInFlight: false }
 }
@@ -44,4 +46,18 @@ export function getPlayheadStep(
   if (motion.phase === 'changing') return cursor
   if (motion.phase === 'settingOut') return cursor + idleOffset * t
   return cursor + idleOffset
+}
+
+/** A cursor position together with the axis that maps it to pixels. */
+export interface PlayheadPosition extends CursorPosition {
+  readonly axis: StepAxis
+}
+
+/** Calls `write` with the playhead's x coordinate after every render and on every animation frame, outside React. */
+export function usePlayhead(at: PlayheadPosition, write: (x: number) => void): void {
+  useLayoutEffect(() => {
+    const update = (motion: StepAnimation) => write(at.axis.x(getPlayheadStep(at, motion)))
+    update(currentStepAnimation())
+    return onStepAnimation(update)
+  })
 }

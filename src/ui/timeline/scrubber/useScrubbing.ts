@@ -5,12 +5,34 @@ import { usePlayer } from '../../../store/player/player.ts'
 /** A press within this many pixels of the thumb grabs it. A press farther away moves the thumb to the pointer. */
 const THUMB_HIT_RADIUS = 13
 
-/** The pointer handlers of an element on which dragging moves the cursor. */
-export interface ScrubHandlers {
-  readonly onPointerDown: (event: PointerEvent) => void
-  readonly onPointerMove: (event: PointerEvent) => void
-  readonly onPointerUp: (event: PointerEvent) => void
-  readonly onPointerCancel: (event: PointerEvent) => void
+/**
+ * Returns the pointer handlers for a horizontal drag. Positions are relative to the left edge of `origin`.
+ *
+ * @param onStart returns an offset in pixels that is added to the later positions of this drag.
+ */
+function useHorizontalDrag(
+  origin: RefObject<HTMLElement | null>,
+  { onStart, onMove, onEnd }: { onStart: (x: number) => number; onMove: (x: number) => void; onEnd?: () => void },
+) {
+  /** Undefined when no drag is in progress. */
+  const offset = useRef<number>(undefined)
+  const xOf = (event: PointerEvent) => event.clientX - (origin.current?.getBoundingClientRect().left ?? 0)
+  const end = () => {
+    offset.current = undefined
+    onEnd?.()
+  }
+  return {
+    onPointerDown(event: PointerEvent) {
+      if (event.button !== 0) return
+      event.currentTarget.setPointerCapture?.(event.pointerId)
+      offset.current = onStart(xOf(event))
+    },
+    onPointerMove(event: PointerEvent) {
+      if (offset.current !== undefined) onMove(xOf(event) + offset.current)
+    },
+    onPointerUp: end,
+    onPointerCancel: end,
+  }
 }
 
 /**
@@ -25,64 +47,27 @@ export function useScrubbing(
   cursor: number,
   thumbX: number,
   onDragging: (on: boolean) => void,
-): ScrubHandlers {
-  const { seek } = usePlayer.getState()
-  /** The offset in pixels from the pointer to the cursor's step. Undefined when no drag is in progress. */
-  const dragState = useRef<number>(undefined)
-  const xOf = (event: PointerEvent) => event.clientX - (origin.current?.getBoundingClientRect().left ?? 0)
-  const seekTo = (x: number) => {
+) {
+  const onMove = (x: number) => {
     const step = axis.stepAt(x)
-    if (step !== cursor) seek(step)
+    if (step !== cursor) usePlayer.getState().seek(step)
   }
-  const end = () => {
-    dragState.current = undefined
-    onDragging(false)
+  const onStart = (x: number) => {
+    onDragging(true)
+    if (Math.abs(x - thumbX) <= THUMB_HIT_RADIUS) return axis.x(cursor) - x
+    onMove(x)
+    return 0
   }
-  return {
-    onPointerDown(event) {
-      if (event.button !== 0) return
-      event.currentTarget.setPointerCapture?.(event.pointerId)
-      onDragging(true)
-      const x = xOf(event)
-      const onThumb = Math.abs(x - thumbX) <= THUMB_HIT_RADIUS
-      dragState.current = onThumb ? axis.x(cursor) - x : 0
-      if (!onThumb) seekTo(x)
-    },
-    onPointerMove(event) {
-      if (dragState.current !== undefined) seekTo(xOf(event) + dragState.current)
-    },
-    onPointerUp: end,
-    onPointerCancel: end,
-  }
+  return useHorizontalDrag(origin, { onStart, onMove, onEnd: () => onDragging(false) })
 }
 
 /** Returns handlers for dragging on the overview, which maps `total` steps to `width` pixels. */
-export function useOverviewDrag(
-  origin: RefObject<HTMLElement | null>,
-  total: number,
-  width: number,
-  length: number,
-): ScrubHandlers {
-  const { seek } = usePlayer.getState()
-  const dragState = useRef(false)
-  const seekTo = (event: PointerEvent) => {
-    const x = event.clientX - (origin.current?.getBoundingClientRect().left ?? 0)
-    seek(Math.max(0, Math.min(length, Math.round((x / width) * total))))
+export function useOverviewDrag(origin: RefObject<HTMLElement | null>, total: number, width: number, length: number) {
+  const onMove = (x: number) =>
+    usePlayer.getState().seek(Math.max(0, Math.min(length, Math.round((x / width) * total))))
+  const onStart = (x: number) => {
+    onMove(x)
+    return 0
   }
-  const end = () => {
-    dragState.current = false
-  }
-  return {
-    onPointerDown(event) {
-      if (event.button !== 0) return
-      event.currentTarget.setPointerCapture?.(event.pointerId)
-      dragState.current = true
-      seekTo(event)
-    },
-    onPointerMove(event) {
-      if (dragState.current) seekTo(event)
-    },
-    onPointerUp: end,
-    onPointerCancel: end,
-  }
+  return useHorizontalDrag(origin, { onStart, onMove })
 }

@@ -34,7 +34,7 @@ function compareWithCommandLine(_, scenario, property, bounds) {
     encoding: 'utf8',
   })
   const { counterexample: _way, summary, bounds: printedBounds, ...printed } = JSON.parse(stdout)
-  const { way: _shown, bounds: shownBounds, ...shown } = searchResult(scenario, property, { bounds })
+  const { counterexample: _shown, bounds: shownBounds, ...shown } = searchResult(scenario, property, { bounds })
   expect(printed).toEqual(shown)
   expect(printedBounds).toEqual({ ...shownBounds.values, memory: expect.any(Number) })
   expect(summary).toContain(shownBounds.text)
@@ -46,16 +46,16 @@ describe('a counterexample', () => {
     ['before its clients have asked', newThenOld, 'Linearizable', 0],
     ['in the middle of a get', newThenOld, 'Linearizable', 5],
   ])('violates the property at its last step when it is opened as a branch: %s', (_, scenario, property, step) => {
-    const { way } = searchResult(scenario, property, { step })
+    const { counterexample } = searchResult(scenario, property, { step })
     const protocol = getLoadedProtocol(scenario.lab)
     const recorder = BranchTree.of(protocol, scenario)
-      .addBranch({ parent: 0, ...way.origin })
+      .addBranch({ parent: 0, ...counterexample.origin })
       .recorder(1)
-    const end = way.steps.at(-1).step
+    const end = counterexample.steps.at(-1).step
     while (recorder.recording.length < end) recorder.advance(1)
     const propertyIndex = protocol.suite.properties.findIndex(({ name }) => name === property)
     const holds = (at) => recorder.recording.frame(at).verdicts[propertyIndex].holds
-    expect([way.steps[0].step, holds(end)]).toEqual([step + 1, false])
+    expect([counterexample.steps[0].step, holds(end)]).toEqual([step + 1, false])
   })
 })
 
