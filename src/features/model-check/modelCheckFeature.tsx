@@ -1,12 +1,14 @@
 import { InvariantRow } from '../../ui/invariants/InvariantRow.tsx'
+import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
 import { InvariantSummary } from '../../ui/invariants/InvariantSummary.tsx'
 import type { Feature, InvariantListProps } from '../../ui/slots.tsx'
-import { FinalVerdictHeader, FinalVerdictIcons } from './FinalVerdictIcons.tsx'
+import styles from './FinalVerdictIcons.module.css'
 import { LineMutationMenu } from './LineMutationMenu.tsx'
 import { ModelCheckButton } from './ModelCheckButton.tsx'
 import { ModelCheckPanel } from './ModelCheckPanel.tsx'
 import { useModelCheckStore } from './modelCheckStore.ts'
 import { MODEL_CHECK_TRY_IT } from './tryItEntries.ts'
+import type { FinalVerdictChange } from './useFinalVerdictChanges.ts'
 import { useFinalVerdictChanges } from './useFinalVerdictChanges.ts'
 
 /** "Can this break?" searches for a violation of an invariant, and mutations show why a line of code is needed. */
@@ -43,5 +45,49 @@ function CheckableInvariantList({ opened, rows }: InvariantListProps) {
       ))}
       {checked !== undefined && <ModelCheckPanel />}
     </>
+  )
+}
+
+/** The column headings for `FinalVerdictIcons`, or a note that the code change affects no invariant. */
+function FinalVerdictHeader({ isSame }: { isSame: boolean }) {
+  if (isSame)
+    return (
+      <p className={styles.head}>
+        At the end of this run, every invariant has the same status with and without your code change.
+      </p>
+    )
+  return (
+    <p className={styles.head}>
+      At the end of the run
+      <span className={styles.marks}>
+        <span>Original</span>
+        <span>Modified</span>
+      </span>
+    </p>
+  )
+}
+
+/** Shows whether a property holds at the end of the run, with the original code and with the modified code. */
+function FinalVerdictIcons({ end }: { end: FinalVerdictChange }) {
+  return (
+    <span className={styles.marks}>
+      {(
+        [
+          ['written', 'Original code'],
+          ['changed', 'Modified code'],
+        ] as const
+      ).map(([code, label]) => {
+        const { holds, where = [] } = end[code]
+        return (
+          <span key={code} className={holds ? '' : styles.broken} data-end={`${code} ${holds}`}>
+            <span className="visually-hidden">
+              {label}: {holds ? 'holds' : 'does not hold'}{' '}
+            </span>
+            <span className={styles.where}>{where.slice(0, 3).join(', ')}</span>
+            <InvariantStatusIcon state={holds ? 'holds' : 'violated'} />
+          </span>
+        )
+      })}
+    </span>
   )
 }

@@ -1,10 +1,15 @@
 import { createPortal } from 'react-dom'
 import { useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
 import type { SlotProps } from '../../ui/slots.tsx'
 import { QuizChoiceOverlay } from './ChoiceOverlay.tsx'
-import { PresenterQuizBar } from './PresenterQuizBar.tsx'
+import styles from './Quiz.module.css'
+import { QuizChoiceList } from './QuizChoiceList.tsx'
+import { QuizFeedback } from './QuizFeedback.tsx'
 import { QuizPane } from './QuizPane.tsx'
 import type { QuestionGenerator } from './question.ts'
+import { StopPredictingButton } from './StopPredictingButton.tsx'
+import type { QuizState } from './useQuiz.ts'
 import { useQuiz } from './useQuiz.ts'
 
 /**
@@ -35,5 +40,30 @@ export function PredictView({
           figure.current,
         )}
     </>
+  )
+}
+
+/**
+ * Shows up to three lettered choices for an audience vote. It replaces the presenter bar, so the figure keeps its size.
+ */
+function PresenterQuizBar({ quiz }: { quiz: QuizState }) {
+  const { question, guess, goToNextQuestion, isPosed } = quiz
+  if (question === undefined && !(isPosed && goToNextQuestion)) return null
+  const isOpen = question !== undefined && guess === undefined
+  return (
+    <div className={styles.place} data-show-of-hands>
+      <aside className={styles.hands} aria-label="Predict">
+        <div>
+          <QuizFeedback quiz={quiz} />
+          {isOpen && <QuizChoiceList quiz={quiz} />}
+        </div>
+        {!isOpen && goToNextQuestion && (
+          <Button weight="solid" onClick={goToNextQuestion}>
+            Next question (N)
+          </Button>
+        )}
+        <StopPredictingButton />
+      </aside>
+    </div>
   )
 }

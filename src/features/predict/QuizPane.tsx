@@ -1,16 +1,60 @@
 import { ArrowRight } from 'lucide-react'
 import { useEffect, useRef } from 'react'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { SpoilerCover } from '../../ui/controls/SpoilerCover.tsx'
-import { poseQuestion } from './answerStore.ts'
+import { downloadFile } from '../../ui/dom/download.ts'
+import { poseQuestion, setQuizAnswers } from './answerStore.ts'
+import { formatAnswersCsv } from './answers.ts'
 import styles from './Quiz.module.css'
 import { QuizChoiceList } from './QuizChoiceList.tsx'
 import { QuizCode } from './QuizCode.tsx'
 import { QuizFeedback } from './QuizFeedback.tsx'
-import { QuizProgress } from './QuizProgress.tsx'
-import { QuizResults } from './QuizResults.tsx'
 import { CHOICE_LETTERS } from './quizControls.ts'
+import { StopPredictingButton } from './StopPredictingButton.tsx'
 import type { QuizState } from './useQuiz.ts'
+
+/** Spreadsheets recognize a CSV file as UTF-8 only if it starts with a byte order mark. */
+const BYTE_ORDER_MARK = '\uFEFF'
+
+function QuizResults({ quiz: { answers, steps, context }, title }: { quiz: QuizState; title: string }) {
+  const save = () =>
+    downloadFile('predictions.csv', 'text/csv', BYTE_ORDER_MARK, formatAnswersCsv(title, answers, context))
+  const startOver = () => {
+    setQuizAnswers(context.recording, [])
+    if (steps[0] !== undefined) poseQuestion(context.recording, steps[0])
+  }
+  return (
+    <div className={styles.results}>
+      <table aria-label="Your answers">
+        <thead>
+          <tr>
+            <th>Step</th>
+            <th>Your answer</th>
+            <th>Correct answer</th>
+          </tr>
+        </thead>
+        <tbody>
+          {answers.map(({ question, choice }) => (
+            <tr key={question.step}>
+              <td>{formatStepNumber(context.recording, question.step)}</td>
+              <td className={choice.isRight ? undefined : styles.wrong}>
+                {choice.isRight ? '✓' : '✕'} {choice.label}
+              </td>
+              <td>{question.right.label}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <div className={styles.actions}>
+        <Button onClick={save}>Save results</Button>
+        <Button weight="quiet" onClick={startOver}>
+          Start over
+        </Button>
+      </div>
+    </div>
+  )
+}
 
 /** Replaces the sidebar, whose panes would reveal later steps of the run. */
 export function QuizPane({ quiz, title }: { quiz: QuizState; title: string }) {
@@ -67,5 +111,42 @@ export function QuizPane({ quiz, title }: { quiz: QuizState; title: string }) {
         <QuizResults quiz={quiz} title={title} />
       )}
     </>
+  )
+}
+
+/** Shows the score and a button for each question. */
+function QuizProgress({ quiz: { steps, answers, question, context } }: { quiz: QuizState }) {
+  const points = answers.filter(({ choice }) => choice.isRight).length
+  return (
+    <div className={styles.series}>
+      <div className={styles.head}>
+        <h2>Predict</h2>
+        {answers.length > 0 && (
+          <p data-testid="score">
+            {answers.length === steps.length && 'Final score: '}
+            <b>{points}</b> of {answers.length} correct
+          </p>
+        )}
+        <StopPredictingButton />
+      </div>
+      <div className={styles.steps} role="group" aria-label="Questions">
+        {steps.map((step, i) => {
+          const given = answers.find((answer) => answer.question.step === step)?.choice
+          const state = given === undefined ? 'open' : given.isRight ? 'right' : 'wrong'
+          return (
+            <button
+              type="button"
+              key={step}
+              data-state={state}
+              aria-current={step === question?.step}
+              aria-label={`Question ${i + 1}: ${{ open: 'not answered', right: 'correct', wrong: 'incorrect' }[state]}`}
+              onClick={() => poseQuestion(context.recording, step)}
+            >
+              {{ open: i + 1, right: '✓', wrong: '✕' }[state]}
+            </button>
+          )
+        })}
+      </div>
+    </div>
   )
 }

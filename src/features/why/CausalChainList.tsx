@@ -1,16 +1,53 @@
-import { useCallback, useMemo, useState } from 'react'
+import { useCallback, useEffect, useMemo, useState } from 'react'
+import { sentenceToText } from '../../engine/kernel/role.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { CausalLinkRow } from './CausalLinkRow.tsx'
+import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
+import { StaticNarration } from '../../ui/narration/Narration.tsx'
+import type { CausalChain, CausalLink } from './causalChain.ts'
 import { traceCauses, traceEffects } from './causalChain.ts'
 import { useLabExplanations } from './labExplanations.ts'
-import { useCausalChain } from './useCausalChain.ts'
 import { useCauseAnalyzer } from './useCauseAnalyzer.ts'
 import styles from './WhyPanel.module.css'
 import type { WhyQuestion } from './whyStore.ts'
+import { askWhy, useWhyStore, visitCausalStep } from './whyStore.ts'
+
+const SLICE_ms = 25
+
+/**
+ * Collects the first `limit` links of a causal chain in short time slices, so that the page stays responsive. Stores
+ * the links for the timeline to highlight.
+ */
+function useCausalChain(createChain: () => CausalChain, limit: number) {
+  const [state, setState] = useState<'searching' | 'more' | 'whole'>('searching')
+  useEffect(() => {
+    const chain = createChain()[Symbol.iterator]()
+    const links: CausalLink[] = []
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const search = () => {
+      const until = performance.now() + SLICE_ms
+      let now: typeof state = 'searching'
+      while (now === 'searching' && performance.now() < until) {
+        const next = chain.next()
+        if (next.done) now = 'whole'
+        else if (next.value && links.length === limit) now = 'more'
+        else if (next.value) links.push(next.value)
+      }
+      useWhyStore.setState({ links: [...links] })
+      setState(now)
+      if (now === 'searching') timer = setTimeout(search)
+    }
+    search()
+    return () => {
+      clearTimeout(timer)
+      useWhyStore.setState({ links: [] })
+    }
+  }, [createChain, limit])
+  return { links: useWhyStore((why) => why.links), state }
+}
 
 const PAGE_SIZE = 8
 
@@ -78,5 +115,45 @@ export function CausalChainList({ opened, question }: { opened: OpenRun; questio
         {state === 'whole' && endNote()}
       </p>
     </>
+  )
+}
+
+/**
+ * Shows one step of a causal chain. Clicking its number moves to the step, and its "Why?" button shows the step's own
+ * causes.
+ */
+function CausalLinkRow({ link, isShown, isAsked }: { link: CausalLink; isShown: boolean; isAsked: boolean }) {
+  const { step, kind, relation, sentence, lineResults, counterfactual } = link
+  const number = useStepNumberFormatter()(step)
+  return (
+    <li data-link={kind}>
+      <button
+        type="button"
+        className={styles.number}
+        aria-label={`Show step ${number}`}
+        title={`Show step ${number}`}
+        aria-current={isShown ? 'step' : undefined}
+        onClick={() => visitCausalStep(step)}
+      >
+        {number}
+      </button>
+      <div className={styles.how}>
+        <span>{relation || 'The step that you asked about'}</span>
+        {!isAsked && (
+          <Button weight="quiet" aria-label={`Why? Step ${number}`} onClick={() => askWhy({ step })}>
+            Why?
+          </Button>
+        )}
+      </div>
+      <div className={styles.told}>
+        <StaticNarration sentence={sentence} toneOf={() => 'plain'} />
+        {lineResults?.map(({ line, result }, i) => (
+          <p key={i} className={styles.found}>
+            <span>{line}</span> <b>{result}</b>
+          </p>
+        ))}
+        {counterfactual && <p className={styles.otherwise}>{sentenceToText(counterfactual)}</p>}
+      </div>
+    </li>
   )
 }

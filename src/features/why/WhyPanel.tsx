@@ -1,12 +1,16 @@
 import { ArrowLeft } from 'lucide-react'
 import { useEffect, useRef } from 'react'
+import { sentenceToText } from '../../engine/kernel/role.ts'
+import { frameCaption } from '../../scene/caption.ts'
+import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useFocusWhileOpen } from '../../ui/hooks/useFocusWhileOpen.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
 import { CausalChainList } from './CausalChainList.tsx'
-import { GlossaryTab } from './GlossaryTab.tsx'
+import { useLabExplanations } from './labExplanations.ts'
 import { WhyValuesTab } from './ValuesTab.tsx'
 import styles from './WhyPanel.module.css'
 import { selectWhyTab, showPreviousWhyQuestion, useWhyStore } from './whyStore.ts'
@@ -62,5 +66,34 @@ export function WhyPanel() {
         <CausalChainList key={`${tab} ${questions.length}`} opened={opened} question={question} />
       )}
     </section>
+  )
+}
+
+/** Shows the lab's glossary, starting with the terms in the current narration. */
+function GlossaryTab({ opened }: { opened: OpenRun }) {
+  const { glossary } = useLabExplanations()
+  const mentioned = splitAtGlossaryTerms(sentenceToText(frameCaption(opened.frame, opened.protocol, '')), glossary).map(
+    ({ term }) => term,
+  )
+  const all = Object.keys(glossary).sort((a, b) => a.localeCompare(b, 'en'))
+  const parts = {
+    'Terms in this step': all.filter((term) => mentioned.includes(term)),
+    'Other terms in this lab': all.filter((term) => !mentioned.includes(term)),
+  }
+  return Object.entries(parts).map(
+    ([title, terms]) =>
+      terms.length > 0 && (
+        <div key={title}>
+          <h3>{title}</h3>
+          <dl className={styles.terms}>
+            {terms.map((term) => (
+              <div key={term}>
+                <dt>{glossaryTermName(term)}</dt>
+                <dd>{glossary[term]}</dd>
+              </div>
+            ))}
+          </dl>
+        </div>
+      ),
   )
 }
