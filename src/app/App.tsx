@@ -112,7 +112,7 @@ function AppShell() {
       />
       <Suspense>
         {dialog !== undefined && COMMON_DIALOG_NAMES.includes(dialog) && (
-          <CommonDialogs signs={views ? (layer?.views ?? views).legend : EMPTY_LEGEND} />
+          <CommonDialogs legend={views ? (layer?.views ?? views).legend : EMPTY_LEGEND} />
         )}
         {dialog === 'take-along' && <ExportDialog />}
         {lecture && <LectureExportDialog id={lecture} />}

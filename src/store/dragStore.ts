@@ -2,8 +2,7 @@ import { create } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { Point } from '../scene/graphics/geometry.ts'
-import { usePlayer } from './player/player.ts'
-import { useSession } from './session/session.ts'
+import { stopPlayback } from './player/player.ts'
 
 /**
  * An item in a figure that the user can drag. A `grip` is a lab-specific drag handle, identified by its `data-grip`
@@ -30,7 +29,7 @@ export const useDragStore = create<DragState>()(() => EMPTY)
 
 /** Starts dragging an item, and pauses playback. */
 export function startDrag(item: DraggableItem, gesture?: DragGesture): void {
-  usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
+  stopPlayback()
   useDragStore.setState({ item, gesture })
 }
 

@@ -23,7 +23,8 @@ export interface Notice {
 
 interface Notices {
   readonly notices: readonly Notice[]
-  show: (notice: Omit<Notice, 'id'>) => void
+  /** Shows a notice and returns its id. */
+  show: (notice: Omit<Notice, 'id'>) => number
   dismiss: (id: number) => void
   /** Removes the notices about the previous scenario or page. */
   clearPageNotices: () => void
@@ -35,29 +36,43 @@ interface Notices {
 
 let count = 0
 
-export const useNotices = create<Notices>()((set, get) => ({
-  notices: [],
-  // A new notice replaces an older notice with the same title, so that repeated mistakes do not pile up.
-  show: (notice) =>
-    set(({ notices }) => ({
-      notices: [...notices.filter((other) => other.title !== notice.title), { ...notice, id: ++count }].slice(-3),
-    })),
-  dismiss: (id) => set(({ notices }) => ({ notices: notices.filter((notice) => notice.id !== id) })),
-  clearPageNotices: () =>
-    set(({ notices }) =>
-      notices.some(({ clearsOnNavigation }) => clearsOnNavigation)
-        ? { notices: notices.filter(({ clearsOnNavigation }) => !clearsOnNavigation) }
-        : {},
-    ),
-  clearStepNotices: () =>
-    set(({ notices }) =>
-      notices.some(({ clearsOnStep }) => clearsOnStep)
-        ? { notices: notices.filter(({ clearsOnStep }) => !clearsOnStep) }
-        : {},
-    ),
-  takeStepError() {
-    const last = get().notices.findLast(({ clearsOnStep }) => clearsOnStep)
-    if (last !== undefined) get().dismiss(last.id)
-    return last
-  },
-}))
+export const useNotices = create<Notices>()((set, get) => {
+  function remove(matches: (notice: Notice) => boolean | undefined): void {
+    const { notices } = get()
+    if (notices.some(matches)) set({ notices: notices.filter((notice) => !matches(notice)) })
+  }
+  return {
+    notices: [],
+    show(notice) {
+      const id = ++count
+      // A new notice replaces an older notice with the same title, so that repeated mistakes do not pile up.
+      set({ notices: [...get().notices.filter(({ title }) => title !== notice.title), { ...notice, id }].slice(-3) })
+      return id
+    },
+    dismiss: (id) => remove((notice) => notice.id === id),
+    clearPageNotices: () => remove((notice) => notice.clearsOnNavigation),
+    clearStepNotices: () => remove((notice) => notice.clearsOnStep),
+    takeStepError() {
+      const last = get().notices.findLast(({ clearsOnStep }) => clearsOnStep)
+      if (last !== undefined) get().dismiss(last.id)
+      return last
+    },
+  }
+})
+
+type NoticeOptions = Omit<Notice, 'id' | 'kind' | 'title' | 'lines'>
+
+/** The options of a notice about the open scenario or page. */
+export const UNTIL_NAVIGATION: NoticeOptions = { clearsOnNavigation: true }
+/** The options of a notice about the current step. */
+export const UNTIL_NEXT_STEP: NoticeOptions = { clearsOnNavigation: true, clearsOnStep: true }
+
+export const showInfoNotice = (title: string, lines: readonly string[], options?: NoticeOptions): number =>
+  useNotices.getState().show({ kind: 'info', title, lines, ...options })
+
+export const showErrorNotice = (title: string, lines: readonly string[], options?: NoticeOptions): number =>
+  useNotices.getState().show({ kind: 'error', title, lines, ...options })
+
+/** Reports that a lazily loaded part of the app could not be fetched. */
+export const showLoadErrorNotice = (partName: string): number =>
+  showErrorNotice(`Could not load ${partName}`, ['Check your connection, then reload the page.'])

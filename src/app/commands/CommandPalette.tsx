@@ -1,6 +1,6 @@
 import { type ComponentType, useEffect, useState } from 'react'
 import type { Lab, LabCommand, LabWithContents } from '../../labs/lab.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showErrorNotice } from '../../store/notices.ts'
 import { Dialog } from '../dialogs/Dialog.tsx'
 import { useDialogs } from '../dialogs/dialogStore.ts'
 import { loadLabsWithContents } from '../shell/labLoaders.ts'
@@ -32,11 +32,9 @@ export function CommandPalette({
       ([{ PaletteList }, listed]) => setLoaded({ List: PaletteList, listed }),
       () => {
         close()
-        useNotices.getState().show({
-          kind: 'error',
-          title: 'Could not load the list of commands',
-          lines: ['Check your connection, then reload the page. Keyboard shortcuts still work.'],
-        })
+        showErrorNotice('Could not load the list of commands', [
+          'Check your connection, then reload the page. Keyboard shortcuts still work.',
+        ])
       },
     )
   }, [isOpen, loaded, labs, close])

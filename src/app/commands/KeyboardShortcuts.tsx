@@ -1,17 +1,12 @@
 import { useEffect } from 'react'
+import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { useDialogs } from '../dialogs/dialogStore.ts'
 import { findCommandForKeyEvent, trackInputModality, wouldMoveSlider } from './keyEvents.ts'
 
 /** Installs the global keyboard shortcuts. Render it once per page. */
 export function KeyboardShortcuts() {
-  useEffect(() => {
-    const unwatch = trackInputModality()
-    window.addEventListener('keydown', handleKeyDown)
-    return () => {
-      window.removeEventListener('keydown', handleKeyDown)
-      unwatch()
-    }
-  }, [])
+  useEffect(trackInputModality, [])
+  useEffect(() => listenToWindow({ keydown: handleKeyDown }), [])
   return null
 }
 

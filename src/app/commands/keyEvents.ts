@@ -1,4 +1,5 @@
 import { usePreferences } from '../../store/preferences.ts'
+import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { type AppCommand, isRunActive, keyCommands } from './keyCommands.ts'
 
 /**
@@ -15,11 +16,9 @@ export function trackInputModality(): () => void {
   const tab = ({ key }: KeyboardEvent) => {
     if (key === 'Tab') wasPointerUsedLast = false
   }
-  window.addEventListener('pointerdown', point, true)
-  window.addEventListener('keydown', tab, true)
+  const stopListening = listenToWindow({ pointerdown: point, keydown: tab }, { capture: true })
   return () => {
-    window.removeEventListener('pointerdown', point, true)
-    window.removeEventListener('keydown', tab, true)
+    stopListening()
     wasPointerUsedLast = false
   }
 }

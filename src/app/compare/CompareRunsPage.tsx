@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { LabPageProps } from '../../labs/lab.ts'
 import { COMPARE_SIDES } from '../../store/compareSide.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showErrorNotice, UNTIL_NAVIGATION } from '../../store/notices.ts'
 import { useSession } from '../../store/session/session.ts'
 import { UNDO_MERGE_WINDOW_ms } from '../../store/session/undoHistory.ts'
 import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
@@ -96,10 +96,9 @@ function pathsFromSession(lab: string): BothSides<string> | undefined {
 }
 
 function notifyTooLarge(): void {
-  useNotices.getState().show({
-    kind: 'error',
-    clearsOnNavigation: true,
-    title: 'This run is too large to compare',
-    lines: ['Both runs must fit into one link. Choose a smaller run.'],
-  })
+  showErrorNotice(
+    'This run is too large to compare',
+    ['Both runs must fit into one link. Choose a smaller run.'],
+    UNTIL_NAVIGATION,
+  )
 }

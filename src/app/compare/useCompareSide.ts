@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
@@ -35,12 +36,7 @@ export function useCompareSide(path: string): CompareSideState {
       if (!controller.signal.aborted) setLoad(({ side }) => ({ side, ...changes }))
     }
     loadSide(path, controller.signal, update).then(update, (error: unknown) =>
-      update({
-        error: {
-          title: 'Could not show this run',
-          lines: [error instanceof Error ? error.message : String(error)],
-        },
-      }),
+      update({ error: { title: 'Could not show this run', lines: [thrownErrorMessage(error)] } }),
     )
     return () => controller.abort()
   }, [path])

@@ -2,16 +2,9 @@ import { useMemo } from 'react'
 import { useSession } from '../../store/session/session.ts'
 import styles from './AboutRunDialog.module.css'
 import { Dialog } from './Dialog.tsx'
-import { useDialogs } from './dialogStore.ts'
 
 /** Shows the results of the current run: the same values that `cli run` prints for the scenario. */
 export function AboutRunDialog() {
-  const open = useDialogs((dialogs) => dialogs.open === 'run')
-  return open ? <AboutRunContent /> : null
-}
-
-function AboutRunContent() {
-  const close = useDialogs((dialogs) => dialogs.close)
   const opened = useSession((session) => session.opened)
   const complete = opened?.recording.complete === true
   const result = useMemo(
@@ -20,7 +13,7 @@ function AboutRunContent() {
   )
   if (opened === undefined) return null
   return (
-    <Dialog title="About this run" onClose={close}>
+    <Dialog title="About this run">
       {opened.scenario.summary !== '' && <p className={styles.words}>{opened.scenario.summary}</p>}
       <p className={styles.words}>
         The same scenario and random seed produce exactly this run on every computer. The fingerprint is a hash of all

@@ -1,22 +1,22 @@
+import type { ComponentType } from 'react'
 import type { LegendEntry } from '../../labs/lab.ts'
 import { AboutRunDialog } from './AboutRunDialog.tsx'
+import { type DialogName, useDialogs } from './dialogStore.ts'
 import { GlossaryDialog } from './GlossaryDialog.tsx'
 import { HelpDialog } from './HelpDialog.tsx'
 import { QrDialog } from './QrDialog.tsx'
 import { RenameDialog } from './RenameDialog.tsx'
 
-/**
- * These dialogs share one lazily loaded chunk, which keeps them out of the initial bundle. Each renders only while it
- * is open.
- */
-export function CommonDialogs({ signs }: { signs: readonly LegendEntry[] }) {
-  return (
-    <>
-      <HelpDialog signs={signs} />
-      <GlossaryDialog />
-      <AboutRunDialog />
-      <QrDialog />
-      <RenameDialog />
-    </>
-  )
+const DIALOGS: Partial<Record<DialogName, ComponentType<{ legend: readonly LegendEntry[] }>>> = {
+  help: HelpDialog,
+  glossary: GlossaryDialog,
+  run: AboutRunDialog,
+  qr: QrDialog,
+  rename: RenameDialog,
+}
+
+/** Shows the open dialog. These dialogs share one lazily loaded chunk, which keeps them out of the initial bundle. */
+export function CommonDialogs({ legend }: { legend: readonly LegendEntry[] }) {
+  const OpenDialog = useDialogs(({ open }) => open && DIALOGS[open])
+  return OpenDialog && <OpenDialog legend={legend} />
 }

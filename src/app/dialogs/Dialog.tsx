@@ -2,6 +2,7 @@ import { X } from 'lucide-react'
 import { type MouseEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import { Button } from '../../ui/controls/Button.tsx'
 import styles from './Dialog.module.css'
+import { useDialogs } from './dialogStore.ts'
 
 /**
  * A modal dialog. It uses the native dialog element, which makes the page behind it inert. Mount it to open it. Esc or
@@ -11,14 +12,14 @@ export function Dialog({
   title,
   titleIsHidden = false,
   className = '',
-  onClose,
+  onClose = useDialogs.getState().close,
   children,
 }: {
   title: string
   /** If true, only screen readers get the title, and there is no close button. */
   titleIsHidden?: boolean
   className?: string | undefined
-  onClose(): void
+  onClose?(): void
   children: ReactNode
 }) {
   const dialog = useRef<HTMLDialogElement>(null)

@@ -1,15 +1,12 @@
 import { glossaryTermName } from '../../scene/glossary/terms.ts'
 import { GLOSSARY_TOPICS } from '../../scene/glossary/topics.ts'
 import { Dialog } from './Dialog.tsx'
-import { useDialogs } from './dialogStore.ts'
 import styles from './GlossaryDialog.module.css'
 
 /** The terms of all labs, grouped by topic. */
 export function GlossaryDialog() {
-  const { open, close } = useDialogs()
-  if (open !== 'glossary') return null
   return (
-    <Dialog title="Glossary" onClose={close}>
+    <Dialog title="Glossary">
       {GLOSSARY_TOPICS.map(({ title, terms }) => (
         <section key={title} className={styles.topic}>
           <h3>{title}</h3>

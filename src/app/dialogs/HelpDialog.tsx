@@ -10,7 +10,6 @@ import { keyCommands } from '../commands/keyCommands.ts'
 import { manualUrl } from '../manualUrl.ts'
 import { topicManualUrl } from '../topicManualUrl.ts'
 import { Dialog } from './Dialog.tsx'
-import { useDialogs } from './dialogStore.ts'
 import { FigureLegend } from './FigureLegend.tsx'
 import styles from './HelpDialog.module.css'
 
@@ -20,12 +19,9 @@ const GROUPS: readonly { readonly group: CommandGroup; readonly title: string }[
 ]
 
 /** Shows the keyboard shortcuts, the legend, and help on dragging and files. */
-export function HelpDialog({ signs }: { signs: readonly LegendEntry[] }) {
-  const isOpen = useDialogs(({ open }) => open === 'help')
-  const close = useDialogs((dialogs) => dialogs.close)
-  if (!isOpen) return null
+export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
   return (
-    <Dialog title="Shortcuts and legend" className={styles.dialog} onClose={close}>
+    <Dialog title="Shortcuts and legend" className={styles.dialog}>
       <ManualLinks className={styles.manual} />
       <div className={styles.columns}>
         <div>
@@ -35,9 +31,9 @@ export function HelpDialog({ signs }: { signs: readonly LegendEntry[] }) {
               <dl>
                 {keyCommands
                   .filter((command) => command.group === group)
-                  .map(({ id, title: words, keys }) => (
+                  .map(({ id, title: commandTitle, keys }) => (
                     <div key={id}>
-                      <dt>{words}</dt>
+                      <dt>{commandTitle}</dt>
                       <dd>
                         <KeyCaps keys={keys} />
                       </dd>
@@ -57,7 +53,7 @@ export function HelpDialog({ signs }: { signs: readonly LegendEntry[] }) {
         <div>
           <section className={styles.part}>
             <h3>Legend</h3>
-            <FigureLegend own={signs} />
+            <FigureLegend own={legend} />
           </section>
           <section className={styles.part}>
             <h3>Dragging</h3>

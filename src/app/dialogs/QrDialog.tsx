@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import { Button } from '../../ui/controls/Button.tsx'
+import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { getCurrentLink } from '../routing/links.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogStore.ts'
@@ -8,11 +9,6 @@ import styles from './QrDialog.module.css'
 
 /** Shows a QR code that opens the current step on the audience's phones. */
 export function QrDialog() {
-  const open = useDialogs((dialogs) => dialogs.open === 'qr')
-  return open ? <OpenQrDialog /> : null
-}
-
-function OpenQrDialog() {
   const { close, show } = useDialogs.getState()
   const [link] = useState(getCurrentLink)
   // R opens and closes the dialog. A clicker has no Esc key, so its keys close the dialog too.
@@ -22,11 +18,10 @@ function OpenQrDialog() {
       event.preventDefault()
       close()
     }
-    window.addEventListener('keydown', end)
-    return () => window.removeEventListener('keydown', end)
+    return listenToWindow({ keydown: end })
   }, [close])
   return (
-    <Dialog title="QR code for this step" onClose={close}>
+    <Dialog title="QR code for this step">
       <div className={styles.content}>
         <QrCode link={link} className={styles.code}>
           <p>Scan the code to open this step on your phone and continue on your own.</p>

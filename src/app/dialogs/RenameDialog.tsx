@@ -8,18 +8,16 @@ import styles from './RenameDialog.module.css'
 
 /** Asks the user for a new name for the open scenario. */
 export function RenameDialog() {
-  const open = useDialogs((dialogs) => dialogs.open === 'rename')
-  const close = useDialogs((dialogs) => dialogs.close)
   const title = useSession((session) => session.opened?.scenario.title)
-  if (!open || title === undefined) return null
+  if (title === undefined) return null
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     const name = new FormData(event.currentTarget).get('name')
-    close()
+    useDialogs.getState().close()
     if (typeof name === 'string' && name !== title) renameScenario(name)
   }
   return (
-    <Dialog title="Rename this scenario" onClose={close}>
+    <Dialog title="Rename this scenario">
       <form className={styles.form} onSubmit={submit}>
         <label>
           Name

@@ -7,6 +7,7 @@ import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
 import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
@@ -47,16 +48,6 @@ function handleHostMessage({ source, data }: MessageEvent<unknown>): void {
   if (command) stepOrNotifyHost(command)
 }
 
-/** Lets the keyboard and the host page step through the embedded run. Returns a cleanup function. */
-function listenForEmbedControls(): () => void {
-  window.addEventListener('keydown', handleKeyDown)
-  window.addEventListener('message', handleHostMessage)
-  return () => {
-    window.removeEventListener('keydown', handleKeyDown)
-    window.removeEventListener('message', handleHostMessage)
-  }
-}
-
 const PROGRESS_STYLE = { height: 5, dot: 5.5, thumb: 10 }
 
 interface Props {
@@ -71,7 +62,8 @@ interface Props {
 /** Shows a run with only its narration, figure and step controls. */
 export function MinimalRunPage({ views, home, children }: Props) {
   useApplyTheme()
-  useEffect(listenForEmbedControls, [])
+  // The keyboard and the host page can step through the embedded run.
+  useEffect(() => listenToWindow({ keydown: handleKeyDown, message: handleHostMessage }), [])
   const page = useView((view) => view.page)
   // Use presenter mode to hide the figure's buttons. The home page exits that mode, so enter it again for each run.
   useEffect(() => {

@@ -5,7 +5,6 @@ import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { Dialog } from '../dialogs/Dialog.tsx'
-import { useDialogs } from '../dialogs/dialogStore.ts'
 import { createStandaloneHtml } from '../standalone/standaloneRun.ts'
 import { captureAnimationFrames, captureKeyStepPages, MAX_EXPORT_FRAMES, selectAnimationSteps } from './captureSteps.ts'
 import styles from './ExportDialog.module.css'
@@ -18,7 +17,7 @@ import { type ExportFileType, ExportStatus, PPTX_FILE_TYPE, useFileExport } from
 
 interface ExportFormat extends ExportFileType {
   readonly label: string
-  make: (opened: OpenRun, work: ProgressReporter) => Promise<readonly BlobPart[]>
+  make: (opened: OpenRun, progress: ProgressReporter) => Promise<readonly BlobPart[]>
 }
 
 const HTML_FORMAT: ExportFormat = {
@@ -60,8 +59,11 @@ const KEY_STEP_FORMATS: readonly ExportFormat[] = [
   {
     label: 'PowerPoint',
     ...PPTX_FILE_TYPE,
-    make: async (opened, work) => {
-      const [{ createSlideDeck }, pages] = await Promise.all([import('./slides.ts'), captureKeyStepPages(opened, work)])
+    make: async (opened, progress) => {
+      const [{ createSlideDeck }, pages] = await Promise.all([
+        import('./slides.ts'),
+        captureKeyStepPages(opened, progress),
+      ])
       return [await createSlideDeck(opened.scenario.title, pages)]
     },
   },
@@ -69,10 +71,10 @@ const KEY_STEP_FORMATS: readonly ExportFormat[] = [
     label: 'PDF',
     extension: 'pdf',
     type: 'application/pdf',
-    make: async (opened, work) => {
+    make: async (opened, progress) => {
       const [{ createHandoutPdf }, pages] = await Promise.all([
         import('./handout.ts'),
-        captureKeyStepPages(opened, work),
+        captureKeyStepPages(opened, progress),
       ])
       return [await createHandoutPdf(opened.scenario.title, pages, rasterizeText)]
     },
@@ -83,10 +85,10 @@ const gifFormat = (from: number, to: number): ExportFormat => ({
   label: 'GIF',
   extension: 'gif',
   type: 'image/gif',
-  make: async (opened, work) => {
+  make: async (opened, progress) => {
     const { encodeGif } = await import('./gif.ts')
     const steps = selectAnimationSteps(getVisibleRun() ?? opened, Math.min(from, to), Math.max(from, to))
-    return [await encodeGif(captureAnimationFrames(opened, steps, work), steps.length)]
+    return [await encodeGif(captureAnimationFrames(opened, steps, progress), steps.length)]
   },
 })
 
@@ -94,14 +96,14 @@ const TRACE_FORMAT: ExportFormat = {
   label: 'JSON Lines',
   extension: 'jsonl',
   type: 'application/jsonl',
-  make: ({ protocol, tree, branch, length }, work) => exportTrace(protocol, tree.branch(branch).scenario, length, work),
+  make: ({ protocol, tree, branch, length }, progress) =>
+    exportTrace(protocol, tree.branch(branch).scenario, length, progress),
 }
 
 /** A dialog that exports the current run as an HTML file, image, slide deck, handout, animation or trace. */
 export function ExportDialog() {
-  const close = useDialogs((dialogs) => dialogs.close)
   const opened = useSession((session) => session.opened)
-  const work = useFileExport()
+  const fileExport = useFileExport()
   const [from, setFrom] = useState(0)
   const [to, setTo] = useState(opened?.length ?? 0)
   if (opened === undefined) return null
@@ -122,14 +124,14 @@ export function ExportDialog() {
       <Button
         key={kind.label}
         data-export={kind.extension}
-        disabled={work.share !== undefined}
-        onClick={() => void work.make(kind, opened.scenario.title, (work) => kind.make(opened, work))}
+        disabled={fileExport.fraction !== undefined}
+        onClick={() => void fileExport.make(kind, opened.scenario.title, (progress) => kind.make(opened, progress))}
       >
         {kind.label}
       </Button>
     ))
   return (
-    <Dialog title="Export" onClose={close}>
+    <Dialog title="Export">
       <dl className={styles.kinds}>
         <dt>
           Interactive run <small>A single file that works offline</small>
@@ -154,7 +156,7 @@ export function ExportDialog() {
         </dt>
         <dd>{buttons([TRACE_FORMAT])}</dd>
       </dl>
-      <ExportStatus {...work} />
+      <ExportStatus {...fileExport} />
     </Dialog>
   )
 }

@@ -1,6 +1,5 @@
 import { Button } from '../../ui/controls/Button.tsx'
 import { Dialog } from '../dialogs/Dialog.tsx'
-import { useDialogs } from '../dialogs/dialogStore.ts'
 import { lectures } from '../lecture/lectures.ts'
 import styles from './ExportDialog.module.css'
 import { captureLecturePages } from './lecturePages.ts'
@@ -8,7 +7,6 @@ import { ExportStatus, PPTX_FILE_TYPE, useFileExport } from './useFileExport.tsx
 
 /** A dialog that exports all runs of a lecture as one slide deck. */
 export function LectureExportDialog({ id }: { id: string }) {
-  const close = useDialogs((dialogs) => dialogs.close)
   const { make, ...state } = useFileExport()
   const lecture = lectures.find((lecture) => lecture.id === id)
   if (lecture === undefined) return null
@@ -22,14 +20,14 @@ export function LectureExportDialog({ id }: { id: string }) {
       return [await createSlideDeck(title, pages)]
     })
   return (
-    <Dialog title={`Export ${title} as slides`} onClose={close}>
+    <Dialog title={`Export ${title} as slides`}>
       <dl className={styles.kinds}>
         <dt>
           One slide for each key step{' '}
           <small>To draw the slides, Clusterscope opens each scenario of the lecture.</small>
         </dt>
         <dd>
-          <Button disabled={state.share !== undefined} onClick={() => void start()}>
+          <Button disabled={state.fraction !== undefined} onClick={() => void start()}>
             PowerPoint
           </Button>
         </dd>

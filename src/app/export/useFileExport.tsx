@@ -25,7 +25,7 @@ export function useFileExport() {
   const make = async (
     { extension, type }: ExportFileType,
     title: string,
-    createParts: (work: ProgressReporter) => Promise<readonly BlobPart[]>,
+    createParts: (progress: ProgressReporter) => Promise<readonly BlobPart[]>,
   ) => {
     const controller = new AbortController()
     const { signal } = controller
@@ -44,18 +44,18 @@ export function useFileExport() {
       setFraction(undefined)
     }
   }
-  return { share: fraction, says: statusText, make, cancel }
+  return { fraction, statusText, make, cancel }
 }
 
 /** Shows the progress of an export, or its result once it has ended. */
-export function ExportStatus({ share, says, cancel }: Omit<ReturnType<typeof useFileExport>, 'make'>) {
+export function ExportStatus({ fraction, statusText, cancel }: Omit<ReturnType<typeof useFileExport>, 'make'>) {
   return (
     <p className={styles.progress} role="status">
-      {share === undefined ? (
-        says
+      {fraction === undefined ? (
+        statusText
       ) : (
         <>
-          <progress value={share} aria-label="Export progress" />
+          <progress value={fraction} aria-label="Export progress" />
           <Button onClick={cancel}>Cancel</Button>
         </>
       )}

@@ -3,7 +3,7 @@ import { DropdownMenu } from 'radix-ui'
 import { type ComponentType, useState } from 'react'
 import type { LabWithContents } from '../../labs/lab.ts'
 import { findTopic } from '../../labs/topics.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showLoadErrorNotice } from '../../store/notices.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -31,11 +31,7 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
       ({ ScenarioMenu }) => setMenu(() => ScenarioMenu),
       () => {
         setOpen(false)
-        useNotices.getState().show({
-          kind: 'error',
-          title: 'Could not load the list of scenarios',
-          lines: ['Check your connection, then reload the page.'],
-        })
+        showLoadErrorNotice('the list of scenarios')
       },
     )
   }

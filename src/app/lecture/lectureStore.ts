@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { storageUnlessEmbedded } from '../../store/embedded.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showInfoNotice, UNTIL_NEXT_STEP, useNotices } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useSession } from '../../store/session/session.ts'
 
@@ -112,10 +112,7 @@ export const LECTURE_END_TITLE = 'End of the lecture'
 export function stepThroughLecture(direction: -1 | 1): void {
   const page = currentPageKeySteps()
   if (page?.beats[page.now + direction]) goToPageKeyStep(page.now + direction)
-  else if (direction > 0 && isLastLectureStop())
-    useNotices
-      .getState()
-      .show({ kind: 'info', clearsOnNavigation: true, clearsOnStep: true, title: LECTURE_END_TITLE, lines: [] })
+  else if (direction > 0 && isLastLectureStop()) showInfoNotice(LECTURE_END_TITLE, [], UNTIL_NEXT_STEP)
   else goToAdjacentLectureStop(direction)
 }
 

@@ -1,5 +1,6 @@
 import { FileJson } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import styles from './FileDropZone.module.css'
 import { openFiles, setFileInput } from './scenarioFiles.ts'
 
@@ -43,40 +44,29 @@ function useFileDrop(onFiles: (files: readonly File[]) => Promise<void>): boolea
     // The dragenter event of an element fires before the dragleave event of its parent, so the drag has left the page
     // when the two counts are equal.
     let depth = 0
-    const over = (event: DragEvent) => {
-      if (!hasFiles(event)) return
-      // Without this, the browser would leave the page and show the file.
-      event.preventDefault()
-      if (event.dataTransfer) event.dataTransfer.dropEffect = 'copy'
-    }
-    const enter = (event: DragEvent) => {
-      if (!hasFiles(event)) return
-      event.preventDefault()
-      depth++
-      setOver(true)
-    }
-    const leave = (event: DragEvent) => {
-      if (!hasFiles(event)) return
-      depth = Math.max(0, depth - 1)
-      if (depth === 0) setOver(false)
-    }
-    const drop = (event: DragEvent) => {
-      if (!hasFiles(event)) return
-      event.preventDefault()
-      depth = 0
-      setOver(false)
-      void onFiles([...(event.dataTransfer?.files ?? [])])
-    }
-    window.addEventListener('dragenter', enter)
-    window.addEventListener('dragover', over)
-    window.addEventListener('dragleave', leave)
-    window.addEventListener('drop', drop)
-    return () => {
-      window.removeEventListener('dragenter', enter)
-      window.removeEventListener('dragover', over)
-      window.removeEventListener('dragleave', leave)
-      window.removeEventListener('drop', drop)
-    }
+    const ifFiles = (handle: (event: DragEvent) => void) => (event: DragEvent) => hasFiles(event) && handle(event)
+    return listenToWindow({
+      dragenter: ifFiles((event) => {
+        event.preventDefault()
+        depth++
+        setOver(true)
+      }),
+      dragover: ifFiles((event) => {
+        // Without this, the browser would leave the page and show the file.
+        event.preventDefault()
+        if (event.dataTransfer) event.dataTransfer.dropEffect = 'copy'
+      }),
+      dragleave: ifFiles(() => {
+        depth = Math.max(0, depth - 1)
+        if (depth === 0) setOver(false)
+      }),
+      drop: ifFiles((event) => {
+        event.preventDefault()
+        depth = 0
+        setOver(false)
+        void onFiles([...(event.dataTransfer?.files ?? [])])
+      }),
+    })
   }, [onFiles])
   return isOver
 }

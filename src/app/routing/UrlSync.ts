@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { Lab } from '../../labs/lab.ts'
-import { useNotices } from '../../store/notices.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
+import { stopPlayback, usePlayer } from '../../store/player/player.ts'
 import { steppingModeForLink } from '../../store/player/steppingMode.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -9,9 +9,9 @@ import { entryToUndo, type UndoEntry } from '../../store/session/undoHistory.ts'
 import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { repairLinkPath } from '../../store/url/repairLinkPath.ts'
 import { type PageRoute, useView } from '../../store/view.ts'
+import { combineCleanups, listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { loadLabWithContents } from '../shell/labLoaders.ts'
 import { loadLinkTarget } from './linkTarget.ts'
-import { stopPlayback } from './openScenario.ts'
 import { startNavigation } from './pendingNavigation.ts'
 import { showLinkTarget } from './showLinkTarget.ts'
 
@@ -60,11 +60,8 @@ export class UrlSync {
       if (path === (this.#loading ? this.#requestedPath : this.#writtenPath)) return
       void this.#open(path)
     }
-    const flush = () => this.flush()
-    window.addEventListener('popstate', navigated)
-    window.addEventListener('hashchange', navigated)
-    window.addEventListener('pagehide', flush)
-    const unsubscribe = [
+    this.#stop = combineCleanups(
+      listenToWindow({ popstate: navigated, hashchange: navigated, pagehide: () => this.flush() }),
       useSession.subscribe(({ opened }, before) => {
         if (opened?.scenario !== before.opened?.scenario) useNotices.getState().clearPageNotices()
         if (opened?.tree !== before.opened?.tree || opened?.cursor !== before.opened?.cursor) {
@@ -80,13 +77,7 @@ export class UrlSync {
         if (lens !== before.lens) this.#onLayerChange(lens?.id)
         if (getPageKey(page) !== getPageKey(before.page)) useNotices.getState().clearPageNotices()
       }),
-    ]
-    this.#stop = () => {
-      window.removeEventListener('popstate', navigated)
-      window.removeEventListener('hashchange', navigated)
-      window.removeEventListener('pagehide', flush)
-      for (const end of unsubscribe) end()
-    }
+    )
     void this.#open(getPathFromUrl())
   }
 
@@ -146,7 +137,7 @@ export class UrlSync {
     if ('title' in shown) {
       const { title, lines, canRetry } = shown
       const action = canRetry ? { label: 'Try again', run: () => void this.#open(path) } : undefined
-      useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, title, lines, action })
+      showErrorNotice(title, lines, { clearsOnNavigation: true, action })
     }
     if (opened === undefined || useView.getState().page !== undefined) return
     this.#syncedRun = opened
@@ -293,11 +284,9 @@ export class UrlSync {
     if (path !== undefined) return path
     if (this.#warned !== opened.scenario) {
       this.#warned = opened.scenario
-      useNotices.getState().show({
-        kind: 'info',
-        title: 'This scenario is too large for a link',
-        lines: ['You will lose it if you reload the page. To keep or share it, save it as a file.'],
-      })
+      showInfoNotice('This scenario is too large for a link', [
+        'You will lose it if you reload the page. To keep or share it, save it as a file.',
+      ])
     }
     const placeholderPath = `/${opened.scenario.lab}`
     this.#unlinked = { path: placeholderPath, scenario: opened.scenario }

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import type { Lab } from '../../labs/lab.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { steppingModeForLink } from '../../store/player/steppingMode.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -87,16 +87,13 @@ async function copyForCurrentStep(
   itemName: string,
   formatText: (link: string, opened: OpenRun) => string,
 ): Promise<void> {
-  const { show } = useNotices.getState()
   const { opened } = useSession.getState()
   const link = getCurrentLink()
   if (opened === undefined) return
   if (link === undefined) {
-    show({
-      kind: 'error',
-      title: 'This scenario is too large for a link',
-      lines: ['Save the scenario as a file and share the file instead.'],
-    })
+    showErrorNotice('This scenario is too large for a link', [
+      'Save the scenario as a file and share the file instead.',
+    ])
     return
   }
   await copyAndNotify(
@@ -111,22 +108,13 @@ export const copyPageLink = (description: string) =>
   copyAndNotify('link', getCurrentLink() ?? location.href, description)
 
 async function copyAndNotify(itemName: string, text: string, description: string): Promise<void> {
-  const { show } = useNotices.getState()
   try {
     await navigator.clipboard.writeText(text)
-    show({
-      kind: 'info',
-      title: `Copied the ${itemName}`,
-      lines: [
-        `It opens ${description}.`,
-        ...(isLocalOnlyLink(location.href) ? ['The link works only on this computer.'] : []),
-      ],
-    })
+    showInfoNotice(`Copied the ${itemName}`, [
+      `It opens ${description}.`,
+      ...(isLocalOnlyLink(location.href) ? ['The link works only on this computer.'] : []),
+    ])
   } catch {
-    show({
-      kind: 'error',
-      title: 'The browser blocked access to the clipboard',
-      lines: [`Select the ${itemName} below and copy it:`, text],
-    })
+    showErrorNotice('The browser blocked access to the clipboard', [`Select the ${itemName} below and copy it:`, text])
   }
 }

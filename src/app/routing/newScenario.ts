@@ -1,6 +1,6 @@
 import type { LabContents } from '../../labs/lab.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showErrorNotice } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useSession } from '../../store/session/session.ts'
 import { openScenario } from './openScenario.ts'
@@ -12,7 +12,7 @@ export function openNewScenario({ blankScenario }: Pick<LabContents, 'blankScena
     const loaded = await loadBuiltInScenario(blankScenario)
     if (!isCurrent()) return
     if (!loaded.ok) {
-      useNotices.getState().show({ kind: 'error', title: 'Could not create a new scenario', lines: loaded.lines })
+      showErrorNotice('Could not create a new scenario', loaded.lines)
       return
     }
     usePlayer.getState().setSteppingMode('events')

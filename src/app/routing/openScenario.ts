@@ -1,18 +1,14 @@
 import { realignUserActions } from '../../engine/run/realignActions.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { setActiveLayer } from '../../store/activeLayer.ts'
-import { useNotices } from '../../store/notices.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { showErrorNotice, showInfoNotice, UNTIL_NAVIGATION } from '../../store/notices.ts'
+import { stopPlayback } from '../../store/player/player.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
 import { type SessionPosition, useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { finishNavigation } from './pendingNavigation.ts'
-
-/** Finishes all animations and stops playback, so that the page can show something else. */
-export function stopPlayback(): void {
-  usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
-}
 
 /**
  * Shows the warnings of the scenario that was just opened from a file or a link.
@@ -52,23 +48,20 @@ export async function openScenario(
     finishNavigation()
     const opened = await opening
     if (placed.strays.length > 0 && useSession.getState().opened?.scenario === placed.scenario) {
-      useNotices.getState().show({
-        kind: 'info',
-        clearsOnNavigation: true,
-        title: 'Could not reproduce the saved run exactly',
-        lines: placed.strays.map(
+      showInfoNotice(
+        'Could not reproduce the saved run exactly',
+        placed.strays.map(
           ({ at_step }) =>
             `The action at step ${at_step} was saved after an event that no longer occurs, so its effect may differ.`,
         ),
-      })
+        UNTIL_NAVIGATION,
+      )
     }
     return opened
   } catch (error) {
-    useNotices.getState().show({
-      kind: 'error',
-      title: `Could not run ${scenario.title === '' ? 'this scenario' : `“${scenario.title}”`}`,
-      lines: [error instanceof Error ? error.message : String(error)],
-    })
+    showErrorNotice(`Could not run ${scenario.title === '' ? 'this scenario' : `“${scenario.title}”`}`, [
+      thrownErrorMessage(error),
+    ])
     return undefined
   }
 }

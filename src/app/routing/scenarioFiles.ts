@@ -1,19 +1,21 @@
 import { type ScenarioParseResult, serializeScenario, validateScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import type { LabPageEntry } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
 import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { readTextFile } from '../../store/loading/readTextFile.ts'
 import { attachScenarioFiles } from '../../store/loading/scenarioFiles.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showErrorNotice, showInfoNotice, UNTIL_NAVIGATION, useNotices } from '../../store/notices.ts'
+import { stopPlayback } from '../../store/player/player.ts'
 import { openLesson } from '../../store/player/steppingMode.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { downloadFile } from '../../ui/dom/download.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
 import { openLabPage } from './links.ts'
-import { openScenario, showScenarioWarnings, stopPlayback } from './openScenario.ts'
+import { openScenario, showScenarioWarnings } from './openScenario.ts'
 import { startNavigation } from './pendingNavigation.ts'
 
 /** The size limit for any file, chosen to allow large histories. Scenarios have their own limit. */
@@ -41,11 +43,10 @@ export async function openFiles(files: readonly File[]): Promise<void> {
 }
 
 async function openFile(file: File, others: readonly File[], isCurrent: () => boolean): Promise<void> {
-  const { show, clearPageNotices } = useNotices.getState()
   // Dismiss the errors about the previous file.
-  clearPageNotices()
+  useNotices.getState().clearPageNotices()
   const showError = (lines: readonly string[]) =>
-    show({ kind: 'error', clearsOnNavigation: true, title: `Could not open ${file.name}`, lines })
+    void showErrorNotice(`Could not open ${file.name}`, lines, UNTIL_NAVIGATION)
   let text: string
   let parsed: ScenarioParseResult | PageRoute
   try {
@@ -80,11 +81,7 @@ async function openFile(file: File, others: readonly File[], isCurrent: () => bo
   }
   if (others.length === 0) return
   const skipped = others.map(({ name }) => name).join(', ')
-  show({
-    kind: 'info',
-    title: `Opened ${file.name}`,
-    lines: [`You can open only one file at a time. These files were ignored: ${skipped}.`],
-  })
+  showInfoNotice(`Opened ${file.name}`, [`You can open only one file at a time. These files were ignored: ${skipped}.`])
 }
 
 /**
@@ -106,28 +103,28 @@ interface PageRoute {
   readonly rest: string
 }
 
-/** Finds a lab page that reads the file directly. */
-async function findPageForFile(file: File): Promise<PageRoute | undefined> {
-  const { page } = useView.getState()
+/** Finds the first lab page for which `urlStateOf` returns a URL state. */
+async function findPage(
+  urlStateOf: (page: LabPageEntry, lab: string) => Promise<string | undefined> | string | undefined,
+): Promise<PageRoute | undefined> {
   for (const lab of await loadLabsWithContents(LABS)) {
-    for (const { id, urlStateForFile } of lab.pages) {
-      const rest = await urlStateForFile?.(file, page?.kind === 'lab' && page.lab === lab.id && page.id === id)
-      if (rest !== undefined) return { lab: lab.id, page: id, rest }
+    for (const page of lab.pages) {
+      const rest = await urlStateOf(page, lab.id)
+      if (rest !== undefined) return { lab: lab.id, page: page.id, rest }
     }
   }
   return undefined
 }
 
-/** Finds a lab page that can show this text. Returns undefined for a scenario and for word count input. */
-async function findPageForText(name: string, text: string): Promise<PageRoute | undefined> {
-  for (const lab of await loadLabsWithContents(LABS)) {
-    for (const { id, urlStateForText } of lab.pages) {
-      const rest = await urlStateForText?.(name, text)
-      if (rest !== undefined) return { lab: lab.id, page: id, rest }
-    }
-  }
-  return undefined
+/** Finds a lab page that reads the file directly. */
+function findPageForFile(file: File): Promise<PageRoute | undefined> {
+  const { page } = useView.getState()
+  const isShown = (lab: string, id: string) => page?.kind === 'lab' && page.lab === lab && page.id === id
+  return findPage(({ id, urlStateForFile }, lab) => urlStateForFile?.(file, isShown(lab, id)))
 }
+
+/** Finds a lab page that can show this text. Returns undefined for a scenario and for word count input. */
+const findPageForText = (name: string, text: string) => findPage((page) => page.urlStateForText?.(name, text))
 
 const hasJsonNameOrType = ({ name, type }: File) => /\.json$/i.test(name) || type === 'application/json'
 
@@ -172,7 +169,7 @@ async function openStoredScenario(written: Scenario, isCurrent: () => boolean): 
   void openLesson()
   if (lines.length > 0 && isCurrent()) {
     const title = 'This file was converted from an earlier version of Clusterscope'
-    useNotices.getState().show({ kind: 'info', clearsOnNavigation: true, title, lines })
+    showInfoNotice(title, lines, UNTIL_NAVIGATION)
   }
   return true
 }

@@ -1,9 +1,14 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { setActiveLayer } from '../../store/activeLayer.ts'
-import { useNotices } from '../../store/notices.ts'
-import { usePlayer } from '../../store/player/player.ts'
-import { applyLinkedSteppingMode, goToLessonStart, openLesson } from '../../store/player/steppingMode.ts'
+import { showErrorNotice, showInfoNotice, UNTIL_NAVIGATION, UNTIL_NEXT_STEP } from '../../store/notices.ts'
+import { stopPlayback, usePlayer } from '../../store/player/player.ts'
+import {
+  applyLinkedSteppingMode,
+  goToLessonStart,
+  openLesson,
+  whenRunMatches,
+} from '../../store/player/steppingMode.ts'
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { findStepByEventHash } from '../../store/url/eventHash.ts'
@@ -11,7 +16,7 @@ import { resolveLink, upgradeV1Link } from '../../store/url/resolveLink.ts'
 import { useView } from '../../store/view.ts'
 import { isInLecture } from '../lecture/lectureStore.ts'
 import type { LinkTarget, OpenLinkError } from './linkTarget.ts'
-import { openScenario, showScenarioWarnings, stopPlayback } from './openScenario.ts'
+import { openScenario, showScenarioWarnings } from './openScenario.ts'
 import { finishNavigation } from './pendingNavigation.ts'
 
 export interface ShowLinkResult {
@@ -98,18 +103,7 @@ async function findLinkedStep(
 
 /** Waits until the recording reaches the step, stops, or is replaced by another run. */
 function waitUntilRecorded(recording: Recording<unknown>, step: number): Promise<void> {
-  return new Promise((resolve) => {
-    const isDone = () => {
-      const { opened } = useSession.getState()
-      return recording.length >= step || opened?.recording !== recording || !opened.isRecording
-    }
-    if (isDone()) return resolve()
-    const stop = useSession.subscribe(() => {
-      if (!isDone()) return
-      stop()
-      resolve()
-    })
-  })
+  return whenRunMatches((opened) => recording.length >= step || opened.recording !== recording || !opened.isRecording)
 }
 
 /** Returns whether the link points into the snapshot's branch tree. */
@@ -127,26 +121,20 @@ function isSameJson(a: unknown, b: unknown): boolean {
 /** @param step the step that is shown instead of a linked step that no longer exists. */
 function notifyRunChanged(step: number | undefined): void {
   const { cursor = 0, recording } = useSession.getState().opened ?? {}
-  useNotices.getState().show({
-    kind: 'info',
-    clearsOnNavigation: true,
-    title: 'Could not reproduce the linked run exactly',
-    lines: [
+  showInfoNotice(
+    'Could not reproduce the linked run exactly',
+    [
       step === undefined
         ? 'Manual actions, such as a crash, may now happen at a different step.'
         : `The link points to an event that no longer occurs. You are seeing step ${recording ? formatStepNumber(recording, cursor) : cursor} instead.`,
     ],
-  })
+    UNTIL_NAVIGATION,
+  )
 }
 
 function notifyStepMissing(step: number): void {
   const { length } = useSession.getState().opened ?? { length: 0 }
-  useNotices.getState().show({
-    kind: 'error',
-    clearsOnNavigation: true,
-    clearsOnStep: true,
-    title: `This run has no step ${step}`,
-    lines: [`The run has only ${length} ${length === 1 ? 'step' : 'steps'}. Showing the last step instead.`],
-    action: { label: 'Go to step 0', run: () => usePlayer.getState().seek(0) },
-  })
+  const lines = [`The run has only ${length} ${length === 1 ? 'step' : 'steps'}. Showing the last step instead.`]
+  const action = { label: 'Go to step 0', run: () => usePlayer.getState().seek(0) }
+  showErrorNotice(`This run has no step ${step}`, lines, { ...UNTIL_NEXT_STEP, action })
 }

@@ -1,6 +1,6 @@
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { findScenarioWarnings } from '../../protocols/scenarioWarnings.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showInfoNotice } from '../../store/notices.ts'
 import type { BranchTree } from '../../store/session/branchTree.ts'
 import { useSession } from '../../store/session/session.ts'
 
@@ -10,7 +10,5 @@ export function showWarningNotice(tree: BranchTree | undefined, source?: string)
   if (opened === undefined || opened.tree !== tree) return
   const lines = formatErrorLines(findScenarioWarnings(tree.branch(opened.branch).scenario, source))
   if (lines.length === 0) return
-  useNotices
-    .getState()
-    .show({ kind: 'info', title: 'This scenario has warnings', lines, clearsOnNavigation: true, isPersistent: true })
+  showInfoNotice('This scenario has warnings', lines, { clearsOnNavigation: true, isPersistent: true })
 }

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { unresolvedKeyStepWarnings } from '../../engine/record/keySteps.ts'
 import { inheritsKeySteps } from '../../store/loading/builtInScenarios.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showInfoNotice, UNTIL_NAVIGATION } from '../../store/notices.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 
 /**
@@ -16,8 +16,6 @@ export function useKeyStepNotice(opened: OpenRun | undefined): void {
     if (recording === undefined || scenario?.beats === undefined || inheritsKeySteps(scenario)) return
     const lines = unresolvedKeyStepWarnings(recording, scenario.beats)
     if (lines.length === 0) return
-    useNotices
-      .getState()
-      .show({ kind: 'info', title: 'Some key steps do not occur in this run', lines, clearsOnNavigation: true })
+    showInfoNotice('Some key steps do not occur in this run', lines, UNTIL_NAVIGATION)
   }, [recording, scenario])
 }

@@ -1,4 +1,5 @@
 import { Component, type ReactNode } from 'react'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { getCurrentLink } from '../routing/links.ts'
 import styles from './ErrorBoundary.module.css'
@@ -68,7 +69,7 @@ function safeCurrentLink(): string {
 }
 
 function formatErrorMessage(error: unknown): string {
-  return (error instanceof Error ? error.message : String(error)).replace(/\.$/, '')
+  return thrownErrorMessage(error).replace(/\.$/, '')
 }
 
 function formatErrorDetails(error: unknown): string {

@@ -3,7 +3,7 @@ import type { Sentence } from '../../engine/kernel/role.ts'
 import { claimChecksPass } from '../../engine/run/runFacts.ts'
 import type { LabPageEntry, LabPageProps, LabWithContents } from '../../labs/lab.ts'
 import { parseClaim } from '../../scene/keyStepClaims.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showLoadErrorNotice } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { LectureClaimContext } from '../../ui/narration/Narration.tsx'
@@ -25,12 +25,7 @@ export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: Extrac
     const { load = loadComparePage } = entry
     load().then(
       (loaded) => isCurrent && setContent(() => loaded),
-      () =>
-        useNotices.getState().show({
-          kind: 'error',
-          title: `Could not load “${entry.title}”`,
-          lines: ['Check your connection, then reload the page.'],
-        }),
+      () => showLoadErrorNotice(`“${entry.title}”`),
     )
     return () => {
       isCurrent = false

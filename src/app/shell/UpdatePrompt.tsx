@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { useNotices } from '../../store/notices.ts'
+import { showInfoNotice } from '../../store/notices.ts'
 
 /**
  * Registers the service worker for offline use and shows a notice when a new version is available. The page never
@@ -19,16 +19,11 @@ async function register(): Promise<void> {
   isRegistered = true
   const { registerSW } = await import('virtual:pwa-register')
   const update = registerSW({
-    onNeedRefresh: () =>
-      useNotices.getState().show({
-        kind: 'info',
-        title: 'A new version is available',
-        lines: ['Reload to update. You will return to the same scenario and step.'],
-        action: {
-          label: 'Reload',
-          run: () => void reloadIntoNewVersion(update),
-        },
-      }),
+    onNeedRefresh() {
+      const lines = ['Reload to update. You will return to the same scenario and step.']
+      const action = { label: 'Reload', run: () => void reloadIntoNewVersion(update) }
+      showInfoNotice('A new version is available', lines, { action })
+    },
     // This empty handler stops the library from reloading when another tab activates the new version.
     onNeedReload: () => {},
   })

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { COMPARE_PAGE_ID } from '../../store/compareSide.ts'
-import { useNotices } from '../../store/notices.ts'
+import { showLoadErrorNotice } from '../../store/notices.ts'
 
 /** Loads the run page that all labs share. */
 export const loadLabRunPage = () => import('../run-page/LabRunPage.tsx')
@@ -64,12 +64,7 @@ function useLabResource<Part>(resource: LazyLabResource<Part>, lab: Lab | undefi
     if (lab !== undefined && part === undefined) {
       resource.load(lab).then(
         () => setLoaded((old) => !old),
-        () =>
-          useNotices.getState().show({
-            kind: 'error',
-            title: `Could not load the lab “${lab.title}”`,
-            lines: ['Check your connection, then reload the page.'],
-          }),
+        () => showLoadErrorNotice(`the lab “${lab.title}”`),
       )
     }
   }, [resource, lab, part])

@@ -3,6 +3,7 @@ import { usePreferences } from '../../store/preferences.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
+import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { leaveLecture, useLecture } from '../lecture/lectureStore.ts'
 import { openBuiltInScenario } from '../routing/links.ts'
 import { TOUR_PARTS, TOUR_SCENARIO, type TourPart } from './tourParts.ts'
@@ -55,10 +56,7 @@ export function syncTourWithSession(): () => void {
     // The tour is shown only once, and never to a user who started with another run.
     if (isNewcomer && (isOther || isTourActive())) usePreferences.setState({ isNewcomer: false })
   }
-  const unsubscribers = [useSession, useView, useLecture, usePreferences].map((store) => store.subscribe(update))
-  return () => {
-    for (const stop of unsubscribers) stop()
-  }
+  return combineCleanups(...[useSession, useView, useLecture, usePreferences].map((store) => store.subscribe(update)))
 }
 
 function advanceTour(reached: number, cursor: number): void {

@@ -3,11 +3,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
 import { readResponseText } from './readResponseText.ts'
-import { attachScenarioFiles } from './scenarioFiles.ts'
-
-export type ScenarioLoadResult =
-  | { readonly ok: true; readonly scenario: Scenario }
-  | { readonly ok: false; readonly lines: readonly string[] }
+import { attachScenarioFiles, type ScenarioLoadResult } from './scenarioFiles.ts'
 
 const loaded = new Map<string, Scenario>()
 

@@ -1,5 +1,5 @@
 import { decodeTextFile } from '../../engine/text/decode.ts'
-import { useNotices } from '../notices.ts'
+import { showInfoNotice } from '../notices.ts'
 
 /**
  * Reads a file that the user chose or dropped, and detects its encoding. Shows a notice if the encoding needs the
@@ -22,7 +22,7 @@ export async function readTextFile(file: File, maxBytes: number): Promise<string
   if (decoded.text.trim() === '') throw new Error(`${file.name} is empty.`)
   const { note } = decoded
   if (note !== undefined) {
-    useNotices.getState().show({ kind: 'info', title: `Opened ${file.name}`, lines: [`The file ${note}.`] })
+    showInfoNotice(`Opened ${file.name}`, [`The file ${note}.`])
   }
   return decoded.text
 }

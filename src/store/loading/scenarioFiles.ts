@@ -1,17 +1,18 @@
 import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { precomputeUserFunctions } from '../user-code/precompute.ts'
 import { readResponseText } from './readResponseText.ts'
 
-export type AttachFilesResult =
+export type ScenarioLoadResult =
   | { readonly ok: true; readonly scenario: Scenario }
   | { readonly ok: false; readonly lines: readonly string[] }
 
 const texts = new Map<string, string>()
 
 /** Loads the files that a scenario refers to, and precomputes the results of its user functions. */
-export async function attachScenarioFiles(scenario: Scenario): Promise<AttachFilesResult> {
+export async function attachScenarioFiles(scenario: Scenario): Promise<ScenarioLoadResult> {
   try {
     const prepared = await prepareScenario(scenario, { readFile: fetchTextFile, now: () => performance.now() })
     const controller = new AbortController()
@@ -20,7 +21,7 @@ export async function attachScenarioFiles(scenario: Scenario): Promise<AttachFil
       return { ok: false, lines: ['You canceled the job before its map and reduce functions finished.'] }
     return { ok: true, scenario: prepared }
   } catch (error) {
-    return { ok: false, lines: [error instanceof Error ? error.message : String(error)] }
+    return { ok: false, lines: [thrownErrorMessage(error)] }
   }
 }
 

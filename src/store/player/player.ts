@@ -282,3 +282,8 @@ export function abortPlayback(): void {
   stopMotion()
   usePlayer.getState().pause()
 }
+
+/** Stops playback and all animations at the current step, so that the run can be changed or replaced. */
+export function stopPlayback(): void {
+  usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
+}

@@ -29,13 +29,13 @@ export function steppingModeForLink(opened: OpenRun): SteppingMode | undefined {
 }
 
 /** Calls `then` with the run on screen as soon as that run meets a condition. */
-function whenRunMatches(isMet: (opened: OpenRun) => boolean, then: (opened: OpenRun) => void): Promise<void> {
+export function whenRunMatches(isMet: (opened: OpenRun) => boolean, then?: (opened: OpenRun) => void): Promise<void> {
   return new Promise((resolve) => {
     const check = () => {
       const { opened } = useSession.getState()
       if (opened !== undefined && !isMet(opened)) return
       unsubscribe()
-      if (opened !== undefined) then(opened)
+      if (opened !== undefined) then?.(opened)
       resolve()
     }
     const unsubscribe = useSession.subscribe(check)

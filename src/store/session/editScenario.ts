@@ -1,8 +1,8 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatErrorSentences, type ValidationError } from '../../engine/scenario/validationError.ts'
-import { useNotices } from '../notices.ts'
+import { showErrorNotice, UNTIL_NAVIGATION } from '../notices.ts'
 import { hasKeySteps } from '../player/keySteps.ts'
-import { usePlayer } from '../player/player.ts'
+import { stopPlayback, usePlayer } from '../player/player.ts'
 import { goToLessonStart } from '../player/steppingMode.ts'
 import { describeAllowedMoves } from './allowedMoves.ts'
 import type { OpenRun, SessionSnapshot } from './openRun.ts'
@@ -53,15 +53,10 @@ export function editScenario(parameterName: string, change: (scenario: Scenario)
   if (opened?.scenario.goal !== undefined) {
     const { allowed } = opened.scenario
     const lines = allowed === undefined ? [] : [`You may ${describeAllowedMoves(allowed)}.`]
-    useNotices.getState().show({
-      kind: 'error',
-      clearsOnNavigation: true,
-      title: `You cannot change ${parameterName} in a challenge`,
-      lines,
-    })
+    showErrorNotice(`You cannot change ${parameterName} in a challenge`, lines, UNTIL_NAVIGATION)
     return
   }
-  if (editTarget === undefined) usePlayer.getState().seek(opened?.cursor ?? 0)
+  if (editTarget === undefined) stopPlayback()
   const builtIn = opened?.source.builtIn
   const edited = (old: Scenario) => asEdited(old, change(old), builtIn)
   const restarts =
@@ -71,12 +66,11 @@ export function editScenario(parameterName: string, change: (scenario: Scenario)
     : useSession.getState().edit(edited, restarts ? 0 : cursor, parameterName)
   if (restarts && errors.length === 0) void goToLessonStart(opened)
   if (errors.length === 0) return
-  useNotices.getState().show({
-    kind: 'error',
-    clearsOnNavigation: true,
-    title: `This value for ${parameterName} is not valid in this scenario`,
-    lines: formatErrorSentences(errors),
-  })
+  showErrorNotice(
+    `This value for ${parameterName} is not valid in this scenario`,
+    formatErrorSentences(errors),
+    UNTIL_NAVIGATION,
+  )
 }
 
 /**

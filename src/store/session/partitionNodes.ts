@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { useNotices } from '../notices.ts'
+import { showErrorNotice } from '../notices.ts'
 import { performAction } from './performAction.ts'
 
 /**
@@ -11,6 +11,6 @@ export function partitionNodes(all: readonly Address[], side = ''): boolean {
   const rest = all.filter((name) => !chosen.includes(String(name)))
   if (chosen.length > 0 && rest.length > 0) return performAction({ do: 'partition', groups: [rest, chosen] })
   const lines = [chosen.length === 0 ? 'Choose at least one node.' : 'Leave at least one node unselected.']
-  useNotices.getState().show({ kind: 'error', title: 'A network partition needs nodes on both sides', lines })
+  showErrorNotice('A network partition needs nodes on both sides', lines)
   return false
 }

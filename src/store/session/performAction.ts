@@ -1,7 +1,7 @@
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatErrorSentences } from '../../engine/scenario/validationError.ts'
-import { useNotices } from '../notices.ts'
-import { usePlayer } from '../player/player.ts'
+import { showErrorNotice, UNTIL_NEXT_STEP } from '../notices.ts'
+import { stopPlayback } from '../player/player.ts'
 import { useSession } from './session.ts'
 
 /**
@@ -16,16 +16,10 @@ export function performAction(
   steps = 1,
   context: readonly string[] = [],
 ): boolean {
-  usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
+  stopPlayback()
   const errors = useSession.getState().act(action, steps)
   if (errors.length === 0) return true
   const lines = [...context, ...formatErrorSentences(errors)]
-  useNotices.getState().show({
-    kind: 'error',
-    clearsOnNavigation: true,
-    clearsOnStep: true,
-    title: 'This action is not possible at this step',
-    lines,
-  })
+  showErrorNotice('This action is not possible at this step', lines, UNTIL_NEXT_STEP)
   return false
 }

@@ -3,9 +3,10 @@ import { createStore } from 'zustand'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { type AnyProtocol, getLoadedProtocol } from '../../protocols/registry.ts'
 import { getCachedBuiltIn, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
-import { useNotices } from '../notices.ts'
+import { showErrorNotice, showInfoNotice, UNTIL_NAVIGATION } from '../notices.ts'
 import { type RunStore, useRunStore } from '../runStore.ts'
 import { showSkippedActions } from '../skippedActionNotice.ts'
 import { precomputeUserFunctions } from '../user-code/precompute.ts'
@@ -106,11 +107,7 @@ const frameOf = (recording: Recording<unknown>, cursor: number) =>
 
 /** Reports an error in the simulation, which indicates a bug in Clusterscope. The recorded steps stay on screen. */
 function showSimulationError(error: unknown): void {
-  useNotices.getState().show({
-    kind: 'error',
-    title: 'The simulation stopped because of an error',
-    lines: [error instanceof Error ? error.message : String(error)],
-  })
+  showErrorNotice('The simulation stopped because of an error', [thrownErrorMessage(error)])
 }
 
 const REMOVED_ACTIONS_TITLES: Readonly<Record<RemovedActionsKind, string>> = {
@@ -124,12 +121,11 @@ export function showRemovedActionsNotice(
   leftOut: RemovedActionsKind,
   undoHint = 'Choose Undo to return to the previous run.',
 ): void {
-  useNotices.getState().show({
-    kind: 'info',
-    clearsOnNavigation: true,
-    title: REMOVED_ACTIONS_TITLES[leftOut],
-    lines: [`These actions applied to messages that are never sent with the new settings. ${undoHint}`],
-  })
+  showInfoNotice(
+    REMOVED_ACTIONS_TITLES[leftOut],
+    [`These actions applied to messages that are never sent with the new settings. ${undoHint}`],
+    UNTIL_NAVIGATION,
+  )
 }
 
 /** Creates the session store of one open run. */

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { useNotices } from '../notices.ts'
+import { showInfoNotice, useNotices } from '../notices.ts'
 import { runWorkerTask } from '../worker/runWorkerTask.ts'
 import type { userFunctionsWorkerTask } from './worker.ts'
 
@@ -25,15 +25,11 @@ export async function runUserFunctionsInWorker(scenario: Scenario, controller: A
   if (worker === undefined) return undefined
   let noticeId: number | undefined
   const timer = setTimeout(() => {
-    useNotices.getState().show({
-      kind: 'info',
-      title: 'Running the job’s functions…',
-      lines: [
-        'The run will appear when the map and reduce functions finish, or when they use too much time or memory.',
-      ],
-      action: { label: 'Cancel', run: () => controller.abort() },
-    })
-    noticeId = useNotices.getState().notices.at(-1)?.id
+    noticeId = showInfoNotice(
+      'Running the job’s functions…',
+      ['The run will appear when the map and reduce functions finish, or when they use too much time or memory.'],
+      { action: { label: 'Cancel', run: () => controller.abort() } },
+    )
   }, NOTICE_DELAY_ms)
   try {
     return await new Promise((resolve, reject) => {

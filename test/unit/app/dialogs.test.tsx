@@ -3,9 +3,9 @@ import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { CommandPalette } from '../../../src/app/commands/CommandPalette.tsx'
 import { keyCommands } from '../../../src/app/commands/keyCommands.ts'
+import { CommonDialogs } from '../../../src/app/dialogs/CommonDialogs.tsx'
 import { Dialog } from '../../../src/app/dialogs/Dialog.tsx'
 import { useDialogs } from '../../../src/app/dialogs/dialogStore.ts'
-import { HelpDialog } from '../../../src/app/dialogs/HelpDialog.tsx'
 import type { LabCommand } from '../../../src/labs/lab.ts'
 import { usePreferences } from '../../../src/store/preferences.ts'
 import { useSession } from '../../../src/store/session/session.ts'
@@ -157,7 +157,7 @@ describe('the command palette', () => {
 describe('the help dialog', () => {
   test('lists the shortcuts, and toggles single-key shortcuts', async () => {
     usePreferences.setState({ letterKeys: true })
-    render(<HelpDialog signs={[{ drawing: null, name: 'Ticket', meaning: 'an offer' }]} />)
+    render(<CommonDialogs legend={[{ drawing: null, name: 'Ticket', meaning: 'an offer' }]} />)
     expect(screen.queryByRole('dialog')).toBeNull()
     act(() => useDialogs.getState().show('help'))
     const row = screen.getByText(titleOf('forward')).closest('div')

@@ -1,4 +1,4 @@
-import { useNotices } from '../../../store/notices.ts'
+import { showErrorNotice } from '../../../store/notices.ts'
 
 /** Identifies this window among the open windows of the app. */
 export const WINDOW_ID = Math.random().toString(36).slice(2)
@@ -10,9 +10,5 @@ export function openSpeakerView(): void {
   if (speakerWindow !== null && !speakerWindow.closed) return speakerWindow.focus()
   speakerWindow = window.open(`?speaker=${WINDOW_ID}`, '_blank', 'popup,width=1440,height=900')
   if (speakerWindow !== null) return
-  useNotices.getState().show({
-    kind: 'error',
-    title: 'The browser blocked the speaker view',
-    lines: ['Allow pop-up windows for this page, then try again.'],
-  })
+  showErrorNotice('The browser blocked the speaker view', ['Allow pop-up windows for this page, then try again.'])
 }

@@ -5,6 +5,7 @@ import type { OpenRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { formatLink } from '../../../store/url/link.ts'
 import { useView } from '../../../store/view.ts'
+import { combineCleanups, listenToWindow } from '../../../ui/dom/listenToWindow.ts'
 import { keyCommands } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useCaptureState } from '../../export/useCaptureState.ts'
@@ -35,18 +36,13 @@ export function publishPresentation(): () => void {
   })
   const leave = () => channel.send({ kind: 'left', from: WINDOW_ID })
   const arrive = () => channel.send({ kind: 'here', from: WINDOW_ID })
-  window.addEventListener('pagehide', leave)
-  window.addEventListener('pageshow', arrive)
   arrive()
-  const unsubscribers = [useSession, usePlayer, useView, useLecture, useDialogs, useCaptureState].map((store) =>
-    store.subscribe(publish),
+  const stores = [useSession, usePlayer, useView, useLecture, useDialogs, useCaptureState]
+  return combineCleanups(
+    ...stores.map((store) => store.subscribe(publish)),
+    listenToWindow({ pagehide: leave, pageshow: arrive }),
+    channel.close,
   )
-  return () => {
-    for (const stop of unsubscribers) stop()
-    window.removeEventListener('pagehide', leave)
-    window.removeEventListener('pageshow', arrive)
-    channel.close()
-  }
 }
 
 function runForwardedCommand(id: string): void {

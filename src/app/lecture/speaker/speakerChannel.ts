@@ -1,11 +1,9 @@
-import type { useView } from '../../../store/view.ts'
+import type { ViewState } from '../../../store/view.ts'
 import type { PresentationState } from './presentationState.ts'
-
-type View = ReturnType<typeof useView.getState>
 
 /** The parts of the view state that a mirror copies from the presentation window. */
 export type MirroredViewState = Pick<
-  View,
+  ViewState,
   | 'selected'
   | 'presenting'
   | 'revealsFuture'

@@ -1,5 +1,5 @@
-import { useNotices } from '../../../store/notices.ts'
-import { usePlayer } from '../../../store/player/player.ts'
+import { showInfoNotice, UNTIL_NAVIGATION } from '../../../store/notices.ts'
+import { stopPlayback } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import type { UndoEntry } from '../../../store/session/undoHistory.ts'
 import { describeUserAction } from '../timelineText.ts'
@@ -22,9 +22,9 @@ export function redoLastAction(): void {
 }
 
 function applyAndNotify(verb: string, move: () => UndoEntry | undefined): void {
-  usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
+  stopPlayback()
   const entry = move()
   if (entry === undefined) return
   const title = `${verb}: ${describeUndoEntry(entry)}`
-  useNotices.getState().show({ kind: 'info', clearsOnNavigation: true, title, lines: [] })
+  showInfoNotice(title, [], UNTIL_NAVIGATION)
 }

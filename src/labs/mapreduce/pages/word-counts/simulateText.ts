@@ -1,6 +1,6 @@
 import { decodeTextFile } from '../../../../engine/text/decode.ts'
 import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
-import { useNotices } from '../../../../store/notices.ts'
+import { showErrorNotice, UNTIL_NAVIGATION } from '../../../../store/notices.ts'
 import { formatLink } from '../../../../store/url/link.ts'
 import { createScenarioFromText, truncateToFitFigure } from '../../textScenario.ts'
 import type { WordMatchingMode } from './counting/wordTables.ts'
@@ -24,12 +24,7 @@ const HEAD_BYTES = 8192
 /** Opens a simulated word count job on the first lines of a file. */
 export async function simulateStartOfFile(file: File): Promise<void> {
   const refuse = (why: string) =>
-    useNotices.getState().show({
-      kind: 'error',
-      clearsOnNavigation: true,
-      title: `Cannot count the words in ${file.name}`,
-      lines: [why],
-    })
+    void showErrorNotice(`Cannot count the words in ${file.name}`, [why], UNTIL_NAVIGATION)
   try {
     const decoded = decodeTextFile(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
     if (!decoded.ok) return refuse(`The file ${decoded.why}.`)
