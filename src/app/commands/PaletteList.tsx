@@ -2,10 +2,10 @@ import { CommandEmpty, CommandGroup, CommandInput, CommandItem, CommandList, Com
 import { Search } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
+import type { AppCommand } from './appCommand.ts'
 import styles from './CommandPalette.module.css'
 import { COMMAND_GROUP_LABELS, type CommandGroup as GroupName } from './commandGroups.ts'
 import { KeyCaps } from './KeyCaps.tsx'
-import type { AppCommand } from './keyCommands.ts'
 import { listCommands } from './listCommands.ts'
 import { searchCommands } from './searchCommands.ts'
 

@@ -1,6 +1,7 @@
 import { usePreferences } from '../../store/preferences.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
-import { type AppCommand, isRunActive, keyCommands } from './keyCommands.ts'
+import { type AppCommand, isRunActive } from './appCommand.ts'
+import { keyCommands } from './keyCommands.ts'
 
 /**
  * True after a pointer press, and false after Tab. After a pointer press, Space and the arrow keys control the run even

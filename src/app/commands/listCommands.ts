@@ -6,7 +6,7 @@ import type { OpenRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { describeBranchOrigin } from '../../ui/timeline/timelineText.ts'
-import { useDialogs } from '../dialogs/dialogStore.ts'
+import { dialogOpener } from '../dialogs/dialogStore.ts'
 import { lectureCommands } from '../lecture/lectureCommands.ts'
 import { copyEmbedCode, copyStepLink, openBuiltInScenario, openLabPage } from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
@@ -16,127 +16,65 @@ import { toggleTheme } from '../shell/useTheme.ts'
 import { startTour } from '../tour/tourStore.ts'
 import {
   type AppCommand,
+  defineCommand,
+  defineCommands,
   getActiveRun,
-  getActiveRunLength,
   isRunActive,
-  keyCommands,
-  seekToStep,
-} from './keyCommands.ts'
+  whenActiveRun,
+} from './appCommand.ts'
+import { keyCommands } from './keyCommands.ts'
+import { seekToStep } from './stepCommands.ts'
 
 const otherCommands: readonly AppCommand[] = [
-  {
-    id: 'home',
-    title: 'Go to the home page',
-    group: 'view',
-    keys: [],
-    run: () => {
-      location.hash = '/'
+  ...defineCommands('view', {
+    home: {
+      title: 'Go to the home page',
+      run: () => {
+        location.hash = '/'
+      },
+      enabled: () => useView.getState().page?.kind !== 'home',
     },
-    enabled: () => useView.getState().page?.kind !== 'home',
-  },
-  {
-    id: 'first-minute',
-    title: 'Restart the tour',
-    keywords: 'introduction tutorial first minute',
-    group: 'view',
-    keys: [],
-    run: startTour,
-    enabled: () => true,
-  },
-  {
-    id: 'rename',
-    title: 'Rename this scenario',
-    group: 'scenarios',
-    keys: [],
-    run: () => useDialogs.getState().show('rename'),
-    enabled: isRunActive,
-  },
-  {
-    id: 'open-file',
-    title: 'Open a scenario file',
-    group: 'scenarios',
-    keys: [],
-    run: openFilePicker,
-    enabled: () => true,
-  },
-  {
-    id: 'copy-link',
-    title: 'Copy link to this step',
-    group: 'share',
-    keys: [],
-    run: () => void copyStepLink(),
-    enabled: isRunActive,
-  },
-  {
-    id: 'copy-embed-code',
-    title: 'Copy embed code for a web page or slides',
-    group: 'share',
-    keys: [],
-    keywords: 'iframe slides reveal.js',
-    run: () => void copyEmbedCode(),
-    enabled: isRunActive,
-  },
-  {
-    id: 'export',
-    title: 'Save scenario as a file',
-    keywords: 'export download json',
-    group: 'share',
-    keys: [],
-    run: exportScenario,
-    enabled: isRunActive,
-  },
-  {
-    id: 'take-along',
-    title: 'Export as an image, slides, a handout or a trace',
-    keywords: 'svg png powerpoint pptx pdf gif jsonl download',
-    group: 'share',
-    keys: [],
-    run: () => useDialogs.getState().show('take-along'),
-    enabled: isRunActive,
-  },
-  {
-    id: 'about-run',
-    title: 'About this run',
-    group: 'view',
-    keys: [],
-    run: () => useDialogs.getState().show('run'),
-    enabled: isRunActive,
-  },
-  {
-    id: 'glossary',
-    title: 'Glossary',
-    group: 'view',
-    keys: [],
-    run: () => useDialogs.getState().show('glossary'),
-    enabled: () => true,
-  },
-  {
-    id: 'theme',
-    title: 'Switch light/dark theme',
-    group: 'view',
-    keys: [],
-    run: toggleTheme,
-    enabled: () => true,
-  },
-  {
-    id: 'system-theme',
-    title: 'Use the system’s light/dark theme',
-    group: 'view',
-    keys: [],
-    run: () => usePreferences.getState().setTheme('system'),
-    enabled: () => usePreferences.getState().theme !== 'system',
-  },
+    'first-minute': { title: 'Restart the tour', keywords: 'introduction tutorial first minute', run: startTour },
+  }),
+  ...defineCommands('scenarios', {
+    rename: { title: 'Rename this scenario', run: dialogOpener('rename'), enabled: isRunActive },
+    'open-file': { title: 'Open a scenario file', run: openFilePicker },
+  }),
+  ...defineCommands('share', {
+    'copy-link': { title: 'Copy link to this step', run: copyStepLink, enabled: isRunActive },
+    'copy-embed-code': {
+      title: 'Copy embed code for a web page or slides',
+      keywords: 'iframe slides reveal.js',
+      run: copyEmbedCode,
+      enabled: isRunActive,
+    },
+    export: {
+      title: 'Save scenario as a file',
+      keywords: 'export download json',
+      run: exportScenario,
+      enabled: isRunActive,
+    },
+    'take-along': {
+      title: 'Export as an image, slides, a handout or a trace',
+      keywords: 'svg png powerpoint pptx pdf gif jsonl download',
+      run: dialogOpener('take-along'),
+      enabled: isRunActive,
+    },
+  }),
+  ...defineCommands('view', {
+    'about-run': { title: 'About this run', run: dialogOpener('run'), enabled: isRunActive },
+    glossary: { title: 'Glossary', run: dialogOpener('glossary') },
+    theme: { title: 'Switch light/dark theme', run: toggleTheme },
+    'system-theme': {
+      title: 'Use the system’s light/dark theme',
+      run: () => usePreferences.getState().setTheme('system'),
+      enabled: () => usePreferences.getState().theme !== 'system',
+    },
+  }),
 ]
 
-const topicCommands = TOPICS.map(
-  ({ id, title, path }): AppCommand => ({
-    id: `topic-${id}`,
-    title,
-    group: 'topics',
-    keys: [],
-    run: () => openPath(path),
-    enabled: () => true,
-  }),
+const topicCommands = TOPICS.map(({ id, title, path }) =>
+  defineCommand('topics', `topic-${id}`, { title, run: () => openPath(path) }),
 )
 
 /**
@@ -148,11 +86,11 @@ export function listCommands(
   labs: readonly LabWithContents[],
   labCommands: readonly LabCommand[] = [],
 ): readonly AppCommand[] {
-  const session = getActiveRun()
+  const run = getActiveRun()
   return [
     ...keyCommands,
-    ...labCommands.map((command): AppCommand => ({ group: 'actions', ...command, keys: [] })),
-    ...(session === undefined ? [] : branchCommands(session)),
+    ...labCommands.map((command) => defineCommand('actions', command.id, command)),
+    ...(run === undefined ? [] : branchCommands(run)),
     ...topicCommands,
     ...lectureCommands,
     ...labs.flatMap(createOpenCommands),
@@ -162,14 +100,11 @@ export function listCommands(
 
 /** Creates a command such as "Go to step 12". It is enabled only if the run has that step. */
 export function createGoToStepCommand(step: number): AppCommand {
-  return {
-    id: `step-${step}`,
+  return defineCommand('steps', `step-${step}`, {
     title: `Go to step ${step}`,
-    group: 'steps',
-    keys: [],
     run: () => seekToStep(getActiveRun()?.recording.stopAt(step)),
-    enabled: () => step <= (getActiveRun()?.recording.timelinePositionOf(getActiveRunLength()) ?? -1),
-  }
+    enabled: whenActiveRun(({ recording, length }) => step <= recording.timelinePositionOf(length)),
+  })
 }
 
 function createOpenCommands(lab: LabWithContents): AppCommand[] {
@@ -177,37 +112,25 @@ function createOpenCommands(lab: LabWithContents): AppCommand[] {
     const topic = findTopic(lab.id, name)?.title ?? lab.title
     return title.startsWith(`${topic}:`) ? `Open ${title}` : `Open ${topic}: ${title}`
   }
-  const open = lab.scenarios.map(
-    ({ name, title, keywords, group = '' }): AppCommand => ({
-      id: `open-${lab.id}-${name}`,
-      keywords: `${group} ${keywords ?? ''}`,
+  const open = lab.scenarios.map(({ name, title, keywords = '', group = '' }) =>
+    defineCommand(name.startsWith(`${lab.id}-challenge-`) ? 'challenges' : 'scenarios', `open-${lab.id}-${name}`, {
       title: openTitle(name, title),
-      group: name.startsWith(`${lab.id}-challenge-`) ? 'challenges' : 'scenarios',
-      keys: [],
+      keywords: `${group} ${keywords}`,
       run: () => openBuiltInScenario(lab.id, name),
-      enabled: () => true,
     }),
   )
-  const pages = lab.pages.map(
-    ({ id, title, hint }): AppCommand => ({
-      keywords: hint,
-      id: `page-${lab.id}-${id}`,
+  const pages = lab.pages.map(({ id, title, hint }) =>
+    defineCommand('scenarios', `page-${lab.id}-${id}`, {
       title: openTitle(id, title),
-      group: 'scenarios',
-      keys: [],
+      keywords: hint,
       run: () => openLabPage(lab.id, id),
-      enabled: () => true,
     }),
   )
-  const newScenarioCommand: AppCommand = {
-    id: `new-${lab.id}`,
+  const newScenarioCommand = defineCommand('scenarios', `new-${lab.id}`, {
     title: `New scenario: ${lab.title}`,
     keywords: 'build your own blank create',
-    group: 'scenarios',
-    keys: [],
     run: () => void openNewScenario(lab),
-    enabled: () => true,
-  }
+  })
   return [...open, ...pages, newScenarioCommand]
 }
 
@@ -216,16 +139,13 @@ function branchCommands({ tree, branch: current, protocol, recording }: OpenRun)
   if (tree.branches.length === 1) return []
   return tree.branches.map((branch) => {
     const past = branch.origin && (tree.recording(branch.origin.parent) ?? recording)
-    return {
-      id: `branch-${branch.id}`,
+    return defineCommand('branches', `branch-${branch.id}`, {
       title: `Branch ${branch.id + 1}: ${describeBranchOrigin(branch, protocol, past)}`,
-      group: 'branches',
-      keys: [],
       run: () => {
         stopPlayback()
         useSession.getState().switchTo(branch.id)
       },
       enabled: () => branch.id !== current,
-    }
+    })
   })
 }

@@ -1,6 +1,6 @@
 import { defaultFilter } from 'cmdk'
+import type { AppCommand } from './appCommand.ts'
 import { COMMAND_GROUP_LABELS } from './commandGroups.ts'
-import type { AppCommand } from './keyCommands.ts'
 import { createGoToStepCommand } from './listCommands.ts'
 
 /**

@@ -19,3 +19,6 @@ export const useDialogs = create<DialogState>()((set) => ({
   },
   close: () => set({ open: undefined }),
 }))
+
+/** Returns a callback that opens a dialog, for a command or a menu item. */
+export const dialogOpener = (name: DialogName) => () => useDialogs.getState().show(name)

@@ -6,7 +6,7 @@ import { openComparePage } from '../../store/compareSide.ts'
 import { useView } from '../../store/view.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
-import { type DialogName, useDialogs } from '../dialogs/dialogStore.ts'
+import { type DialogName, dialogOpener } from '../dialogs/dialogStore.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 import { manualUrl } from '../manualUrl.ts'
 import { copyEmbedCode, copyStepLink } from '../routing/links.ts'
@@ -15,10 +15,7 @@ import { toggleTheme } from '../shell/useTheme.ts'
 import styles from './AppHeader.module.css'
 import { HeaderMenu } from './HeaderMenu.tsx'
 
-const dialogItem = (label: string, dialog: DialogName): MenuItem => ({
-  label,
-  run: () => useDialogs.getState().show(dialog),
-})
+const dialogItem = (label: string, dialog: DialogName): MenuItem => ({ label, run: dialogOpener(dialog) })
 
 const SHARE_ITEMS: readonly MenuItem[] = [
   { label: 'Copy link to this step', run: () => void copyStepLink() },

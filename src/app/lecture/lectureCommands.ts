@@ -1,5 +1,5 @@
-import type { AppCommand } from '../commands/keyCommands.ts'
-import { useDialogs } from '../dialogs/dialogStore.ts'
+import { type AppCommand, defineCommand } from '../commands/appCommand.ts'
+import { dialogOpener } from '../dialogs/dialogStore.ts'
 import { type LectureStopSpec, lectures } from './lectures.ts'
 import { startLectureAt } from './startLectureAt.ts'
 
@@ -8,29 +8,23 @@ import { startLectureAt } from './startLectureAt.ts'
  * numbers or scenario name.
  */
 export const lectureCommands: readonly AppCommand[] = lectures.flatMap((lecture) => [
-  {
-    id: `slides-${lecture.id}`,
+  defineCommand('lectures', `slides-${lecture.id}`, {
     title: `${lecture.title} as PowerPoint slides`,
-    group: 'lectures' as const,
-    keys: [],
     keywords: 'pptx export download',
-    run: () => useDialogs.getState().show(`slides:${lecture.id}`),
-    enabled: () => true,
-  },
-  ...lecture.stops.map((stop, i) => ({
-    id: `${lecture.id}-${i}-${stop.place.name}`,
-    title: `${lecture.title}: ${stop.question}`,
-    group: 'lectures' as const,
-    keys: [],
-    keywords: [formatSlideKeywords(stop), stop.chapter, stop.place.name, ...stop.rows].join(' '),
-    run: () => void startLectureAt(lecture, stop),
-    enabled: () => true,
-  })),
+    run: dialogOpener(`slides:${lecture.id}`),
+  }),
+  ...lecture.stops.map((stop, i) =>
+    defineCommand('lectures', `${lecture.id}-${i}-${stop.place.name}`, {
+      title: `${lecture.title}: ${stop.question}`,
+      keywords: [formatSlideKeywords(stop), stop.chapter, stop.place.name, ...stop.rows].join(' '),
+      run: () => void startLectureAt(lecture, stop),
+    }),
+  ),
 ])
 
 /** Lists every slide number, so that a search for "slide 20" also finds "slides 15 to 28". */
 function formatSlideKeywords({ slideRange }: LectureStopSpec): string {
   if (slideRange === undefined) return ''
-  const [first, last = first] = slideRange
+  const [first, last] = slideRange
   return Array.from({ length: last - first + 1 }, (_, i) => `slide ${first + i}`).join(' ')
 }

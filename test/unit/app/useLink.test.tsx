@@ -1,6 +1,6 @@
 import { act, render, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { isRunActive } from '../../../src/app/commands/keyCommands.ts'
+import { isRunActive } from '../../../src/app/commands/appCommand.ts'
 import {
   copyStepLink,
   getCurrentLink,

@@ -1,0 +1,49 @@
+import type { FeatureCommand } from '../../features/featureCommand.ts'
+import { getVisibleRun } from '../../store/activeLayer.ts'
+import type { OpenRun } from '../../store/session/openRun.ts'
+import { useView } from '../../store/view.ts'
+import { isNavigationPending } from '../routing/pendingNavigation.ts'
+import type { CommandGroup } from './commandGroups.ts'
+
+/** A command that the user can run with a keyboard shortcut or from the palette. */
+export interface AppCommand {
+  readonly id: string
+  readonly title: string
+  readonly group: CommandGroup
+  /** The alternative shortcuts, named as in `KeyboardEvent.key`. `Mod+` means Ctrl, or ⌘ on a Mac. */
+  readonly keys: readonly string[]
+  /** Search terms in addition to the title. */
+  readonly keywords?: string
+  /** Whether the command repeats while its key is held down. */
+  readonly repeats?: boolean
+  run(): void
+  enabled(): boolean
+}
+
+/** A command without its id and group. By default, a command has no shortcut and is always enabled. */
+export type CommandSpec = Partial<AppCommand> & Pick<AppCommand, 'title' | 'run'>
+
+export function defineCommand(group: CommandGroup, id: string, spec: CommandSpec): AppCommand {
+  return { id, group, keys: [], enabled: () => true, ...spec }
+}
+
+/** Defines commands of one group from a table with the command ids as keys. */
+export function defineCommands(group: CommandGroup, specs: Readonly<Record<string, CommandSpec>>): AppCommand[] {
+  return Object.entries(specs).map(([id, spec]) => defineCommand(group, id, spec))
+}
+
+/** Returns the run on screen, or undefined if a page is shown or a navigation is about to replace the run. */
+export const getActiveRun = () => (useView.getState().page || isNavigationPending() ? undefined : getVisibleRun())
+
+export const isRunActive = () => getActiveRun() !== undefined
+
+/** Returns a command's `enabled` function that requires a run on screen for which `condition` holds. */
+export const whenActiveRun = (condition: (run: OpenRun) => boolean) => () => {
+  const run = getActiveRun()
+  return run !== undefined && condition(run)
+}
+
+export const fromFeatureCommand = (command: FeatureCommand): AppCommand => ({
+  ...command,
+  enabled: whenActiveRun((run) => command.enabled?.(run) ?? true),
+})

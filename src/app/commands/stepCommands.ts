@@ -1,0 +1,168 @@
+import { QUIZ_COMMANDS } from '../../features/predict/quizControls.ts'
+import { keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { getPageStepHandlers, type TimelineMove } from '../../store/player/pageStepHandlers.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { nextPlaybackStop } from '../../store/player/stops.ts'
+import { canShowSummary, showSummary } from '../../store/summary.ts'
+import {
+  adjacentLectureStop,
+  adjacentPageKeyStep,
+  currentPageKeySteps,
+  isLastLectureStop,
+  stepThroughLecture,
+} from '../lecture/lectureStore.ts'
+import { isNavigationPending } from '../routing/pendingNavigation.ts'
+import { type AppCommand, defineCommands, fromFeatureCommand, getActiveRun, whenActiveRun } from './appCommand.ts'
+
+type CommandBehavior = Pick<AppCommand, 'run' | 'enabled'>
+
+const player = usePlayer.getState
+const cursor = () => getActiveRun()?.cursor ?? 0
+
+const hasKeySteps = whenActiveRun((run) => keyStepsOfRun(run).length > 0)
+const canStepForward = whenActiveRun((run) => nextPlaybackStop(run) > run.cursor)
+const canStepBack = whenActiveRun(() => !player().isAtStart())
+const hasSteps = whenActiveRun((run) => run.length > 0)
+/** The cursor may be at the last recorded step while the recording continues. */
+const canGoToEnd = whenActiveRun((run) => run.cursor < run.length || run.isRecording)
+
+export function seekToStep(step: number | undefined): void {
+  if (step !== undefined) player().seek(step)
+}
+
+/** Applies a move to the timeline of the current lab page if it has one, and otherwise to the timeline of the run. */
+function onPageOrRun(move: TimelineMove | 'play', run: () => void, enabled: () => boolean): CommandBehavior {
+  return {
+    run() {
+      const page = getPageStepHandlers()
+      if (page === undefined) run()
+      else page[move]?.()
+    },
+    enabled() {
+      const page = getPageStepHandlers()
+      return page === undefined ? enabled() : page[move] !== undefined
+    },
+  }
+}
+
+/**
+ * Extends a step command for lectures. It steps through the key steps of a page, and moves to the adjacent lecture stop
+ * when no step is left in that direction.
+ */
+function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): CommandBehavior {
+  const hasLectureTarget = () =>
+    !isNavigationPending() &&
+    ((adjacentPageKeyStep(direction) ?? adjacentLectureStop(direction)) !== undefined ||
+      (direction > 0 && isLastLectureStop()))
+  const isAtBoundary = () =>
+    currentPageKeySteps() !== undefined ||
+    (direction > 0
+      ? !player().isWaitingForRecording() && (!steps.enabled() || player().isPastKeySteps())
+      : !steps.enabled())
+  return {
+    run: () => (isAtBoundary() && hasLectureTarget() ? stepThroughLecture(direction) : steps.run()),
+    // If the run is still being recorded, the command waits for the next step.
+    enabled: () => steps.enabled() || hasLectureTarget() || (direction > 0 && player().isWaitingForRecording()),
+  }
+}
+
+const milestones = () => getActiveRun()?.recording.milestones ?? []
+
+function goToMilestone(move: TimelineMove, find: () => { readonly step: number } | undefined): CommandBehavior {
+  const seek = () => seekToStep(find()?.step)
+  return onPageOrRun(move, seek, () => find() !== undefined)
+}
+
+/** Presentation clickers send Page Down. Some also send a period for their blank-screen button. */
+const FORWARD_KEYS = ['ArrowRight', 'PageDown', '.']
+
+/** The shortcuts that move along the timeline. */
+export const stepCommands: readonly AppCommand[] = [
+  ...defineCommands('steps', {
+    forward: {
+      title: 'Step forward',
+      keys: FORWARD_KEYS,
+      repeats: true,
+      ...withLectureNavigation(
+        1,
+        onPageOrRun('forward', () => player().forward(), canStepForward),
+      ),
+    },
+    back: {
+      title: 'Step back',
+      keys: ['ArrowLeft', 'PageUp'],
+      repeats: true,
+      ...withLectureNavigation(
+        -1,
+        onPageOrRun('back', () => player().back(), canStepBack),
+      ),
+    },
+    summary: {
+      title: 'Show the summary after the last step in presenter mode',
+      keys: FORWARD_KEYS,
+      run: showSummary,
+      enabled: whenActiveRun(canShowSummary),
+    },
+  }),
+  // These commands come first, so they take priority over other commands with the same keys.
+  ...QUIZ_COMMANDS.map(fromFeatureCommand),
+  ...defineCommands('steps', {
+    pace: {
+      title: 'Switch mode: Key steps or All messages',
+      keys: ['b'],
+      run: () => player().setSteppingMode(player().steppingMode === 'beats' ? 'events' : 'beats'),
+      enabled: hasKeySteps,
+    },
+    'forward-otherwise': {
+      title: 'Next message (in Key steps mode) or key step (in All messages mode)',
+      keys: ['Shift+ArrowRight'],
+      repeats: true,
+      run: () => player().forwardInOtherMode(),
+      enabled: () => hasKeySteps() && canStepForward(),
+    },
+    'back-otherwise': {
+      title: 'Previous message (in Key steps mode) or key step (in All messages mode)',
+      keys: ['Shift+ArrowLeft'],
+      repeats: true,
+      run: () => player().backInOtherMode(),
+      enabled: () => hasKeySteps() && cursor() > 0,
+    },
+    play: { title: 'Play or pause', keys: [' '], ...onPageOrRun('play', () => player().toggle(), hasSteps) },
+    'next-event': {
+      title: 'Next event, even if it changes nothing',
+      keys: ['>'],
+      repeats: true,
+      run: () => seekToStep(cursor() + 1),
+      enabled: whenActiveRun((run) => run.cursor < run.length),
+    },
+    'previous-event': {
+      title: 'Previous event, even if it changes nothing',
+      keys: ['<'],
+      repeats: true,
+      run: () => seekToStep(cursor() - 1),
+      enabled: () => cursor() > 0,
+    },
+    'previous-milestone': {
+      title: 'Go to the previous milestone',
+      keys: ['['],
+      repeats: true,
+      ...goToMilestone('previousMilestone', () => milestones().findLast(({ step }) => step < cursor())),
+    },
+    'next-milestone': {
+      title: 'Go to the next milestone',
+      keys: [']'],
+      repeats: true,
+      ...goToMilestone('nextMilestone', () => milestones().find(({ step }) => step > cursor())),
+    },
+    start: {
+      title: 'Go to the start',
+      keys: ['Home'],
+      ...onPageOrRun('toStart', () => player().toStart(), canStepBack),
+    },
+    end: {
+      title: 'Go to the end',
+      keys: ['End'],
+      ...onPageOrRun('toEnd', () => seekToStep(Number.POSITIVE_INFINITY), canGoToEnd),
+    },
+  }),
+]
