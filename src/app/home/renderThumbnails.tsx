@@ -29,7 +29,7 @@ const COVERS: Readonly<Record<string, TopicCover>> = {
 }
 
 const thumbnails = Object.values(
-  import.meta.glob<LabThumbnail>('../../labs/*/*Thumbnail.tsx', { eager: true, import: 'thumbnail' }),
+  import.meta.glob<LabThumbnail>('../../labs/*/*Thumbnail.tsx', { eager: true, import: 'default' }),
 )
 
 const scenarioLoaders = import.meta.glob<string>('/public/scenarios/*.json', { query: '?raw', import: 'default' })

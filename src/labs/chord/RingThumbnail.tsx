@@ -52,7 +52,7 @@ function RingThumbnail({
   )
 }
 
-export const thumbnail: LabThumbnail = {
+export default {
   lab: 'chord',
   Drawing: RingThumbnail,
-}
+} satisfies LabThumbnail

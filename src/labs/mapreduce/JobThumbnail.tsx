@@ -126,7 +126,7 @@ function ShuffleLine({ piece: { curve, status, reducer, isNext } }: { piece: Thu
   )
 }
 
-export const thumbnail: LabThumbnail = {
+export default {
   lab: 'mapreduce',
   Drawing: JobThumbnail,
-}
+} satisfies LabThumbnail

@@ -100,7 +100,7 @@ function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width
   )
 }
 
-export const thumbnail: LabThumbnail = {
+export default {
   lab: 'mesos',
   Drawing: MesosThumbnail,
-}
+} satisfies LabThumbnail

@@ -88,7 +88,7 @@ function OverlayThumbnail({ frame, width, height }: ElementSize & { frame: Frame
   )
 }
 
-export const thumbnail: LabThumbnail = {
+export default {
   lab: 'overlays',
   Drawing: OverlayThumbnail,
-}
+} satisfies LabThumbnail

@@ -44,7 +44,7 @@ function QuorumThumbnail({
   )
 }
 
-export const thumbnail: LabThumbnail = {
+export default {
   lab: 'quorum',
   Drawing: QuorumThumbnail,
-}
+} satisfies LabThumbnail

@@ -11,7 +11,7 @@ import { buildRaftViewModel } from './model/raftViewModel.ts'
 
 const HEIGHT = 230
 
-export const thumbnail: LabThumbnail = {
+export default {
   lab: 'raft',
   Drawing({ frame, config, width, height }) {
     const picture = buildRaftViewModel(frame as Frame<RaftState>, config as RaftConfig)
@@ -31,4 +31,4 @@ export const thumbnail: LabThumbnail = {
       </g>
     )
   },
-}
+} satisfies LabThumbnail

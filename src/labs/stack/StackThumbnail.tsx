@@ -7,7 +7,7 @@ import { buildStackViewModel } from './model/stackViewModel.ts'
 
 const HEIGHT = 190
 
-export const thumbnail: LabThumbnail = {
+export default {
   lab: 'stack',
   Drawing({ frame, config, width, height }) {
     const model = buildStackViewModel(frame, config as StackConfig)
@@ -25,4 +25,4 @@ export const thumbnail: LabThumbnail = {
       </g>
     )
   },
-}
+} satisfies LabThumbnail

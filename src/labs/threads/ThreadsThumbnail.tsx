@@ -27,7 +27,7 @@ function ThreadsThumbnail({ frame, width, height }: ElementSize & { frame: Frame
   )
 }
 
-export const thumbnail: LabThumbnail = {
+export default {
   lab: 'threads',
   Drawing: ThreadsThumbnail,
-}
+} satisfies LabThumbnail

@@ -11,7 +11,7 @@ import { buildTiersViewModel } from './model/tiersViewModel.ts'
 
 const HEIGHT = 215
 
-export const thumbnail: LabThumbnail = {
+export default {
   lab: 'tiers',
   Drawing({ frame, config, width, height }) {
     const zoom = height / HEIGHT
@@ -28,4 +28,4 @@ export const thumbnail: LabThumbnail = {
       </g>
     )
   },
-}
+} satisfies LabThumbnail

@@ -15,7 +15,7 @@ import {
 } from '../../../../src/labs/hdfs/model/placementReasons.ts'
 import { reserveBlockSlots } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
 import { withRackCount } from '../../../../src/labs/hdfs/racks.ts'
-import { thumbnail } from '../../../../src/labs/mapreduce/JobThumbnail.tsx'
+import thumbnail from '../../../../src/labs/mapreduce/JobThumbnail.tsx'
 import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
 import { formatPlacementReason } from '../../../../src/protocols/hdfs/text/reasonTexts.ts'
 import { workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
