@@ -1,3 +1,4 @@
+import { posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import {
   findImportCycles,
@@ -17,10 +18,12 @@ import {
   sceneImportsNoDomLibrary,
   usesNodeOnlyInTheCommandLine,
 } from './rules.ts'
-import { isFile, readAllSources, readSource } from './sources.ts'
+import { isFile, listSourceFiles, readAllSources, readSource } from './sources.ts'
 
 const sources = readAllSources()
 const imports = sources.flatMap((source) => source.imports)
+
+const MAX_FILES_PER_FOLDER = 30
 
 const rules: [title: string, rule: Rule][] = [
   ...layers.map((layer): [string, Rule] => [
@@ -68,6 +71,24 @@ describe('the files in src', () => {
 
   test('no file bypasses the type checker', () => {
     expect(sources.flatMap(({ path, escapes }) => escapes.map((bypass) => `${path}: ${bypass}`))).toEqual([])
+  })
+
+  test('no file subscribes to a store when it is imported', () => {
+    expect(sources.filter(({ subscribesOnImport }) => subscribesOnImport).map(({ path }) => path)).toEqual([])
+  })
+
+  test(`no folder has more than ${MAX_FILES_PER_FOLDER} files`, () => {
+    const counts = new Map<string, number>()
+    for (const folder of listSourceFiles().map(posix.dirname)) counts.set(folder, (counts.get(folder) ?? 0) + 1)
+    expect([...counts].filter(([, count]) => count > MAX_FILES_PER_FOLDER)).toEqual([])
+  })
+
+  test('no exported name is declared in two files', () => {
+    const pathsByName = new Map<string, string[]>()
+    for (const { path, exportedNames } of sources) {
+      for (const name of exportedNames) pathsByName.set(name, [...(pathsByName.get(name) ?? []), path])
+    }
+    expect([...pathsByName].filter(([, paths]) => paths.length > 1)).toEqual([])
   })
 
   test('no index file consists only of re-exports', () => {
@@ -175,6 +196,32 @@ describe('the rules themselves', () => {
     const text = `const a: any = 1 as any\nlet b: any[]\n// @ts-expect-error\nb = 1 // any\n/* @ts-ignore */`
     const { escapes } = readSource('src/engine/a.ts', text)
     expect(escapes).toEqual(['any', 'any', 'any', '@ts-expect-error', '@ts-ignore'])
+  })
+
+  test.each([
+    ['store.subscribe(f)', true],
+    ['export const stop = store.subscribe(f)', true],
+    ['if (a) { for (const store of all) store.subscribe(f) }', true],
+    ['function start() { store.subscribe(f) }', false],
+    ['const start = () => store.subscribe(f)', false],
+    ['class A { start() { store.subscribe(f) } }', false],
+  ])('`%s` counts as a subscription on import: %s', (text, expected) => {
+    expect(readSource('src/store/a.ts', text).subscribesOnImport).toBe(expected)
+  })
+
+  test('every form of named export is detected, except re-exports', () => {
+    const text = `
+      import { x } from './x.ts'
+      export const a = 1, { b, y: [c = 1], ...d } = x
+      export async function e(parameter) {}
+      export class F {}
+      export interface G {}
+      export type F = G
+      const local = 1
+      export { local as h, x }
+      export { z } from './z.ts'
+      export default local`
+    expect(readSource('src/ui/a.ts', text).exportedNames).toEqual(['a', 'b', 'c', 'd', 'e', 'F', 'G', 'h'])
   })
 
   test('a file that only re-exports is distinguished from a file with its own code', () => {

@@ -23,6 +23,10 @@ export interface Source {
   /** Bypasses of the type checker, such as `any` and ignore directives. */
   escapes: string[]
   onlyReExports: boolean
+  /** The names that the file declares and exports, without its default export and its re-exports. */
+  exportedNames: string[]
+  /** Whether importing the file calls a `subscribe` method. */
+  subscribesOnImport: boolean
 }
 
 interface Node {
@@ -33,12 +37,13 @@ interface Node {
 const isNode = (value: unknown): value is Node =>
   typeof value === 'object' && value !== null && typeof (value as Node).type === 'string'
 
-function* nodesIn(value: unknown): Generator<Node> {
+/** Yields all syntax nodes, except for the children of the nodes for which `isOpaque` is true. */
+function* nodesIn(value: unknown, isOpaque?: (node: Node) => boolean): Generator<Node> {
   if (Array.isArray(value)) {
-    for (const one of value) yield* nodesIn(one)
+    for (const one of value) yield* nodesIn(one, isOpaque)
   } else if (isNode(value)) {
     yield value
-    for (const field of Object.values(value)) yield* nodesIn(field)
+    if (!isOpaque?.(value)) yield* nodesIn(Object.values(value), isOpaque)
   }
 }
 
@@ -97,12 +102,46 @@ function impurityIn(node: Node): string | undefined {
   return undefined
 }
 
+const isFunction = ({ type }: Node) => /^(Arrow)?Function(Declaration|Expression)$/.test(type)
+
+const isSubscription = ({ type, callee }: Node) =>
+  type === 'CallExpression' && isNode(callee) && nameOf(callee.property) === 'subscribe'
+
+/** Returns the names that a declaration or a destructuring pattern binds. */
+function boundNames(node: unknown): string[] {
+  if (Array.isArray(node)) return node.flatMap(boundNames)
+  if (!isNode(node)) return []
+  if (node.type === 'Identifier') return [String(node.name)]
+  const { id, declarations, properties, elements, value, left, argument } = node
+  return boundNames(id ?? declarations ?? properties ?? elements ?? value ?? left ?? argument)
+}
+
+function exportedNamesIn(body: Node[]): string[] {
+  const exports = body.filter(({ type, source }) => type === 'ExportNamedDeclaration' && source === null)
+  const imported = body
+    .filter(({ type }) => type === 'ImportDeclaration')
+    .flatMap(({ specifiers }) => (specifiers as Node[]).map(({ local }) => nameOf(local)))
+  const listed = exports
+    .flatMap(({ specifiers }) => specifiers as Node[])
+    .filter(({ local }) => !imported.includes(nameOf(local)))
+  return [...new Set(boundNames([exports.map((node) => node.declaration), listed.map((node) => node.exported)]))]
+}
+
 const reExports = new Set(['ExportAllDeclaration', 'ImportDeclaration'])
 
 export function readSource(path: string, text: string): Source {
   const { program, comments, errors } = parseSync(path, text)
   if (errors.length > 0) throw new Error(`${path}: ${errors[0]?.message}`)
-  const source: Source = { path, imports: [], impurities: [], escapes: [], onlyReExports: false }
+  const body = program.body as unknown as Node[]
+  const source: Source = {
+    path,
+    imports: [],
+    impurities: [],
+    escapes: [],
+    onlyReExports: false,
+    exportedNames: exportedNamesIn(body),
+    subscribesOnImport: [...nodesIn(body, isFunction)].some(isSubscription),
+  }
   for (const node of nodesIn(program)) {
     const specifier = specifierIn(node)
     if (specifier !== undefined) {
@@ -120,7 +159,6 @@ export function readSource(path: string, text: string): Source {
     const directive = /^\s*(@ts-(?:ignore|expect-error|nocheck))/.exec(value)?.[1]
     if (directive) source.escapes.push(directive)
   }
-  const body = program.body as unknown as Node[]
   source.onlyReExports =
     body.length > 0 &&
     body.every(
@@ -138,10 +176,16 @@ function resolve(from: string, specifier: string) {
 /** Returns whether a path, relative to the project root, is an existing file. */
 export const isFile = (path: string) => existsSync(join(root, path)) && statSync(join(root, path)).isFile()
 
-export function readAllSources(): Source[] {
+/** Returns the paths of all files in `src`, including style sheets. */
+export function listSourceFiles(): string[] {
   return readdirSync(join(root, 'src'), { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && /\.[cm]?tsx?$/.test(entry.name))
+    .filter((entry) => entry.isFile())
     .map((entry) => relative(root, join(entry.parentPath, entry.name)).split(sep).join('/'))
     .sort()
+}
+
+export function readAllSources(): Source[] {
+  return listSourceFiles()
+    .filter((path) => /\.[cm]?tsx?$/.test(path))
     .map((path) => readSource(path, readFileSync(join(root, path), 'utf8')))
 }
