@@ -87,7 +87,7 @@ export function createUrlCodec<State>(
 }
 
 /** A field that takes one of the listed values. */
-export function choiceField<Value extends string | number>(
+export function urlChoiceField<Value extends string | number>(
   allowed: readonly Value[],
   defaultValue: NoInfer<Value>,
   options?: Pick<UrlField<Value>, 'urlName' | 'error'>,

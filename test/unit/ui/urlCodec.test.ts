@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { choiceField, defineUrlState } from '../../../src/ui/page/urlCodec.ts'
+import { defineUrlState, urlChoiceField } from '../../../src/ui/page/urlCodec.ts'
 
 interface Settings {
   readonly size: number
@@ -9,8 +9,8 @@ interface Settings {
 const defineSettings = (layout: 'query' | 'path') =>
   defineUrlState<Settings>(
     {
-      size: choiceField([1, 2, 3], 2, { urlName: 'n' }),
-      index: ({ size }) => choiceField([0, 1, 2].slice(0, size), 0),
+      size: urlChoiceField([1, 2, 3], 2, { urlName: 'n' }),
+      index: ({ size }) => urlChoiceField([0, 1, 2].slice(0, size), 0),
     },
     layout,
   )

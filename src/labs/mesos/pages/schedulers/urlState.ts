@@ -1,5 +1,5 @@
 import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
-import { choiceField, defineUrlState, type UrlField } from '../../../../ui/page/urlCodec.ts'
+import { defineUrlState, type UrlField, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 
 /** The workload and the playhead time that the page shows. */
 export interface SchedulersUrlState {
@@ -21,7 +21,9 @@ const TIME_FIELD: UrlField<number> = {
 /** A path such as `bursts/10`. */
 export const schedulersUrl = defineUrlState<SchedulersUrlState>(
   {
-    load: choiceField(SCHEDULER_LOAD_NAMES, 'bursts', { error: (text) => `“${text}” is not a workload on this page.` }),
+    load: urlChoiceField(SCHEDULER_LOAD_NAMES, 'bursts', {
+      error: (text) => `“${text}” is not a workload on this page.`,
+    }),
     now_us: TIME_FIELD,
   },
   'path',

@@ -1,4 +1,4 @@
-import { choiceField, createUrlCodec, defineUrlState, type UrlField } from '../../../../ui/page/urlCodec.ts'
+import { createUrlCodec, defineUrlState, type UrlField, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 import { QUORUM_METRICS, type QuorumMetricId, type QuorumSystemParameters } from './metrics.ts'
 
 /** The largest N. Up to `listed`, the page lists every quorum. For larger N, it uses the formula. */
@@ -43,7 +43,7 @@ const query = defineUrlState<QuorumExploreSettings>({
   r: ({ n }) => numberField('R', 2, 1, n),
   lost: ({ w }) => numberField('The number of lost disks', 0, 0, w),
   p: numberField('The failure chance', 0.01, 0, 1, false),
-  figure: choiceField(
+  figure: urlChoiceField(
     QUORUM_METRICS.map(({ id }) => id),
     'stale',
     { urlName: 'show', error: (text) => `The table has no metric named “${text}”.` },

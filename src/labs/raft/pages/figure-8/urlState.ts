@@ -1,5 +1,5 @@
 import { typedKeys } from '../../../../ui/page/collections.ts'
-import { choiceField, defineUrlState } from '../../../../ui/page/urlCodec.ts'
+import { defineUrlState, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 
 export const FIGURE8_PARTS = ['a', 'b', 'c', 'd', 'e'] as const
 export type Figure8Part = (typeof FIGURE8_PARTS)[number]
@@ -14,6 +14,6 @@ export interface Figure8State {
 
 /** The page's part of the URL, such as `part=d&line=out`. */
 export const figure8Url = defineUrlState<Figure8State>({
-  part: choiceField(FIGURE8_PARTS, 'a'),
-  line: choiceField(typedKeys(FIGURE8_RULE_LABELS), 'in'),
+  part: urlChoiceField(FIGURE8_PARTS, 'a'),
+  line: urlChoiceField(typedKeys(FIGURE8_RULE_LABELS), 'in'),
 })

@@ -1,5 +1,5 @@
 import { integersBetween, typedKeys } from '../../../../ui/page/collections.ts'
-import { choiceField, defineUrlState } from '../../../../ui/page/urlCodec.ts'
+import { defineUrlState, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 import { annualGrowthPercent, type DataGrowthParameters, GROWTH_YEARS } from './growth.ts'
 
 export const DATA_GROWTH_CHARTS = { growth: 'Growth', size: 'Data size', pass: 'Scan time' } as const
@@ -30,11 +30,11 @@ export const DATA_GROWTH_SLIDER_STOPS: Readonly<Record<DataGrowthSliderName, rea
 }
 
 const sliderField = (name: DataGrowthSliderName, defaultValue: number) =>
-  choiceField(DATA_GROWTH_SLIDER_STOPS[name], defaultValue)
+  urlChoiceField(DATA_GROWTH_SLIDER_STOPS[name], defaultValue)
 
 /** `DataGrowthSources` explains where the default values come from. */
 export const dataGrowthUrl = defineUrlState<DataGrowthSettings>({
-  show: choiceField(typedKeys(DATA_GROWTH_CHARTS), 'pass'),
+  show: urlChoiceField(typedKeys(DATA_GROWTH_CHARTS), 'pass'),
   year: sliderField('year', 2020),
   machines: sliderField('machines', 100),
   data_tb: sliderField('data_tb', 0.5),

@@ -1,5 +1,5 @@
 import { integersBetween, typedKeys } from '../../../../ui/page/collections.ts'
-import { choiceField, defineUrlState } from '../../../../ui/page/urlCodec.ts'
+import { defineUrlState, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 import type { CapacityPlan } from './costs.ts'
 import {
   findLoadPresetName,
@@ -31,8 +31,8 @@ const PRICES_ct = integersBetween(1, MAX_HOURLY_PRICE_ct)
 
 export const ownOrRentUrl = defineUrlState<OwnOrRentSettings>({
   load: { default: LOAD_PRESETS.sale, parse: parseLoad, format: (load) => findLoadPresetName(load) ?? load.join('.') },
-  owned: choiceField<CapacityPlan['owned']>(['peak', ...integersBetween(0, MAX_LOAD_MACHINES)], 'peak'),
-  own_ct: choiceField(PRICES_ct, 4),
-  rent_ct: choiceField(PRICES_ct, 10),
-  show: choiceField(typedKeys(OWN_OR_RENT_CHARTS), 'load'),
+  owned: urlChoiceField<CapacityPlan['owned']>(['peak', ...integersBetween(0, MAX_LOAD_MACHINES)], 'peak'),
+  own_ct: urlChoiceField(PRICES_ct, 4),
+  rent_ct: urlChoiceField(PRICES_ct, 10),
+  show: urlChoiceField(typedKeys(OWN_OR_RENT_CHARTS), 'load'),
 })

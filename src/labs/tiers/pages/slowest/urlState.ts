@@ -1,4 +1,4 @@
-import { choiceField, defineUrlState } from '../../../../ui/page/urlCodec.ts'
+import { defineUrlState, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 
 export const FAN_OUT_SLIDER_STOPS: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200]
 
@@ -6,5 +6,5 @@ export const FAN_OUT_SLIDER_STOPS: readonly number[] = [1, 2, 5, 10, 20, 50, 100
 const DEFAULT_FAN_OUT = 100
 
 export const slowestServerUrl = defineUrlState<{ readonly fanOut: number }>({
-  fanOut: choiceField(FAN_OUT_SLIDER_STOPS, DEFAULT_FAN_OUT, { urlName: 'k' }),
+  fanOut: urlChoiceField(FAN_OUT_SLIDER_STOPS, DEFAULT_FAN_OUT, { urlName: 'k' }),
 })
