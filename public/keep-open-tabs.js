@@ -1,4 +1,4 @@
-// Part of the service worker. It keeps tabs working that were opened before a deployment.
+// Part of the service worker. It keeps tabs that were opened before a deployment working.
 //
 // A tab loads scripts and scenarios on demand. When a new version takes over, Workbox deletes the old files, and the
 // server no longer has them either. So each new version first copies the old files to an archive, and serves the tabs
@@ -15,7 +15,7 @@ const isHashed = (url) => url.startsWith(`${scope}assets/`)
 const isData = (url) => url.startsWith(`${scope}scenarios/`) || url.startsWith(`${scope}texts/`)
 const withoutQuery = (url) => url.split('?')[0]
 
-/** Oldest first. */
+/** Returns the names of the archives, oldest first. */
 async function listArchives() {
   return (await caches.keys()).filter((name) => name.startsWith(ARCHIVE_PREFIX))
 }

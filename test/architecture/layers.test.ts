@@ -30,15 +30,15 @@ const rules: [title: string, rule: Rule][] = [
     `${layer} imports only ${mayImport[layer].join(', ')}`,
     importsOnlyLayersBelow(layer),
   ]),
-  ['no protocol imports another, nor the registry', keepsProtocolsApart],
-  ['no lab imports another, nor the registry', keepsLabsApart],
-  ['scene takes only types from protocols', importsOnlyProtocolTypes],
-  ['ui knows of protocols only their contract', importsOnlyProtocolContract],
-  ['engine and protocols know no interface library and no D3', importsNoUiLibrary],
-  ['scene knows no React, no store and no D3 that touches the document', sceneImportsNoDomLibrary],
+  ['no protocol imports another protocol or the registry', keepsProtocolsApart],
+  ['no lab imports another lab or the registry', keepsLabsApart],
+  ['scene imports only types from protocols', importsOnlyProtocolTypes],
+  ['ui imports only the interface of protocols', importsOnlyProtocolContract],
+  ['engine and protocols import no UI library and no D3', importsNoUiLibrary],
+  ['scene imports no React, no store and no D3 module that uses the DOM', sceneImportsNoDomLibrary],
   ['nothing uses D3 selections, transitions or timers', importsNoImperativeD3],
-  ['only the command line uses modules of Node', usesNodeOnlyInTheCommandLine],
-  ['nothing uses the tests', importsNoTestCode],
+  ['only the command-line tool imports Node.js modules', usesNodeOnlyInTheCommandLine],
+  ['no source file imports a test file', importsNoTestCode],
 ]
 
 describe('the imports in src', () => {

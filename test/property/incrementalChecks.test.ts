@@ -42,11 +42,11 @@ const ringsWithRandomPointers = fc
   })
 
 test.each([
-  ['anything happens', chordScenarios],
-  ['pointers lead anywhere', ringsWithRandomPointers],
-  ['many nodes have died', ringsWithFailedNodes],
+  ['with arbitrary actions', chordScenarios],
+  ['with arbitrary pointers', ringsWithRandomPointers],
+  ['after many nodes have crashed', ringsWithFailedNodes],
   ['agents, frameworks and masters fail', faultyClusters],
-  ['offers are answered by hand', mesosScenarios],
+  ['offers are answered manually', mesosScenarios],
 ] as const)('the incremental checker agrees with a full check after every step: %s', (_, runs) => {
   fc.assert(fc.property(runs, expectSameVerdicts), { seed: 11, numRuns: inputCount(40) })
 })

@@ -106,7 +106,7 @@ export function engineLaws<S, M, T, C>(
       demandEqual(simulate(protocol, scenario), simulate(protocol, copy), 'two runs')
     }),
 
-    law(`${lab}: a run changes nothing in its scenario`, runs / 2, scenarios, (scenario) => {
+    law(`${lab}: a run does not modify its scenario`, runs / 2, scenarios, (scenario) => {
       const before = JSON.stringify(scenario)
       simulate(protocol, deepFrozen(scenario))
       demand(JSON.stringify(scenario) === before, () => 'the scenario has changed')
@@ -132,7 +132,7 @@ export function engineLaws<S, M, T, C>(
     ),
 
     law(
-      `${lab}: the world at any cursor is that of a run from zero with so many steps`,
+      `${lab}: the world at any cursor equals that of a new run with the same number of steps`,
       runs / 2,
       fc.tuple(scenarios, fc.array(fc.nat({ max: 1000 }), { minLength: 1, maxLength: 3 })),
       ([scenario, shares]) => {
@@ -147,7 +147,7 @@ export function engineLaws<S, M, T, C>(
     ),
 
     law(
-      `${lab}: messages in flight and timers at every cursor are those that an observer counts`,
+      `${lab}: the messages in flight and the timers at every cursor match those that an observer counts`,
       runs,
       scenarios,
       (scenario) => {
@@ -162,12 +162,17 @@ export function engineLaws<S, M, T, C>(
       },
     ),
 
-    law(`${lab}: a recorded step fits between its neighbours`, runs / 2, scenarios, (scenario) => {
-      checkSteps(recorded(protocol, scenario))
-    }),
+    law(
+      `${lab}: a recorded step is consistent with the previous and the next step`,
+      runs / 2,
+      scenarios,
+      (scenario) => {
+        checkSteps(recorded(protocol, scenario))
+      },
+    ),
 
     law(
-      `${lab}: a branch at any step is the run from zero with the intervention at that step`,
+      `${lab}: a branch at any step equals a new run with the intervention at that step`,
       runs / 2,
       branchings,
       ({ scenario, share, interventions }) => {
@@ -196,14 +201,19 @@ export function engineLaws<S, M, T, C>(
       },
     ),
 
-    law(`${lab}: recording in parts is recording at once`, runs / 4, scenarios, (scenario) => {
-      const whole = recorded(protocol, scenario)
-      const recorder = new Recorder(protocol, scenario)
-      while (!recorder.advance(3));
-      demandEqual(serializeRecording(recorder.recording), serializeRecording(whole), 'the recordings')
-    }),
+    law(
+      `${lab}: recording in slices gives the same recording as recording all at once`,
+      runs / 4,
+      scenarios,
+      (scenario) => {
+        const whole = recorded(protocol, scenario)
+        const recorder = new Recorder(protocol, scenario)
+        while (!recorder.advance(3));
+        demandEqual(serializeRecording(recorder.recording), serializeRecording(whole), 'the recordings')
+      },
+    ),
 
-    law(`${lab}: nothing in a message, a timer or an answer is a part of a state`, runs, scenarios, (scenario) => {
+    law(`${lab}: messages, timers and replies share no objects with a node’s state`, runs, scenarios, (scenario) => {
       const frozen = { ...protocol, behavior: (one: Scenario) => withFrozenValues(protocol.behavior(one)) }
       demandEqual(simulate(frozen, scenario), simulate(protocol, scenario), 'runs with and without frozen messages')
     }),
@@ -376,7 +386,7 @@ const failedProperties = ({ properties, nodes }: ReturnType<typeof chordResult>)
 
 const chordLaws: readonly Law[] = [
   law(
-    'chord: after joins in a network that loses nothing, and enough maintenance, the ring is ideal and every key is found',
+    'chord: after joins on a lossless network and enough maintenance, the ring is ideal and every key is found',
     120,
     joiningRings,
     ({ scenario, members, keys }) => {
@@ -400,7 +410,7 @@ const chordLaws: readonly Law[] = [
   ),
 
   law(
-    'chord: a lookup on an ideal ring ends at the right owner, along successors, in at most n hops',
+    'chord: a lookup on an ideal ring follows successors to the correct owner in at most n hops',
     120,
     idealRings,
     ({ scenario, members }) => {
@@ -420,7 +430,7 @@ const chordLaws: readonly Law[] = [
   ),
 
   law(
-    'chord: when nodes leave one after the other, the ring stays ideal and no key is lost',
+    'chord: when nodes leave one at a time, the ring stays ideal and no key is lost',
     80,
     leavingRings,
     ({ scenario, keys }) => {
@@ -439,7 +449,7 @@ const chordLaws: readonly Law[] = [
   ),
 
   law(
-    'chord: every lookup settles and is answered, recursive or iterative, whatever nodes have died',
+    'chord: every recursive or iterative lookup ends and is answered, whichever nodes have crashed',
     200,
     ringsWithFailedNodes,
     (scenario) => {
@@ -460,7 +470,7 @@ const chordLaws: readonly Law[] = [
   ),
 
   law(
-    'chord: an operation that returned has an owner that was alive, and a path from where it began',
+    'chord: a completed operation has an owner that was alive, and a path that starts at its origin',
     80,
     chordScenarios,
     (scenario) => {
@@ -518,14 +528,14 @@ const formatLaws: readonly Law[] = [
     demand(serializeScenario(again.scenario) === text, () => 'the texts differ')
   }),
 
-  law('format: reading loses nothing that the document says', 80, fullDocuments, (document) => {
+  law('format: parsing loses no information from the document', 80, fullDocuments, (document) => {
     const scenario = parseOrThrow(document) as unknown as Record<string, unknown>
     for (const [name, value] of Object.entries(document)) {
       if (name !== 'config' && name !== 'network') demandEqual(scenario[name], value, `the fields "${name}"`)
     }
   }),
 
-  law('format: the JSON Schema accepts what is accepted', 80, fullDocuments, (document) => {
+  law('format: the JSON Schema accepts every document that the parser accepts', 80, fullDocuments, (document) => {
     demand(accepts(jsonSchema, document), () => 'the JSON Schema refuses it')
     demand(
       accepts(jsonSchema, JSON.parse(serializeScenario(parseOrThrow(document)))),
@@ -534,7 +544,7 @@ const formatLaws: readonly Law[] = [
   }),
 
   law(
-    'format: whatever is wrong, it is said, and what is accepted runs and is accepted by the JSON Schema',
+    'format: an invalid document is reported, and an accepted document runs and matches the JSON Schema',
     400,
     corruptedDocuments,
     (document) => {

@@ -107,13 +107,18 @@ function demandRightOutput(scenario: Scenario, { output }: Result): void {
 const MAX_STEPS = 50_000
 
 export const mapReduceLaws: readonly Law[] = [
-  law('mapreduce: every run ends, whatever is lost, late, doubled or down', 300, mapReduceScenarios, (scenario) => {
-    demand(new ScenarioRun(mapReduceProtocol, scenario).toEnd(MAX_STEPS), () => `after ${MAX_STEPS} steps it goes on`)
-  }),
+  law(
+    'mapreduce: every run ends despite message loss, delay, duplication and crashes',
+    300,
+    mapReduceScenarios,
+    (scenario) => {
+      demand(new ScenarioRun(mapReduceProtocol, scenario).toEnd(MAX_STEPS), () => `after ${MAX_STEPS} steps it goes on`)
+    },
+  ),
 
   ...engineLaws('mapreduce', mapReduceProtocol, mapReduceScenarios, mapReduceBranchings, 24),
 
-  law('mapreduce: every line belongs to one split, whatever the size of splits', 1000, splitTexts, (one) => {
+  law('mapreduce: every line belongs to exactly one split, for any split size', 1000, splitTexts, (one) => {
     const data = encodeUtf8(one.text)
     const fileBytes = data.length
     const lines = data.split(/\r\n|\r|\n/)
@@ -129,7 +134,7 @@ export const mapReduceLaws: readonly Law[] = [
   }),
 
   law(
-    'hdfs: whatever fails, every block has its copies in the end, confirmed appends are in them, and reads return what was written (H3)',
+    'hdfs: despite failures, every block is eventually replicated with its confirmed appends, and reads return the written data (H3)',
     200,
     fileSystems,
     (scenario) => {
@@ -146,7 +151,7 @@ export const mapReduceLaws: readonly Law[] = [
   ...engineLaws('hdfs', mapReduceProtocol, fileSystems, fileSystemBranchings, 12),
 
   law(
-    'mapreduce: where nothing fails the output is a direct count, and the counters fit',
+    'mapreduce: without failures, the output equals a direct count and the counters are consistent',
     150,
     faultFreeJobs,
     (scenario) => {
@@ -168,7 +173,7 @@ export const mapReduceLaws: readonly Law[] = [
   ),
 
   law(
-    'mapreduce: with fewer crashes than replicas, and slow workers, the job is done and right',
+    'mapreduce: with slow workers and fewer crashes than replicas, the job finishes with the correct output',
     150,
     survivableJobs,
     (scenario) => {
@@ -180,21 +185,21 @@ export const mapReduceLaws: readonly Law[] = [
   ),
 
   law(
-    'mapreduce: whatever is lost, late, doubled or down, the output is right or the job says why it failed',
+    'mapreduce: despite message loss, delay, duplication and crashes, the output is correct or the job reports why it failed',
     150,
     mapReduceScenarios,
     demandRightOrFailed,
   ),
 
   law(
-    'mapreduce: whatever a user does to messages and nodes, the output is right or the job says why it failed',
+    'mapreduce: after any user actions on messages and nodes, the output is correct or the job reports why it failed',
     150,
     jobsWithUserActions,
     demandRightOrFailed,
   ),
 
   law(
-    'mapreduce: a job that is not done says why, and what it proposes brings it to its end',
+    'mapreduce: an unfinished job reports the reason, and the suggested remedy ends it',
     60,
     jobsWithUserActions,
     (scenario) => {

@@ -145,14 +145,14 @@ function findDisagreements(world: World<MesosState>): string[] {
 export const mesosLaws: readonly Law[] = [
   ...engineLaws('mesos', mesosProtocol, mesosScenarios, mesosBranchings, 20),
 
-  law('mesos: what is written of a scenario is read as the same scenario', 100, mesosScenarios, (scenario) => {
+  law('mesos: a serialized scenario parses to the same scenario', 100, mesosScenarios, (scenario) => {
     const again = parseScenario(serializeScenario(scenario), scenarioFormats)
     demand(again.ok, () => 'what was written is refused')
     demandEqual(again.scenario, scenario, 'the scenarios')
   }),
 
   law(
-    'mesos: a broken file is refused with its faults, or read and run; it never throws',
+    'mesos: a corrupted file is either rejected with validation errors or runs, and never throws',
     300,
     corruptedDocuments,
     (document) => {
@@ -167,7 +167,7 @@ export const mesosLaws: readonly Law[] = [
   ),
 
   law(
-    'mesos: every run ends, whatever is lost, late, doubled, down or never answered',
+    'mesos: every run ends despite message loss, delay, duplication, crashes and unanswered offers',
     400,
     mesosScenarios,
     (scenario) => {
@@ -176,15 +176,20 @@ export const mesosLaws: readonly Law[] = [
     },
   ),
 
-  law('mesos: after every step nothing is over-allocated and the book adds up', 200, mesosScenarios, (scenario) => {
-    const run = new ScenarioRun(mesosProtocol, scenario)
-    demandEqual(findAccountingErrors(run.kernel), [], 'the faults at the start, and none,')
-    while (run.step())
-      demandEqual(findAccountingErrors(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
-  }),
+  law(
+    'mesos: after every step, nothing is over-allocated and the allocation state is consistent',
+    200,
+    mesosScenarios,
+    (scenario) => {
+      const run = new ScenarioRun(mesosProtocol, scenario)
+      demandEqual(findAccountingErrors(run.kernel), [], 'the faults at the start, and none,')
+      while (run.step())
+        demandEqual(findAccountingErrors(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
+    },
+  ),
 
   law(
-    'mesos: at every step a task is in one state and in one place, and an offer is open or has ended',
+    'mesos: at every step, a task has one state and one location, and an offer is either open or closed',
     150,
     mesosScenarios,
     (scenario) => {
@@ -195,7 +200,7 @@ export const mesosLaws: readonly Law[] = [
   ),
 
   law(
-    'mesos: whatever crashed, was cut off or lost, all agree on what runs when the cluster is whole again',
+    'mesos: after crashes, partitions and message loss, all nodes agree on the running tasks once the cluster recovers',
     150,
     repairedClusters,
     (scenario) => {
@@ -220,7 +225,7 @@ export const mesosLaws: readonly Law[] = [
   }),
 
   law(
-    'mesos: in a calm cluster every task that fits on an agent finishes, or waits for one that never ends',
+    'mesos: without faults, every task that fits on an agent finishes, or waits for a task that never ends',
     200,
     faultFreeClusters,
     (scenario) => {
@@ -236,7 +241,7 @@ export const mesosLaws: readonly Law[] = [
   ),
 
   law(
-    'mesos: in a calm cluster the book agrees with the agents in the end, and no offer stays open',
+    'mesos: without faults, the allocation state eventually matches the agents, and no offer stays open',
     150,
     faultFreeClusters,
     (scenario) => {
@@ -252,41 +257,46 @@ export const mesosLaws: readonly Law[] = [
     },
   ),
 
-  law('mesos: what the end of a run says of tasks and nodes is so', 60, faultyClusters, (scenario) => {
-    const run = new ScenarioRun(mesosProtocol, scenario)
-    run.toEnd()
-    const { kernel } = run
-    const tasksOf = (framework: string) => (kernel.state(framework) as FrameworkState | undefined)?.tasks ?? {}
-    /**
-     * Returns whether the last attempt of a task finished. An attempt that was declared lost is retried, so it does not
-     * count.
-     */
-    const hasFinished = (framework: string, task: string) =>
-      tasksOf(framework)[task]?.state !== 'waiting' &&
-      kernel.operations.some(({ description, result }) => {
-        const one = description as { framework?: string; task?: string; attempt?: number }
-        const { state } = Object(result) as { state?: string }
-        return (
-          one.framework === framework &&
-          one.task === task &&
-          one.attempt === tasksOf(framework)[task]?.attempt &&
-          state === 'finished'
+  law(
+    'mesos: the report at the end of a run matches the state of the tasks and nodes',
+    60,
+    faultyClusters,
+    (scenario) => {
+      const run = new ScenarioRun(mesosProtocol, scenario)
+      run.toEnd()
+      const { kernel } = run
+      const tasksOf = (framework: string) => (kernel.state(framework) as FrameworkState | undefined)?.tasks ?? {}
+      /**
+       * Returns whether the last attempt of a task finished. An attempt that was declared lost is retried, so it does not
+       * count.
+       */
+      const hasFinished = (framework: string, task: string) =>
+        tasksOf(framework)[task]?.state !== 'waiting' &&
+        kernel.operations.some(({ description, result }) => {
+          const one = description as { framework?: string; task?: string; attempt?: number }
+          const { state } = Object(result) as { state?: string }
+          return (
+            one.framework === framework &&
+            one.task === task &&
+            one.attempt === tasksOf(framework)[task]?.attempt &&
+            state === 'finished'
+          )
+        })
+      for (const { claim, says } of diagnoseMesosStuck(kernel)) {
+        if (claim === undefined) continue
+        const { kind, framework } = claim
+        const tasks = kind === 'tasksWait' ? Object.keys(tasksOf(framework)) : [claim.task]
+        const areFinished = tasks.every((task) => hasFinished(framework, task))
+        demand(
+          areFinished === (kind === 'finishedUnnoticed'),
+          () => `the claim ${kind} is false: ${sentenceToText(says)}`,
         )
-      })
-    for (const { claim, says } of diagnoseMesosStuck(kernel)) {
-      if (claim === undefined) continue
-      const { kind, framework } = claim
-      const tasks = kind === 'tasksWait' ? Object.keys(tasksOf(framework)) : [claim.task]
-      const areFinished = tasks.every((task) => hasFinished(framework, task))
-      demand(
-        areFinished === (kind === 'finishedUnnoticed'),
-        () => `the claim ${kind} is false: ${sentenceToText(says)}`,
-      )
-    }
-  }),
+      }
+    },
+  ),
 
   law(
-    'mesos: tasks that wait at the end say why, and what is proposed brings them to their end',
+    'mesos: tasks that still wait at the end report the reason, and the suggested remedy lets them finish',
     12,
     faultyClusters,
     (scenario) => {

@@ -91,7 +91,7 @@ const withOverlappingActions = (script) => ({
 
 const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
   law(
-    `${overlay}: joins alone leave right tables, lose no key, and every lookup names the responsible node`,
+    `${overlay}: with joins only, the tables are correct, no key is lost, and every lookup finds the responsible node`,
     25,
     randomCases(overlay, ['join']),
     (testCase) => {
@@ -101,7 +101,7 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
   ),
 
   law(
-    `${overlay}: where one node fails at a time, two rounds of repair make every lookup right`,
+    `${overlay}: if one node fails at a time, every lookup is correct after two rounds of repair`,
     15,
     randomCases(overlay, ['join', 'crash'], 14),
     (testCase) => {
@@ -117,7 +117,7 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
   ),
 
   law(
-    `${overlay}: after any joins, failures and returns, even all at once, the repair that is offered makes every lookup right`,
+    `${overlay}: after any joins, failures and recoveries, even simultaneous ones, the suggested repair makes every lookup correct`,
     15,
     fc.tuple(randomCases(overlay, ALL_VERBS, 14), fc.boolean()),
     ([testCase, atOnce]) => {
@@ -126,7 +126,7 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
   ),
 
   law(
-    `${overlay}: on a network that loses and doubles, a recording is the simulation, judged alike, each step on a line`,
+    `${overlay}: with message loss and duplication, the recording matches the simulation and its verdicts, and each step has a listing line`,
     8,
     randomCases(overlay, ALL_VERBS, 8),
     (testCase) => {
@@ -153,7 +153,7 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
 ])
 
 const kademliaJoinLaw = law(
-  'kademlia: after each join, the k nodes nearest to every key hold it',
+  'kademlia: after each join, every key is stored on its k closest nodes',
   100,
   randomCases('kademlia', ['join']),
   (testCase) => {

@@ -82,7 +82,7 @@ export const quorumLaws: readonly Law[] = [
   ...engineLaws('quorum', quorumProtocol, quorumScenarios, quorumBranchings, 60),
 
   law(
-    'quorum: with W + R > N no get is stale, whatever is lost, late, doubled or down',
+    'quorum: with W + R > N, no get is stale despite message loss, delay, duplication and crashes',
     250,
     overlappingScenarios,
     (scenario) => {
@@ -92,7 +92,7 @@ export const quorumLaws: readonly Law[] = [
   ),
 
   law(
-    'quorum: a put that returned ok is on W replicas for ever, and no value is invented',
+    'quorum: a successful put stays on W replicas, and every value comes from a put',
     250,
     strictScenarios,
     (scenario) => {
@@ -102,7 +102,7 @@ export const quorumLaws: readonly Law[] = [
   ),
 
   law(
-    'quorum: an operation returns ok with exactly the replies that it waits for, each of another replica',
+    'quorum: a successful operation has exactly the required number of replies, each from a different replica',
     150,
     quorumScenarios,
     (scenario) => {
@@ -124,7 +124,7 @@ export const quorumLaws: readonly Law[] = [
   ),
 
   law(
-    'quorum: with W + R > N, write-back, right clocks and puts at different instants every history is linearizable, whatever is lost, late, cut or down',
+    'quorum: with W + R > N, write-back, accurate clocks and no simultaneous puts, every history is linearizable despite message loss, delay, partitions and crashes',
     250,
     writeBackScenarios,
     (scenario) => {
@@ -137,7 +137,7 @@ export const quorumLaws: readonly Law[] = [
   ),
 
   law(
-    'quorum: a leader that waits for followers loses no put that it answered, when one replica crashes',
+    'quorum: a leader that waits for followers loses no acknowledged put when one replica crashes',
     250,
     ledScenarios,
     (scenario) => {
@@ -147,7 +147,7 @@ export const quorumLaws: readonly Law[] = [
     },
   ),
 
-  law('quorum: the live verdict on the history is that of the result', 150, quorumScenarios, (scenario) => {
+  law('quorum: the live verdict on the history equals the verdict in the result', 150, quorumScenarios, (scenario) => {
     const { linearizable, properties } = run(scenario)
     const outcomes = new Map([
       [true, 'holds'],
@@ -158,7 +158,7 @@ export const quorumLaws: readonly Law[] = [
   }),
 
   law(
-    'quorum: once every two replicas have compared themselves, one after the other or all at once, all agree',
+    'quorum: all replicas agree after every pair has run anti-entropy, sequentially or concurrently',
     250,
     comparedScenarios,
     (scenario) => {
@@ -167,7 +167,7 @@ export const quorumLaws: readonly Law[] = [
   ),
 
   law(
-    'quorum: replicas that compare themselves by themselves agree in the end, however slow the network',
+    'quorum: replicas with periodic anti-entropy eventually agree, however slow the network is',
     40,
     periodicScenarios,
     (scenario) => {
@@ -175,7 +175,7 @@ export const quorumLaws: readonly Law[] = [
     },
   ),
 
-  law('quorum: every operation returns, but those of a client that crashed', 150, quorumScenarios, (scenario) => {
+  law('quorum: every operation returns unless its client crashed', 150, quorumScenarios, (scenario) => {
     const crashed = new Set(scenario.actions.filter(({ do: verb }) => verb === 'crash').map(({ node }) => node))
     if (scenario.until_ms !== undefined) return
     const pending = run(scenario).operations.filter(({ status }) => status === 'pending')
@@ -186,7 +186,7 @@ export const quorumLaws: readonly Law[] = [
     )
   }),
 
-  law('quorum: one operation after the other with W + R > N is linearizable', 100, calmScenarios, (scenario) => {
+  law('quorum: sequential operations with W + R > N are linearizable', 100, calmScenarios, (scenario) => {
     const { operations, linearizable } = run(scenario)
     demandEqual(
       operations.filter(({ status }) => status !== 'ok'),
@@ -199,7 +199,7 @@ export const quorumLaws: readonly Law[] = [
   }),
 
   law(
-    'linearizability: the checker says what trying every order says, and its order explains the answers',
+    'linearizability: the checker agrees with a brute-force search, and its order explains the results',
     600,
     histories,
     (history) => {

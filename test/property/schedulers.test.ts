@@ -48,7 +48,7 @@ function findInconsistencies(world: World<MesosState>): string[] {
 describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler %s', { timeout: 0 }, (scheduler) => {
   const laws = [
     law(
-      'whatever is lost, late, doubled or down: no agent is over-allocated, every task is in one state, the run ends',
+      'despite message loss, delay, duplication and crashes, no agent is over-allocated, every task has one state, and the run ends',
       40,
       withScheduler(scheduler, mesosScenarios),
       (scenario) => {
@@ -59,7 +59,7 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
       },
     ),
     law(
-      'recorded or at full speed, it is the same run, and no agent is over capacity at any step',
+      'the recording matches the simulation, and no agent is over capacity at any step',
       15,
       withScheduler(scheduler, mesosScenarios),
       (scenario) => {
@@ -72,7 +72,7 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
       },
     ),
     law(
-      'in a calm cluster every task that fits on an agent that it may use finishes',
+      'without faults, every task that fits on an agent that it may use finishes',
       30,
       withScheduler(scheduler, faultFreeClusters),
       (scenario) => {

@@ -156,18 +156,18 @@ describe('the count is correct', { tags: ['slow'] }, () => {
 
   test.each([
     [
-      'when the replica is back that puts have waited for',
+      'after the recovery of a replica that puts have waited for',
       4,
       { n: 4, w: 4, r: 1 },
       [submit, crash('w3', { at_ms: 2000 }), recover('w3'), wait(15), get],
     ],
     [
-      'with N = 1, at an owner that was away',
+      'with N = 1, at an owner that was unavailable',
       6,
       { n: 1, w: 1, r: 1 },
       [crash('w5'), wait(20), submit, recover('w5'), wait(20), get],
     ],
-    ['after a death late in the run', 4, { n: 3, w: 2, r: 2 }, [submit, wait(240), crash('w3'), get]],
+    ['after a crash late in the run', 4, { n: 3, w: 2, r: 2 }, [submit, wait(240), crash('w3'), get]],
   ])('%s', (_, count, quorum, actions) => {
     const document = edited((one, parts) => {
       one.config.machines.count = count

@@ -29,7 +29,7 @@ const randomCases = (actions) => fc.tuple(configs, fc.array(actions, { minLength
 
 export const tiersLaws: readonly Law[] = [
   law(
-    'tiers: one after the other, every page is whole and has the version that counts its updates',
+    'tiers: with sequential requests, every page is complete and its version equals its number of updates',
     40,
     randomCases(normalActions),
     ([config, actions, seed]) => {
@@ -41,7 +41,7 @@ export const tiersLaws: readonly Law[] = [
     },
   ),
   law(
-    'tiers: amid losses, doubles and crashes a run ends, no cache overflows, and a recording is the simulation',
+    'tiers: despite message loss, duplication and crashes, the run ends, no cache overflows, and the recording matches the simulation',
     20,
     randomCases(fc.oneof(normalActions, normalActions, failures)),
     ([config, actions, seed]) => {

@@ -73,9 +73,9 @@ describe('a branch exported by release e3e8da9', () => {
     ['the script differs', 'mapreduce-word-count', [{ do: 'crash', node: 'w6' }, DROP], {}],
     ['the action has an effect as written', 'mapreduce-word-count', [{ do: 'crash', node: 'w1', at_step: 115 }], {}],
     ['the message had not been sent yet', 'mesos-two-frameworks', [{ do: 'drop', message: 31, at_step: 3 }], {}],
-    ['the message had arrived already', 'mapreduce-word-count', [{ ...DROP, at_step: 250 }], {}],
+    ['the message had already arrived', 'mapreduce-word-count', [{ ...DROP, at_step: 250 }], {}],
     ['there was no offer yet', 'mesos-answer-yourself', [accept('task 1', 'S1', 8)], {}],
-    ['the numbers have not moved', 'chord-join-50', [{ do: 'drop', message: 9, at_step: 2 }], {}],
+    ['the numbering has not changed', 'chord-join-50', [{ do: 'drop', message: 9, at_step: 2 }], {}],
   ])('is not migrated if %s', async (_, name, actions, change) => {
     const written = branchOf(name, actions, change)
     expect(await migrateFirstReleaseBranch(written)).toEqual({ scenario: written, migrated: [] })

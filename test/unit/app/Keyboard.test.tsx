@@ -123,12 +123,12 @@ describe('keyboard shortcuts', () => {
 
 describe('while typing', () => {
   test.each([
-    ['a field', <input key="a" />, 'input'],
-    ['a number', <input key="a" type="number" />, 'input'],
-    ['a search', <input key="a" type="search" />, 'input'],
-    ['a text', <textarea key="a" />, 'textarea'],
-    ['a choice', <select key="a" />, 'select'],
-    ['an editable text', <div key="a" contentEditable suppressContentEditableWarning />, 'div'],
+    ['a text field', <input key="a" />, 'input'],
+    ['a number field', <input key="a" type="number" />, 'input'],
+    ['a search field', <input key="a" type="search" />, 'input'],
+    ['a text area', <textarea key="a" />, 'textarea'],
+    ['a select element', <select key="a" />, 'select'],
+    ['an editable element', <div key="a" contentEditable suppressContentEditableWarning />, 'div'],
     ['a text box', <div key="a" role="textbox" tabIndex={0} />, 'div'],
   ])('no shortcut applies in %s', (_, field, selector) => {
     const target = element(page(<main>{field}</main>), `main ${selector}`)
@@ -188,7 +188,7 @@ describe('on a slider', () => {
 describe('on a control', () => {
   test.each([
     ['a button', <button key="a" type="button" />, 'button'],
-    ['a check box', <input key="a" type="checkbox" />, 'input'],
+    ['a checkbox', <input key="a" type="checkbox" />, 'input'],
     ['a node of the figure', <div key="a" role="button" tabIndex={0} />, 'div'],
   ])('%s keeps Space, but the arrow keys still step', (_, control, selector) => {
     const target = element(page(<main>{control}</main>), `main ${selector}`)

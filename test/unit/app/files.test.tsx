@@ -134,9 +134,9 @@ describe('opening an unusable file keeps the current run', () => {
   })
 
   test.each([
-    ['a picture', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe])],
-    ['binary with zeros', new Uint8Array([65, 0, 66])],
-    ['in GBK', new Uint8Array([0xc3, 0xa8, 32, 0xb9, 0xb7])],
+    ['an image', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe])],
+    ['binary data with zero bytes', new Uint8Array([65, 0, 66])],
+    ['GBK-encoded text', new Uint8Array([0xc3, 0xa8, 32, 0xb9, 0xb7])],
     ['empty', new Uint8Array()],
   ])('a file that is neither a scenario nor text is reported: %s', async (_, bytes) => {
     const found = await openAndExpectUnchanged(new File([bytes], 'photo.png'))

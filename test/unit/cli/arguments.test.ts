@@ -9,7 +9,7 @@ const read = (...args) => {
 describe('parsing the arguments after a verb', () => {
   test.each([
     ['before the file', ['--n', '3', 'file']],
-    ['after it', ['file', '--n', '3']],
+    ['after the file', ['file', '--n', '3']],
     ['with an equals sign', ['--n=3', 'file']],
   ])('an option is recognized %s', (_, args) => {
     expect(read(...args)).toEqual({ operands: ['file'], options: { n: '3' } })

@@ -57,10 +57,10 @@ describe('rejected input gets an error that names the cause', () => {
   test.each([
     ['GBK', bytes('\xC3\xA8 \xB9\xB7 \xC3\xA8')],
     ['Windows-1251', bytes('\xEF\xF0\xE8\xE2\xE5\xF2 \xEC\xE8\xF0')],
-    ['a picture', bytes('\x89PNG\r\n\x1A\n\0\0\0\rIHDR')],
+    ['an image', bytes('\x89PNG\r\n\x1A\n\0\0\0\rIHDR')],
     ['a document', bytes('PK\x03\x04\x14\0')],
     ['a program', bytes('\x7FELF\x02\x01\x01\0\0\0')],
-    ['zeros between letters', bytes('A\0B')],
+    ['zero bytes between letters', bytes('A\0B')],
   ])('%s', (_, given) => {
     expect(decodeTextFile(given)).toEqual({ ok: false, why: expect.any(String) })
     expect(decodeTextFile(given).why).toMatchSnapshot()

@@ -10,7 +10,7 @@ test.each([
   ['with CRLF', maelstrom.replaceAll('\n', '\r\n')],
   ['with spaces for tabs', maelstrom.replaceAll('\t', '   ')],
   ['starting with the nemesis', `:nemesis\t:info\t:start\tnil\n${maelstrom}`],
-  ['with an error of several lines', maelstrom.replace(':net-timeout', 'closed: "a (b\n  at Client.java:7')],
+  ['with a multiline error', maelstrom.replace(':net-timeout', 'closed: "a (b\n  at Client.java:7')],
 ])('history.txt %s has a stale read of key 7', (_, text) => {
   expect(looksLikeHistory(text)).toBe(true)
   const { verdict, operations, witness } = linearizability(text)

@@ -96,9 +96,9 @@ test('a misspelling in a history gets a suggestion', () => {
 })
 
 test.each([
-  ['a field that resembles none', quorum({ banana: 1 })],
+  ['a field that resembles no known field', quorum({ banana: 1 })],
   ['a single letter', quorum({ x: 1 })],
-  ['a node that is equally close to all', quorum({}, [{ do: 'crash', node: 'N9' }])],
+  ['a node name that is equally similar to all others', quorum({}, [{ do: 'crash', node: 'N9' }])],
 ])('%s gets no suggestion', (_, document) => {
   expect(suggestionsOf(document)).toEqual([undefined])
 })

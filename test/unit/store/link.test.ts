@@ -177,11 +177,11 @@ describe('a damaged link', () => {
     ['text that is not JSON', zlibSync(new TextEncoder().encode('{v:1}'))],
     ['a list', zlibSync(new TextEncoder().encode('[1]'))],
     ['null', zlibSync(new TextEncoder().encode('null'))],
-    ['another field', zlibSync(new TextEncoder().encode('{"v":1,"scenario":{},"x":1}'))],
-    ['no version', zlibSync(new TextEncoder().encode('{"scenario":{}}'))],
+    ['an unknown field', zlibSync(new TextEncoder().encode('{"v":1,"scenario":{},"x":1}'))],
+    ['a missing version', zlibSync(new TextEncoder().encode('{"scenario":{}}'))],
     ['a version that is text', zlibSync(new TextEncoder().encode('{"v":"2","scenario":{}}'))],
     ['a prototype', zlibSync(new TextEncoder().encode('{"v":1,"scenario":{"__proto__":{}}}'))],
-    ['nesting that exhausts a stack', zlibSync(new TextEncoder().encode(nested(100_000)))],
+    ['nesting that overflows the stack', zlibSync(new TextEncoder().encode(nested(100_000)))],
   ])('that packs %s is rejected', (_, bytes) => {
     expect(['invalid', 'truncated']).toContain(problemOf(`/chord/~${base64Url(bytes)}/3`).kind)
   })
@@ -234,9 +234,9 @@ describe('the branches of a link', () => {
     ['not a list', 7],
     ['null', [null]],
     ['their own parents', [{ parent: 1, action: { do: 'heal', at_step: 1 } }]],
-    ['without a fork', [{ parent: 0, action: { do: 'heal' } }]],
-    ['further on than any recording', [{ parent: 0, action: { do: 'heal', at_step: 600_001 } }]],
-    ['of more fields', [{ parent: 0, action: { do: 'heal', at_step: 1 }, x: 1 }]],
+    ['missing their branching action', [{ parent: 0, action: { do: 'heal' } }]],
+    ['beyond the length of any recording', [{ parent: 0, action: { do: 'heal', at_step: 600_001 } }]],
+    ['extended with unknown fields', [{ parent: 0, action: { do: 'heal', at_step: 1 }, x: 1 }]],
   ])('that are %s are rejected', (_, branches) => {
     expect(withBranches(branches).kind).toBe('invalid')
     expect(withBranches(branches).lines[0]).toMatchSnapshot()

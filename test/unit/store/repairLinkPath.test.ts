@@ -7,7 +7,7 @@ const links = [
   ['a step', '/chord/chord-join-50/8'],
   ['a step with its event', '/chord/chord-join-50/8/xxdw2cj'],
   ['a branch', `/chord/chord-join-50/11/${packed}`],
-  ['a scenario of its own', `/chord/~${packed}/3`],
+  ['an embedded scenario', `/chord/~${packed}/3`],
   ['a page with values', '/quorum/explore/n=5&w=2&r=2&p=0.01&lost=0&show=stale'],
 ] as const
 
@@ -16,11 +16,11 @@ const corruptions: readonly (readonly [string, (path: string) => string])[] = [
   ...['.', ')', ').', ',', ';', '"', '”', '»', '>', ' ', '%20', '/', '//'].map(
     (end) => [`${end} at the end`, (path: string) => path + end] as const,
   ),
-  ['a slash more within', (path) => path.replace('/', '//')],
-  ['no slash at the start', (path) => path.slice(1)],
-  ['its # encoded', (path) => `%23${path}`],
+  ['an extra slash in the middle', (path) => path.replace('/', '//')],
+  ['a missing leading slash', (path) => path.slice(1)],
+  ['an encoded #', (path) => `%23${path}`],
   ['percent-encoding', encodeURIComponent],
-  ['percent-encoding twice', (path) => encodeURIComponent(encodeURIComponent(path))],
+  ['double percent-encoding', (path) => encodeURIComponent(encodeURIComponent(path))],
   ['a line break', (path) => `${path.slice(0, 12)}%0D%0A${path.slice(12)}`],
   ['a line break in a reply', (path) => `${path.slice(0, 12)}%0A%3E%20${path.slice(12)}`],
 ]

@@ -14,10 +14,10 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
     ['N = 3, W = 1, R = 1: 2/3', { n: 3, w: 1, r: 1 }, 2 / 3, 9],
     ['N = 3, W = 2, R = 1: 1/3', { n: 3, w: 2, r: 1 }, 1 / 3, 9],
     ['N = 3, W = 2, R = 2: never', { n: 3, w: 2, r: 2 }, 0, 9],
-    ['N = 3, W = R = 2, one copy lost: 1/3', { n: 3, w: 2, r: 2, lost: 1 }, 1 / 3, 9],
-    ['N = 5, W = 4, R = 3, one copy lost: never', { n: 5, w: 4, r: 3, lost: 1 }, 0, 50],
-    ['N = 5, W = 4, R = 3, two copies lost: .1', { n: 5, w: 4, r: 3, lost: 2 }, 0.1, 50],
-    ['N = 5, W = 2, R = 1, both copies lost: always', { n: 5, w: 2, r: 1, lost: 2 }, 1, 50],
+    ['N = 3, W = R = 2, one replica lost: 1/3', { n: 3, w: 2, r: 2, lost: 1 }, 1 / 3, 9],
+    ['N = 5, W = 4, R = 3, one replica lost: never', { n: 5, w: 4, r: 3, lost: 1 }, 0, 50],
+    ['N = 5, W = 4, R = 3, two replicas lost: 0.1', { n: 5, w: 4, r: 3, lost: 2 }, 0.1, 50],
+    ['N = 5, W = 2, R = 1, both replicas lost: always', { n: 5, w: 2, r: 1, lost: 2 }, 1, 50],
   ])('%s, by counting, by formula and by simulation', async (_, values, chance, pairs) => {
     const { summary } = await subsets(values)
     expect(summary.pairs).toBe(pairs)

@@ -28,7 +28,10 @@ test('a framework looks the same in every built-in scenario', { tags: ['slow'] }
 test.each([
   ['numbered', Array.from({ length: 12 }, (_, i) => `F${i + 1}`)],
   ['single letters', 'A B C D E F G H I J K L'.split(' ')],
-  ['of the field', 'Hadoop MPI Spark Marathon Chronos Storm Aurora Kafka Cassandra Jenkins Torque Flink'.split(' ')],
+  [
+    'names of real frameworks',
+    'Hadoop MPI Spark Marathon Chronos Storm Aurora Kafka Cassandra Jenkins Torque Flink'.split(' '),
+  ],
 ])('no two of 12 frameworks look alike: %s', (_, names) => {
   const run = recordedMesos(mesosScenario({ frameworks: names.map((name) => ({ name })) }))
   expect(new Set(fills(run, 0).values()).size).toBe(12)

@@ -40,11 +40,16 @@ describe('the delays of the plots', () => {
   })
 
   test.each([
-    ['exponential legs', { ...all(exponential(5)), W: exponential(40) }, true, 'fit=exponential&rateW=0.025&rateA=0.2'],
+    [
+      'exponential delays',
+      { ...all(exponential(5)), W: exponential(40) },
+      true,
+      'fit=exponential&rateW=0.025&rateA=0.2',
+    ],
     ['a published fit', warsDelaysForFit('YMMR', { W: 1, A: 1, R: 1, S: 1 }).legs, true, 'fit=YMMR'],
     ['constant delays', all(10), false, 'fit=exponential&rateW=0.1'],
     ['no delay at all', all(0), false, 'rateW=1000'],
-    ['tails without a mean', all({ kind: 'pareto', xm: 1, alpha: 0.5 }), false, 'rateW=0.001'],
+    ['heavy tails without a finite mean', all({ kind: 'pareto', xm: 1, alpha: 0.5 }), false, 'rateW=0.001'],
   ])('%s can be measured in the experiment', (_, legs, exact, expectedQuery) => {
     const link = stalenessExperimentLink({ n: 5, w: 2, r: 3 }, legs)
     expect(link.exact).toBe(exact)

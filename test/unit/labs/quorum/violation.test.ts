@@ -36,12 +36,12 @@ describe('the explanation of a linearizability violation', () => {
       'nil',
     ],
     [
-      'an old value: its put, a newer put and the get one after the other',
+      'an old value: its put, a newer put and the get run in sequence',
       [put('w', '1', 0, 10), put('w', '2', 20, 30), get('r', '1', 40, 50)],
       'crossed',
     ],
     [
-      'new, then old, both puts pending: the gets say which was first, and then the other',
+      'new, then old, with both puts pending: the gets imply contradictory orders',
       [put('v', '1', 0, 99), put('w', '2', 1, 98), get('a', '1', 2, 10), get('b', '2', 11, 20), get('c', '1', 21, 30)],
       'crossed',
     ],
@@ -66,7 +66,7 @@ describe('the explanation of a linearizability violation', () => {
     ['a value before its put began', [get('a', '1', 0, 10), put('w', '1', 20, 30)], 'early'],
     ['a value that was never put', [get('a', '7', 0, 10)], 'invented'],
     [
-      'a value that was put twice: the words name no pair',
+      'a value that was put twice: the explanation names no pair',
       [put('w', '1', 0, 10), put('w', '2', 20, 30), put('v', '1', 0, 12), get('r', '1', 40, 50)],
       undefined,
     ],

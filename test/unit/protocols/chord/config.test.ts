@@ -18,11 +18,15 @@ describe('Chord scenario validation', () => {
     ['more replicas than an owner has successors', { replicas: 3 }, 'config.replicas'],
     ['virtual nodes of listed identifiers', { virtualNodes: 2 }, 'config.virtualNodes'],
     ['the corrected version with one successor', { variant: 'corrected' }, 'config.successors'],
-    ['a state of a node that is not there', { state: { 5: { successors: [8] } } }, 'config.state.5'],
-    ['a state with a longer list', { state: { 8: { successors: [15, 20] } } }, 'config.state.8.successors'],
+    ['a state for an unknown node', { state: { 5: { successors: [8] } } }, 'config.state.5'],
+    [
+      'a state with a successor list that is too long',
+      { state: { 8: { successors: [15, 20] } } },
+      'config.state.8.successors',
+    ],
     ['a pointer outside the ring', { state: { 8: { successors: [64] } } }, 'config.state.8.successors[0]'],
     [
-      'an interval the wrong way round',
+      'an interval with reversed bounds',
       { maintenance: { stabilize_ms: { min: 9, max: 3 } } },
       'config.maintenance.stabilize_ms',
     ],

@@ -61,24 +61,29 @@ describe.each([
 
   const collidingName = Array.from({ length: 2000 }, (_, i) => `n${i}`).find((name) => sha1(name) === sha1('ada'))
   test.each([
-    ['two nodes on one identifier', { nodes: ['ada', collidingName] }, [], 'config'],
+    ['two nodes with the same identifier', { nodes: ['ada', collidingName] }, [], 'config'],
     [
-      'a put over another key',
+      'a put that collides with another key',
       { nodes: [1], keys: { ada: 'A' } },
       [{ do: 'put', from: 1, key: collidingName, value: 'B' }],
       'actions[0]',
     ],
-    ['a name over a number', { nodes: [1], keys: { ada: 'A', [sha1('ada')]: 'B' } }, [], 'config'],
-    ['a misspelt node', { nodes: ['ada'] }, [{ do: 'lookup', from: 'aad', key: 1 }], 'actions[0]'],
-    ['too many', { bits: 32, nodes: Array.from({ length: 20_000 }, (_, i) => `n${i}`) }, [], 'config'],
-    ['a slip that hashes to a node', { nodes: [sha1('ada')] }, [{ do: 'crash', node: 'ada' }], 'actions[0]'],
+    ['a name that collides with a number', { nodes: [1], keys: { ada: 'A', [sha1('ada')]: 'B' } }, [], 'config'],
+    ['a misspelled node', { nodes: ['ada'] }, [{ do: 'lookup', from: 'aad', key: 1 }], 'actions[0]'],
+    ['too many names', { bits: 32, nodes: Array.from({ length: 20_000 }, (_, i) => `n${i}`) }, [], 'config'],
+    ['a typo that hashes to a node', { nodes: [sha1('ada')] }, [{ do: 'crash', node: 'ada' }], 'actions[0]'],
     [
-      'a put over a number',
+      'a put that collides with a number',
       { nodes: [1], keys: { [sha1('ada')]: 'A' } },
       [{ do: 'put', from: 1, key: 'ada', value: 'B' }],
       'actions[0]',
     ],
-    ['a saved file with other bits', { nodes: [sha1('ada', 6)], names: { nodes: ['ada'] } }, [], 'config.names'],
+    [
+      'a saved file with a different number of bits',
+      { nodes: [sha1('ada', 6)], names: { nodes: ['ada'] } },
+      [],
+      'config.names',
+    ],
   ])('rejects %s', (_, config, actions, path) => {
     expect(validationErrorPaths(document(config, actions))).toEqual([path])
     expect(validationErrors(document(config, actions))).toMatchSnapshot()

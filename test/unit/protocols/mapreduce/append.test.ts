@@ -190,11 +190,11 @@ describe('the allowed results of reading appended records', () => {
   test.each([
     ['whole records', 'aaaabb', 0, true],
     ['duplicates and padding', 'aaaa\0\0bbbb', 0, true],
-    ['a record that the range cuts', 'aabb', 2, true],
-    ['less than what was confirmed', 'aaa', 0, false],
-    ['nothing at all', '', 0, false],
+    ['a record that is truncated by the range', 'aabb', 2, true],
+    ['less data than was confirmed', 'aaa', 0, false],
+    ['no data', '', 0, false],
     ['a torn record', 'aaaabab', 0, false],
-    ['something else', 'aaaax', 0, false],
+    ['unrelated data', 'aaaax', 0, false],
   ])('%s', (_, text, from, isRight) => {
     expect(consistsOfWholeRecords(text, from, 100, records)).toBe(isRight)
   })

@@ -46,7 +46,7 @@ describe('a stuck job reports what it is waiting for and suggests a remedy', () 
       mapFailed({ kind: 'noSuchFile', file: 'input' }),
     ],
     [
-      'the network is cut',
+      'the network is partitioned',
       {},
       { do: 'partition', groups: [['client'], ['master', 'namenode', 'w1', 'w2', 'w3']] },
       () => 30,

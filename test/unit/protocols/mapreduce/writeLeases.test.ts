@@ -28,7 +28,7 @@ const outcomesOf = ({ writes }) => writes.map(({ outcome, stored_bytes }) => [ou
 
 describe.each([
   ['alone', {}],
-  ['beside a job', { input: { text: 'a b\n' } }],
+  ['alongside a job', { input: { text: 'a b\n' } }],
 ])('HDFS %s', (_, config) => {
   test('the file of a dead writer is closed with its stored blocks and can be read', () => {
     const result = resultOf(cluster([START, crashAt(5000), advanceSeconds(200), READ], config))

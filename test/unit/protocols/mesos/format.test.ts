@@ -13,10 +13,10 @@ const pathOf = (line: string) => line.split(':')[0]
 
 describe('invalid Mesos scenarios are rejected', () => {
   test.each<[string, Document, string]>([
-    ['names that are taken', { frameworks: [hadoop, { name: 'S1' }] }, 'config.frameworks[1].name'],
+    ['duplicate names', { frameworks: [hadoop, { name: 'S1' }] }, 'config.frameworks[1].name'],
     ['the name of the master', { agents: [{ name: 'master', cpus: 1, mem_gb: 1 }] }, 'config.agents[0].name'],
     [
-      'tasks of one name',
+      'tasks with the same name',
       {
         frameworks: [
           {
@@ -31,11 +31,11 @@ describe('invalid Mesos scenarios are rejected', () => {
       'config.frameworks[0].tasks[1].name',
     ],
     [
-      'a preference for nobody',
+      'a preference for an unknown agent',
       { frameworks: [{ name: 'A', tasks: [{ cpus: 1, mem_gb: 1, prefers: ['S2', 'S9'] }] }] },
       'config.frameworks[0].tasks[0].prefers[1]',
     ],
-    ['amounts of nothing', { agents: [{ name: 'S1', cpus: 0, mem_gb: 1 }] }, 'config.agents[0].cpus'],
+    ['amounts of zero', { agents: [{ name: 'S1', cpus: 0, mem_gb: 1 }] }, 'config.agents[0].cpus'],
     ['amounts finer than a thousandth', { agents: [{ name: 'S1', cpus: 0.0005, mem_gb: 1 }] }, 'config.agents[0].cpus'],
     ['schedulers that do not exist', { scheduler: 'monolithic' }, 'config.scheduler'],
     [
@@ -43,11 +43,11 @@ describe('invalid Mesos scenarios are rejected', () => {
       { quota: [{ role: 'a', cpus: 4, limit: { cpus: 2 } }] },
       'config.quota[0].cpus',
     ],
-    ['two quotas of a role', { quota: [{ role: 'a', cpus: 4 }, { role: 'a' }] }, 'config.quota[1].role'],
-    ['a quota of a role within a role', { quota: [{ role: 'a/b', cpus: 1 }] }, 'config.quota[0].role'],
+    ['two quotas for one role', { quota: [{ role: 'a', cpus: 4 }, { role: 'a' }] }, 'config.quota[1].role'],
+    ['a quota for a nested role', { quota: [{ role: 'a/b', cpus: 1 }] }, 'config.quota[0].role'],
     ['too many agents', { agents: { count: 1001, cpus: 1, mem_gb: 1 } }, 'config.agents.count'],
     [
-      'too many tasks in all',
+      'too many tasks in total',
       { frameworks: ['A', 'B'].map((name) => ({ name, tasks: [{ cpus: 1, mem_gb: 1, count: 1001 }] })) },
       'config.frameworks',
     ],
@@ -59,15 +59,19 @@ describe('invalid Mesos scenarios are rejected', () => {
   test.each<[string, Document, string]>([
     ['an unknown framework', { do: 'submit', framework: 'MPI', task: { cpus: 1, mem_gb: 1 } }, 'actions[0].framework'],
     ['an unknown node', { do: 'crash', node: 'S9' }, 'actions[0].node'],
-    ['a recovery of who is up', { do: 'recover', node: 'S1' }, 'actions[0].node'],
-    ['an agent that is there', { do: 'addAgent', agent: { name: 'S1', cpus: 1, mem_gb: 1 } }, 'actions[0].agent.name'],
+    ['a recovery of a node that is up', { do: 'recover', node: 'S1' }, 'actions[0].node'],
     [
-      'a launch on nobody',
+      'an agent that already exists',
+      { do: 'addAgent', agent: { name: 'S1', cpus: 1, mem_gb: 1 } },
+      'actions[0].agent.name',
+    ],
+    [
+      'a launch on an unknown agent',
       { do: 'accept', framework: 'Hadoop', launches: [{ task: 'task 1', agent: 'S7' }] },
       'actions[0].launches[0].agent',
     ],
     [
-      'a task that is there',
+      'a task that already exists',
       { do: 'submit', framework: 'Hadoop', task: { name: 'task 1', cpus: 1, mem_gb: 1 } },
       'actions[0].task.name',
     ],

@@ -80,9 +80,9 @@ describe('a run continues until the frameworks know the outcome of their tasks',
   const two = { agents: pair, frameworks: [{ name: 'A', tasks: [{ ...tasks[0], name: 't1', count: 2 }] }] }
   const failMaster = { do: 'failMaster', at_ms: 3000 }
   test.each([
-    ['a master that stands by takes over', { ...two, masters: 2 }, [failMaster]],
+    ['a standby master takes over', { ...two, masters: 2 }, [failMaster]],
     [
-      'a new master gives up an agent that does not come back',
+      'a new master marks an agent dead if it does not reconnect',
       two,
       [{ do: 'crash', node: 'S1', at_ms: 2000 }, failMaster, { do: 'recover', node: 'master', at_ms: 4000 }],
     ],

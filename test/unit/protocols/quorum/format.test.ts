@@ -60,10 +60,10 @@ describe('policies', () => {
   })
 
   test.each([
-    ['a read policy that there is not', { read: 'sometimes' }, ['config.read', 'sometimes']],
-    ['hints where there are no quorums', { hintedHandoff: true, scheme: 'everyone' }, 'config.hintedHandoff'],
+    ['an unknown read policy', { read: 'sometimes' }, ['config.read', 'sometimes']],
+    ['hinted handoff without quorums', { hintedHandoff: true, scheme: 'everyone' }, 'config.hintedHandoff'],
     ['a tree too deep to draw', { merkleDepth: 9 }, ['config.merkleDepth', 1, 8, 9]],
-    ['comparisons without a pause', { antiEntropy_s: 0 }, ['config.antiEntropy_s', 0.01, 1000000, 0]],
+    ['anti-entropy with an interval of zero', { antiEntropy_s: 0 }, ['config.antiEntropy_s', 0.01, 1000000, 0]],
   ])('rejects %s', (_, config, line) => {
     expectErrors(withConfig(config), [line])
   })
@@ -109,7 +109,7 @@ describe('validation errors in the configuration', () => {
     ['w above n', { w: 4 }, [['config.w', 1, 3, 4]]],
     ['r above n', { r: 4 }, [['config.r', 1, 3, 4]]],
     ['w of 0', { w: 0 }, [['config.w', 1, 50, 0]]],
-    ['a name twice', { nodes: ['N1', 'N3', 'N4', 'N1'] }, [['config.nodes[3]', 'N1']]],
+    ['a duplicate name', { nodes: ['N1', 'N3', 'N4', 'N1'] }, [['config.nodes[3]', 'N1']]],
     ['a placement on an unknown node', { placement: { K14: ['N1', 'N3', 'N9'] } }, [['config.placement.K14[2]', 'N9']]],
     ['a placement that is too short', { placement: { K14: ['N1', 'N3'] } }, [['config.placement.K14', 3]]],
     [
@@ -117,9 +117,9 @@ describe('validation errors in the configuration', () => {
       { placement: { K14: ['N1', 'N3', 'N3'] } },
       [['config.placement.K14[2]', 'N3']],
     ],
-    ['a delay that cannot be', { legs: { W: -1 } }, [['config.legs.W', 0, 10000000, 1]]],
-    ['a leg that there is not', { legs: { X: 1 } }, ['config.legs.X']],
-    ['no time to wait', { timeout_ms: 0 }, [['config.timeout_ms', 1, 100000000, 0]]],
+    ['an invalid delay', { legs: { W: -1 } }, [['config.legs.W', 0, 10000000, 1]]],
+    ['an unknown message leg', { legs: { X: 1 } }, ['config.legs.X']],
+    ['a timeout of zero', { timeout_ms: 0 }, [['config.timeout_ms', 1, 100000000, 0]]],
   ])('rejects %s', (_, config, lines) => {
     expectErrors(withConfig(config), lines)
   })
@@ -151,14 +151,14 @@ describe('validation errors in actions', () => {
 
   test.each([
     ['a client with a replica’s name', put('x', { client: 'N2' }), ['actions[3].client', 'N2']],
-    ['a get from a node that is no replica of the key', get(['N2']), ['actions[3].from[0]', 'N2']],
+    ['a get from a node that is not a replica of the key', get(['N2']), ['actions[3].from[0]', 'N2']],
     ['a get from one replica twice', get(['N1', 'N1']), ['actions[3].from[1]', 'N1']],
-    ['refuse of a client', { do: 'refuse', node: 'writer' }, ['actions[3].node', 'writer']],
-    ['a crash of nobody', { do: 'crash', node: 'N9' }, ['actions[3].node', 'N9']],
+    ['a refuse action on a client', { do: 'refuse', node: 'writer' }, ['actions[3].node', 'writer']],
+    ['a crash of an unknown node', { do: 'crash', node: 'N9' }, ['actions[3].node', 'N9']],
     ['a recovery of a node that is up', { do: 'recover', node: 'N1' }, ['actions[3].node', 'N1']],
-    ['a group with a stranger', { do: 'partition', groups: [['N1', 'N9']] }, ['actions[3].groups[0][1]', 'N9']],
+    ['a group with an unknown node', { do: 'partition', groups: [['N1', 'N9']] }, ['actions[3].groups[0][1]', 'N9']],
     ['a node twice in a group', { do: 'partition', groups: [['N2'], ['N1', 'N1']] }, ['actions[3].groups[1][1]', 'N1']],
-    ['a side that no replica names', { ...put('x'), beside: 'writer' }, ['actions[3].beside', 'writer']],
+    ['a side that is not named by a replica', { ...put('x'), beside: 'writer' }, ['actions[3].beside', 'writer']],
     ['the clock of a replica', { do: 'clockSkew', node: 'N1', ms: 1 }, ['actions[3].node', 'N1']],
   ])('rejects %s', (_, action, line) => {
     expectErrors(withAction(action, heal, heal, heal), [line])

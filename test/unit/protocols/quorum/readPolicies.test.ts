@@ -179,7 +179,7 @@ describe('a new value followed by an old value: put(1) over [0,100], get → 1 o
 
   test.each([
     ['the later put has a clock that is behind', [{ do: 'clockSkew', node: 'bob', ms: -5000 }], {}],
-    ['both puts begin at one instant', [], { network: { latency_ms: 0 } }],
+    ['both puts start at the same time', [], { network: { latency_ms: 0 } }],
   ])(
     'write-back is not linearizable if timestamps misorder the puts (ABD assumes one writer): %s',
     (_, before, more) => {

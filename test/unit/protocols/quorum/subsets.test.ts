@@ -86,9 +86,9 @@ describe('overlap of write quorums and read quorums', () => {
 
 describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
   test.each([
-    ['N = 3, W = R = 2, one copy lost: 1/3', [3, 2, 2, 1], 1 / 3],
-    ['N = 5, W = 4, R = 3, one copy lost: never', [5, 4, 3, 1], 0],
-    ['N = 5, W = 4, R = 3, two copies lost: .1', [5, 4, 3, 2], 0.1],
+    ['N = 3, W = R = 2, one replica lost: 1/3', [3, 2, 2, 1], 1 / 3],
+    ['N = 5, W = 4, R = 3, one replica lost: never', [5, 4, 3, 1], 0],
+    ['N = 5, W = 4, R = 3, two replicas lost: 0.1', [5, 4, 3, 2], 0.1],
     ['N = 100, W = R = 30, none lost: 1.88e-6', [100, 30, 30, 0], 1.88e-6],
   ] as const)('%s', (_, [n, w, r, lost], chance) => {
     expect(worstMissProbability(n, w, r, lost) / (chance || 1)).toBeCloseTo(chance === 0 ? 0 : 1, 2)

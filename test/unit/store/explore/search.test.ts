@@ -42,8 +42,8 @@ function compareWithCommandLine(_, scenario, property, bounds) {
 
 describe('a counterexample', () => {
   test.each([
-    ['while a join is under way', withoutNotify, 'Ideal', 3],
-    ['before its clients have asked', newThenOld, 'Linearizable', 0],
+    ['while a join is in progress', withoutNotify, 'Ideal', 3],
+    ['before its clients have sent requests', newThenOld, 'Linearizable', 0],
     ['in the middle of a get', newThenOld, 'Linearizable', 5],
   ])('violates the property at its last step when it is opened as a branch: %s', (_, scenario, property, step) => {
     const { counterexample } = searchResult(scenario, property, { step })
