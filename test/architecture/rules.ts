@@ -103,7 +103,7 @@ export const importsNoUiLibrary: Rule = (edge) => {
   const layer = layerOf(edge.from)
   if (layer !== 'engine' && layer !== 'protocols') return undefined
   return importsPackage(edge, ...interfaceLibraries) || startsWith(edge, '@radix-ui/') || /^d3(?:-|$)/.test(edge.to)
-    ? `${layer} may not know ${edge.to}`
+    ? `${layer} may not import ${edge.to}`
     : undefined
 }
 
@@ -111,7 +111,7 @@ export const sceneImportsNoDomLibrary: Rule = (edge) =>
   layerOf(edge.from) === 'scene' &&
   (importsPackage(edge, ...interfaceLibraries, 'd3-zoom', 'd3-brush', 'd3-drag', 'd3-axis') ||
     startsWith(edge, '@radix-ui/'))
-    ? `scene may not know ${edge.to}`
+    ? `scene may not import ${edge.to}`
     : undefined
 
 /**
@@ -123,14 +123,14 @@ const ZOOM_GESTURE_FILE = 'src/ui/stage/zoom/useStageCamera.ts'
 export const importsNoImperativeD3: Rule = (edge) =>
   importsPackage(edge, 'd3', 'd3-transition', 'd3-timer') ||
   (importsPackage(edge, 'd3-selection', 'd3-zoom') && edge.from !== ZOOM_GESTURE_FILE)
-    ? `${edge.to} has an order or a clock of its own`
+    ? `${edge.to} manages its own DOM updates or timers`
     : undefined
 
 export const usesNodeOnlyInTheCommandLine: Rule = (edge) =>
-  startsWith(edge, 'node:') && layerOf(edge.from) !== 'cli' ? `${edge.to} does not exist in a browser` : undefined
+  startsWith(edge, 'node:') && layerOf(edge.from) !== 'cli' ? `${edge.to} is not available in a browser` : undefined
 
 export const importsNoTestCode: Rule = (edge) =>
-  startsWith(edge, 'test/') ? 'tests are not part of the program' : undefined
+  startsWith(edge, 'test/') ? 'source files may not import tests' : undefined
 
 export const findRuleViolations = (rule: Rule, imports: readonly Import[]) =>
   imports.flatMap((edge) => {

@@ -31,5 +31,5 @@ for (const law of everyLaw.filter(({ title }) => title.includes(values.law))) {
   failed++
   console.log(`\n${describeFailure(failure)}\n`)
 }
-console.log(`seed ${seed}, ${runs} inputs a law: ${failed === 0 ? 'every law holds' : `${failed} broken`}`)
+console.log(`seed ${seed}, ${runs} inputs per law: ${failed === 0 ? 'every law holds' : `${failed} violated`}`)
 process.exitCode = failed > 0 ? 1 : 0

@@ -124,10 +124,10 @@ export function engineLaws<S, M, T, C>(
         const { recording } = recorder
         const texts = new Map<unknown, string>()
         for (let cursor = 0; cursor <= recording.length; cursor++) {
-          if (cursor > 0) demand(run.step(), () => `the run in place has no step ${cursor}`)
+          if (cursor > 0) demand(run.step(), () => `the simulation has no step ${cursor}`)
           demandSameWorld(recording.frame(cursor), run.kernel, `after step ${cursor}`, texts)
         }
-        demand(!run.step(), () => 'the run in place goes on')
+        demand(!run.step(), () => 'the simulation has more steps than the recording')
       },
     ),
 
@@ -192,12 +192,12 @@ export function engineLaws<S, M, T, C>(
         demandEqual(
           serializeRecording(fork.recording),
           serializeRecording(fromZero.recording),
-          'branch and run from zero',
+          'the branch and a new run',
         )
         demandEqual(fork.result(), fromZero.result(), 'their results')
         demandEqual(fork.result(), simulate(protocol, branched), 'branch and simulation')
-        demand(serializeRecording(whole) === before, () => 'the branch has changed the recording that it comes from')
-        demand(fork.recording.step(cursor) === whole.step(cursor), () => 'the past is not shared')
+        demand(serializeRecording(whole) === before, () => 'the branch has modified its parent recording')
+        demand(fork.recording.step(cursor) === whole.step(cursor), () => 'the branch does not share the earlier steps')
       },
     ),
 
@@ -392,7 +392,7 @@ const chordLaws: readonly Law[] = [
     ({ scenario, members, keys }) => {
       const result = chordResult(scenario)
       const { nodes, operations } = result
-      demandEqual(failedProperties(result), [], 'the properties that do not hold, and none,')
+      demandEqual(failedProperties(result), [], 'the failed properties and the empty list')
       demandEqual(
         nodes.map(({ id }) => id),
         members,
@@ -417,7 +417,7 @@ const chordLaws: readonly Law[] = [
       for (const { key, from, owner, path, hops, ok } of chordResult(scenario).operations) {
         const next = (id: number) => members[(members.indexOf(id) + 1) % members.length]
         demand(owner === ownerByWalking(key, members), () => `key ${key} is not on ${owner}`)
-        demand(ok, () => `the answer ${owner} for ${key} is called wrong`)
+        demand(ok, () => `the answer ${owner} for ${key} is marked as wrong`)
         demand(
           path[0] === from && path.at(-1) === owner,
           () => `the path ${path.join(' → ')} is not from ${from} to ${owner}`,
@@ -438,7 +438,7 @@ const chordLaws: readonly Law[] = [
       const { nodes } = result
       // A node that leaves notifies only its neighbors, so other nodes keep fingers to it.
       const failed = failedProperties(result).filter((name) => name !== 'FingersCorrect')
-      demandEqual(failed, [], 'the properties that do not hold, and none,')
+      demandEqual(failed, [], 'the failed properties and the empty list')
       const stored = nodes.filter(({ alive }) => alive).flatMap((node) => Object.keys(node.keys).map(Number))
       demandEqual(
         stored.sort((a, b) => a - b),
@@ -458,13 +458,13 @@ const chordLaws: readonly Law[] = [
       // The step limit assumes that in each lookup, each node queries each failed node at most once, with an answer, an
       // acknowledgment and a timeout.
       run.toEnd(scenario.actions.length * (4 * nodes.length * nodes.length + 4))
-      demand(!run.step(), () => 'a lookup goes on for ever')
+      demand(!run.step(), () => 'a lookup never ends')
       for (const { returned_us, description } of run.kernel.operations)
         demand(returned_us !== undefined, () => `no answer for ${JSON.stringify(description)}`)
       for (const address of run.kernel.addresses) {
         if (run.kernel.status(address) !== 'up') continue
         const { waiting = [] } = run.kernel.state(address) as ChordState
-        demandEqual(waiting, [], `what ${address} waits for at the end, and nothing,`)
+        demandEqual(waiting, [], `the pending requests of ${address} and the empty list`)
       }
     },
   ),
@@ -478,7 +478,7 @@ const chordLaws: readonly Law[] = [
       const known = new Set(nodes.map(({ id }) => id))
       for (const { owner, path, from, hops } of operations) {
         demand(path[0] === from, () => `the path ${path.join(' → ')} does not begin at ${from}`)
-        demand(owner === null || known.has(owner), () => `the owner ${owner} never was`)
+        demand(owner === null || known.has(owner), () => `the owner ${owner} never existed`)
         demand((owner === null) === (hops === null), () => `owner ${owner} with ${hops} hops`)
       }
     },
@@ -523,7 +523,7 @@ const formatLaws: readonly Law[] = [
     const scenario = parseOrThrow(document)
     const text = serializeScenario(scenario)
     const again = parseScenario(text, scenarioFormats)
-    demand(again.ok, () => 'what was written is refused')
+    demand(again.ok, () => 'the serialized scenario is rejected')
     demandEqual(again.scenario, scenario, 'the scenarios')
     demand(serializeScenario(again.scenario) === text, () => 'the texts differ')
   }),
@@ -536,10 +536,10 @@ const formatLaws: readonly Law[] = [
   }),
 
   law('format: the JSON Schema accepts every document that the parser accepts', 80, fullDocuments, (document) => {
-    demand(accepts(jsonSchema, document), () => 'the JSON Schema refuses it')
+    demand(accepts(jsonSchema, document), () => 'the JSON Schema rejects the document')
     demand(
       accepts(jsonSchema, JSON.parse(serializeScenario(parseOrThrow(document)))),
-      () => 'the JSON Schema refuses what is written',
+      () => 'the JSON Schema rejects the serialized scenario',
     )
   }),
 
@@ -554,11 +554,11 @@ const formatLaws: readonly Law[] = [
         new ScenarioRun(chordProtocol, result.scenario).toEnd(300)
         return
       }
-      demand(result.faults.length > 0, () => 'refused without a fault')
-      for (const { text } of result.faults) demand(text.length > 3, () => 'a fault without words')
+      demand(result.faults.length > 0, () => 'rejected without a validation error')
+      for (const { text } of result.faults) demand(text.length > 3, () => 'a validation error has no text')
       demand(
         result.faults.every(({ path }) => !/undefined|\[object/.test(path)),
-        () => `a strange path: ${JSON.stringify(result.faults)}`,
+        () => `an invalid error path: ${JSON.stringify(result.faults)}`,
       )
     },
   ),

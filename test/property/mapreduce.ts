@@ -112,7 +112,10 @@ export const mapReduceLaws: readonly Law[] = [
     300,
     mapReduceScenarios,
     (scenario) => {
-      demand(new ScenarioRun(mapReduceProtocol, scenario).toEnd(MAX_STEPS), () => `after ${MAX_STEPS} steps it goes on`)
+      demand(
+        new ScenarioRun(mapReduceProtocol, scenario).toEnd(MAX_STEPS),
+        () => `the run has not ended after ${MAX_STEPS} steps`,
+      )
     },
   ),
 
@@ -144,7 +147,7 @@ export const mapReduceLaws: readonly Law[] = [
       const violated = Object.keys(properties).filter((name) => properties[name] === 'violated')
       demandEqual(violated, [], 'the violated properties')
       const { length } = blocks as readonly unknown[]
-      if (length > 0) demandEqual(properties.BlocksReplicated, 'holds', 'the copies')
+      if (length > 0) demandEqual(properties.BlocksReplicated, 'holds', 'the replicas')
     },
   ),
 
@@ -168,7 +171,7 @@ export const mapReduceLaws: readonly Law[] = [
       )
       const { combiner } = scenario.config as MapReduceConfig
       const shuffled = combiner ? counters.COMBINE_OUTPUT_RECORDS : counters.MAP_OUTPUT_RECORDS
-      demandEqual(counters.REDUCE_INPUT_RECORDS, shuffled, 'what reduces got and what maps gave')
+      demandEqual(counters.REDUCE_INPUT_RECORDS, shuffled, 'the reduce input and the map output')
     },
   ),
 
@@ -204,7 +207,7 @@ export const mapReduceLaws: readonly Law[] = [
     jobsWithUserActions,
     (scenario) => {
       const result = runWithRemedies(mapReduceProtocol, scenario, 8) as unknown as Result
-      demand(result.status === 'done', () => `the job is ${result.status} without a word`)
+      demand(result.status === 'done', () => `the job is ${result.status} without a reason`)
       demandRightOutput(scenario, result)
     },
   ),

@@ -51,7 +51,7 @@ interface Result {
 /** Returns the result of a run. Throws if the run does not end. */
 function resultOf(scenario: Scenario): Result {
   const run = new ScenarioRun(mesosProtocol, scenario)
-  demand(run.toEnd(MAX_STEPS), () => `after ${MAX_STEPS} steps the run goes on`)
+  demand(run.toEnd(MAX_STEPS), () => `the run has not ended after ${MAX_STEPS} steps`)
   return simulate(mesosProtocol, scenario) as unknown as Result
 }
 
@@ -68,7 +68,7 @@ function findAccountingErrors(world: World<MesosState>): string[] {
     const given = [...tasks, ...offered, free]
     if (JSON.stringify(sumResources(given)) !== JSON.stringify(total))
       errors.push(`${name}: ${JSON.stringify(sumResources(given))}`)
-    if (given.some(({ cpus, mem_gb }) => cpus < 0 || mem_gb < 0)) errors.push(`${name} holds less than nothing`)
+    if (given.some(({ cpus, mem_gb }) => cpus < 0 || mem_gb < 0)) errors.push(`${name} holds negative resources`)
   }
   for (const [name, { allocated, offered }] of Object.entries(master.frameworks)) {
     const active = Object.values(master.agents).filter(({ state }) => state === 'active')
@@ -137,8 +137,8 @@ function findDisagreements(world: World<MesosState>): string[] {
       if (status === 'running' || status === 'staging') believed.push(nameOf({ framework, task, attempt }))
   }
   return [
-    ...running.filter((name) => !believed.includes(name)).map((name) => `${name} runs for nobody`),
-    ...believed.filter((name) => !running.includes(name)).map((name) => `${name} runs nowhere`),
+    ...running.filter((name) => !believed.includes(name)).map((name) => `${name} runs without a framework`),
+    ...believed.filter((name) => !running.includes(name)).map((name) => `${name} runs without an agent`),
   ]
 }
 
@@ -147,7 +147,7 @@ export const mesosLaws: readonly Law[] = [
 
   law('mesos: a serialized scenario parses to the same scenario', 100, mesosScenarios, (scenario) => {
     const again = parseScenario(serializeScenario(scenario), scenarioFormats)
-    demand(again.ok, () => 'what was written is refused')
+    demand(again.ok, () => 'the serialized scenario is rejected')
     demandEqual(again.scenario, scenario, 'the scenarios')
   }),
 
@@ -157,11 +157,12 @@ export const mesosLaws: readonly Law[] = [
     corruptedDocuments,
     (document) => {
       const result = parseScenario(JSON.stringify(document), scenarioFormats)
-      if (result.ok) demand(new ScenarioRun(mesosProtocol, result.scenario).toEnd(MAX_STEPS), () => 'its run goes on')
+      if (result.ok)
+        demand(new ScenarioRun(mesosProtocol, result.scenario).toEnd(MAX_STEPS), () => 'its run does not end')
       else
         demand(
           result.faults.every(({ text }) => text !== ''),
-          () => 'a fault says nothing',
+          () => 'a validation error has no text',
         )
     },
   ),
@@ -172,7 +173,7 @@ export const mesosLaws: readonly Law[] = [
     mesosScenarios,
     (scenario) => {
       const run = new ScenarioRun(mesosProtocol, scenario)
-      demand(run.toEnd(MAX_STEPS), () => `after ${MAX_STEPS} steps the run goes on`)
+      demand(run.toEnd(MAX_STEPS), () => `the run has not ended after ${MAX_STEPS} steps`)
     },
   ),
 
@@ -182,9 +183,13 @@ export const mesosLaws: readonly Law[] = [
     mesosScenarios,
     (scenario) => {
       const run = new ScenarioRun(mesosProtocol, scenario)
-      demandEqual(findAccountingErrors(run.kernel), [], 'the faults at the start, and none,')
+      demandEqual(findAccountingErrors(run.kernel), [], 'the violations at the start and the empty list')
       while (run.step())
-        demandEqual(findAccountingErrors(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
+        demandEqual(
+          findAccountingErrors(run.kernel),
+          [],
+          `the violations after step ${run.kernel.steps} and the empty list`,
+        )
     },
   ),
 
@@ -195,7 +200,11 @@ export const mesosLaws: readonly Law[] = [
     (scenario) => {
       const run = new ScenarioRun(mesosProtocol, scenario)
       while (run.step())
-        demandEqual(findInconsistencies(run.kernel), [], `the doubts after step ${run.kernel.steps}, and none,`)
+        demandEqual(
+          findInconsistencies(run.kernel),
+          [],
+          `the inconsistencies after step ${run.kernel.steps} and the empty list`,
+        )
     },
   ),
 
@@ -205,12 +214,12 @@ export const mesosLaws: readonly Law[] = [
     repairedClusters,
     (scenario) => {
       const run = new ScenarioRun(mesosProtocol, scenario)
-      demand(run.toEnd(MAX_STEPS), () => `after ${MAX_STEPS} steps the run goes on`)
+      demand(run.toEnd(MAX_STEPS), () => `the run has not ended after ${MAX_STEPS} steps`)
       const { kernel } = run
       // A user action with `at_step` may happen after the repair actions.
       const areAllUp = kernel.addresses.every((address) => kernel.status(address) !== 'crashed')
       if (areAllUp && kernel.networkPartition === undefined)
-        demandEqual(findDisagreements(kernel), [], 'the quarrels, and none,')
+        demandEqual(findDisagreements(kernel), [], 'the disagreements and the empty list')
     },
   ),
 
@@ -234,7 +243,7 @@ export const mesosLaws: readonly Law[] = [
       for (const one of tasks) {
         const fitsAnyAgent = agents.some(({ total }) => resourcesFit(one, total))
         if (!fitsAnyAgent)
-          demand(one.state === 'waiting', () => `${JSON.stringify(one)} ran where nothing is large enough`)
+          demand(one.state === 'waiting', () => `${JSON.stringify(one)} ran although no agent is large enough`)
         else if (!endless) demand(one.state === 'finished', () => `${JSON.stringify(one)} did not run`)
       }
     },
@@ -251,7 +260,7 @@ export const mesosLaws: readonly Law[] = [
       demandEqual(
         offers.filter(({ outcome }) => outcome === 'open'),
         [],
-        'the open offers, and none,',
+        'the open offers and the empty list',
       )
       demand(resourcesFit(utilization, { cpus: 1, mem_gb: 1 }), () => `utilization ${JSON.stringify(utilization)}`)
     },
@@ -302,7 +311,7 @@ export const mesosLaws: readonly Law[] = [
     (scenario) => {
       const { tasks, stuck } = runWithRemedies(mesosProtocol, scenario, 12) as unknown as Result & { stuck: unknown[] }
       const waiting = tasks.filter(({ state }) => state === 'waiting' || state === 'staging')
-      demand(waiting.length === 0 || stuck.length > 0, () => `nothing is said of ${JSON.stringify(waiting)}`)
+      demand(waiting.length === 0 || stuck.length > 0, () => `no reason is reported for ${JSON.stringify(waiting)}`)
     },
   ),
 ]

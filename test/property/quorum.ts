@@ -182,7 +182,7 @@ export const quorumLaws: readonly Law[] = [
     demandEqual(
       pending.filter(({ client }) => !crashed.has(client)),
       [],
-      'what is pending, and nothing,',
+      'the pending operations and the empty list',
     )
   }),
 
@@ -191,7 +191,7 @@ export const quorumLaws: readonly Law[] = [
     demandEqual(
       operations.filter(({ status }) => status !== 'ok'),
       [],
-      'what did not return ok, and nothing,',
+      'the unsuccessful operations and the empty list',
     )
     // With zero network latency, a later put can have the same timestamp as an earlier put and lose to it.
     if (hasSimultaneousPuts(operations)) return
@@ -211,7 +211,7 @@ export const quorumLaws: readonly Law[] = [
             history,
             witness.filter((i) => belongsInOrder(history[i])),
           ),
-          () => `the witness ${witness.join()} explains nothing`,
+          () => `the witness ${witness.join()} does not explain the results`,
         )
       else
         demand(

@@ -17,7 +17,7 @@ async function checkClaims({ loadKeySteps: loadBeats }) {
 
 // Some pages simulate thousands of requests to check their claims, so the quick tier checks only one page.
 const isQuick = ({ id }) => id === 'directory'
-const TITLE = 'every claim of $id is so, and each beat has an address of its own'
+const TITLE = 'every claim of $id is true, and each key step has its own URL'
 test.each(pagesWithKeySteps.filter(isQuick))(TITLE, checkClaims)
 test.each(pagesWithKeySteps.filter((page) => !isQuick(page)))(TITLE, { tags: ['slow'] }, checkClaims)
 

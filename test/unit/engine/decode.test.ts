@@ -15,9 +15,9 @@ const utf16 = (text, isLittle) =>
 /** The same text in the encodings that editors commonly use. */
 const saved = [
   ['UTF-8', utf8(TEXT)],
-  ['UTF-8 with a mark', utf8(`\uFEFF${TEXT}`)],
-  ['UTF-16 LE with a mark', utf16(`\uFEFF${TEXT}`, true)],
-  ['UTF-16 BE with a mark', utf16(`\uFEFF${TEXT}`, false)],
+  ['UTF-8 with a BOM', utf8(`\uFEFF${TEXT}`)],
+  ['UTF-16 LE with a BOM', utf16(`\uFEFF${TEXT}`, true)],
+  ['UTF-16 BE with a BOM', utf16(`\uFEFF${TEXT}`, false)],
   ['UTF-16 LE', utf16(TEXT, true)],
   ['UTF-16 BE', utf16(TEXT, false)],
 ]

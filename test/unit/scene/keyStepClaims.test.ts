@@ -26,7 +26,7 @@ describe('the key steps of a scenario', () => {
     expect(beats.at(-1)?.question).toBeDefined()
   }
   const isLong = (name: string) => /^stack-|200-agents/.test(name)
-  const title = 'of %s are 5 to 10, in order, each with a true claim'
+  const title = 'of %s number 5 to 10, are in order, and each has a true claim'
 
   test.each(withKeySteps.filter((name) => !isLong(name)))(title, expectTrueKeySteps)
 

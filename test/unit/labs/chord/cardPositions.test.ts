@@ -37,7 +37,7 @@ describe.each(names)('%s', (name) => {
       const next = recording.stopAfter(cursor)
       const before = assignNodeCardSlots(recording.frame(cursor), undefined, positionsFor)
       const after = assignNodeCardSlots(recording.frame(next), undefined, positionsFor)
-      // Positions are assigned afresh every LOOKED_BACK stops.
+      // Positions are assigned again every MAX_CARD_LOOKBACK_STEPS timeline positions.
       const staying =
         recording.timelinePositionOf(next) % MAX_CARD_LOOKBACK_STEPS === 0
           ? []

@@ -140,7 +140,7 @@ describe('map, combine, sort, reduce', () => {
     })
   })
 
-  test('toBytes and toText are inverses, and each byte is a character from 0 to 255', () => {
+  test('encodeUtf8 and decodeUtf8 are inverses, and each byte is a character from 0 to 255', () => {
     const text = `\uFEFFnaïve 漢字 👍${'x'.repeat(20_000)}é`
     const bytes = encodeUtf8(text)
     expect(bytes.split('').every((byte) => byte.charCodeAt(0) < 256)).toBe(true)

@@ -14,7 +14,7 @@ export const quorumCases: readonly MutationCase[] = [
   ['write.if', 'none', [put('alice', 'old'), ...oneClient], 'FreshReads', 16],
 ].map(([mutation, read, actions, property, depth]) => {
   const scenario = scenarioOf('quorum', { nodes: ['N1', 'N2', 'N3'], n: 3, w: 2, r: 2, read }, actions)
-  // The complete search with write-back is in exploring.test.ts.
+  // The complete search with write-back is in modelCheckProtocols.test.ts.
   const intact = read === 'none' ? 'holds' : undefined
   return { ...violatedInSearch(mutation, scenario, property, depth), intact }
 })
