@@ -186,17 +186,19 @@ export interface LegendEntry {
   readonly meaning: string
 }
 
+export interface LabThumbnailProps<State = unknown, Config = unknown> {
+  readonly frame: Frame<State>
+  readonly config: Config
+  readonly width: number
+  readonly height: number
+}
+
 /** A small drawing of a frame without text, for lecture pages and the scenario picker. It is rendered at build time. */
-export interface LabThumbnail {
+export interface LabThumbnail<State = unknown, Config = unknown> {
   readonly lab: string
   /**
    * Draws the frame as an SVG of the given size. It must not use `style` attributes, which the content security policy
    * forbids.
    */
-  readonly Drawing: ComponentType<{
-    readonly frame: Frame<unknown>
-    readonly config: unknown
-    readonly width: number
-    readonly height: number
-  }>
+  readonly Drawing: ComponentType<LabThumbnailProps<State, Config>>
 }

@@ -1,4 +1,5 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { editScenarioConfig } from '../store/session/editConfig.ts'
 import { editScenario } from '../store/session/editScenario.ts'
 
 /** A cursor beyond the end of any run, which selects its last step. */
@@ -11,7 +12,7 @@ export function editAndShowOutcome(setting: string, change: (scenario: Scenario)
 
 /** Like `editAndShowOutcome`, for a change of some values in the scenario's `config`. */
 export function showOutcomeWithConfig<Config extends object>(setting: string, values: Partial<Config>): void {
-  editAndShowOutcome(setting, (old) => ({ ...old, config: { ...(old.config as Config), ...values } }))
+  editScenarioConfig(setting, values, LAST_STEP)
 }
 
 /** Like `editAndShowOutcome`, with exactly these lines of the pseudocode disabled. */

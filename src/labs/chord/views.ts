@@ -4,6 +4,7 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createDhtCommands } from '../dht/commands.ts'
 import { dhtTimelineLanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
+import { codePane, invariantsExcept, invariantsPane, statePane } from '../sidebarPanes.tsx'
 import { ChordStage } from './components/ChordStage.tsx'
 import { chordGlossary } from './glossary.ts'
 import { chordLegend } from './legend.tsx'
@@ -12,7 +13,6 @@ import { hiddenChordProperties } from './model/hiddenProperties.ts'
 import { getRingNodeStatuses } from './model/ringSnapshot.ts'
 import { ChordCodePane } from './panes/ChordCodePane.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
-import { ChordInvariantsPane } from './panes/ChordInvariantsPane.tsx'
 import { ChordParameters } from './settings/ChordParameters.tsx'
 import { RingSettings } from './settings/RingSettings.tsx'
 import { successorListRemedy } from './successorListRemedy.ts'
@@ -26,9 +26,9 @@ export const chordViews: LabViews = {
   remedy: successorListRemedy,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Code', label: 'Code', Content: ChordCodePane, kind: 'code' },
-    { id: 'State', label: 'State', Content: ChordInspector, kind: 'state' },
-    { id: 'Checks', label: 'Invariants', Content: ChordInvariantsPane, kind: 'state', showsInPresenterMode: true },
+    codePane(ChordCodePane),
+    statePane('State', ChordInspector),
+    invariantsPane(invariantsExcept(hiddenChordProperties)),
   ],
   glossary: chordGlossary,
   tryIt: { examples: { disable: 'chord-join-50' } },

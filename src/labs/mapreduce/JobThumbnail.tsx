@@ -1,10 +1,8 @@
-import { useMemo } from 'react'
-import type { Frame } from '../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { frameFocus } from '../../scene/frameFocus.ts'
 import { curveToSvgPath, pointOnCurve } from '../../scene/graphics/geometry.ts'
 import { HdfsPreview } from '../hdfs/components/HdfsPreview.tsx'
-import type { LabThumbnail } from '../lab.ts'
+import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import boxes from './components/boxes/boxes.module.css'
 import { DocumentShape, reducerFill } from './components/shapes.tsx'
 import styles from './JobThumbnail.module.css'
@@ -12,31 +10,22 @@ import type { FigureRect } from './layout/jobLayout.ts'
 import { layOutJobThumbnail, type ThumbnailShuffleLine } from './layout/thumbnailLayout.ts'
 import { buildJobViewModel } from './model/jobViewModel.ts'
 
-interface ThumbnailProps {
-  readonly frame: Frame<unknown>
-  readonly config: MapReduceConfig
-  readonly width: number
-  readonly height: number
-}
+type ThumbnailProps = LabThumbnailProps<unknown, MapReduceConfig>
 
 /** A small version of the stage without text. It shows the job's columns, or HDFS if the scenario has no job. */
-function JobThumbnail({ config, ...rest }: Omit<ThumbnailProps, 'config'> & { readonly config: unknown }) {
-  const known = config as MapReduceConfig
-  const Drawing = known.input === undefined ? HdfsPreview : JobPreview
-  return <Drawing config={known} {...rest} />
+function JobThumbnail(props: ThumbnailProps) {
+  return props.config.input === undefined ? <HdfsPreview {...props} /> : <JobPreview {...props} />
 }
 
 function JobPreview({ frame, config, width, height }: ThumbnailProps) {
-  const { picture, job } = useMemo(() => {
-    const viewModel = buildJobViewModel(frame, frameFocus(frame), config, true)
-    return { picture: viewModel, job: layOutJobThumbnail(viewModel, frame, width, height) }
-  }, [frame, config, width, height])
+  const model = buildJobViewModel(frame, frameFocus(frame), config, true)
+  const job = layOutJobThumbnail(model, frame, width, height)
   return (
     <g>
       {job.pieces.map((piece) => (
         <ShuffleLine key={`${piece.map} ${piece.reducer}`} piece={piece} />
       ))}
-      {picture.maps.map(({ index, status, again, partitions }) => {
+      {model.maps.map(({ index, status, again, partitions }) => {
         const [split, map, partition] = [job.splits[index], job.maps[index], job.partitions[index]]
         if (split === undefined || map === undefined || partition === undefined) return null
         return (
@@ -64,10 +53,10 @@ function JobPreview({ frame, config, width, height }: ThumbnailProps) {
           </g>
         )
       })}
-      {picture.reduces.map(({ index, status, rows }) => {
+      {model.reduces.map(({ index, status, rows }) => {
         const [box, output] = [job.reduces[index], job.outputs[index]]
         if (box === undefined || output === undefined) return null
-        const stored = picture.outputs[index]?.status === 'stored'
+        const stored = model.outputs[index]?.status === 'stored'
         const pale = status === 'waiting' || status === 'planned'
         return (
           <g key={index}>
@@ -129,4 +118,4 @@ function ShuffleLine({ piece: { curve, status, reducer, isNext } }: { piece: Thu
 export default {
   lab: 'mapreduce',
   Drawing: JobThumbnail,
-} satisfies LabThumbnail
+} satisfies LabThumbnail<unknown, MapReduceConfig>

@@ -3,8 +3,8 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { HdfsBlockPane } from '../hdfs/panes/HdfsBlockPane.tsx'
-import { HdfsInvariants } from '../hdfs/panes/HdfsInvariants.tsx'
 import type { LabViews } from '../lab.ts'
+import { codePane, invariantsExcept, invariantsPane, statePane } from '../sidebarPanes.tsx'
 import { MapReduceStage } from './components/MapReduceStage.tsx'
 import { MapReduceParameters } from './controls/MapReduceParameters.tsx'
 import { FollowWordPane } from './follow-word/FollowWordPane.tsx'
@@ -21,6 +21,10 @@ import { wordTimelineMarkers } from './timeline/wordMarkers.ts'
 
 /** A scenario without a job simulates only HDFS. */
 const hasJob = ({ config }: Scenario) => (config as MapReduceConfig).input !== undefined
+const hasNoJob = (scenario: Scenario) => !hasJob(scenario)
+
+/** These invariants do not apply to a scenario without a job. */
+const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount']
 
 /** The components and callbacks that make up the page of the MapReduce lab. */
 export const mapReduceViews: LabViews = {
@@ -28,32 +32,15 @@ export const mapReduceViews: LabViews = {
   Parameters: MapReduceParameters,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Code', label: 'Code', Content: JobCodePane, kind: 'code' },
-    { id: 'Word', label: 'Word', Content: FollowWordPane, kind: 'state', appliesTo: hasJob },
-    { id: 'Master', label: 'Job', Content: JobStatePane, kind: 'state', appliesTo: hasJob },
-    {
-      id: 'Block',
-      label: 'Block',
-      Content: HdfsBlockPane,
-      kind: 'state',
-      appliesTo: (scenario) => !hasJob(scenario),
-    },
-    {
-      id: 'Checks',
-      label: 'Invariants',
-      Content: JobInvariants,
-      kind: 'state',
-      showsInPresenterMode: true,
-      appliesTo: hasJob,
-    },
-    {
-      id: 'Checks',
-      label: 'Invariants',
-      Content: HdfsInvariants,
-      kind: 'state',
-      showsInPresenterMode: true,
-      appliesTo: (scenario) => !hasJob(scenario),
-    },
+    codePane(JobCodePane),
+    statePane('Word', FollowWordPane, { appliesTo: hasJob }),
+    statePane('Master', JobStatePane, { label: 'Job', appliesTo: hasJob }),
+    statePane('Block', HdfsBlockPane, { appliesTo: hasNoJob }),
+    invariantsPane(JobInvariants, { appliesTo: hasJob }),
+    invariantsPane(
+      invariantsExcept(() => JOB_INVARIANTS),
+      { appliesTo: hasNoJob },
+    ),
   ],
   lessons: mapReduceLessons,
   glossary: mapReduceGlossary,

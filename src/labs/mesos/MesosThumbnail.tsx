@@ -1,10 +1,7 @@
-import { useMemo } from 'react'
-import type { World } from '../../engine/kernel/world.ts'
-import type { Frame } from '../../engine/record/frame.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { frameFocus } from '../../scene/frameFocus.ts'
 import { WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
-import type { LabThumbnail } from '../lab.ts'
+import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { AgentBars } from './components/AgentBars.tsx'
 import { getOfferCardOutline } from './layout/offerCardOutline.ts'
 import { buildMesosShapes } from './layout/shapes.ts'
@@ -48,11 +45,9 @@ const ZOOM = 0.75
 const LINES = [0, 1, 2] as const
 
 /** A small drawing of the agents, the master and an offer, without text. */
-function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width: number; height: number }) {
-  const { marks, layout } = useMemo(() => {
-    const layout = layOutMesosThumbnail(getMesosParticipants(frame as World<MesosState>), width, height, ZOOM)
-    return { layout, marks: buildMesosShapes(frame, frameFocus(frame), layout, undefined, { files: false }) }
-  }, [frame, width, height])
+function MesosThumbnail({ frame, width, height }: LabThumbnailProps<MesosState>) {
+  const layout = layOutMesosThumbnail(getMesosParticipants(frame), width, height, ZOOM)
+  const shapes = buildMesosShapes(frame, frameFocus(frame), layout, undefined, { files: false })
   const { master, ticket } = layout
   const middle = ticket.x + ticket.width / 2
   const fold = ticket.height * 0.36
@@ -61,13 +56,13 @@ function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width
     <>
       <WithoutLabels>
         <g className={styles.tagless}>
-          {marks.agents.map((agent) => (
+          {shapes.agents.map((agent) => (
             <AgentBars key={agent.name} mark={agent} layout={layout} />
           ))}
         </g>
       </WithoutLabels>
       <rect className={styles.master} {...master} rx={6} />
-      {marks.rows.slice(0, 2).map(({ identity, share }, i) => {
+      {shapes.rows.slice(0, 2).map(({ identity, share }, i) => {
         const y = master.y + 13 + i * 17
         return (
           <g key={identity.name}>
@@ -77,7 +72,7 @@ function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width
           </g>
         )
       })}
-      {marks.tickets.length > 0 && (
+      {shapes.tickets.length > 0 && (
         <>
           <path className={styles.tail} d={`M${middle} ${master.y}V${ticket.y + ticket.height}`} />
           <path className={styles.ahead} d={`M${middle} ${ticket.y - 3}V3`} />
@@ -103,4 +98,4 @@ function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width
 export default {
   lab: 'mesos',
   Drawing: MesosThumbnail,
-} satisfies LabThumbnail
+} satisfies LabThumbnail<MesosState>

@@ -7,12 +7,12 @@ import type { MesosState } from '../../protocols/mesos/state.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { whenRecorded } from '../../store/player/steppingMode.ts'
+import { editScenarioConfig } from '../../store/session/editConfig.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
 import { LAST_STEP } from '../showOutcome.ts'
 import { startOfferAnswer } from './answer/draft.ts'
 import { findOpenManualOffers } from './model/openOffers.ts'
-import { editMesosConfig } from './parameters/editConfig.ts'
 
 function keySteps() {
   const { opened } = useSession.getState()
@@ -24,7 +24,7 @@ function keySteps() {
  * end of the run.
  */
 export function rerunWithMesosConfig(description: string, change: (config: MesosConfig) => MesosConfig): void {
-  editMesosConfig(description, change, LAST_STEP)
+  editScenarioConfig(description, change, LAST_STEP)
   void whenRecorded(({ recording }) => usePlayer.getState().seek(firstTasksPlacedStep(recording)))
 }
 

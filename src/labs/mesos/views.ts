@@ -5,8 +5,8 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { nodeOfStep } from '../../scene/timeline/laneFolding.ts'
-import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
 import type { LabViews } from '../lab.ts'
+import { codePane, invariantsPane, statePane } from '../sidebarPanes.tsx'
 import { mesosGlossary } from './glossary.ts'
 import { mesosLegend } from './legend.tsx'
 import { mesosLessons } from './lessons.ts'
@@ -26,19 +26,16 @@ export const mesosViews: LabViews = {
   hasOpenEndedOperations: true,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Code', label: 'Code', Content: MesosCodePane, kind: 'code' },
-    {
-      id: 'Answer',
+    codePane(MesosCodePane),
+    statePane('Answer', PlacementGoalPane, {
       label: 'Goal',
-      Content: PlacementGoalPane,
-      kind: 'state',
       tabbed: true,
       // A challenge has its own goal.
       appliesTo: (scenario) => scenario.goal === undefined && hasManualFramework(scenario),
-    },
-    { id: 'Shares', label: 'Shares', Content: FrameworkSharesPane, kind: 'state', tabbed: true },
-    { id: 'State', label: 'State', Content: MesosInspector, kind: 'state', tabbed: true },
-    { id: 'Checks', label: 'Invariants', Content: InvariantsPane, kind: 'state', showsInPresenterMode: true },
+    }),
+    statePane('Shares', FrameworkSharesPane, { tabbed: true }),
+    statePane('State', MesosInspector, { tabbed: true }),
+    invariantsPane(),
   ],
   glossary: mesosGlossary,
   legend: mesosLegend,

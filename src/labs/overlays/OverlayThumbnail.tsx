@@ -1,9 +1,7 @@
-import type { Frame } from '../../engine/record/frame.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import type { PixelRect } from '../../scene/graphics/geometry.ts'
-import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
-import type { LabThumbnail } from '../lab.ts'
+import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { CanKeys } from './components/can/CanKeys.tsx'
 import { CanZones } from './components/can/CanZones.tsx'
 import type { OverlayFigureParts } from './components/composeFigure.tsx'
@@ -64,8 +62,8 @@ function composeBareFigure(picture: OverlayViewModel, bounds: PixelRect): Overla
 }
 
 /** Draws a frame at a small size and without text. */
-function OverlayThumbnail({ frame, width, height }: ElementSize & { frame: Frame<unknown> }) {
-  const picture = buildOverlayViewModel(frame as Frame<OverlayPeer>)
+function OverlayThumbnail({ frame, width, height }: LabThumbnailProps<OverlayPeer>) {
+  const picture = buildOverlayViewModel(frame)
   const { plan, background } = composeBareFigure(picture, {
     x: 16,
     y: 16,
@@ -91,4 +89,4 @@ function OverlayThumbnail({ frame, width, height }: ElementSize & { frame: Frame
 export default {
   lab: 'overlays',
   Drawing: OverlayThumbnail,
-} satisfies LabThumbnail
+} satisfies LabThumbnail<OverlayPeer>

@@ -3,6 +3,7 @@ import { getOtherOverlayProperties } from '../../protocols/overlays/properties.t
 import { createDhtCommands } from '../dht/commands.ts'
 import { dhtTimelineLanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
+import { codePane, invariantsExcept, invariantsPane, statePane } from '../sidebarPanes.tsx'
 import { OverlayParameters } from './components/OverlayParameters.tsx'
 import { OverlayStage } from './components/OverlayStage.tsx'
 import { overlayGlossary } from './glossary.ts'
@@ -11,16 +12,18 @@ import { overlayLessons } from './lessons.ts'
 import { getOverlayNodeStatus } from './model/nodeStatus.ts'
 import { OverlayCode } from './panes/OverlayCode.tsx'
 import { OverlayInspector } from './panes/OverlayInspector.tsx'
-import { OverlayInvariants } from './panes/OverlayInvariants.tsx'
+
+/** Returns the invariants of the other overlays. */
+const hiddenProperties = (config: unknown) => getOtherOverlayProperties((config as OverlayConfig).overlay)
 
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
 export const overlayViews: LabViews = {
   Stage: OverlayStage,
   Parameters: OverlayParameters,
   panes: [
-    { id: 'Code', label: 'Code', Content: OverlayCode, kind: 'code' },
-    { id: 'State', label: 'State', Content: OverlayInspector, kind: 'state' },
-    { id: 'Checks', label: 'Invariants', Content: OverlayInvariants, kind: 'state', showsInPresenterMode: true },
+    codePane(OverlayCode),
+    statePane('State', OverlayInspector),
+    invariantsPane(invariantsExcept(hiddenProperties)),
   ],
   lessons: overlayLessons,
   glossary: overlayGlossary,
@@ -28,6 +31,6 @@ export const overlayViews: LabViews = {
   legend: overlayLegend,
   commands: createDhtCommands('overlays', 'Repair all nodes'),
   lanes: dhtTimelineLanes,
-  hiddenProperties: (config) => getOtherOverlayProperties((config as OverlayConfig).overlay),
+  hiddenProperties,
   laneState: getOverlayNodeStatus,
 }

@@ -1,9 +1,7 @@
-import { useMemo } from 'react'
-import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { frameFocus } from '../../scene/frameFocus.ts'
 import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
-import type { LabThumbnail } from '../lab.ts'
+import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { QuorumFigure } from './components/QuorumFigure.tsx'
 import { layOutQuorumShapes } from './layout/quorumShapes.ts'
 import { layOutQuorumStage } from './layout/stageLayout.ts'
@@ -14,26 +12,14 @@ const LAYERS = { sets: true, ways: false } as const
 const ZOOM = 0.42
 
 /** A small drawing of the replicas and the two quorums, without text. */
-function QuorumThumbnail({
-  frame,
-  config,
-  width,
-  height,
-}: {
-  frame: Frame<unknown>
-  config: unknown
-  width: number
-  height: number
-}) {
-  const shapes = useMemo(() => {
-    const shown = displayedOperationsAt(frame)
-    // Nodes that do not store the key are omitted.
-    const allParticipants = quorumParticipantsOf(frame, config as QuorumConfig, [], shown.key)
-    const participants = { ...allParticipants, others: [], order: allParticipants.replicas }
-    const layout = layOutQuorumStage(participants, width, height, ZOOM)
-    const focus = frameFocus(frame)
-    return layOutQuorumShapes({ frame, focus, shown, cast: participants, layout, selected: undefined }, LAYERS)
-  }, [frame, config, width, height])
+function QuorumThumbnail({ frame, config, width, height }: LabThumbnailProps<unknown, QuorumConfig>) {
+  const shown = displayedOperationsAt(frame)
+  // Nodes that do not store the key are omitted.
+  const allParticipants = quorumParticipantsOf(frame, config, [], shown.key)
+  const participants = { ...allParticipants, others: [], order: allParticipants.replicas }
+  const layout = layOutQuorumStage(participants, width, height, ZOOM)
+  const focus = frameFocus(frame)
+  const shapes = layOutQuorumShapes({ frame, focus, shown, cast: participants, layout, selected: undefined }, LAYERS)
   return (
     <>
       <WithoutLabels>
@@ -47,4 +33,4 @@ function QuorumThumbnail({
 export default {
   lab: 'quorum',
   Drawing: QuorumThumbnail,
-} satisfies LabThumbnail
+} satisfies LabThumbnail<unknown, QuorumConfig>

@@ -1,5 +1,6 @@
 import { defaultLaneSource } from '../../scene/timeline/defaultLanes.ts'
 import type { LabViews } from '../lab.ts'
+import { codePane, invariantsPane, statePane } from '../sidebarPanes.tsx'
 import { QuorumStage } from './components/QuorumStage.tsx'
 import { quorumGlossary } from './glossary.ts'
 import { QuorumHistoryPane } from './history/QuorumHistoryPane.tsx'
@@ -22,20 +23,16 @@ export const quorumViews: LabViews = {
   compareView: { Sliders: QuorumSizesPane },
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Sizes', label: 'Sizes', Content: QuorumSizesPane, kind: 'state' },
-    { id: 'Code', label: 'Code', Content: QuorumCode, kind: 'code', onlyNarrow: true },
-    { id: 'State', label: 'State', Content: QuorumInspector, kind: 'state', tabbed: true },
-    {
-      id: 'History',
-      label: 'History',
+    statePane('Sizes', QuorumSizesPane),
+    codePane(QuorumCode, { onlyNarrow: true }),
+    statePane('State', QuorumInspector, { tabbed: true }),
+    statePane('History', QuorumHistoryPane, {
       collapsedLabel: 'Show history and staleness',
-      Content: QuorumHistoryPane,
-      kind: 'state',
       tabbed: true,
       showsInPresenterMode: true,
-    },
-    { id: 'Odds', label: 'Staleness', Content: StalenessPane, kind: 'state', tabbed: true, showsInPresenterMode: true },
-    { id: 'Checks', label: 'Invariants', Content: QuorumInvariantsPane, kind: 'state', showsInPresenterMode: true },
+    }),
+    statePane('Odds', StalenessPane, { label: 'Staleness', tabbed: true, showsInPresenterMode: true }),
+    invariantsPane(QuorumInvariantsPane),
   ],
   glossary: quorumGlossary,
   legend: quorumLegend,

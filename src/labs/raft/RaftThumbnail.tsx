@@ -1,4 +1,3 @@
-import type { Frame } from '../../engine/record/frame.ts'
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 import type { RaftState } from '../../protocols/raft/state.ts'
 import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
@@ -14,7 +13,7 @@ const HEIGHT = 230
 export default {
   lab: 'raft',
   Drawing({ frame, config, width, height }) {
-    const picture = buildRaftViewModel(frame as Frame<RaftState>, config as RaftConfig)
+    const picture = buildRaftViewModel(frame, config)
     const zoom = height / HEIGHT
     const entries = Math.max(...picture.servers.map(({ log }) => log.length))
     // A thumbnail has no text, so the logs also use the 70 px that their row headers would need.
@@ -31,4 +30,4 @@ export default {
       </g>
     )
   },
-} satisfies LabThumbnail
+} satisfies LabThumbnail<RaftState, RaftConfig>

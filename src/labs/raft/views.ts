@@ -1,5 +1,6 @@
 import { defaultLaneSource } from '../../scene/timeline/defaultLanes.ts'
 import type { LabViews } from '../lab.ts'
+import { codePane, invariantsPane, statePane } from '../sidebarPanes.tsx'
 import { RaftParameters } from './components/RaftParameters.tsx'
 import { RaftStage } from './components/RaftStage.tsx'
 import { raftGlossary } from './glossary.ts'
@@ -13,11 +14,7 @@ import { RaftStatePane } from './panes/RaftStatePane.tsx'
 export const raftViews: LabViews = {
   Stage: RaftStage,
   Parameters: RaftParameters,
-  panes: [
-    { id: 'Code', label: 'Code', Content: RaftCode, kind: 'code' },
-    { id: 'State', label: 'State', Content: RaftStatePane, kind: 'state' },
-    { id: 'Checks', label: 'Invariants', Content: RaftInvariants, kind: 'state', showsInPresenterMode: true },
-  ],
+  panes: [codePane(RaftCode), statePane('State', RaftStatePane), invariantsPane(RaftInvariants)],
   lessons: raftLessons,
   describeViolation: describeRaftViolation,
   glossary: raftGlossary,

@@ -10,7 +10,7 @@ const HEIGHT = 190
 export default {
   lab: 'stack',
   Drawing({ frame, config, width, height }) {
-    const model = buildStackViewModel(frame, config as StackConfig)
+    const model = buildStackViewModel(frame, config)
     const zoom = height / HEIGHT
     const { left } = layOutStack(model.config, width / zoom, HEIGHT)
     return (
@@ -25,4 +25,4 @@ export default {
       </g>
     )
   },
-} satisfies LabThumbnail
+} satisfies LabThumbnail<unknown, StackConfig>

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
 import { CodePane } from '../../ui/panes/CodePane.tsx'
-import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import type { LabViews } from '../lab.ts'
+import { codePane, invariantsPane, statePane } from '../sidebarPanes.tsx'
 import { StackStage } from './components/StackStage.tsx'
 import { stackGlossary } from './glossary.ts'
 import { stackLayerLanes } from './lanes.ts'
@@ -12,13 +12,7 @@ import { StackLayersPane } from './panes/StackLayersPane.tsx'
 import { StackParameters } from './panes/StackParameters.tsx'
 import { StackStatePane } from './panes/StackStatePane.tsx'
 
-const LAYERS_PANE: SidebarPane = {
-  id: 'Layers',
-  label: 'Layers',
-  Content: StackLayersPane,
-  kind: 'state',
-  showsInPresenterMode: true,
-}
+const LAYERS_PANE = statePane('Layers', StackLayersPane, { showsInPresenterMode: true })
 
 const hasCrash = ({ actions }: Scenario) => actions.some((action) => action.do === 'crash')
 const hasNoCrash = (scenario: Scenario) => !hasCrash(scenario)
@@ -27,20 +21,13 @@ export const stackViews: LabViews = {
   Stage: StackStage,
   Parameters: StackParameters,
   panes: [
-    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', appliesTo: hasNoCrash },
+    codePane(CodePane, { appliesTo: hasNoCrash }),
     { ...LAYERS_PANE, appliesTo: hasNoCrash },
     // The table of crash effects needs the whole height, so the code moves to a tab.
     { ...LAYERS_PANE, tabbed: true, appliesTo: hasCrash },
-    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true, appliesTo: hasCrash },
-    { id: 'State', label: 'State', Content: StackStatePane, kind: 'state', onlyNarrow: true },
-    {
-      id: 'Checks',
-      label: 'Invariants',
-      Content: InvariantsPane,
-      kind: 'state',
-      tabbed: true,
-      showsInPresenterMode: true,
-    },
+    codePane(CodePane, { tabbed: true, appliesTo: hasCrash }),
+    statePane('State', StackStatePane, { onlyNarrow: true }),
+    invariantsPane(InvariantsPane, { tabbed: true }),
   ],
   lessons: stackLessons,
   hasOpenEndedOperations: true,

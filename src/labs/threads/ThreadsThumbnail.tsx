@@ -1,17 +1,15 @@
-import type { Frame } from '../../engine/record/frame.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
-import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import { WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
-import type { LabThumbnail } from '../lab.ts'
+import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { DiningPhilosophers } from './components/DiningPhilosophers.tsx'
 import { SharedMemoryFigure } from './components/SharedMemoryFigure.tsx'
 import { layOutThreads } from './layout/threadsLayout.ts'
 import { buildThreadsViewModel } from './model/threadsViewModel.ts'
 
 /** A small drawing of a frame, without text. */
-function ThreadsThumbnail({ frame, width, height }: ElementSize & { frame: Frame<unknown> }) {
+function ThreadsThumbnail({ frame, width, height }: LabThumbnailProps<ThreadsNodeState>) {
   const zoom = height / 320
-  const model = buildThreadsViewModel(frame as Frame<ThreadsNodeState>)
+  const model = buildThreadsViewModel(frame)
   const area = { x: 12, y: 12, width: width / zoom - 24, height: height / zoom - 24 }
   const layout = layOutThreads(model.survey, area)
   return (
@@ -30,4 +28,4 @@ function ThreadsThumbnail({ frame, width, height }: ElementSize & { frame: Frame
 export default {
   lab: 'threads',
   Drawing: ThreadsThumbnail,
-} satisfies LabThumbnail
+} satisfies LabThumbnail<ThreadsNodeState>

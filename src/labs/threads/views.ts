@@ -2,6 +2,7 @@ import type { ThreadsConfig } from '../../protocols/threads/config.ts'
 import { invariantsOfOtherPrograms } from '../../protocols/threads/properties.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
 import type { LabViews } from '../lab.ts'
+import { codePane, invariantsPane, statePane } from '../sidebarPanes.tsx'
 import { ThreadsStage } from './components/ThreadsStage.tsx'
 import { threadsGlossary } from './glossary.ts'
 import { threadsLegend } from './legend.tsx'
@@ -16,26 +17,19 @@ export const threadsViews: LabViews = {
   compareView: { layers: { orders: false, trace: false } },
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Code', label: 'Code', Content: ThreadsCode, kind: 'code' },
-    { id: 'State', label: 'State', Content: ThreadsStatePane, kind: 'state', appliesTo: hasInterleavingPathGrid },
+    codePane(ThreadsCode),
+    statePane('State', ThreadsStatePane, { appliesTo: hasInterleavingPathGrid }),
     // On a wide screen, the code needs the height, and the figure and the code already show the same information.
-    {
-      id: 'State',
-      label: 'State',
-      Content: ThreadsStatePane,
-      kind: 'state',
+    statePane('State', ThreadsStatePane, {
       onlyNarrow: true,
       appliesTo: (scenario) => !hasInterleavingPathGrid(scenario),
-    },
-    {
-      id: 'Orders',
+    }),
+    statePane('Orders', InterleavingsPane, {
       label: 'Interleavings',
-      Content: InterleavingsPane,
-      kind: 'state',
       onlyNarrow: true,
       appliesTo: ({ goal }) => goal === undefined,
-    },
-    { id: 'Checks', label: 'Invariants', Content: ThreadsInvariantsPane, kind: 'state', showsInPresenterMode: true },
+    }),
+    invariantsPane(ThreadsInvariantsPane),
   ],
   lessons: threadsLessons,
   tryIt: { crashLabel: 'Kill thread', hasNoNetwork: true, examples: { disable: 'threads-counter-lock' } },

@@ -1,4 +1,3 @@
-import type { Frame } from '../../engine/record/frame.ts'
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
 import type { TiersState } from '../../protocols/tiers/messages.ts'
 import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
@@ -15,7 +14,7 @@ export default {
   lab: 'tiers',
   Drawing({ frame, config, width, height }) {
     const zoom = height / HEIGHT
-    const model = buildTiersViewModel(frame as Frame<TiersState>, config as TiersConfig)
+    const model = buildTiersViewModel(frame, config)
     const layout = layOutTiers(model.config, width / zoom, HEIGHT)
     const perMs = (layout.width - layout.x.waits - 20) / Math.max(60, model.elapsed_ms)
     return (
@@ -28,4 +27,4 @@ export default {
       </g>
     )
   },
-} satisfies LabThumbnail
+} satisfies LabThumbnail<TiersState, TiersConfig>

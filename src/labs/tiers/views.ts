@@ -1,6 +1,6 @@
 import { defaultLaneSource } from '../../scene/timeline/defaultLanes.ts'
-import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
 import type { LabViews } from '../lab.ts'
+import { codePane, invariantsPane, statePane } from '../sidebarPanes.tsx'
 import { TiersStage } from './components/TiersStage.tsx'
 import { tiersGlossary } from './glossary.ts'
 import { tiersLegend } from './legend.tsx'
@@ -19,11 +19,11 @@ export const tiersViews: LabViews = {
   compareView: { Sliders: FanOutSlider },
   lessons: tiersLessons,
   panes: [
-    { id: 'Code', label: 'Code', Content: TiersCode, kind: 'code', tabbed: true },
-    { id: 'State', label: 'State', Content: TiersInspector, kind: 'state', tabbed: true },
-    { id: 'Tail', label: 'Latency', Content: TailLatencyPane, kind: 'state', tabbed: true, showsInPresenterMode: true },
-    { id: 'Load', label: 'Load', Content: LoadTestPane, kind: 'state', tabbed: true, showsInPresenterMode: true },
-    { id: 'Checks', label: 'Invariants', Content: InvariantsPane, kind: 'state', showsInPresenterMode: true },
+    codePane(TiersCode, { tabbed: true }),
+    statePane('State', TiersInspector, { tabbed: true }),
+    statePane('Tail', TailLatencyPane, { label: 'Latency', tabbed: true, showsInPresenterMode: true }),
+    statePane('Load', LoadTestPane, { tabbed: true, showsInPresenterMode: true }),
+    invariantsPane(),
   ],
   glossary: tiersGlossary,
   tryIt: { examples: { disable: 'tiers-hedged' } },

@@ -1,5 +1,6 @@
 import { type ReactNode, use } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
+import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../controls/Button.tsx'
 import type { MenuItem } from '../menus/ContextMenu.tsx'
@@ -23,7 +24,8 @@ export function NodeInspector({
   children,
 }: {
   address: Address
-  tone: NodeChipStyle
+  /** The style of the node's chip. By default, it shows only whether the node is up. */
+  tone?: NodeChipStyle
   /** The heading, which says what kind of node this is. */
   title?: string
   /** A few words about the node's current activity. */
@@ -42,10 +44,11 @@ export function NodeInspector({
 }) {
   const actions = use(StackLayerContext)?.menuOf(address) ?? ownActions
   const chosen = useView((view) => view.selected)
+  const isUp = useSession(({ opened }) => opened?.frame.status(address) === 'up')
   return (
     <section className={`${styles.pane} ${styles.node}`} aria-label={`Node ${address}`} data-inspected={address}>
       <header className={styles.head}>
-        <NodeChip address={address} tone={tone} selected={address === chosen} />
+        <NodeChip address={address} tone={tone ?? (isUp ? 'plain' : 'down')} selected={address === chosen} />
         {title && <h2>{title}</h2>}
         {statusText && <span className={styles.words}>{statusText}</span>}
         <span className={styles.actions}>

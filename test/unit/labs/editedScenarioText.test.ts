@@ -3,7 +3,7 @@ import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { withWorkerCount } from '../../../src/labs/mapreduce/jobSizes.ts'
 import { withAgentCount, withFrameworkCount } from '../../../src/labs/mesos/parameters/resizeCluster.ts'
 import { withOverlayConfig, withOverlayNodeCount } from '../../../src/labs/overlays/model/scenarioEdits.ts'
-import { withQuorumConfig, withQuorumSizes, withReplicaCount } from '../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { withQuorumConfig, withReplicaCount } from '../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { withRaftServerCount } from '../../../src/labs/raft/model/scenarioEdits.ts'
 import { withStackMachineCount, withStackPartConfig } from '../../../src/labs/stack/edits.ts'
 import { toAgentSpecs } from '../../../src/protocols/mesos/scenario/specs.ts'
@@ -45,8 +45,8 @@ const CHANGES = {
   quorum: (old) => [
     ...upTo(7).map((n) => withReplicaCount(old, n)),
     ...(old.config.scheme === 'leader'
-      ? upTo(old.config.n - 1, 0).map((ackAfter) => withQuorumSizes(old, { ackAfter }))
-      : upTo(old.config.n).flatMap((size) => [withQuorumSizes(old, { w: size }), withQuorumSizes(old, { r: size })])),
+      ? upTo(old.config.n - 1, 0).map((ackAfter) => withQuorumConfig(old, { ackAfter }))
+      : upTo(old.config.n).flatMap((size) => [withQuorumConfig(old, { w: size }), withQuorumConfig(old, { r: size })])),
     ...['timestamp', 'vectorClock'].map((versions) => withQuorumConfig(old, { versions })),
     ...['none', 'asyncRepair', 'blockingRepair', 'writeBack'].map((policy) => withQuorumConfig(old, { read: policy })),
   ],

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { createReplicaCountEditor } from '../../../src/labs/quorum/actions/replicaCountEditor.ts'
-import { withQuorumSizes } from '../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { withQuorumConfig } from '../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
@@ -23,7 +23,7 @@ const marks = () => opened()?.recording.milestones.map(({ id }) => id)
 const actionsOnMessages = () => opened()?.scenario.actions.filter(({ message }) => message !== undefined)
 /** Returns the text for a parameter of the open scenario, such as `W = 3`. */
 const parameterText = (name) => opened().protocol.display?.parameters(opened().scenario)[name]
-const setW = (w) => editScenario('W', (old) => withQuorumSizes(old, { w }))
+const setW = (w) => editScenario('W', (old) => withQuorumConfig(old, { w }))
 
 /** Waits for the recording to finish, because a busy machine records a run in several time slices. */
 const recorded = () => vi.waitFor(() => expect(opened()?.isRecording).toBe(false), { timeout: 300_000 })

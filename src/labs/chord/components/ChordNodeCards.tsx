@@ -1,15 +1,18 @@
+import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
 import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { useView } from '../../../store/view.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { formatIdList } from '../layout/formatIdList.ts'
 import { MAX_RING_SIZE_FOR_NARROW_CARDS } from '../layout/stageLayout.ts'
-import type { NodeCardSlots } from '../model/cardSlots.ts'
+import { assignNodeCardSlots, SLOTS_IN_COLUMN, slotsAroundRing } from '../model/cardSlots.ts'
 import { formatOwnedKeyRange, formatPointer, toneOfRingNodeStatus } from '../model/nodeText.ts'
-import type { RingNodeStatus } from '../model/ringSnapshot.ts'
+import { getRingNodeStatuses } from '../model/ringSnapshot.ts'
 import { getSuccessorListChange } from '../model/successorLists.ts'
 import styles from './ChordNodeCards.module.css'
 
@@ -19,40 +22,48 @@ const MAX_LISTED_KEYS = 2
 /** The number of characters that a card has for the successor list, including its first entry. */
 const MAX_LIST_LENGTH = 10
 
-/** Shows a card for each node in the current event, with its successor and predecessor and their changes. */
+/**
+ * Shows a card for the clicked node and for each node in `focus`, with its successor and predecessor and their changes.
+ */
 export function ChordNodeCards({
-  slots,
-  world,
+  frame,
   focus,
-  statuses,
-  selected,
   size,
-  full,
+  hasTwoColumns,
+  isFull,
   showsKeys,
-  onSelect,
 }: {
-  slots: NodeCardSlots
-  world: World<ChordState>
+  frame: Frame<unknown>
   focus: FrameFocus
-  statuses: ReadonlyMap<DhtId, RingNodeStatus>
-  selected: DhtId | undefined
+  /** The number of identifiers in the ring. */
   size: number
+  hasTwoColumns: boolean
   /** Whether the stage is wide enough for full cards, with arrows and the key range. */
-  full: boolean
+  isFull: boolean
   /** Whether cards list their node's keys instead of its key range. */
   showsKeys: boolean
-  onSelect(id: DhtId): void
 }) {
+  const world = frame as World<ChordState>
+  const select = useView((view) => view.select)
+  const selected = useView((view) => view.selected) as DhtId | undefined
+  const slots = useMemo(
+    () => assignNodeCardSlots(frame, selected, hasTwoColumns ? slotsAroundRing(size) : SLOTS_IN_COLUMN, focus),
+    [frame, selected, hasTwoColumns, size, focus],
+  )
+  const statuses = getRingNodeStatuses(
+    frame,
+    slots.filter((id) => id !== undefined),
+  )
   return (
     <div
-      className={`${styles.cards} ${full ? styles.full : ''} ${size > MAX_RING_SIZE_FOR_NARROW_CARDS ? styles.long : ''}`}
+      className={`${styles.cards} ${isFull ? styles.full : ''} ${size > MAX_RING_SIZE_FOR_NARROW_CARDS ? styles.long : ''}`}
     >
       {slots.map((id, slot) => {
         const state = id === undefined ? undefined : world.state(id)
         if (id === undefined || state === undefined) return <EmptySlot key={`place ${slot}`} />
         const status = statuses.get(id) ?? 'down'
         const chosen = id === selected
-        const keyCount = showsKeys && full && status === 'member' ? Object.keys(state.keys).length : 0
+        const keyCount = showsKeys && isFull && status === 'member' ? Object.keys(state.keys).length : 0
         return (
           <button
             type="button"
@@ -60,7 +71,7 @@ export function ChordNodeCards({
             className={`${styles.card} ${styles[status]} ${chosen ? styles.selected : ''}`}
             aria-pressed={chosen}
             aria-label={`Node ${id}: successor ${state.successor ?? 'nil'}, predecessor ${state.predecessor ?? 'nil'}`}
-            onClick={() => onSelect(id)}
+            onClick={() => select(id)}
             data-card={id}
           >
             <span className={styles.head}>

@@ -25,8 +25,8 @@ import { isRingBroken } from '../model/ringCycles.ts'
 import { getChordLayerOptions } from '../model/ringLayers.ts'
 import { describeWrongLookup } from '../model/wrongLookupResult.ts'
 import { ChordActionBar } from './ChordActionBar.tsx'
+import { ChordNodeCards } from './ChordNodeCards.tsx'
 import styles from './ChordStage.module.css'
-import { ChordStageCards } from './ChordStageCards.tsx'
 import { ChordTableView } from './ChordTableView.tsx'
 import { FingerIntervals } from './finger-table/FingerIntervals.tsx'
 import { FingerTablePanel } from './finger-table/FingerTablePanel.tsx'
@@ -272,7 +272,7 @@ function Stage({ opened }: { opened: OpenRun }) {
       ) : (
         <div className={`${styles.cards} ${scene?.box ? styles.onRing : ''}`} data-columns={columns} data-cards>
           {lookups ?? (
-            <ChordStageCards
+            <ChordNodeCards
               frame={frame}
               focus={focus}
               size={identifiers}

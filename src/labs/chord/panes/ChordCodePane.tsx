@@ -7,7 +7,7 @@ import { CodePane } from '../../../ui/panes/CodePane.tsx'
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
 export function ChordCodePane() {
   const idleProcedure = useSession(({ opened }) => (opened?.cursor === 0 ? firstProcedure(opened) : undefined))
-  return idleProcedure === undefined ? <CodePane /> : <CodePane idleProcedure={idleProcedure} />
+  return <CodePane idleProcedure={idleProcedure} />
 }
 
 /** Falls back to lookup() if the run begins with a crash, has no steps, or is in Predict mode. */

@@ -1,9 +1,8 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type FrameFocus, findFocusedChange, frameFocus } from '../../../scene/frameFocus.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { type LabRun, useLabRun } from '../../../ui/hooks/useLabRun.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -23,11 +22,12 @@ import { SuccessorListFields } from './SuccessorListFields.tsx'
 
 /** Shows the state of one node and, in a ring with virtual nodes, the number of keys per machine. */
 export function ChordInspector() {
-  const opened = useSession((session) => session.opened)
+  const run = useLabRun<ChordState, ChordConfig>()
+  if (run === undefined) return null
   return (
     <>
-      {opened && <KeysPerMachineChart world={opened.frame as World<ChordState>} scenario={opened.scenario} />}
-      <NodePane />
+      <KeysPerMachineChart world={run.frame} scenario={run.scenario} />
+      <NodePane {...run} />
     </>
   )
 }
@@ -36,42 +36,37 @@ export function ChordInspector() {
 const PHONE_MEDIA_QUERY = '(max-width: 559px)'
 
 /** The state of one node, before and after the event. */
-function NodePane() {
-  const opened = useSession((session) => session.opened)
+function NodePane({ frame, scenario, config }: LabRun<ChordState, ChordConfig>) {
   const onPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const id = useInspectedChordNode()
-  if (opened === undefined) return null
-  const config = opened.scenario.config as ChordConfig
-  const world = opened.frame as World<ChordState>
-  const state = id === undefined ? undefined : world.state(id)
+  const state = id === undefined ? undefined : frame.state(id)
   // The node cards normally show the key range, but the finger table replaces them. Show the range here, unless the
   // successor list needs the row.
   const hasKeyRange = config.routing === 'finger' && config.successors === 1
+  const actionBar = <ChordActionBar config={config} frame={frame} selected={state && id} />
   if (id === undefined || state === undefined) {
     return (
       <EmptyInspector
         hint="Click a node to see its state."
-        smallScreenActions={<ChordActionBar config={config} frame={opened.frame} selected={undefined} />}
+        smallScreenActions={actionBar}
         fields={(config.successors > 1 ? 6 : 4) + Number(hasKeyRange)}
       />
     )
   }
-  const focus = frameFocus(opened.frame)
-  const status = getRingNodeStatuses(opened.frame, [id]).get(id) ?? 'down'
+  const focus = frameFocus(frame)
+  const status = getRingNodeStatuses(frame, [id]).get(id) ?? 'down'
   return (
     <NodeInspector
       address={id}
       tone={toneOfRingNodeStatus(status)}
       title={`Node ${id}`}
-      actions={getChordNodeButtons(id, world)}
-      smallScreenActions={<ChordActionBar config={config} frame={opened.frame} selected={id} />}
+      actions={getChordNodeButtons(id, frame)}
+      smallScreenActions={actionBar}
       below={
         onPhone && (
           <>
-            <LookupSuccessNotice frame={opened.frame} scenario={opened.scenario} />
-            {findVisibleLookupComparison(opened.frame, config) && (
-              <MeanHopsPlot frame={opened.frame} scenario={opened.scenario} />
-            )}
+            <LookupSuccessNotice frame={frame} scenario={scenario} />
+            {findVisibleLookupComparison(frame, config) && <MeanHopsPlot frame={frame} scenario={scenario} />}
           </>
         )
       }

@@ -1,5 +1,5 @@
 import { type ChordConfig, MAX_SUCCESSOR_LIST_LENGTH } from '../../../protocols/chord/config.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
+import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 
@@ -11,15 +11,12 @@ const VARIANTS = {
 const ROUTINGS = { successor: 'Successors only', finger: 'Finger tables' } as const
 const MODES = { recursive: 'Recursive', iterative: 'Iterative' } as const
 
-const editConfig = (settingName: string, change: (config: ChordConfig) => Partial<ChordConfig>) =>
-  editScenario(settingName, (old) => {
-    const config = old.config as ChordConfig
-    return { ...old, config: { ...config, ...change(config) } }
-  })
+const editConfig = editScenarioConfig<ChordConfig>
 
 /** Controls for the protocol variant, routing and replication. Each change immediately runs the scenario again. */
 export function ChordProtocolFields({ config }: { config: ChordConfig }) {
-  const { successors, replicas, variant, nodes, virtualNodes, bits } = config
+  const { successors, variant, nodes, bits } = config
+  const bind = bindConfigFields(config)
   const minSuccessors = variant === 'corrected' ? 2 : 1
   return (
     <>
@@ -35,18 +32,8 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
           }))
         }
       />
-      <LabeledSelect
-        label="Routing"
-        options={ROUTINGS}
-        value={config.routing}
-        onChange={(routing) => editConfig('the routing', () => ({ routing }))}
-      />
-      <LabeledSelect
-        label="Lookup style"
-        options={MODES}
-        value={config.mode}
-        onChange={(mode) => editConfig('the lookup style', () => ({ mode }))}
-      />
+      <LabeledSelect label="Routing" options={ROUTINGS} {...bind('routing', 'the routing')} />
+      <LabeledSelect label="Lookup style" options={MODES} {...bind('mode', 'the lookup style')} />
       <NumberStepper
         label="Successor list"
         title="Number of successors that each node keeps"
@@ -64,19 +51,17 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
       <NumberStepper
         label="Replicas"
         title="Number of nodes that store each key"
-        value={replicas}
+        {...bind('replicas', 'replicas')}
         min={1}
         max={Math.min(MAX_SUCCESSOR_LIST_LENGTH, successors + 1)}
-        onChange={(count) => editConfig('replicas', () => ({ replicas: count }))}
       />
       {'count' in nodes && (
         <NumberStepper
           label="Virtual nodes"
           title="Number of virtual nodes (identifiers) per machine"
-          value={virtualNodes}
+          {...bind('virtualNodes', 'virtual nodes')}
           min={1}
           max={maxVirtualNodes(nodes.count, 2 ** bits)}
-          onChange={(count) => editConfig('virtual nodes', () => ({ virtualNodes: count }))}
         />
       )}
     </>

@@ -1,11 +1,10 @@
-import { useMemo } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
+import type { LabThumbnailProps } from '../../lab.ts'
 import small from '../../mapreduce/JobThumbnail.module.css'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
 import styles from './figure.module.css'
@@ -13,7 +12,7 @@ import { HdfsBlockIcon } from './HdfsBlockIcon.tsx'
 
 const GAP = 6
 /** The width and maximum height of a block, and the gap after it. */
-const BLOCK = { width: 19, most: 22, gap: 4 } as const
+const BLOCK = { width: 19, maxHeight: 22, gap: 4 } as const
 
 /**
  * The position of a message's dot, as a fraction of its line. It lies before the datanodes, which cover the rest of the
@@ -22,18 +21,8 @@ const BLOCK = { width: 19, most: 22, gap: 4 } as const
 const DOT_POSITION = 0.35
 
 /** A thumbnail of HDFS without text: the client and the namenode, above racks of datanodes with their blocks. */
-export function HdfsPreview({
-  frame,
-  config,
-  width,
-  height,
-}: {
-  frame: Frame<unknown>
-  config: MapReduceConfig
-  width: number
-  height: number
-}) {
-  const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
+export function HdfsPreview({ frame, config, width, height }: LabThumbnailProps<unknown, MapReduceConfig>) {
+  const viewModel = buildHdfsViewModel(frame, config)
   const head = { y: 2, height: 0.2 * height }
   const namenode = { ...head, x: 0.24 * width, width: 0.76 * width - 2 }
   const boxes = new Map<Address, PixelRect>([
@@ -87,7 +76,7 @@ export function HdfsPreview({
       {datanodes.map(({ name, blocks }) => {
         const box = boxes.get(name) as PixelRect
         const step = Math.min(BLOCK.width + BLOCK.gap, (box.width - GAP) / blocks.length)
-        const side = Math.min(BLOCK.most, box.height - GAP)
+        const side = Math.min(BLOCK.maxHeight, box.height - GAP)
         return blocks.map(({ id, status }, i) => (
           <HdfsBlockIcon
             key={`${name} ${id}`}

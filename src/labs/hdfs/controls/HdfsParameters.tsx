@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
+import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { minWorkerCount, withWorkerCount } from '../../mapreduce/jobSizes.ts'
 import { listRackNames, withRackCount } from '../racks.ts'
@@ -12,8 +12,8 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
   const config = scenario.config as MapReduceConfig
   const datanodes = workerConfigsOf(config).length
   const racks = listRackNames(config).length
-  const edit = (settingName: string, change: (config: MapReduceConfig) => MapReduceConfig) =>
-    editScenario(settingName, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
+  const edit = editScenarioConfig<MapReduceConfig>
+  const bind = bindConfigFields(config)
   return (
     <>
       <NumberStepper
@@ -27,10 +27,9 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
       <NumberStepper
         label="Replicas"
         title="Replication factor: the number of datanodes that store each block"
-        value={config.replication}
+        {...bind('replication', 'copies')}
         min={1}
         max={MAX_REPLICAS}
-        onChange={(replication) => edit('copies', (old) => ({ ...old, replication }))}
       />
       <NumberStepper
         label="Racks"

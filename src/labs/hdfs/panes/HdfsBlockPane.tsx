@@ -1,11 +1,10 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import { formatGroupedCount } from '../../../engine/text/plural.ts'
 import { blockLeaseHolder } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
+import { useLabRun } from '../../../ui/hooks/useLabRun.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -22,12 +21,11 @@ import { PlacementExplanation } from './PlacementExplanation.tsx'
  * goes. If a node is selected, shows that node instead.
  */
 export function HdfsBlockPane() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLabRun<MapReduceState, MapReduceConfig>()
   const chosen = useView((view) => view.selected)
   if (opened === undefined) return null
-  const world = opened.frame as World<MapReduceState>
-  const config = opened.scenario.config as MapReduceConfig
-  const viewModel = buildHdfsViewModel(opened.frame, config)
+  const { frame: world, config } = opened
+  const viewModel = buildHdfsViewModel(world, config)
   const blocks = viewModel.files.flatMap((file) => file.blocks)
   const datanodesStoring = (id: unknown) =>
     viewModel.racks.flatMap(({ datanodes }) =>
@@ -41,7 +39,6 @@ export function HdfsBlockPane() {
     return (
       <NodeInspector
         address={chosen}
-        tone={world.status(chosen) === 'up' ? 'plain' : 'down'}
         statusText={describeHdfsNode(String(chosen), world, viewModel)}
         actions={hdfsMenuItems(String(chosen), world, viewModel)}
       />
@@ -58,8 +55,8 @@ export function HdfsBlockPane() {
       ) : (
         <BlockDetails
           block={block}
-          reasons={explainReplicaLocations(opened.frame, block.id, config)}
-          picture={viewModel}
+          reasons={explainReplicaLocations(world, block.id, config)}
+          model={viewModel}
           namenode={world.state(NAMENODE) as NamenodeState}
         />
       )}
@@ -72,13 +69,13 @@ const TONES = { live: 'plain', dead: 'down', coming: 'joining' } as const
 function BlockDetails({
   block,
   reasons,
-  picture,
+  model,
   namenode,
 }: {
   block: HdfsBlockViewModel
   /** The reason why each datanode was chosen for a replica, by datanode name. */
   reasons: ReadonlyMap<string, string>
-  picture: HdfsViewModel
+  model: HdfsViewModel
   namenode: NamenodeState
 }) {
   const { id, file, bytes, locations } = block
@@ -102,7 +99,7 @@ function BlockDetails({
         <InspectorField title="Replicas" name="copies">
           {isComing ? <ValueDiff before={live} after={live + 1} /> : <b>{live}</b>}
           <span className={styles.wanted}>
-            of {picture.targetReplicas}
+            of {model.targetReplicas}
             {isComing && ', once copied'}
           </span>
         </InspectorField>
@@ -125,7 +122,7 @@ function BlockDetails({
           </InspectorField>
         )}
       </dl>
-      <PlacementExplanation block={id} picture={picture} namenode={namenode} />
+      <PlacementExplanation block={id} model={model} namenode={namenode} />
     </>
   )
 }

@@ -17,16 +17,16 @@ const MAX_UNGROUPED_DATANODES = 12
 /** Explains why a datanode was chosen for the next replica of a block, or why no datanode can be chosen yet. */
 export function PlacementExplanation({
   block,
-  picture,
+  model,
   namenode,
 }: {
   block: string
-  picture: HdfsViewModel
+  model: HdfsViewModel
   namenode: NamenodeState
 }) {
   const move = namenode.balancing?.moves.find((move) => move.block === block && move.phase === 'copying')
   if (move !== undefined) return <TargetReason to={move.to}>{formatBlockMoveReason(move)}.</TargetReason>
-  const lack = picture.lacking.find((item) => item.block === block)
+  const lack = model.lacking.find((item) => item.block === block)
   if (lack === undefined) return null
   if (lack.copy === null) {
     return (

@@ -7,6 +7,7 @@ import { mapInputModeOf } from '../../../protocols/mapreduce/settings.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { fetchTextFile } from '../../../store/loading/scenarioFiles.ts'
 import { useNotices } from '../../../store/notices.ts'
+import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -90,10 +91,7 @@ export function InputTextMenu() {
                 value={words}
                 onChange={(event) => {
                   const chosen = event.target.value as keyof typeof WORD_MODES
-                  editScenario('words', (old) => ({
-                    ...old,
-                    config: { ...(old.config as MapReduceConfig), words: chosen },
-                  }))
+                  editScenarioConfig<MapReduceConfig>('words', { words: chosen })
                 }}
               >
                 {Object.entries(WORD_MODES).map(([value, { title }]) => (

@@ -1,35 +1,32 @@
 import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import styles from './Menus.module.css'
 
-const PARTITIONERS: readonly { value: Partitioner; words: string; hint: string }[] = [
+const PARTITIONERS: readonly { value: Partitioner; label: string; hint: string }[] = [
   {
     value: 'hash',
-    words: 'String hash',
+    label: 'String hash',
     hint: 'A key goes to reducer hash(key) mod the number of reducers. The hash is Java’s String.hashCode.',
   },
   {
     value: 'text',
-    words: 'Hadoop Text hash',
+    label: 'Hadoop Text hash',
     hint: 'A key goes to reducer hash(key) mod the number of reducers. The hash is Hadoop’s Text.hashCode.',
   },
   {
     value: 'firstLetter',
-    words: 'First letter',
+    label: 'First letter',
     hint: 'Each reducer gets one part of the alphabet. Keys that do not start with a to z go to reducer 0.',
   },
 ]
 
 /** A popup with the job's settings. Every change reruns the job immediately. */
-export function JobSettingsMenu() {
-  const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
-  if (config === undefined) return null
-  const edit = (settingName: string, change: Partial<MapReduceConfig>) =>
-    editScenario(settingName, (old) => ({ ...old, config: { ...(old.config as MapReduceConfig), ...change } }))
+export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
+  const edit = editScenarioConfig<MapReduceConfig>
+  const bind = bindConfigFields(config)
   return (
     <Popup trigger={<Button>Job settings…</Button>} side="bottom" aria-label="Job settings">
       <div className={styles.form}>
@@ -39,9 +36,9 @@ export function JobSettingsMenu() {
             value={config.partitioner}
             onChange={(event) => edit('partitioner', { partitioner: event.target.value as Partitioner })}
           >
-            {PARTITIONERS.map(({ value, words }) => (
+            {PARTITIONERS.map(({ value, label }) => (
               <option key={value} value={value}>
-                {words}
+                {label}
               </option>
             ))}
           </select>
@@ -75,18 +72,16 @@ export function JobSettingsMenu() {
         <NumberStepper
           label="Replicas per block"
           title="The number of datanodes that store each block"
-          value={config.replication}
+          {...bind('replication', 'replicas')}
           min={1}
           max={10}
-          onChange={(replication) => edit('replicas', { replication })}
         />
         <NumberStepper
           label="Heartbeat interval (s)"
           title="How often the master pings each worker to check that it is alive"
-          value={config.heartbeat_s}
+          {...bind('heartbeat_s', 'heartbeat')}
           min={1}
           max={60}
-          onChange={(heartbeat_s) => edit('heartbeat', { heartbeat_s })}
         />
       </div>
     </Popup>

@@ -2,7 +2,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import { getCachedBuiltIn } from '../../../store/loading/builtInScenarios.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
+import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { HdfsParameters } from '../../hdfs/controls/HdfsParameters.tsx'
@@ -21,21 +21,26 @@ export function MapReduceParameters() {
   if (scenario === undefined) return null
   const config = scenario.config as MapReduceConfig
   if (config.input === undefined) return <HdfsParameters scenario={scenario} />
-  const edit = (settingName: string, change: (config: MapReduceConfig) => MapReduceConfig) =>
-    editScenario(settingName, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
+  const bind = bindConfigFields(config)
   return (
     <>
       <MappersStepper scenario={scenario} />
       <NumberStepper
         label="Reducers"
         title="The number of reducers. Each writes one output file."
-        value={config.reducers}
+        {...bind('reducers', 'reducers')}
         min={1}
         max={MAPREDUCE_LIMITS.reducers}
-        onChange={(reducers) => edit('reducers', (old) => ({ ...old, reducers }))}
       />
-      <WorkersStepper />
-      <JobSettingsMenu />
+      <NumberStepper
+        label="Workers"
+        title="The number of worker machines. Each runs tasks and stores HDFS blocks."
+        value={workerConfigsOf(config).length}
+        min={minWorkerCount(scenario)}
+        max={MAPREDUCE_LIMITS.workers}
+        onChange={(count) => editScenarioConfig<MapReduceConfig>('workers', (old) => withWorkerCount(old, count))}
+      />
+      <JobSettingsMenu config={config} />
     </>
   )
 }
@@ -70,35 +75,8 @@ function MappersStepper({ scenario }: { scenario: Scenario }) {
         const isBack =
           original &&
           countSplitsOfFiles(files, configuredSplitBytes(original)) === countSplitsOfFiles(files, split_bytes)
-        editScenario('mappers', (old) => ({
-          ...old,
-          config: {
-            ...(old.config as MapReduceConfig),
-            split_bytes: isBack ? original.split_bytes : split_bytes,
-          },
-        }))
+        editScenarioConfig<MapReduceConfig>('mappers', { split_bytes: isBack ? original.split_bytes : split_bytes })
       }}
-    />
-  )
-}
-
-/** Sets the number of workers. */
-function WorkersStepper() {
-  const scenario = useSession((session) => session.opened?.scenario)
-  if (scenario === undefined) return null
-  return (
-    <NumberStepper
-      label="Workers"
-      title="The number of worker machines. Each runs tasks and stores HDFS blocks."
-      value={workerConfigsOf(scenario.config as MapReduceConfig).length}
-      min={minWorkerCount(scenario)}
-      max={MAPREDUCE_LIMITS.workers}
-      onChange={(count) =>
-        editScenario('workers', (old) => ({
-          ...old,
-          config: withWorkerCount(old.config as MapReduceConfig, count),
-        }))
-      }
     />
   )
 }

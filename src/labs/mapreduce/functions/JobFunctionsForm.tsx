@@ -14,7 +14,8 @@ import {
   UserFunctionError,
 } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
 import { MAX_MAIN_THREAD_FUEL } from '../../../sandbox/limits.ts'
-import { editScenario, getRunBeingEdited } from '../../../store/session/editScenario.ts'
+import { editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
@@ -45,10 +46,7 @@ export function JobFunctionsForm({ onDone }: { onDone(): void }) {
   if (config === undefined) return null
 
   const edit = (job: MapReduceConfig['job']) => {
-    editScenario('functions', (old) => ({
-      ...old,
-      config: { ...(old.config as MapReduceConfig), job, combiner },
-    }))
+    editScenarioConfig<MapReduceConfig>('functions', { job, combiner })
     onDone()
   }
   const run = async () => {

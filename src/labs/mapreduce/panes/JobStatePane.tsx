@@ -3,9 +3,8 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { frameFocus } from '../../../scene/frameFocus.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
+import { type LabRun, useLabRun } from '../../../ui/hooks/useLabRun.ts'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
@@ -26,24 +25,21 @@ const MAX_DETAILED_TASKS = 20
 
 /** The state that matters in the current phase: one task's data, the workers, or the bytes shuffled. */
 export function JobStatePane() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLabRun<MapReduceState, MapReduceConfig>()
   return opened && <Sections key={opened.scenario.title} opened={opened} />
 }
 
-function Sections({ opened }: { opened: OpenRun }) {
+function Sections({ opened }: { opened: LabRun<MapReduceState, MapReduceConfig> }) {
   const selected = useView((view) => view.selected)
   const isFollowing = useView((view) => view.followedWord !== undefined)
   const [chosen, setChosen] = useState<Section>()
-  const { frame } = opened
-  const world = frame as World<MapReduceState>
-  const config = opened.scenario.config as MapReduceConfig
+  const { frame: world, config } = opened
   const { details, suggested } = useMemo(() => {
-    const state = frame as World<MapReduceState>
-    const { maps, reducers } = countJobTasks(state, config)
-    const viewModel = buildJobViewModel(frame, frameFocus(frame), config, maps + reducers <= MAX_DETAILED_TASKS)
-    const phase = currentJobPhase(viewModel, frame.last)
-    return { details: buildPhaseDetails(viewModel, phase, frame.last), suggested: sectionFor(phase, viewModel, state) }
-  }, [frame, config])
+    const { maps, reducers } = countJobTasks(world, config)
+    const viewModel = buildJobViewModel(world, frameFocus(world), config, maps + reducers <= MAX_DETAILED_TASKS)
+    const phase = currentJobPhase(viewModel, world.last)
+    return { details: buildPhaseDetails(viewModel, phase, world.last), suggested: sectionFor(phase, viewModel, world) }
+  }, [world, config])
   const section = chosen ?? suggested
   const titles: readonly (readonly [Section, string])[] = [
     ['task', details.title],
@@ -70,7 +66,6 @@ function Sections({ opened }: { opened: OpenRun }) {
       {selected !== undefined && world.state(selected) !== undefined && (
         <NodeInspector
           address={selected}
-          tone={world.status(selected) === 'up' ? 'plain' : 'down'}
           statusText={describeMapReduceNode(world, String(selected))}
           actions={mapReduceNodeActions(String(selected), world)}
         />

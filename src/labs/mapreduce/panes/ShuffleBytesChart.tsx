@@ -4,7 +4,7 @@ import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { findCombinerMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
-import { editScenario } from '../../../store/session/editScenario.ts'
+import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import type { OpenRun } from '../../../store/session/openRun.ts'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { findMasterJob } from '../model/jobViewModel.ts'
@@ -46,12 +46,7 @@ function CombinerSwitch({ on }: { on: boolean }) {
       role="switch"
       className={styles.switch}
       aria-checked={on}
-      onClick={() =>
-        editScenario('combiner', (old) => ({
-          ...old,
-          config: { ...(old.config as MapReduceConfig), combiner: !on },
-        }))
-      }
+      onClick={() => editScenarioConfig<MapReduceConfig>('combiner', { combiner: !on })}
     >
       Combiner
       <svg width="36" height="22" viewBox="0 0 36 22" aria-hidden="true">

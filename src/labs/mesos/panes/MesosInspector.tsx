@@ -1,7 +1,6 @@
-import type { World } from '../../../engine/kernel/world.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
 import { frameFocus } from '../../../scene/frameFocus.ts'
-import { useSession } from '../../../store/session/session.ts'
+import { useLabRun } from '../../../ui/hooks/useLabRun.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { EmptyInspector, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { MesosActionBar } from '../MesosActionBar.tsx'
@@ -11,10 +10,9 @@ import { MesosAgentFields, MesosFrameworkFields, MesosMasterFields } from './nod
 
 /** Shows the state and the actions of the selected node. */
 export function MesosInspector() {
-  const opened = useSession((session) => session.opened)
+  const world = useLabRun<MesosState>()?.frame
   const name = useSelectedNode()
-  if (opened === undefined) return null
-  const world = opened.frame as World<MesosState>
+  if (world === undefined) return null
   const state = name === undefined ? undefined : world.state(name)
   if (name === undefined || state === undefined) {
     return (
@@ -24,11 +22,10 @@ export function MesosInspector() {
       />
     )
   }
-  const focus = frameFocus(opened.frame)
+  const focus = frameFocus(world)
   return (
     <NodeInspector
       address={name}
-      tone={world.status(name) === 'up' ? 'plain' : 'down'}
       actions={getMesosNodeButtons(String(name), world)}
       smallScreenActions={<MesosActionBar />}
     >

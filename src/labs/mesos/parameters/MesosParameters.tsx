@@ -2,10 +2,10 @@ import { fromSeconds } from '../../../engine/kernel/time.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import { type AllocatorName, MESOS_LIMITS, type MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
+import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
-import { editMesosConfig } from './editConfig.ts'
 import { QuotaParameters } from './QuotaParameters.tsx'
 import { withAgentCount, withFrameworkCount } from './resizeCluster.ts'
 
@@ -26,7 +26,7 @@ export function MesosParameters() {
         value={toAgentSpecs(config.agents).length}
         min={1}
         max={MESOS_LIMITS.agents}
-        onChange={(count) => editMesosConfig('agents', (old) => withAgentCount(old, count))}
+        onChange={(count) => editScenarioConfig<MesosConfig>('agents', (old) => withAgentCount(old, count))}
       />
       <NumberStepper
         label="Frameworks"
@@ -34,7 +34,7 @@ export function MesosParameters() {
         value={config.frameworks.length}
         min={1}
         max={MESOS_LIMITS.frameworks}
-        onChange={(count) => editMesosConfig('frameworks', (old) => withFrameworkCount(old, count))}
+        onChange={(count) => editScenarioConfig<MesosConfig>('frameworks', (old) => withFrameworkCount(old, count))}
       />
       {config.scheduler === 'mesos' && <MasterParameters config={config} />}
     </>
@@ -43,37 +43,26 @@ export function MesosParameters() {
 
 /** The controls for the allocation module, the allocation interval and the quotas. */
 function MasterParameters({ config }: { config: MesosConfig }) {
+  const bind = bindConfigFields(config)
+  // The stepper edits whole seconds only, so it is hidden if the scenario has a fractional interval.
+  const hasWholeInterval = fromSeconds(config.allocation_interval_s) % fromSeconds(1) === 0
   return (
     <>
       <LabeledSelect
         label="Allocation module"
         options={ALLOCATOR_TITLES}
-        value={config.allocator}
-        onChange={(allocator) => editMesosConfig('the allocation module', (old) => ({ ...old, allocator }))}
+        {...bind('allocator', 'the allocation module')}
       />
-      <AllocationIntervalStepper
-        config={config}
-        onChange={(seconds) =>
-          editMesosConfig('the allocation interval', (old) => ({ ...old, allocation_interval_s: seconds }))
-        }
-      />
+      {hasWholeInterval && (
+        <NumberStepper
+          label="Interval (s)"
+          title="How often the master offers free resources to the frameworks, in seconds"
+          min={1}
+          max={60}
+          {...bind('allocation_interval_s', 'the allocation interval')}
+        />
+      )}
       <QuotaParameters />
     </>
-  )
-}
-
-/** Edits whole seconds only. It is hidden if the scenario has a fractional interval. */
-function AllocationIntervalStepper({ config, onChange }: { config: MesosConfig; onChange(seconds: number): void }) {
-  const { allocation_interval_s: seconds } = config
-  if (fromSeconds(seconds) % fromSeconds(1) !== 0) return null
-  return (
-    <NumberStepper
-      label="Interval (s)"
-      title="How often the master offers free resources to the frameworks, in seconds"
-      value={seconds}
-      min={1}
-      max={60}
-      onChange={onChange}
-    />
   )
 }

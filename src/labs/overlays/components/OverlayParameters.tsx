@@ -1,6 +1,7 @@
 import type { OverlayConfig, OverlayName } from '../../../protocols/overlays/config.ts'
 import { OVERLAY_NAMES } from '../../../protocols/overlays/config.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
+import { bindConfigFields } from '../../../store/session/editConfig.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
@@ -52,23 +53,14 @@ export function OverlayParameters() {
   if (scenario?.lab !== 'overlays') return null
   const config = scenario.config as OverlayConfig
   const count = countOverlayNodes(config)
+  const bind = bindConfigFields(config, editConfig)
   const [first, ...others] = PARAMETERS_BY_OVERLAY[config.overlay].map((name) => (
-    <NumberStepper
-      key={name}
-      {...NUMERIC_PARAMETERS[name]}
-      value={config[name]}
-      onChange={(value) => editConfig(NUMERIC_PARAMETERS[name].label, { [name]: value })}
-    />
+    <NumberStepper key={name} {...NUMERIC_PARAMETERS[name]} {...bind(name, NUMERIC_PARAMETERS[name].label)} />
   ))
   return (
     <>
       {first}
-      <LabeledSelect
-        label="DHT"
-        options={TITLES}
-        value={config.overlay}
-        onChange={(overlay) => editConfig('the DHT', { overlay })}
-      />
+      <LabeledSelect label="DHT" options={TITLES} {...bind('overlay', 'the DHT')} />
       <LabeledSelect
         label="Nodes"
         options={Object.fromEntries([...NODE_COUNTS, count].map((item) => [item, item.toLocaleString('en')]))}
@@ -79,11 +71,10 @@ export function OverlayParameters() {
       <NumberStepper
         label="ID bits"
         title="Number of bits in an ID"
-        value={config.bits}
+        {...bind('bits', 'bits')}
         min={minIdentifierBits(scenario)}
         max={32}
         step={usesPrefixRouting(config.overlay) ? config.digitBits : 1}
-        onChange={(bits) => editConfig('bits', { bits })}
       />
       <DelayAndSeedFields latency={scenario.network.latency_ms} />
     </>

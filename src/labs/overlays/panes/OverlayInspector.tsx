@@ -5,7 +5,7 @@ import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
-import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
+import { renderValueChange } from '../../../ui/panes/ValueDiff.tsx'
 import { HashedNameList } from '../../dht/HashedNameList.tsx'
 import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { getOverlayNodeActions } from '../components/nodeMenuItems.ts'
@@ -52,9 +52,7 @@ export function OverlayInspector() {
     >
       <HashedNameList />
       <InspectorField title={is.label} name="position">
-        <span className={styles.place}>
-          {was.text === is.text ? is.text : <ValueDiff before={was.text} after={is.text} />}
-        </span>
+        <span className={styles.place}>{renderValueChange(was.text, is.text)}</span>
       </InspectorField>
       {rows.slice(0, MAX_LINES).map(([id, label]) => (
         <InspectorField key={id} title={label} name={id} wraps>

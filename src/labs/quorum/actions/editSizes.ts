@@ -4,7 +4,7 @@ import { LAST_STEP } from '../../showOutcome.ts'
 import { isQuorumSliderRun, setSliderSizes } from '../sliders/sliderRun.ts'
 import type { QuorumSizes } from '../sliders/worstCase.ts'
 import { createReplicaCountEditor } from './replicaCountEditor.ts'
-import { formatSizeNames, withQuorumSizes } from './scenarioEdits.ts'
+import { formatSizeNames, withQuorumConfig } from './scenarioEdits.ts'
 
 /** One shared instance for the page, so that restoring N also restores the scenario. */
 const withN = createReplicaCountEditor()
@@ -14,5 +14,5 @@ export function editQuorumSizes(change: Pick<QuorumSizes, 'n'> | Partial<Omit<Qu
   const run = getRunBeingEdited()
   if (run !== undefined && isQuorumSliderRun(run)) setSliderSizes(change, isAtEndOfRun(run) ? LAST_STEP : undefined)
   else if ('n' in change) editScenario('N', (old) => withN(old, change.n))
-  else editScenario(formatSizeNames(change), (old) => withQuorumSizes(old, change))
+  else editScenario(formatSizeNames(change), (old) => withQuorumConfig(old, change))
 }

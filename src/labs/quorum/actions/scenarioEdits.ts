@@ -18,14 +18,6 @@ export const formatSizeNames = (change: object): string =>
     .map((name) => name.toUpperCase())
     .join(' and ')
 
-/** Returns the scenario with different quorum sizes, or a different number of follower acks. */
-export function withQuorumSizes(
-  scenario: Scenario,
-  quorums: { readonly w?: number; readonly r?: number; readonly ackAfter?: number },
-): Scenario {
-  return withQuorumConfig(scenario, quorums)
-}
-
 /** Returns the scenario with a changed configuration. Removes action milestones whose labels may no longer be true. */
 export function withQuorumConfig(scenario: Scenario, change: Partial<QuorumConfig>): Scenario {
   const old = scenario.config as QuorumConfig

@@ -1,4 +1,5 @@
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { bindConfigFields } from '../../../store/session/editConfig.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { withQuorumConfig } from '../actions/scenarioEdits.ts'
@@ -33,7 +34,8 @@ const NON_QUORUM_POLICIES = {
 
 /** Form fields for the policies of a quorum scenario. A change reruns the scenario immediately. */
 export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
-  const { scheme, read, versions, sloppy, hintedHandoff, unreachable } = config
+  const { scheme, sloppy, hintedHandoff } = config
+  const bind = bindConfigFields(config, edit)
   return (
     <>
       <LabeledSelect
@@ -50,18 +52,8 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
       />
       {scheme === 'quorum' && (
         <>
-          <LabeledSelect
-            label="Versions"
-            options={VERSIONS}
-            value={versions}
-            onChange={(chosen) => edit('the kind of versions', { versions: chosen })}
-          />
-          <LabeledSelect
-            label="Read repair"
-            options={READS}
-            value={read}
-            onChange={(chosen) => edit('the read repair policy', { read: chosen })}
-          />
+          <LabeledSelect label="Versions" options={VERSIONS} {...bind('versions', 'the kind of versions')} />
+          <LabeledSelect label="Read repair" options={READS} {...bind('read', 'the read repair policy')} />
           <LabeledSelect
             label="Quorum type"
             options={QUORUMS}
@@ -76,8 +68,7 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
           <LabeledSelect
             label="Without a quorum"
             options={UNREACHABLE}
-            value={unreachable}
-            onChange={(chosen) => edit('the behavior without a quorum', { unreachable: chosen })}
+            {...bind('unreachable', 'the behavior without a quorum')}
           />
         </>
       )}

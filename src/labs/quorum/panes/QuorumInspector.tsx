@@ -14,8 +14,8 @@ import {
 import { formatReplyProgress } from '../../../protocols/quorum/narrationText.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import { type FrameFocus, findFocusedChange, frameFocus } from '../../../scene/frameFocus.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
+import { useLabRun } from '../../../ui/hooks/useLabRun.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -31,24 +31,22 @@ import { formatGetResult, formatPutStatus, formatVersion, truncateLabel } from '
 
 /** Shows the state of one replica or client before and after the current event. */
 export function QuorumInspector() {
-  const opened = useSession((session) => session.opened)
+  const opened = useLabRun<QuorumState, QuorumConfig>()
   const name = useSelectedNode() as QuorumNodeName | undefined
   // The inspector also follows the current event. Its buttons appear only for a node that the user has selected.
   const isChosen = useView((view) => view.selected !== undefined)
   if (opened === undefined) return null
-  const { frame } = opened
-  const state = name === undefined ? undefined : (frame.state(name) as QuorumState | undefined)
+  const { frame, config } = opened
+  const state = name === undefined ? undefined : frame.state(name)
   if (name === undefined || state === undefined) {
     return (
       <EmptyInspector hint="Click a replica or a client to see its state." smallScreenActions={<QuorumActionBar />} />
     )
   }
   const focus = frameFocus(frame)
-  const config = opened.scenario.config as QuorumConfig
   return (
     <NodeInspector
       address={name}
-      tone={frame.status(name) === 'up' ? 'plain' : 'down'}
       title={state.role === 'replica' ? 'Replica' : 'Client'}
       actions={isChosen ? quorumNodeActions(name, frame, config).slice(0, MAX_BUTTONS) : []}
       smallScreenActions={
@@ -152,7 +150,7 @@ function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame
     <>
       {listed.map((item) => (
         <InspectorField key={item.id} title={`${item.do}(${truncateLabel(item.key, 7)})`} name={`operation ${item.id}`}>
-          <OperationOutcome one={item} frame={frame} />
+          <OperationOutcome operation={item} frame={frame} />
         </InspectorField>
       ))}
       {listed.length === 0 && (
@@ -169,14 +167,14 @@ function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame
   )
 }
 
-function OperationOutcome({ one, frame }: { one: QuorumPutState | QuorumGetState; frame: Frame<unknown> }) {
-  const isPut = one.do === 'put'
-  const have = isPut ? one.acks.length : one.answers.length
-  const waiting = formatReplyProgress(Math.min(have, one.need), one.need, isPut ? 'ack' : 'answer')
-  if (one.status === 'pending') return <span>{waiting}</span>
-  const result = findOperationById(frame.operations, one.id)?.result as { copy?: ReplicaValue | null } | undefined
-  const text = isPut ? formatPutStatus(one.status) : formatGetResult(one.status, result?.copy)
-  const missed = isPut ? undefined : findMissedPut(frame, one)
+function OperationOutcome({ operation, frame }: { operation: QuorumPutState | QuorumGetState; frame: Frame<unknown> }) {
+  const isPut = operation.do === 'put'
+  const have = isPut ? operation.acks.length : operation.answers.length
+  const waiting = formatReplyProgress(Math.min(have, operation.need), operation.need, isPut ? 'ack' : 'answer')
+  if (operation.status === 'pending') return <span>{waiting}</span>
+  const result = findOperationById(frame.operations, operation.id)?.result as { copy?: ReplicaValue | null } | undefined
+  const text = isPut ? formatPutStatus(operation.status) : formatGetResult(operation.status, result?.copy)
+  const missed = isPut ? undefined : findMissedPut(frame, operation)
   return (
     <>
       <b>{truncateLabel(text, 14)}</b>
@@ -184,7 +182,7 @@ function OperationOutcome({ one, frame }: { one: QuorumPutState | QuorumGetState
         {missed
           ? `stale: ${summarizeMissedPut(missed)}`
           : isPut
-            ? `${truncateLabel(one.value, 10)}, ${formatCount(have, 'ack')}`
+            ? `${truncateLabel(operation.value, 10)}, ${formatCount(have, 'ack')}`
             : formatCount(have, 'response')}
       </small>
     </>

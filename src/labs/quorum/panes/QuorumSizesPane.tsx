@@ -9,7 +9,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { editQuorumSizes } from '../actions/editSizes.ts'
-import { MAX_SLIDER_N, withQuorumSizes } from '../actions/scenarioEdits.ts'
+import { MAX_SLIDER_N, withQuorumConfig } from '../actions/scenarioEdits.ts'
 import { SHORT_SCREEN_QUERY } from '../layout/stageLayout.ts'
 import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
@@ -40,6 +40,15 @@ export function QuorumSizesPane() {
   const maxN = Math.max(MAX_SLIDER_N, config.nodes.length)
   const { on, text, kept } = replicationGuaranteeOf(config, overlapGuaranteeConditions(scenario))
   const overlap = scheme === 'quorum' ? quorumOverlapOutcome(frame, displayedOperationsAt(frame), kept) : undefined
+  const slider = (size: 'n' | 'w' | 'r', description: string, max: number) => (
+    <ParameterSlider
+      letter={size.toUpperCase()}
+      description={description}
+      value={config[size]}
+      max={max}
+      onChange={(to) => editQuorumSizes({ [size]: to })}
+    />
+  )
   return (
     <section
       className={styles.pane}
@@ -52,14 +61,15 @@ export function QuorumSizesPane() {
           Back to the overview
         </Button>
       )}
-      <ParameterSlider
-        letter="N"
-        description="replicas"
-        value={n}
-        max={maxN}
-        onChange={(to) => editQuorumSizes({ n: to })}
-      />
-      {scheme === 'leader' ? <FollowerAcksSlider config={config} /> : <QuorumSliders config={config} />}
+      {slider('n', 'replicas', maxN)}
+      {scheme === 'leader' ? (
+        <FollowerAcksSlider config={config} />
+      ) : (
+        <>
+          {slider('w', 'write quorum', n)}
+          {slider('r', 'read quorum', n)}
+        </>
+      )}
       {anomaly ? (
         <p className={`${box.verdict} ${box.apart} ${styles.reason}`} data-trouble={anomaly.kind}>
           <span>
@@ -80,27 +90,6 @@ export function QuorumSizesPane() {
   )
 }
 
-function QuorumSliders({ config: { n, w, r } }: { config: QuorumConfig }) {
-  return (
-    <>
-      <ParameterSlider
-        letter="W"
-        description="write quorum"
-        value={w}
-        max={n}
-        onChange={(to) => editQuorumSizes({ w: to })}
-      />
-      <ParameterSlider
-        letter="R"
-        description="read quorum"
-        value={r}
-        max={n}
-        onChange={(to) => editQuorumSizes({ r: to })}
-      />
-    </>
-  )
-}
-
 /** A leader waits for follower acks instead of quorums. */
 function FollowerAcksSlider({ config }: { config: QuorumConfig }) {
   return (
@@ -110,7 +99,7 @@ function FollowerAcksSlider({ config }: { config: QuorumConfig }) {
       min={0}
       value={requiredFollowerAcks(config)}
       max={config.n - 1}
-      onChange={(to) => editScenario('the number of follower acks', (old) => withQuorumSizes(old, { ackAfter: to }))}
+      onChange={(to) => editScenario('the number of follower acks', (old) => withQuorumConfig(old, { ackAfter: to }))}
     />
   )
 }

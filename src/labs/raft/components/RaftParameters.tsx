@@ -1,4 +1,5 @@
 import { MAX_RAFT_SERVERS, type RaftConfig } from '../../../protocols/raft/config.ts'
+import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { currentBranchScenario } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
@@ -25,14 +26,12 @@ const SWITCHES = [
   ['noop', 'No-op after election'],
 ] as const
 
-const editConfig = (label: string, values: Partial<RaftConfig>) =>
-  editScenario(label, (old) => ({ ...old, config: { ...(old.config as RaftConfig), ...values } }))
-
 /** The controls for Raft's parameters. Each change reruns the scenario immediately. */
 export function RaftParameters() {
   const scenario = useSession(({ opened }) => opened && currentBranchScenario(opened))
   if (scenario?.lab !== 'raft') return null
   const config = scenario.config as RaftConfig
+  const bind = bindConfigFields(config)
   return (
     <>
       <NumberStepper
@@ -49,7 +48,7 @@ export function RaftParameters() {
           label={label}
           options={Object.fromEntries([...presets, config[field]].map((value) => [value, format(value)]))}
           value={String(config[field])}
-          onChange={(value) => editConfig(`“${label}”`, { [field]: Number(value) })}
+          onChange={(value) => editScenarioConfig(`“${label}”`, { [field]: Number(value) })}
         />
       ))}
       {SWITCHES.map(([field, label]) => (
@@ -58,14 +57,13 @@ export function RaftParameters() {
           label={label}
           options={{ off: 'Off', on: 'On' }}
           value={config[field] ? 'on' : 'off'}
-          onChange={(value) => editConfig(`“${label}”`, { [field]: value === 'on' })}
+          onChange={(value) => editScenarioConfig(`“${label}”`, { [field]: value === 'on' })}
         />
       ))}
       <LabeledSelect
         label="Membership changes"
         options={{ joint: 'Joint consensus', single: 'One server at a time', direct: 'Direct (unsafe)' }}
-        value={config.membership}
-        onChange={(membership) => editConfig('membership', { membership })}
+        {...bind('membership', 'membership')}
       />
       <SeedStepper />
     </>

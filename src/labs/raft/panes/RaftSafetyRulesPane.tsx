@@ -7,9 +7,9 @@ import { getLineVariant } from '../../../ui/panes/lineVariant.ts'
 import styles from './panes.module.css'
 
 const RULES = [
-  { line: 'vote.once', words: 'Vote at most once per term', guards: 'ElectionSafety' },
-  { line: 'vote.complete', words: 'Vote only for up-to-date candidates', guards: 'LeaderCompleteness' },
-  { line: 'commit.ownTerm', words: 'Commit only current-term entries', guards: 'LeaderCompleteness' },
+  { line: 'vote.once', label: 'Vote at most once per term', invariant: 'ElectionSafety' },
+  { line: 'vote.complete', label: 'Vote only for up-to-date candidates', invariant: 'LeaderCompleteness' },
+  { line: 'commit.ownTerm', label: 'Commit only current-term entries', invariant: 'LeaderCompleteness' },
 ] as const
 
 /**
@@ -22,31 +22,35 @@ export function RaftSafetyRulesPane() {
   const lines = opened.listing.flatMap((procedure) => procedure.lines)
   const rules = RULES.map((rule) => ({
     ...rule,
-    text: lines.find(({ id }) => id === rule.line)?.text ?? rule.words,
-    holds: getLineVariant(currentBranchScenario(opened), rule.line) === 'own',
+    text: lines.find(({ id }) => id === rule.line)?.text ?? rule.label,
+    isEnabled: getLineVariant(currentBranchScenario(opened), rule.line) === 'own',
   }))
   const checkWithout = (disabledLine: string, property: string) => {
     const { startCheck, close } = useModelCheckStore.getState()
     close()
     // Re-enable the other rules. Otherwise the counterexample might be caused by one of them.
-    for (const { line, text, holds } of rules)
-      if (holds === (line === disabledLine)) setLineVariant(line, text, holds ? 'out' : 'own')
+    for (const { line, text, isEnabled } of rules)
+      if (isEnabled === (line === disabledLine)) setLineVariant(line, text, isEnabled ? 'out' : 'own')
     startCheck(property)
   }
   return (
     <section className={styles.pane} aria-label="Safety rules">
       <h2>Safety rules</h2>
       <p>Disable a rule, or let the model checker search for a violation without that rule.</p>
-      {rules.map(({ line, words, guards, text, holds }) => (
+      {rules.map(({ line, label, invariant, text, isEnabled }) => (
         <div key={line} className={styles.rule}>
           <label title={text}>
-            <input type="checkbox" checked={holds} onChange={() => setLineVariant(line, text, holds ? 'out' : 'own')} />
-            <span>{words}</span>
+            <input
+              type="checkbox"
+              checked={isEnabled}
+              onChange={() => setLineVariant(line, text, isEnabled ? 'out' : 'own')}
+            />
+            <span>{label}</span>
           </label>
           <Button
-            aria-label={`Can this break? Check without the rule “${words}”`}
+            aria-label={`Can this break? Check without the rule “${label}”`}
             title="Disable only this rule and search for the shortest counterexample"
-            onClick={() => checkWithout(line, guards)}
+            onClick={() => checkWithout(line, invariant)}
           >
             Can this break?
           </Button>

@@ -39,11 +39,16 @@ export function StackLayersPane() {
         </caption>
         <tbody>
           {failure ? (
-            effects.map((cost) => (
-              <CrashEffectRow key={cost.layer} cost={cost} span_s={span_s} isActive={cost.layer === active.layer} />
+            effects.map((effect) => (
+              <CrashEffectRow
+                key={effect.layer}
+                effect={effect}
+                span_s={span_s}
+                isActive={effect.layer === active.layer}
+              />
             ))
           ) : (
-            <LayerStatusRows picture={model} />
+            <LayerStatusRows model={model} />
           )}
         </tbody>
       </table>
@@ -51,10 +56,10 @@ export function StackLayersPane() {
   )
 }
 
-function LayerStatusRows({ picture }: { picture: StackViewModel }) {
-  const lines = describeLayerStatuses(picture)
+function LayerStatusRows({ model }: { model: StackViewModel }) {
+  const lines = describeLayerStatuses(model)
   return STACK_LAYERS.map((layer) => (
-    <tr key={layer} className={styles.status} aria-current={layer === picture.active.layer}>
+    <tr key={layer} className={styles.status} aria-current={layer === model.active.layer}>
       <th scope="row">{STACK_LAYER_TITLES[layer]}</th>
       <td>
         <strong>{lines[layer][0]}</strong>
@@ -65,11 +70,11 @@ function LayerStatusRows({ picture }: { picture: StackViewModel }) {
 }
 
 function CrashEffectRow({
-  cost: { layer, detectionStep, when, why, undetected_s, isUndetected, lost, repair, recoveryTime },
+  effect: { layer, detectionStep, when, why, undetected_s, isUndetected, lost, repair, recoveryTime },
   span_s,
   isActive,
 }: {
-  cost: LayerCrashEffect
+  effect: LayerCrashEffect
   span_s: number
   isActive: boolean
 }) {

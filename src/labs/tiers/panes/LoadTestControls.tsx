@@ -6,20 +6,20 @@ import styles from './panes.module.css'
 
 /** A button that starts or stops load tests, with their progress. */
 export function LoadTestControls({
-  whose,
-  crowds,
+  slot,
+  configs,
   label,
 }: {
-  whose: LoadTestSlot
-  crowds: readonly TiersLoadTestConfig[]
+  slot: LoadTestSlot
+  configs: readonly TiersLoadTestConfig[]
   label: string
 }) {
-  const { state, tallies } = useLoadTests((all) => all[whose])
+  const { state, tallies } = useLoadTests((all) => all[slot])
   const sent = tallies.reduce((sum, one) => sum + one.sent, 0)
-  const all = crowds.reduce((sum, one) => sum + one.requests, 0)
+  const all = configs.reduce((sum, one) => sum + one.requests, 0)
   return (
-    <p className={styles.playing} data-crowd={whose} data-state={state}>
-      <Button onClick={() => (state === 'playing' ? stopLoadTests(whose) : startLoadTests(whose, crowds))}>
+    <p className={styles.playing} data-crowd={slot} data-state={state}>
+      <Button onClick={() => (state === 'playing' ? stopLoadTests(slot) : startLoadTests(slot, configs))}>
         {state === 'playing' ? 'Stop' : label}
       </Button>
       {state === 'failed'

@@ -18,7 +18,7 @@ export function LoadTestPane() {
     run && (
       <section className={styles.pane} aria-label="Load test results">
         <div className={styles.load}>{tally && <LoadTestResults tally={tally} />}</div>
-        <LoadTestControls whose="own" crowds={loadTestsForScenario(run.scenario, run.frame)} label="Run again" />
+        <LoadTestControls slot="own" configs={loadTestsForScenario(run.scenario, run.frame)} label="Run again" />
       </section>
     )
   )

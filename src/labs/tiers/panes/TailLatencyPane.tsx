@@ -37,7 +37,7 @@ export function TailLatencyPane() {
           ? `Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores cache misses (here ${formatPercentOneDecimal(missed)} of the reads).`
           : 'Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores crashes and cache misses.'}
       </p>
-      <LoadTestControls whose="published" crowds={examples} label="Measure k = 100 and 2,000" />
+      <LoadTestControls slot="published" configs={examples} label="Measure k = 100 and 2,000" />
     </section>
   )
 }

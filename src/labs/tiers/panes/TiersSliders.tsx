@@ -10,38 +10,32 @@ const COUNTS = [1, 2, 3, 4, 6, 8, 12, 16, 32, 50, 100, 200]
 interface Setting {
   readonly name: 'fanOut' | 'slow' | 'hedge_ms' | 'shards' | 'replicas' | 'cacheSize' | 'skew'
   readonly letter: string
-  readonly words: string
+  readonly description: string
   readonly stops: readonly number[]
   readonly text: (value: number) => string
 }
 
-const FAN_OUT: Setting = {
-  name: 'fanOut',
-  letter: 'k',
-  words: 'Shards per page',
-  stops: COUNTS,
-  text: String,
-}
+const FAN_OUT: Setting = { name: 'fanOut', letter: 'k', description: 'Shards per page', stops: COUNTS, text: String }
 
 const OTHER_SETTINGS: readonly Setting[] = [
   {
     name: 'slow',
     letter: 'p',
-    words: 'Slow replies',
+    description: 'Slow replies',
     stops: [0, 0.0001, 0.001, 0.01, 0.02, 0.05, 0.1, 0.25],
     text: formatOneInN,
   },
   {
     name: 'hedge_ms',
     letter: 'h',
-    words: 'Hedge after',
+    description: 'Hedge after',
     stops: [0, 10, 20, 30, 40, 60, 80],
     text: (ms: number) => (ms > 0 ? `${ms} ms` : 'never'),
   },
-  { name: 'shards', letter: 'n', words: 'Shards', stops: COUNTS, text: String },
-  { name: 'replicas', letter: 'r', words: 'Replicas', stops: [1, 2, 3], text: String },
-  { name: 'cacheSize', letter: 'c', words: 'Cache size', stops: [0, 1, 2, 5, 10, 20, 50, 100], text: String },
-  { name: 'skew', letter: 's', words: 'Popularity skew', stops: [0, 0.5, 1, 1.5, 2, 3], text: String },
+  { name: 'shards', letter: 'n', description: 'Shards', stops: COUNTS, text: String },
+  { name: 'replicas', letter: 'r', description: 'Replicas', stops: [1, 2, 3], text: String },
+  { name: 'cacheSize', letter: 'c', description: 'Cache size', stops: [0, 1, 2, 5, 10, 20, 50, 100], text: String },
+  { name: 'skew', letter: 's', description: 'Popularity skew', stops: [0, 0.5, 1, 1.5, 2, 3], text: String },
 ]
 
 /** The only slider that stays visible beside a run. */
@@ -56,7 +50,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
   const minimums = minTiersSizes(run.scenario)
   return (
     <div className={styles.sliders}>
-      {settings.map(({ name, letter, words, stops, text }) => {
+      {settings.map(({ name, letter, description, stops, text }) => {
         const value = run.config[name]
         const values = [...new Set([...stops, value])]
           .filter((item) => item >= (minimums[name] ?? 0))
@@ -65,12 +59,12 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
           <ParameterSlider
             key={name}
             letter={letter}
-            description={words}
+            description={description}
             min={0}
             max={values.length - 1}
             value={values.indexOf(value)}
             text={text(value)}
-            onChange={(i) => editScenario(words, (old) => withTiersConfig(old, { [name]: values[i] }))}
+            onChange={(i) => editScenario(description, (old) => withTiersConfig(old, { [name]: values[i] }))}
           />
         )
       })}

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { createReplicaCountEditor } from '../../../../src/labs/quorum/actions/replicaCountEditor.ts'
-import { withQuorumSizes, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { withQuorumConfig, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { explainNoStalenessTable, replicationGuaranteeOf } from '../../../../src/labs/quorum/model/guarantee.ts'
 import {
   describeQuorumGuarantee,
@@ -36,7 +36,7 @@ describe('changing N', () => {
   })
 
   test('actions on individual messages are kept, because the session decides which still apply', () => {
-    for (const edited of [withReplicaCount(scenario, 5), withQuorumSizes(scenario, { w: 2 })])
+    for (const edited of [withReplicaCount(scenario, 5), withQuorumConfig(scenario, { w: 2 })])
       expect(edited.actions.map((action) => ({ ...action, mark: undefined }))).toEqual(
         scenario.actions.map((action) => ({ ...action, mark: undefined })),
       )
@@ -46,15 +46,15 @@ describe('changing N', () => {
     const marksOf = ({ actions }: Scenario) => actions.map(({ mark }) => mark)
     const alone = publicScenario('quorum-n3-alone-nil')
     expect(marksOf(alone).at(-1)).toBeDefined()
-    expect(marksOf(withQuorumSizes(alone, { r: 2 })).at(-1)).toBeUndefined()
+    expect(marksOf(withQuorumConfig(alone, { r: 2 })).at(-1)).toBeUndefined()
     const stale = publicScenario('quorum-stale-read')
-    expect(marksOf(withQuorumSizes(stale, { w: 3, r: 2 }))).toEqual(marksOf(stale))
+    expect(marksOf(withQuorumConfig(stale, { w: 3, r: 2 }))).toEqual(marksOf(stale))
     // If all replicas must acknowledge a put, its write quorum differs from the quorum that the refusal's mark
     // describes.
     const overlap = publicScenario('quorum-overlap')
     const markedRefusals = ({ actions }: Scenario) => actions.filter((action) => action.do === 'refuse' && action.mark)
     expect(markedRefusals(overlap)).toHaveLength(3)
-    expect(markedRefusals(withQuorumSizes(overlap, { w: 3 }))).toEqual([])
+    expect(markedRefusals(withQuorumConfig(overlap, { w: 3 }))).toEqual([])
   })
 
   test.each(publicScenarioNames.filter((name) => name.startsWith('quorum-')))(
@@ -63,7 +63,7 @@ describe('changing N', () => {
       for (let n = 1; n <= 7; n++) {
         const moved = withReplicaCount(publicScenario(name), n)
         expect(validationErrors(moved)).toEqual([])
-        for (let w = 1; w <= n; w++) expect(validationErrors(withQuorumSizes(moved, { w, r: n - w + 1 }))).toEqual([])
+        for (let w = 1; w <= n; w++) expect(validationErrors(withQuorumConfig(moved, { w, r: n - w + 1 }))).toEqual([])
       }
     },
   )
@@ -89,7 +89,7 @@ describe('the slider for N', () => {
     expect(configOf(small)).toMatchObject({ w: 1, r: 1, placement: { K14: ['N1'] } })
     expect(configOf(slide({ ...small, seed: 9 }, 3))).toMatchObject({ w: 2, r: 2 })
     const four = slide(slide(small, 3), 4)
-    const chosen = slide(withQuorumSizes(four, { w: 4 }), 2)
+    const chosen = slide(withQuorumConfig(four, { w: 4 }), 2)
     expect(configOf(slide(chosen, 4))).toMatchObject({ w: 4, r: 2 })
     expect(slide({ ...chosen, seed: 9 }, 3).seed).toBe(9)
   })

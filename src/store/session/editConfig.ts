@@ -1,0 +1,35 @@
+import { editScenario } from './editScenario.ts'
+
+/**
+ * Changes some values in the scenario's `config` and runs the scenario again. See `editScenario` for the other
+ * parameters.
+ */
+export function editScenarioConfig<Config extends object>(
+  parameterName: string,
+  values: Partial<Config> | ((config: Config) => Partial<Config>),
+  cursor?: number,
+): void {
+  editScenario(
+    parameterName,
+    (old) => {
+      const config = old.config as Config
+      return { ...old, config: { ...config, ...(typeof values === 'function' ? values(config) : values) } }
+    },
+    cursor,
+  )
+}
+
+/**
+ * Returns a function that gives the `value` and `onChange` props for the control of one configuration field.
+ *
+ * @param edit applies a change, for a lab that must adjust other parts of the scenario too.
+ */
+export function bindConfigFields<Config extends object>(
+  config: Config,
+  edit: (parameterName: string, values: Partial<Config>) => void = editScenarioConfig,
+) {
+  return <Field extends keyof Config>(field: Field, parameterName: string) => ({
+    value: config[field],
+    onChange: (value: Config[Field]) => edit(parameterName, { [field]: value } as unknown as Partial<Config>),
+  })
+}
