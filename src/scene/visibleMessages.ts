@@ -41,6 +41,11 @@ export function visibleMessages(frame: Frame<unknown>): VisibleMessage[] {
   ]
 }
 
+/** Returns the messages that a frame shows, the most important first. */
+export function messagesByImportance(frame: Frame<unknown>): VisibleMessage[] {
+  return visibleMessages(frame).sort((a, b) => byMessageImportance(a.look, b.look))
+}
+
 /**
  * Returns the in-flight messages that the narration mentions: those that the last step reports sending, and the message
  * that the step acted on. A message whose arrival is a background event counts only if the narration quotes a call and

@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { estimateTextWidth } from '../../scene/graphics/fitText.ts'
 import { useElementSize } from '../../ui/hooks/useElementSize.ts'
 import styles from './RunComparisonTimeline.module.css'
 import type { RunPairing } from './runPairing.ts'
@@ -6,7 +7,7 @@ import type { RunPairing } from './runPairing.ts'
 const CENTER_Y = 13
 const SPREAD = 7
 const HALF_THUMB_WIDTH = 2
-const CHAR_WIDTH = 7.2
+const LABEL_GAP = 7
 
 /**
  * Draws one line where both runs have the same events and two lines where they diverge. Labels below mark the actions
@@ -39,10 +40,10 @@ export function DivergenceTrack({
   let nextFreeX = 0
   const labels: { at: number; label: string; x: number }[] = []
   for (const { position: at, label } of pairing.actions) {
-    const labelWidth = label.length * CHAR_WIDTH
+    const labelWidth = estimateTextWidth(label, 13)
     const x = Math.min(xOf(at) - HALF_THUMB_WIDTH, width - labelWidth)
     if (at > revealedUntil || x < nextFreeX) continue
-    nextFreeX = x + labelWidth + CHAR_WIDTH
+    nextFreeX = x + labelWidth + LABEL_GAP
     labels.push({ at, label, x })
   }
   return (

@@ -1,13 +1,11 @@
 import { eventNames } from '../../engine/run/eventNames.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { truncateLabel } from '../../scene/graphics/fitText.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import type { OpenRun } from '../../store/session/openRun.ts'
 
 /** The longest headline that the scenario format allows. */
 const MAX_CLAIM_LENGTH = 200
-
-const shorten = (claim: string) =>
-  claim.length <= MAX_CLAIM_LENGTH ? claim : `${claim.slice(0, MAX_CLAIM_LENGTH - 1)}…`
 
 /**
  * Returns the current branch's scenario with the key steps that the page shows, because an exported file cannot derive
@@ -22,7 +20,7 @@ export function withShownKeySteps(opened: OpenRun): Scenario {
     if (!isDerived) return beat
     // The format requires a check. Narration is true whenever its event occurs, so checking the event kind is enough.
     const check = [{ path: 'event.kind', equals: opened.recording.step(step)?.kind ?? null }]
-    return { at: names[step] ?? 'end', claim: shorten(beat.claim), check }
+    return { at: names[step] ?? 'end', claim: truncateLabel(beat.claim, MAX_CLAIM_LENGTH), check }
   })
   return { ...scenario, beats }
 }

@@ -90,11 +90,6 @@ export function formatShortMesosMessage(message: MesosMessage): string {
   }
 }
 
-/** Truncates a text to at most `maxLength` characters, including the ellipsis. */
-export function truncateMesosLabel(text: string, maxLength: number): string {
-  return text.length <= maxLength ? text : `${text.slice(0, Math.max(1, maxLength - 1))}…`
-}
-
 /**
  * Returns an unused name: `stem` alone if it is free and longer than one letter, and otherwise `stem` with the first
  * free number.

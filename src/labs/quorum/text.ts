@@ -6,11 +6,7 @@ import {
   type QuorumOperationStatus,
 } from '../../protocols/quorum/messages.ts'
 import { formatVectorClock, type ReplicaValue, type WriteVersion } from '../../protocols/quorum/versions.ts'
-
-/** Shortens a text to at most `length` characters, ending in an ellipsis. */
-export function truncateLabel(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`
-}
+import { truncateLabel } from '../../scene/graphics/fitText.ts'
 
 const SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd', other: 'th' }
 const RULES = new Intl.PluralRules('en', { type: 'ordinal' })

@@ -23,7 +23,7 @@ export default {
           <TiersNodes picture={model} plan={layout} />
           <ReplyTimeBars picture={model} plan={layout} xOf={(ms) => layout.x.waits + ms * perMs} />
         </WithoutLabels>
-        <ThumbnailMessages messages={layOutTiersMessages(model, layout, (point) => point, 1)} />
+        <ThumbnailMessages messages={layOutTiersMessages(model, layout)} />
       </g>
     )
   },

@@ -1,35 +1,105 @@
+/** `ui` is Inter, and `code` is JetBrains Mono. */
+export type FigureFont = 'ui' | 'code'
+
 /**
- * Approximate widths of bold characters in the UI font, as fractions of the font size. Other characters have
- * `DEFAULT_CHARACTER_WIDTH`.
+ * The advance widths of `public/fonts/inter-variable.woff2` at weight 600 with tabular digits, in hundredths of the font
+ * size. Regular text is about 3% narrower. Kerning is ignored.
  */
-const CHARACTER_WIDTHS: readonly (readonly [characters: RegExp, width: number])[] = [
-  [/[\p{M}\u200b-\u200f\u2066-\u2069]/u, 0],
-  [/[ijlI.,:;'|!/()[\]· ]/, 0.3],
-  [/[frt"*-]/, 0.42],
-  [/[mw…—%@]/, 0.9],
-  [/[MW]/, 1],
-  [/[A-HJ-LN-VX-Z]/, 0.71],
-  [/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Extended_Pictographic}]/u, 1.05],
-]
-const DEFAULT_CHARACTER_WIDTH = 0.61
+const UI_CHARACTERS_BY_WIDTH = {
+  27: 'ijlI ,.:;',
+  32: "!·'’",
+  35: '`t|',
+  39: '/\\()[]{}fr',
+  48: '_^–',
+  54: '"?s“”',
+  57: 'Lkxz',
+  59: 'JcFevy',
+  61: 'Ehnou',
+  62: 'abdgpq',
+  65: '0123456789#$&*+-<=>~×≥≤−BPRSTZ',
+  72: 'ADKVXY',
+  75: 'CGHNOQU',
+  84: 'w✕',
+  90: 'mM✓',
+  96: '…→←',
+  101: 'W%@—',
+}
+const UI_WIDTHS = new Map(
+  Object.entries(UI_CHARACTERS_BY_WIDTH).flatMap(([width, characters]) =>
+    Array.from(characters, (character) => [character, Number(width)] as const),
+  ),
+)
+/** The width of every character of the code font, and the assumed width of a letter that the table does not list. */
+const DEFAULT_WIDTH = 60
+const ZERO_WIDTH = /[\p{M}\u200b-\u200f\u2066-\u2069]/u
+const FULL_WIDTH = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Extended_Pictographic}]/u
 
-const widthOf = (character: string) =>
-  CHARACTER_WIDTHS.find(([pattern]) => pattern.test(character))?.[1] ?? DEFAULT_CHARACTER_WIDTH
-
-/** Estimates the width of a text in any writing system, without measuring it in the DOM. */
-export function estimateTextWidth(text: string, fontSize: number): number {
-  return Array.from(text).reduce((sum, character) => sum + widthOf(character), 0) * fontSize
+function characterWidth(character: string, font: FigureFont): number {
+  const listed = UI_WIDTHS.get(character)
+  if (listed !== undefined) return font === 'ui' ? listed : DEFAULT_WIDTH
+  return ZERO_WIDTH.test(character) ? 0 : FULL_WIDTH.test(character) ? 105 : DEFAULT_WIDTH
 }
 
-/** Truncates a text with an ellipsis so that it fits into `width`. */
-export function fitText(text: string, width: number, fontSize: number): string {
-  if (estimateTextWidth(text, fontSize) <= width) return text
-  let remaining = width / fontSize - widthOf('…')
-  let shown = ''
+/** Returns the width of a text in pixels. It needs no DOM, so layouts are the same in the browser and in Node. */
+export function estimateTextWidth(text: string, fontSize: number, font: FigureFont = 'ui'): number {
+  let width = 0
+  for (const character of text) width += characterWidth(character, font)
+  return (width * fontSize) / 100
+}
+
+/** Returns how many characters of the code font fit into `width` pixels, at least one. */
+export function monoCharsThatFit(width: number, fontSize: number): number {
+  return Math.max(1, Math.floor(width / estimateTextWidth('0', fontSize, 'code') + 0.01))
+}
+
+/** Returns the longest prefix that fits into `width`, at least one character. */
+function fittingPrefix(text: string, width: number, fontSize: number, font: FigureFont): string {
+  let remaining = (100 * width) / fontSize + 0.01
+  let prefix = ''
   for (const character of text) {
-    remaining -= widthOf(character)
-    if (remaining < 0 && shown !== '') break
-    shown += character
+    remaining -= characterWidth(character, font)
+    if (remaining < 0 && prefix !== '') break
+    prefix += character
   }
-  return `${shown.trimEnd()}…`
+  return prefix
+}
+
+/** Truncates a text with an ellipsis so that it fits into `width` pixels. */
+export function fitText(text: string, width: number, fontSize: number, font: FigureFont = 'ui'): string {
+  if (fittingPrefix(text, width, fontSize, font) === text) return text
+  return `${fittingPrefix(text, width - estimateTextWidth('…', fontSize, font), fontSize, font).trimEnd()}…`
+}
+
+/** Truncates a text to `maxLength` characters, including the ellipsis. Use `fitText` if the limit is in pixels. */
+export function truncateLabel(text: string, maxLength: number): string {
+  const characters = Array.from(text)
+  return characters.length <= maxLength ? text : `${characters.slice(0, Math.max(1, maxLength - 1)).join('')}…`
+}
+
+/**
+ * Wraps a text into lines of `width` pixels, and breaks words that are longer than a line. If it needs more than
+ * `maxLines` lines, the last line ends with an ellipsis.
+ */
+export function wrapText(
+  text: string,
+  width: number,
+  fontSize: number,
+  maxLines: number,
+  font: FigureFont = 'ui',
+): string[] {
+  const lines: string[] = []
+  for (let rest of text.replace(/\n+$/, '').split('\n')) {
+    do {
+      if (lines.length >= maxLines) {
+        const last = fitText(`${lines.at(-1)}…`, width, fontSize, font)
+        return lines.with(-1, fittingPrefix(last, width, fontSize, font) === last ? last : '…')
+      }
+      const prefix = fittingPrefix(rest, width, fontSize, font)
+      const space = prefix === rest ? -1 : rest.lastIndexOf(' ', prefix.length)
+      const end = space > 0 ? space : prefix.length
+      lines.push(rest.slice(0, end))
+      rest = rest.slice(end).trimStart()
+    } while (rest !== '')
+  }
+  return lines
 }

@@ -94,3 +94,27 @@ export function pointBeforeEnd(from: Point, to: Point, by: number): Point {
 export function easeInOut(t: number): number {
   return t * t * (3 - 2 * t)
 }
+
+/** Returns the rectangle of the given size that is centered on a point. */
+export function rectAround({ x, y }: Point, width: number, height = width): PixelRect {
+  return { x: x - width / 2, y: y - height / 2, width, height }
+}
+
+/** Returns the area that two rectangles share, in square pixels. */
+export function overlapArea(a: PixelRect, b: PixelRect): number {
+  const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)
+  const height = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y)
+  return width > 0 && height > 0 ? width * height : 0
+}
+
+export function rectsOverlap(a: PixelRect, b: PixelRect): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
+}
+
+/** Applies `move` to the endpoints and control points of a curve. */
+export function transformCurve(
+  { from, control, control2, to }: BezierCurve,
+  move: (point: Point) => Point,
+): BezierCurve {
+  return { from: move(from), control: move(control), ...(control2 && { control2: move(control2) }), to: move(to) }
+}

@@ -8,6 +8,7 @@ import {
   type Point,
   pointBeforeEnd,
   pointOnCurve,
+  transformCurve,
 } from './geometry.ts'
 
 /** A path of straight segments that is drawn with rounded corners. */
@@ -47,7 +48,7 @@ export function travelPathToSvg(path: TravelPath, start = 0, end = 1): string {
 /** Returns the points of a polyline from `start` to `end` (both in 0..1), including both endpoints. */
 function polylineSection(corners: readonly Point[], start: number, end: number): Point[] {
   const lengths = corners.slice(1).map((corner, i) => distance(corners[i] as Point, corner))
-  const totalLength = lengths.reduce((sum, length) => sum + length, 0)
+  const totalLength = polylineLength(corners)
   const [from, to] = [start * totalLength, end * totalLength]
   const points: Point[] = []
   let done = 0
@@ -75,4 +76,16 @@ function polylineToSvg(corners: readonly Point[]): string {
     path += `L${formatSvgPoint(pointBeforeEnd(before, corner, rounding))}Q${formatSvgPoint(corner)} ${formatSvgPoint(pointBeforeEnd(after, corner, rounding))}`
   })
   return path
+}
+
+export function polylineLength(corners: readonly Point[]): number {
+  return corners.reduce((sum, corner, i) => sum + distance(corners[i - 1] ?? corner, corner), 0)
+}
+
+/** Applies `move` to every point that defines a path. */
+export function transformTravelPath(path: TravelPath, move: (point: Point) => Point): TravelPath {
+  if ('corners' in path) return { corners: path.corners.map(move) }
+  if ('pieces' in path)
+    return { pieces: path.pieces.map((piece) => ({ ...piece, curve: transformCurve(piece.curve, move) })) }
+  return transformCurve(path, move)
 }

@@ -1,8 +1,7 @@
+import { estimateTextWidth } from '../../scene/graphics/fitText.ts'
+
 const widths = new Map<string, number>()
 let context: CanvasRenderingContext2D | null | undefined
-
-/** The width of a wide character in the UI font, as a fraction of the font size. Used when no canvas is available. */
-const FALLBACK_CHARACTER_WIDTH = 0.62
 
 /**
  * Returns the width of a text in pixels, rounded up.
@@ -21,8 +20,7 @@ export function measureTextWidth(text: string, font: string, fontsLoaded: boolea
 
 function measure(text: string, font: string): number {
   context ??= document.createElement('canvas').getContext('2d')
-  if (context === null)
-    return text.length * FALLBACK_CHARACTER_WIDTH * Number(/(\d+(?:\.\d+)?)px/.exec(font)?.[1] ?? 14)
+  if (context === null) return estimateTextWidth(text, Number(/(\d+(?:\.\d+)?)px/.exec(font)?.[1] ?? 14))
   context.font = font
   // The page uses tabular digits, so every digit is as wide as a 0.
   return context.measureText(text.replace(/\d/g, '0')).width

@@ -1,5 +1,6 @@
 import { createContext, useContext } from 'react'
 import { type Address, type Sentence, type SentenceSegment, sentenceToText } from '../../engine/kernel/role.ts'
+import { truncateLabel } from '../../scene/graphics/fitText.ts'
 import { segmentToMention } from '../../scene/mention.ts'
 import { GlossaryText } from '../highlight/GlossaryText.tsx'
 import styles from './Narration.module.css'
@@ -90,8 +91,7 @@ function isFirstMention(segment: SentenceSegment, mentioned: Set<Address>): bool
 /** The number of characters that fit in one line on a phone. The message list shows a longer call in full. */
 const MAX_LINE_LENGTH = 36
 
-const truncateCall = (call: string) =>
-  call.length <= MAX_LINE_LENGTH ? call : `${call.slice(0, MAX_LINE_LENGTH - 1)}…`
+const truncateCall = (call: string) => truncateLabel(call, MAX_LINE_LENGTH)
 
 /** Truncates long words such as URLs, which do not fit in a sentence. The screen reader text keeps them in full. */
 const truncateLongWords = (text: string) => text.replaceAll(/(\S{15})\S{2,}?(?=[.,;:]?(?:\s|$))/gu, '$1…')

@@ -1,32 +1,18 @@
 import { type MouseEvent, useCallback, useLayoutEffect, useRef } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { type BezierCurve, easeInOut } from '../../scene/graphics/geometry.ts'
+import { easeInOut } from '../../scene/graphics/geometry.ts'
+import {
+  type DrawnMessage,
+  hasLossCross,
+  MESSAGE_CAPSULE_SIZE,
+  messageRect,
+} from '../../scene/graphics/messagePlacement.ts'
 import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
 import { lossCrossPath } from '../../scene/timeline/spaceTimeLayout.ts'
-import type { MessageAppearance } from '../../scene/visibleMessages.ts'
 import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../../store/player/stepAnimation.ts'
 import { useView } from '../../store/view.ts'
 import { Slot } from '../slots.tsx'
 import styles from './MessageLayer.module.css'
-
-/** The view model of a message in flight, shared by all labs. */
-export interface DrawnMessage<W extends TravelPath = BezierCurve> extends MessageAppearance {
-  readonly id: MessageId
-  readonly label: string
-  readonly curve: W
-  /** The message's position along the curve between steps, from 0 to 1. */
-  readonly rest: number
-  readonly width: number
-  /** The words in the message that the user can follow through the run. */
-  readonly words?: readonly string[]
-  /** Draws the message as a dot without a label. Used for routine messages and when there are very many. */
-  readonly small?: boolean
-  /**
-   * Whether this is a data message rather than a control message. Its capsule is shaped like a sheet of paper, and its
-   * path is thicker.
-   */
-  readonly isData?: boolean
-}
 
 /**
  * Draws the messages in flight. Only this component animates them: a capsule's position is a function of the
@@ -110,9 +96,6 @@ function MessagePath({ message, zoom }: { message: DrawnMessage<TravelPath>; zoo
   )
 }
 
-/** Width of the cross before the label of a lost message, before zoom. */
-const CROSS_WIDTH = 18
-
 function MessageCapsule({
   message,
   zoom,
@@ -126,9 +109,7 @@ function MessageCapsule({
   const hovered = useView((view) => view.hoveredMessage === message.id || view.markedMessages.has(message.id))
   const hoverMessage = useView((view) => view.hoverMessage)
   const { curve, tone, small } = message
-  // A message that was lost at its receiver has its cross at the receiver instead of in the label.
-  const crossed = tone === 'lost' && !message.lostAtReceiver
-  const label = crossed ? `✕ ${message.label}` : message.label
+  const label = hasLossCross(message) ? `✕ ${message.label}` : message.label
   useMessagePosition(
     message,
     useCallback(
@@ -139,8 +120,7 @@ function MessageCapsule({
       [curve],
     ),
   )
-  const height = (small ? 11 : 28) * zoom
-  const width = small ? height : message.width + (crossed ? CROSS_WIDTH * zoom : 0)
+  const { width, height } = messageRect(message, zoom, 0, { x: 0, y: 0 })
   const open = (event: MouseEvent) => {
     event.preventDefault()
     event.stopPropagation()
@@ -175,7 +155,7 @@ function MessageCapsule({
       {small ? (
         <title>{label}</title>
       ) : (
-        <text className={styles.label} fontSize={15 * zoom} dy="0.34em">
+        <text className={styles.label} fontSize={MESSAGE_CAPSULE_SIZE.fontSize * zoom} dy="0.34em">
           {label}
         </text>
       )}

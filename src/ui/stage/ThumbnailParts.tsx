@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import type { DrawnMessage } from '../../scene/graphics/messagePlacement.ts'
 import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
-import type { DrawnMessage } from './MessageLayer.tsx'
 import styles from './ThumbnailParts.module.css'
 
 /** Hides the text of a figure, which would be unreadable at thumbnail size. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { estimateTextWidth, fitText } from '../../../src/scene/graphics/fitText.ts'
+import { estimateTextWidth, fitText, wrapText } from '../../../src/scene/graphics/fitText.ts'
 
 describe('fitting text into a box', () => {
   it.each([
@@ -17,7 +17,17 @@ describe('fitting text into a box', () => {
 
   it('keeps text that fits, and never splits a character', () => {
     expect(fitText('Hadoop', 90, 15)).toBe('Hadoop')
-    expect(fitText('🌹🌹🌹🌹', 45, 15)).toBe('🌹🌹…')
+    expect(fitText('🌹🌹🌹🌹', 46, 15)).toBe('🌹🌹…')
     expect(fitText('name', 1, 15)).toBe('n…')
+  })
+
+  it('measures the UI font by character and the code font by length', () => {
+    expect(estimateTextWidth('mi0', 100)).toBe(90 + 27 + 65)
+    expect(estimateTextWidth('mi0', 100, 'code')).toBe(180)
+  })
+
+  it('wraps by width, and ends the last line with an ellipsis', () => {
+    expect(wrapText('ill ill mom mom', 40, 15, 3)).toEqual(['ill ill', 'mom', 'mom'])
+    expect(wrapText('ill ill mom mom', 40, 15, 1)).toEqual([expect.stringMatching(/^ill i.*…$/)])
   })
 })

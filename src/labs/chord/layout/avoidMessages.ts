@@ -1,15 +1,8 @@
-import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/capsulePlacement.ts'
-import { type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, type Point, pointOnCurve, rectAround, rectsOverlap } from '../../../scene/graphics/geometry.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/messagePlacement.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from './fingerArrows.ts'
 import { fingerLabelCandidates } from './fingerLabelPositions.ts'
 import type { ChordMessageShape } from './messageShapes.ts'
-
-/** Points along a message's path, and the position and width of its capsule. */
-interface SampledMessage {
-  readonly points: readonly Point[]
-  readonly at: Point
-  readonly width: number
-}
 
 /** The number of segments into which a message's path is divided for collision tests. */
 const PATH_SAMPLES = 40
@@ -24,39 +17,30 @@ export function moveFingerLabelsOffMessages(
   nodes: readonly { readonly at: Point; readonly radius: number }[],
   zoom: number,
 ): readonly FingerArrow[] {
-  const paths = messages.map(
-    ({ curve, rest, width }): SampledMessage => ({
-      points: Array.from({ length: PATH_SAMPLES + 1 }, (_, i) => pointOnCurve(curve, i / PATH_SAMPLES)),
-      at: pointOnCurve(curve, rest),
-      width,
-    }),
-  )
+  const covered = messages.flatMap(({ curve, rest, width }) => [
+    rectAround(pointOnCurve(curve, rest), width, MESSAGE_CAPSULE_SIZE.height * zoom),
+    ...Array.from({ length: PATH_SAMPLES + 1 }, (_, i) => rectAround(pointOnCurve(curve, i / PATH_SAMPLES), 2 * zoom)),
+  ])
   const height = FINGER_LABEL_SIZE.height * zoom
-  const isCrossed = (at: Point, width: number) =>
-    paths.some(
-      (path) =>
-        boxesOverlap(at, width, height, path.at, path.width, MESSAGE_CAPSULE_SIZE.height * zoom) ||
-        path.points.some((point) => boxesOverlap(at, width, height, point, 2 * zoom, 2 * zoom)),
-    )
   const labels = fingers
     .filter(({ label }) => label !== '')
     .map((finger) => ({ finger, at: finger.labelAt, width: fingerLabelWidth(finger.label, zoom) }))
   return fingers.map((finger): FingerArrow => {
     const own = labels.find((label) => label.finger === finger)
-    if (own === undefined || !isCrossed(own.at, own.width)) return finger
-    const others = labels.filter((other) => other !== own)
-    const isFree = (at: Point) =>
-      !isCrossed(at, own.width) &&
-      others.every((o) => !boxesOverlap(at, own.width, height, o.at, o.width, height)) &&
-      nodes.every((o) => !boxesOverlap(at, own.width, height, o.at, 2 * o.radius, 2 * o.radius))
-    const position = fingerLabelCandidates(finger.curve, own.width, height).find(isFree)
+    if (own === undefined) return finger
+    const overlapsAny = (at: Point, boxes: readonly PixelRect[]) => {
+      const label = rectAround(at, own.width, height)
+      return boxes.some((box) => rectsOverlap(label, box))
+    }
+    if (!overlapsAny(own.at, covered)) return finger
+    const taken = [
+      ...covered,
+      ...labels.filter((other) => other !== own).map(({ at, width }) => rectAround(at, width, height)),
+      ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
+    ]
+    const position = fingerLabelCandidates(finger.curve, own.width, height).find((at) => !overlapsAny(at, taken))
     if (position === undefined) return finger
     own.at = position
     return { ...finger, labelAt: position }
   })
-}
-
-/** Returns whether two boxes, given by their centers and sizes, overlap. */
-function boxesOverlap(a: Point, width: number, height: number, b: Point, otherWidth: number, otherHeight: number) {
-  return Math.abs(a.x - b.x) < (width + otherWidth) / 2 && Math.abs(a.y - b.y) < (height + otherHeight) / 2
 }

@@ -2,6 +2,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { BezierCurve, Point } from '../../../scene/graphics/geometry.ts'
 import { RING_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { fingerCurve } from '../../dht/ring/ringPointers.ts'
@@ -27,12 +28,12 @@ export interface FingerArrow {
   readonly tone: 'plain' | 'new' | 'old'
 }
 
-/** The label's height, character width and padding, in pixels before zoom. */
-export const FINGER_LABEL_SIZE = { height: 20, character: 6.6, padding: 8 } as const
+/** The label's height, font size and padding, in pixels before zoom. */
+export const FINGER_LABEL_SIZE = { height: 20, fontSize: 14, padding: 8 } as const
 
 /** Returns the width of a finger's label in pixels. */
 export function fingerLabelWidth(label: string, zoom: number): number {
-  return (label.length * FINGER_LABEL_SIZE.character + FINGER_LABEL_SIZE.padding) * zoom
+  return (estimateTextWidth(label, FINGER_LABEL_SIZE.fontSize) + FINGER_LABEL_SIZE.padding) * zoom
 }
 
 /**

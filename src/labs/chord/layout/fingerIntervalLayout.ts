@@ -1,5 +1,6 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
 import type { FingerRow } from '../model/fingerRows.ts'
@@ -12,7 +13,7 @@ import type { FingerRange } from '../model/fingerTable.ts'
 export const FINGER_INTERVAL_OFFSET = { outside: 32, inside: -15 } as const
 /** The gap at the end of an interval, which shows that the end is excluded. */
 const END_GAP = 5
-const LABEL = { character: 8, height: 17, gap: 8 } as const
+const LABEL = { fontSize: 13, highlightedFontSize: 15, height: 17, gap: 8 } as const
 /** The diagonal directions, where a circle leaves space for a long label. In turns from the top. */
 const CORNERS = [0.1, 0.4, 0.6, 0.9] as const
 
@@ -49,7 +50,7 @@ export function layOutIntervalLabels(
   const height = LABEL.height * zoom
   const labels: FingerIntervalLabel[] = []
   const labelAt = (text: string, angle: number, isHighlighted: boolean): FingerIntervalLabel => {
-    const width = text.length * LABEL.character * zoom
+    const width = estimateTextWidth(text, (isHighlighted ? LABEL.highlightedFontSize : LABEL.fontSize) * zoom)
     const edge = ringPointAtAngle(layout, angle, (FINGER_INTERVAL_OFFSET.outside + LABEL.gap) * layout.zoom)
     const side = (value: number) => Math.max(-1, Math.min(1, 2.5 * value))
     const at = {

@@ -3,8 +3,9 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { FingerNote } from '../../../protocols/chord/narration/fingerNote.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/capsulePlacement.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { distance, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/messagePlacement.ts'
 import { RING_BAND_WIDTH, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { FINGER_LABEL_SIZE, fingerLabelWidth } from './fingerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
@@ -38,7 +39,7 @@ const LABEL_DEPTHS = [30, 52, 74, 96] as const
 /** The number of segments into which a message's path is divided for collision tests. */
 const PATH_SAMPLES = 40
 /** In pixels before zoom. */
-const CHAR_WIDTH = 8.4
+const FONT_SIZE = 15
 
 /**
  * Marks the start of the finger that a node uses or looks up in the last step.
@@ -68,7 +69,7 @@ function placeLabel(
 ): FingerStartLabel | undefined {
   const sum = `${node} + 2${i} = ${start}`
   for (const text of [sum, `${start}`]) {
-    const width = text.length * CHAR_WIDTH * layout.zoom
+    const width = estimateTextWidth(text, FONT_SIZE * layout.zoom)
     for (const inside of LABEL_DEPTHS) {
       const at = ringPointOf(layout, start, -inside * layout.zoom)
       const anchor = at.x < layout.centre.x ? 'start' : 'end'

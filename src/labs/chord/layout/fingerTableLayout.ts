@@ -1,4 +1,5 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { isFingerChanged } from '../model/fingerRows.ts'
 import type { FingerCheckResult } from '../model/fingerSearch.ts'
@@ -30,7 +31,7 @@ export interface FingerTableLayout {
 /** The height of the title and the column headings. */
 export const FINGER_TABLE_HEADING_HEIGHT = 68
 const ROW_HEIGHT = { min: 17, unmerged: 20, merged: 23, max: 35 } as const
-const DIGIT_WIDTH = 9
+const DIGIT_WIDTH = estimateTextWidth('0', 15, 'code')
 const MIN_RESULT_WIDTH = 93
 const STRIP_HEADING_WIDTH = 42
 

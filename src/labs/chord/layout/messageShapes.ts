@@ -1,14 +1,21 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import type { MessageRecord } from '../../../engine/record/step.ts'
 import { type ChordMessage, chordMessageLabel, shortChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type CapsulePlacement, MESSAGE_CAPSULE_SIZE, placeCapsules } from '../../../scene/graphics/capsulePlacement.ts'
-import type { BezierCurve } from '../../../scene/graphics/geometry.ts'
-import { byMessageImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import { monoCharsThatFit } from '../../../scene/graphics/fitText.ts'
+import { type BezierCurve, type PixelRect, rectAround } from '../../../scene/graphics/geometry.ts'
+import {
+  type DrawnMessage,
+  MESSAGE_CAPSULE_SIZE,
+  type MessageRoute,
+  placeMessages,
+  positionsAlong,
+} from '../../../scene/graphics/messagePlacement.ts'
+import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { RouteHop } from '../../dht/ring/requestRoute.ts'
 import { clockwiseAngle, RING_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { ringMessageCurve } from '../../dht/ring/ringPointers.ts'
+import { MESSAGE_CURVE_DEPTHS, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow } from './fingerArrows.ts'
 import type { RingNodeShape } from './nodeShapes.ts'
 import type { CurveClipper, RingViewport } from './ringViewport.ts'
@@ -55,22 +62,6 @@ export function layOutRouteHops(
  */
 const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
 
-/**
- * Returns the longest label that fits: with arguments, without them, or truncated. The message's menu shows the full
- * label.
- */
-function fitMessageLabel(
-  message: ChordMessage,
-  { unzoomedRadius, radius, zoom }: RingLayout,
-  maxWidth: number,
-): string {
-  const availableWidth = (maxWidth * (unzoomedRadius ?? radius)) / zoom - MESSAGE_CAPSULE_SIZE.padding
-  const maxLength = Math.max(4, Math.floor(availableWidth / MESSAGE_CAPSULE_SIZE.character))
-  const full = chordMessageLabel(message)
-  const text = full.length <= maxLength ? full : shortChordMessageLabel(message)
-  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1).trimEnd()}…`
-}
-
 /** Lays out the messages in flight, and places their capsules where they cover nothing. */
 export function layOutChordMessages(
   frame: Frame<unknown>,
@@ -80,47 +71,42 @@ export function layOutChordMessages(
   clip: CurveClipper,
 ): ChordMessageShape[] {
   const radii = new Map(nodes.map((node) => [node.id, node.radius]))
-  const shown = visibleMessages(frame).sort((a, b) => byMessageImportance(a.look, b.look))
-  const labelRadius = (FINGER_LABEL_SIZE.height / 2) * layout.zoom
-  const maxWidth = nodes.some((node) => node.hasLabelInside)
-    ? MAX_CAPSULE_WIDTH.betweenCircles
-    : MAX_CAPSULE_WIDTH.betweenDots
-  const text = shown.map(({ record }) => fitMessageLabel(record.message as ChordMessage, layout, maxWidth))
-  const widths = text.map(
-    (text) => (text.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding) * layout.zoom,
-  )
-  const positions = placeCapsules(
-    shown.map(({ record }, i) => {
-      const [from, to] = [record.from as DhtId, record.to as DhtId]
-      const [rFrom, rTo] = [radii.get(from) ?? 18, radii.get(to) ?? 18]
-      return {
-        curveAt: (depth) => {
-          const curve = ringMessageCurve(layout, from, to, rFrom, rTo, depth)
-          return clip(curve) ?? curve
-        },
-        width: widths[i] as number,
-      }
-    }),
-    {
-      height: MESSAGE_CAPSULE_SIZE.height * layout.zoom,
-      nodes: [...nodes, ...fingers.map(({ labelAt }) => ({ at: labelAt, radius: labelRadius }))],
-      area,
-      // Keep capsules inside the ring only if it is not zoomed. A zoomed ring is only partly visible.
-      ring:
-        area === undefined
-          ? { centre: layout.centre, radius: layout.radius - (RING_BAND_WIDTH / 2) * layout.zoom }
-          : undefined,
-    },
-  )
-  const shapes = shown.map(({ record, look }, i) => ({
-    ...look,
-    ...(positions[i] as CapsulePlacement),
-    id: record.id,
-    label: text[i] as string,
-    from: record.from as DhtId,
-    to: record.to as DhtId,
-    width: widths[i] as number,
-  }))
-  // Draw the most important message last, on top of the others.
-  return shapes.reverse()
+  const { zoom, centre } = layout
+  const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
+  const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_CAPSULE_SIZE.padding
+  const maxLabelLength = Math.max(4, monoCharsThatFit(labelWidth, MESSAGE_CAPSULE_SIZE.fontSize))
+  const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageRoute => {
+    const [from, to, message] = [record.from as DhtId, record.to as DhtId, record.message as ChordMessage]
+    const curveAt = (depth: number) => {
+      const curve = ringMessageCurve(layout, from, to, radii.get(from) ?? 18, radii.get(to) ?? 18, depth)
+      return clip(curve) ?? curve
+    }
+    const fullLabel = chordMessageLabel(message)
+    return {
+      record,
+      look,
+      label: fullLabel.length <= maxLabelLength ? fullLabel : shortChordMessageLabel(message),
+      mayOverlap: rank === 0,
+      candidates: (isDot) => positionsAlong(MESSAGE_CURVE_DEPTHS.slice(0, isDot ? 1 : undefined).map(curveAt)),
+    }
+  })
+  // The box includes the capsule's margin, which may overlap the ring.
+  const innerRadius = layout.radius - (RING_BAND_WIDTH / 2 - MESSAGE_CAPSULE_SIZE.margin) * zoom
+  const isInsideRing = ({ x, y, width, height }: PixelRect) =>
+    Math.hypot(Math.max(centre.x - x, x + width - centre.x), Math.max(centre.y - y, y + height - centre.y)) <
+    innerRadius
+  return placeMessages(routes, {
+    zoom,
+    obstacles: [
+      ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
+      ...fingers.map(({ labelAt }) => rectAround(labelAt, FINGER_LABEL_SIZE.height * zoom)),
+    ],
+    area,
+    // A zoomed ring is only partly visible, so capsules need not stay inside it.
+    isPreferred: (box) => area !== undefined || isInsideRing(box),
+    maxLabelLength,
+  }).map((message) => {
+    const { from, to } = frame.recording.message(message.id) as MessageRecord
+    return { ...message, from: from as DhtId, to: to as DhtId }
+  })
 }

@@ -1,6 +1,6 @@
 import { range } from 'd3-array'
-import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/capsulePlacement.ts'
 import { pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/messagePlacement.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
 /** Half of the note's size, in pixels before zoom. */

@@ -1,12 +1,13 @@
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { clockwiseAngle, RING_LETTER_SPACING, type RingLayout, ringDirectionOf, ringPointOf } from './ringGeometry.ts'
 
-/** The character width, height and spacing of a node's identifier label, in pixels before zoom. */
-const LABEL = { character: 9.4, height: 17, gap: 6 } as const
+/** The font size, height and spacing of a node's identifier label, in pixels before zoom. */
+const LABEL = { fontSize: 15, height: 17, gap: 6 } as const
 
 /** Returns the width of an identifier label in pixels. */
 export function ringLabelWidth(id: number, zoom: number): number {
-  return String(id).length * LABEL.character * zoom
+  return estimateTextWidth(String(id), LABEL.fontSize * zoom)
 }
 
 /**

@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import {
   clockwiseAngle,
@@ -12,8 +13,8 @@ import { successorArc } from './ringPointers.ts'
 
 const MAX_TICKS = 64
 
-/** Width of a character of a tick's label, in pixels before zoom. */
-const TICK_CHARACTER_WIDTH = 7.6
+/** The font size of a tick's label, in pixels before zoom. */
+const TICK_FONT_SIZE = 13
 
 const TICK_GAP = 12
 
@@ -68,7 +69,8 @@ export function layOutRingTicks(
       (other) =>
         other === id || Math.min(clockwiseAngle(layout, id, other), clockwiseAngle(layout, other, id)) < clearance,
     )
-    const beside = (Math.abs(ringDirectionOf(layout, id).x) * TICK_CHARACTER_WIDTH * String(id).length) / 2 + TICK_GAP
+    const beside =
+      (Math.abs(ringDirectionOf(layout, id).x) * estimateTextWidth(String(id), TICK_FONT_SIZE)) / 2 + TICK_GAP
     const offset = inner + Math.max(20, beside) * layout.zoom
     const under = crossed.some(([from, to]) => pointerCrossesLabel(layout, from, to, id, offset))
     if (!near && !under) labels.push({ id, at: ringPointOf(layout, id, offset) })
@@ -78,7 +80,7 @@ export function layOutRingTicks(
 
 /** Returns how far the tick labels extend beyond a ring with `size` identifiers, in pixels before zoom. */
 export function tickLabelExtent(size: number): number {
-  return RING_BAND_WIDTH / 2 + 4 + TICK_GAP + TICK_CHARACTER_WIDTH * String(size - 1).length
+  return RING_BAND_WIDTH / 2 + 4 + TICK_GAP + estimateTextWidth(String(size - 1), TICK_FONT_SIZE)
 }
 
 /** Whether the successor pointer between two nodes crosses a label at `id`, `offset` pixels outside the ring. */

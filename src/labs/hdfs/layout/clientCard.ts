@@ -1,5 +1,5 @@
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, wrapText } from '../../../scene/graphics/fitText.ts'
 import type { HdfsRequestSummary } from '../model/lastRequest.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 
@@ -36,7 +36,7 @@ export function layOutClientCard(
       x + estimateTextWidth(MAPREDUCE_CLIENT, fontSizes.text) + 8,
       estimateTextWidth(summary, fontSizes.text) + 8,
     ]
-    const left = Math.floor((width - (wordsX - x) - textX) / (fontSizes.small * 0.6))
+    const left = Math.floor((width - (wordsX - x) - textX) / estimateTextWidth('0', fontSizes.small, 'code'))
     const text = request?.text?.replaceAll('\n', ' ').slice(0, Math.max(0, left)) ?? ''
     return [
       { ...title, y },
@@ -47,17 +47,10 @@ export function layOutClientCard(
   const lineHeight = fontSizes.text * 1.28
   const top = client.y + title.size + (client.height < 120 * zoom ? 4 : 8) * zoom
   const maxLines = Math.floor((client.y + client.height - top - 5 * zoom) / lineHeight)
-  const first = wrapToPixelWidth(summary, width, fontSizes.text * 0.52, Math.max(1, maxLines))
-  const data =
-    request?.text === undefined
-      ? []
-      : wrapToPixelWidth(
-          request.text.replaceAll(PADDING, ''),
-          width,
-          fontSizes.small * 0.6,
-          Math.max(1, maxLines - first.length),
-        )
-  const detail = request === undefined ? [] : wrapToPixelWidth(request.detail, width, fontSizes.small * 0.52)
+  const first = wrapText(summary, width, fontSizes.text, Math.max(1, maxLines))
+  const dataText = request?.text?.replaceAll(PADDING, '').replace(/^\n+|\n+(?=\n|$)/g, '')
+  const data = dataText ? wrapText(dataText, width, fontSizes.small, Math.max(1, maxLines - first.length), 'code') : []
+  const detail = request === undefined ? [] : wrapText(request.detail, width, fontSizes.small, 9).filter(Boolean)
   const hasDetail = first.length + data.length + detail.length <= maxLines
   const lines = [
     ...first.map((text) => ({ text, look: request === undefined ? 'plain' : 'ink', size: fontSizes.text }) as const),
@@ -68,25 +61,4 @@ export function layOutClientCard(
     { ...title, y: top },
     ...lines.slice(0, Math.max(1, maxLines)).map((line, i) => ({ ...line, x, y: top + (i + 1.1) * lineHeight })),
   ]
-}
-
-/**
- * Wraps a text to `width` pixels, at spaces and line breaks if possible. If it needs more than `maxLines` lines, the
- * last line ends with an ellipsis.
- */
-function wrapToPixelWidth(text: string, width: number, charWidth: number, maxLines = 9): string[] {
-  const fits = Math.max(4, Math.floor(width / charWidth))
-  const lines: string[] = []
-  for (const line of text.split('\n').filter((part) => part !== '')) {
-    let rest = line
-    while (rest.length > fits) {
-      const space = rest.lastIndexOf(' ', fits)
-      const cut = space > 0 ? space : fits
-      lines.push(rest.slice(0, cut))
-      rest = rest.slice(cut).trimStart()
-    }
-    lines.push(rest)
-  }
-  if (lines.length <= maxLines) return lines
-  return [...lines.slice(0, maxLines - 1), `${(lines[maxLines - 1] as string).slice(0, fits - 1)}…`]
 }

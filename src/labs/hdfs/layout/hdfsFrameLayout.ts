@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
+import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { ReservedBlockSlots } from '../model/reservedSlots.ts'
 import { layOutHdfsMessages } from './capsules.ts'

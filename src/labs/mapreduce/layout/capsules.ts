@@ -1,23 +1,24 @@
-import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { decodeUtf8, displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
-import { type BezierCurve, pointOnCurve } from '../../../scene/graphics/geometry.ts'
-import { byMessageImportance, type MessageAppearance, visibleMessages } from '../../../scene/visibleMessages.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import {
+  type DrawnMessage,
+  type MessageRoute,
+  placeMessages,
+  positionsAlong,
+  REST_FRACTIONS,
+} from '../../../scene/graphics/messagePlacement.ts'
+import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import { type FigureRect, type JobLayout, jobCellBox } from './jobLayout.ts'
 import { type JobMessageAnchors, jobMessageCurve } from './messageCurves.ts'
 import { findJobMessagePath, shortJobMessageLabel } from './messageEndpoints.ts'
 import { layOutPartitionPairs, layOutPartitionRows } from './partitionRows.ts'
-import { truncateToCharCount } from './text/fitText.ts'
 
-/** The height of a message capsule, the width of one character and the padding, in pixels before zoom. */
-const CAPSULE = { height: 28, character: 9.05, padding: 22 } as const
 /** A longer label does not fit between the columns. */
 const MAX_LABEL_LENGTH = 16
 /** If more messages than this are in flight, only the current message and the next message keep their labels. */
@@ -32,57 +33,40 @@ export function layOutJobMessages(
   anchors: JobMessageAnchors,
   followed?: FollowedWord,
 ): DrawnMessage[] {
-  // Sort by importance, because capsules that are placed earlier get better positions.
-  const order = visibleMessages(frame)
-    .filter(({ record }) => anchors.layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece')
-    .sort((a, b) => byMessageImportance(a.look, b.look))
+  const { layout, chips, titles } = anchors
+  const shown = messagesByImportance(frame).filter(
+    ({ record }) => layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece',
+  )
   const crowded =
-    order.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MAX_LABELED_MESSAGES
-  const drawn = order.map(({ record, look: defaultLook }, i): UnplacedCapsule => {
+    shown.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MAX_LABELED_MESSAGES
+  const routes = shown.map(({ record, look: defaultLook }, i): MessageRoute => {
     const message = record.message as MapReduceMessage
     const own = followed && labelForFollowedWord(message, followed.word)
     const look = followed?.isNarrated && own === undefined ? { ...defaultLook, tone: 'waiting' as const } : defaultLook
     const keepsLabel = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
-    const small = !keepsLabel && (crowded || anchors.layout.scale === 'tiles' || isHeartbeat(message))
-    const words = truncateToCharCount(own ?? capsuleLabel(message), MAX_LABEL_LENGTH)
+    const curve = jobMessageCurve(findJobMessagePath({ from: record.from, to: record.to, message }, viewModel), anchors)
     return {
-      id: record.id,
+      record,
       look,
-      curve: jobMessageCurve(findJobMessagePath({ from: record.from, to: record.to, message }, viewModel), anchors),
-      words,
-      keys: own === undefined ? keysIn(message) : [...new Set([followed?.word ?? '', ...keysIn(message)])],
-      small,
-      width: small ? 11 : words.length * CAPSULE.character + CAPSULE.padding,
+      label: own ?? capsuleLabel(message),
+      words: own === undefined ? keysIn(message) : [...new Set([followed?.word ?? '', ...keysIn(message)])],
+      small: !keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message)),
+      mayOverlap: true,
+      candidates: () => positionsAlong([curve], CANDIDATE_POSITIONS),
     }
   })
-  const positions = placeCapsules(
-    drawn,
-    anchors,
-    boxesWithText(viewModel, anchors.layout),
-    textBesideShuffle(viewModel, anchors.layout),
-  )
-  return drawn
-    .map(({ id, look, curve, words, keys, small, width }, i) => ({
-      ...look,
-      id,
-      label: words,
-      words: keys,
-      curve,
-      rest: positions[i] as number,
-      width: width * anchors.layout.zoom,
-      small,
-    }))
-    .reverse() // The most important message is drawn last, on top of the others.
-}
-
-interface UnplacedCapsule {
-  readonly id: MessageId
-  readonly look: MessageAppearance
-  readonly curve: BezierCurve
-  readonly words: string
-  readonly keys: readonly string[]
-  readonly small: boolean
-  readonly width: number
+  const weighted = (weight: number, boxes: readonly FigureRect[]) => boxes.map((box) => ({ ...box, weight }))
+  return placeMessages(routes, {
+    zoom: layout.zoom,
+    obstacles: [
+      ...chips.values(),
+      ...weighted(5, titles),
+      ...weighted(4, textBesideShuffle(viewModel, layout)),
+      ...weighted(0.3, boxesWithText(viewModel, layout)),
+    ],
+    area: { left: 2, right: layout.size.width - 2 },
+    maxLabelLength: MAX_LABEL_LENGTH,
+  })
 }
 
 function isHeartbeat({ kind }: MapReduceMessage): boolean {
@@ -150,52 +134,4 @@ export interface FollowedWord {
 }
 
 /** The positions that a capsule may take, as fractions of its path, best first. */
-const CANDIDATE_POSITIONS = [
-  0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.22, 0.78, 0.14, 0.86, 0.1, 0.9, 0.3, 0.7, 0.38, 0.62, 0.46,
-  0.54,
-]
-
-function placeCapsules(
-  drawn: readonly UnplacedCapsule[],
-  { layout, chips, titles }: JobMessageAnchors,
-  words: readonly FigureRect[],
-  data: readonly FigureRect[],
-): number[] {
-  const taken: FigureRect[] = []
-  const fixed = [...chips.values()]
-  return drawn.map(({ curve, small, width }) => {
-    const [w, h] = [width * layout.zoom, (small ? 11 : CAPSULE.height) * layout.zoom]
-    const boxAt = (t: number): FigureRect => {
-      const { x, y } = pointOnCurve(curve, t)
-      return { x: x - w / 2, y: y - h / 2, width: w, height: h }
-    }
-    let best = { rest: 0.5, cost: Number.POSITIVE_INFINITY }
-    for (const rest of CANDIDATE_POSITIONS) {
-      const box = boxAt(rest)
-      const cost =
-        10 * taken.reduce((sum, other) => sum + overlapArea(box, other), 0) +
-        fixed.reduce((sum, other) => sum + overlapArea(box, other), 0) +
-        5 * titles.reduce((sum, other) => sum + overlapArea(box, other), 0) +
-        4 * data.reduce((sum, other) => sum + overlapArea(box, other), 0) +
-        0.3 * words.reduce((sum, other) => sum + overlapArea(box, other), 0) +
-        areaOutsideStage(box, layout.size.width)
-      if (cost < best.cost) best = { rest, cost }
-      if (cost === 0) break
-    }
-    taken.push(boxAt(best.rest))
-    return best.rest
-  })
-}
-
-/** Returns the area in which two boxes overlap, including a small margin around them. */
-function overlapArea(a: FigureRect, b: FigureRect): number {
-  const space = 3
-  const wide = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) + space
-  const high = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) + space
-  return wide > 0 && high > 0 ? wide * high : 0
-}
-
-/** Returns the area of a box that lies beyond the left or right edge of the stage. */
-function areaOutsideStage({ x, width, height }: FigureRect, stage: number): number {
-  return (Math.max(0, 4 - x) + Math.max(0, x + width - stage + 4)) * height
-}
+const CANDIDATE_POSITIONS = [...REST_FRACTIONS, 0.22, 0.78, 0.14, 0.86, 0.3, 0.7, 0.38, 0.62, 0.46, 0.54]

@@ -1,3 +1,4 @@
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { CursorTense } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { JOB_DISPLAY_PHASES, type JobDisplayPhase } from '../model/jobPhase.ts'
 import type { FigureRect, HorizontalExtent, JobLayout } from './jobLayout.ts'
@@ -59,7 +60,7 @@ export function layOutColumnHeadings(
   return headings.map(([name, , x], i) => {
     const next = headings[i + 1]?.[2]
     const band = { x, width: (next === undefined ? end : next + 3 * zoom) - x }
-    const width = name.length * fontSize * 0.52
+    const width = estimateTextWidth(name, fontSize)
     return {
       name,
       band,

@@ -7,7 +7,7 @@ import {
   NAMENODE,
 } from '../../../protocols/mapreduce/state.ts'
 import type { FrameFocus } from '../../../scene/frameFocus.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
 import { currentJobPhase } from '../model/jobPhase.ts'
 import { type JobViewModel, listWorkerNames } from '../model/jobViewModel.ts'
 import { type FollowedWord, layOutJobMessages } from './capsules.ts'

@@ -1,9 +1,9 @@
 import { displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { MapPartitionViewModel, MapTaskViewModel } from '../model/mapTasks.ts'
 import { type FigureRect, JOB_LINE_HEIGHT, type JobLayout, jobCellBox } from './jobLayout.ts'
 import { type PositionedToken, positionTokenLines } from './text/boxText.ts'
-import { monoTextWidth } from './text/fitText.ts'
 import { ELLIPSIS_TOKEN, type FigureTextToken, flowTextTokens, tokenOfPair } from './text/flowTokens.ts'
 
 /** The lines of a map task's output that go to one reducer. */
@@ -19,7 +19,7 @@ export const partitionIndent = ({ fontSizes }: JobLayout) => fontSizes.mono * 2
 
 const columnsIn = (layout: JobLayout) =>
   (layout.columns.partition.width - partitionIndent(layout) - 4 * layout.zoom) /
-  monoTextWidth('0', layout.fontSizes.mono)
+  estimateTextWidth('0', layout.fontSizes.mono, 'code')
 
 function tokensOf({ pairs, records }: MapPartitionViewModel): FigureTextToken[] {
   return [...pairs.map(tokenOfPair), ...(records > pairs.length ? [ELLIPSIS_TOKEN] : [])]

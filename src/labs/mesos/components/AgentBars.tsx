@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
-import { fitText } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { AgentShape, ResourceBarSegment, ResourceBarShape } from '../layout/agentShapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
@@ -55,7 +55,7 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
 
 /** Returns the position to the right of the name below the bars. */
 function getFileIconPosition(name: string, { x, y }: Point, zoom: number): Point {
-  return { x: x + (name.length * 5 + 6) * zoom, y: y - 13 * zoom }
+  return { x: x + (estimateTextWidth(name, 15) / 2 + 6) * zoom, y: y - 13 * zoom }
 }
 
 /** Returns the clickable area: the bars, the gaps between them and the text. */
@@ -128,7 +128,7 @@ export function ResourceSegment({
       </g>
     )
   }
-  const width = (label.length * 9 + 10) * zoom
+  const width = (estimateTextWidth(label, 13) + 10) * zoom
   return (
     <g data-segment={segment.id} data-staging={staging} data-fresh={fresh}>
       <rect className={staging ? styles.staging : styles.task} {...box} fill={fill} />

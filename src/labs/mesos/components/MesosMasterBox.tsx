@@ -148,7 +148,7 @@ function ShareValue({
   size: number
   showsOldValue: boolean
 }) {
-  const width = words.length * size * 0.62 + 8
+  const width = estimateTextWidth(words, size) + 8
   return (
     <g data-changed={before !== undefined}>
       {before !== undefined && (

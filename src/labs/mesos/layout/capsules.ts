@@ -4,19 +4,23 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
-import { type BezierCurve, lerp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
-import { byMessageImportance, type MessageAppearance, visibleMessages } from '../../../scene/visibleMessages.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import { type BezierCurve, lerp, type Point } from '../../../scene/graphics/geometry.ts'
+import {
+  type DrawnMessage,
+  MESSAGE_CAPSULE_SIZE,
+  type MessageRoute,
+  placeMessages,
+  positionsAlong,
+} from '../../../scene/graphics/messagePlacement.ts'
+import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { getAgentCellBox } from '../components/agent-map/grid.ts'
-import { formatShortMesosMessage, truncateMesosLabel } from '../text.ts'
+import { formatShortMesosMessage } from '../text.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 
-/** Sizes in pixels before zoom: a capsule's character width, padding and height, and a dot's diameter. */
-const CAPSULE = { character: 9.05, padding: 22, height: 28, dot: 12 } as const
 /** The positions along its path, from 0 to 1, at which a capsule or a dot may wait. The first free position is used. */
 const REST_POSITIONS = { capsule: [0.5, 0.7, 0.3, 0.8, 0.2], dot: [0.5, 0.86, 0.14, 0.72, 0.28] } as const
-/** A dot can move sideways when a capsule blocks its path: by `step` pixels at a time, at most `most` times. */
-const SIDE_OFFSET = { step: 16, most: 8 } as const
+/** A dot can move sideways when a capsule blocks its path: by `step` pixels at a time, at most `maxSteps` times. */
+const SIDE_OFFSET = { step: 16, maxSteps: 8 } as const
 
 /** Messages whose arrival is a background event. */
 const ROUTINE_MESSAGES = new Set<MesosMessage['kind']>([
@@ -29,14 +33,6 @@ const ROUTINE_MESSAGES = new Set<MesosMessage['kind']>([
   'alive',
   'registry',
 ])
-
-interface RoutedMessage {
-  readonly record: MessageRecord
-  readonly look: MessageAppearance
-  readonly leg: BezierCurve
-  readonly label: string
-  readonly width: number
-}
 
 /** The maximum number of characters in a capsule. The message list next to the figure shows the full label. */
 const MAX_LABEL_LENGTH = { wide: 20, narrow: 14 } as const
@@ -70,110 +66,40 @@ export function layOutMesosMessages(
     !layout.large &&
     shown.filter(({ record, look }) => look.tone !== 'waiting' && involvesAgent(record, frame)).length >
       MAX_AGENT_MESSAGES
-  const all = shown.flatMap(({ record, look }): RoutedMessage[] => {
+  const routes = shown.flatMap(({ record, look }): MessageRoute[] => {
     // Thousands of agents send thousands of messages, so the agent map shows only the messages of the current step.
     const isHidden =
       offerCards.has(record.id) ||
       (layout.map !== undefined && look.tone === 'waiting') ||
       (isBurst && involvesAgent(record, frame))
-    const leg = isHidden ? undefined : getMessagePath(record.from, record.to, layout)
-    if (leg === undefined) return []
-    const label = truncateMesosLabel(
-      formatShortMesosMessage(record.message as MesosMessage),
-      MAX_LABEL_LENGTH[layout.narrow ? 'narrow' : 'wide'],
-    )
-    return [{ record, look, leg, label, width: (label.length * CAPSULE.character + CAPSULE.padding) * layout.zoom }]
-  })
-  const taken: PixelRect[] = []
-  const positions = new Map<MessageId, RestPosition>()
-  const small = new Set<MessageId>()
-  const obstacles = [...layout.frameworks.values(), layout.master]
-  for (const { record, look, leg, width } of all) {
+    const path = isHidden ? undefined : getMessagePath(record.from, record.to, layout)
+    if (path === undefined) return []
+    const message = record.message as MesosMessage
     // A framework that is still registering must not distract from an offer.
-    const isMinor =
-      offerCards.size > 0 && look.tone !== 'told' && (record.message as MesosMessage).kind === 'registerFramework'
-    const size = { width, height: CAPSULE.height * layout.zoom }
-    const isShort = Math.abs(leg.to.y - leg.from.y) < size.height + 4
-    const position =
-      layout.large && !isRoutine(record) && !isMinor
-        ? findFreePosition(
-            [leg],
-            size,
-            isShort ? [0.5] : REST_POSITIONS.capsule,
-            isShort ? taken : [...taken, ...obstacles],
-          )
-        : undefined
-    if (position === undefined) small.add(record.id)
-    else {
-      positions.set(record.id, position)
-      taken.push(position.box)
-    }
-  }
-  const dot = { width: CAPSULE.dot * layout.zoom, height: CAPSULE.dot * layout.zoom }
-  for (const { record, leg } of all) {
-    if (!small.has(record.id)) continue
-    const position =
-      findFreePosition(getOffsetPaths(record, leg, layout), dot, REST_POSITIONS.dot, taken) ??
-      restPositionAt(leg, dot, 0.5)
-    positions.set(record.id, position)
-    taken.push(position.box)
-  }
-  // Draw capsules above the paths of dots, and the narrated message on top.
-  const isLarge = ({ record }: RoutedMessage) => Number(!small.has(record.id))
-  const ordered = all.toSorted((a, b) => isLarge(a) - isLarge(b) || byMessageImportance(b.look, a.look))
-  return ordered.map(({ record, look, label, width }) => ({
-    ...look,
-    id: record.id,
-    label,
-    curve: (positions.get(record.id) as RestPosition).curve,
-    rest: (positions.get(record.id) as RestPosition).rest,
-    width,
-    small: small.has(record.id),
-  }))
+    const isMinor = offerCards.size > 0 && look.tone !== 'told' && message.kind === 'registerFramework'
+    const isShort = Math.abs(path.to.y - path.from.y) < (MESSAGE_CAPSULE_SIZE.height + 4) * layout.zoom
+    const candidates = (isDot: boolean) =>
+      isDot
+        ? positionsAlong(getOffsetPaths(record, path, layout), REST_POSITIONS.dot)
+        : positionsAlong([path], isShort ? [0.5] : REST_POSITIONS.capsule)
+    const small = !layout.large || isRoutine(message) || isMinor
+    const obstacles = isShort ? [] : [...layout.frameworks.values(), layout.master]
+    return [{ record, look, label: formatShortMesosMessage(message), small, candidates, obstacles }]
+  })
+  return placeMessages(routes, {
+    zoom: layout.zoom,
+    maxLabelLength: MAX_LABEL_LENGTH[layout.narrow ? 'narrow' : 'wide'],
+  })
 }
 
-function isRoutine(record: MessageRecord): boolean {
-  const message = record.message as MesosMessage
+function isRoutine(message: MesosMessage): boolean {
   return ROUTINE_MESSAGES.has(message.kind) || (message.kind === 'statusUpdate' && message.update.state === 'running')
-}
-
-/** Where a message waits between steps: its path, its position along that path, and the box that it covers. */
-interface RestPosition {
-  readonly curve: BezierCurve
-  readonly rest: number
-  readonly box: PixelRect
-}
-
-function restPositionAt(
-  curve: BezierCurve,
-  { width, height }: Pick<PixelRect, 'width' | 'height'>,
-  rest: number,
-): RestPosition {
-  const at = lerp(curve.from, curve.to, rest)
-  const box = { x: at.x - width / 2 - 2, y: at.y - height / 2 - 1, width: width + 4, height: height + 2 }
-  return { curve, rest, box }
-}
-
-/** Returns the first position, trying the paths in order, that overlaps nothing. Returns undefined if there is none. */
-function findFreePosition(
-  paths: readonly BezierCurve[],
-  size: Pick<PixelRect, 'width' | 'height'>,
-  rests: readonly number[],
-  taken: readonly PixelRect[],
-): RestPosition | undefined {
-  for (const path of paths) {
-    for (const rest of rests) {
-      const position = restPositionAt(path, size, rest)
-      if (taken.every((other) => !overlaps(position.box, other))) return position
-    }
-  }
-  return undefined
 }
 
 /** Returns a message's own path, followed by offset paths between the same two nodes. */
 function getOffsetPaths({ from, to }: MessageRecord, leg: BezierCurve, layout: MesosStageLayout): BezierCurve[] {
   const paths = [leg]
-  for (let i = 1; i <= SIDE_OFFSET.most; i++) {
+  for (let i = 1; i <= SIDE_OFFSET.maxSteps; i++) {
     for (const side of [1, -1]) {
       const path = getMessagePath(from, to, layout, side * i * SIDE_OFFSET.step * layout.zoom)
       if (path !== undefined) paths.push(path)
@@ -181,9 +107,6 @@ function getOffsetPaths({ from, to }: MessageRecord, leg: BezierCurve, layout: M
   }
   return paths
 }
-
-const overlaps = (a: PixelRect, b: PixelRect) =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
 /** Returns the straight path between the master and a framework or an agent, shifted sideways by `offset` pixels. */
 function getMessagePath(from: Address, to: Address, layout: MesosStageLayout, offset = 0): BezierCurve | undefined {

@@ -8,6 +8,7 @@ import type {
   MesosMasterState,
 } from '../../../protocols/mesos/state.ts'
 import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
@@ -17,7 +18,6 @@ import {
   describeOfferDecision,
   describeRunningTasks,
   formatFrameworkTaskCounts,
-  truncateMesosLabel,
 } from '../text.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
 import styles from './nodeFields.module.css'
@@ -151,10 +151,7 @@ function ChangingValue({ before, after }: { before: string; after: string }) {
   if (before === after) return <Text>{after}</Text>
   return (
     <span className={styles.text} title={after}>
-      <ValueDiff
-        before={truncateMesosLabel(before, MAX_DIFF_LENGTH)}
-        after={truncateMesosLabel(after, MAX_DIFF_LENGTH)}
-      />
+      <ValueDiff before={truncateLabel(before, MAX_DIFF_LENGTH)} after={truncateLabel(after, MAX_DIFF_LENGTH)} />
     </span>
   )
 }

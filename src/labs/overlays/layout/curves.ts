@@ -1,9 +1,11 @@
-import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import {
+  type BezierCurve,
   curveSection,
   distance,
   formatSvgPoint,
   lerp,
+  type PixelRect,
+  type Point,
   pointOnCurve,
   roundToTenth,
 } from '../../../scene/graphics/geometry.ts'
@@ -13,18 +15,6 @@ export function createBowedCurve(from: Point, to: Point, bow: number): BezierCur
   const middle = lerp(from, to, 0.5)
   const part = (2 * bow) / (distance(from, to) || 1)
   return { from, control: { x: middle.x + (to.y - from.y) * part, y: middle.y - (to.x - from.x) * part }, to }
-}
-
-export function transformCurve(
-  { from, control, control2, to }: BezierCurve,
-  move: (point: Point) => Point,
-): BezierCurve {
-  return {
-    from: move(from),
-    control: move(control),
-    ...(control2 && { control2: move(control2) }),
-    to: move(to),
-  }
 }
 
 /** Uses bisection to find the smallest t between 0 and 1 for which the predicate is true. */

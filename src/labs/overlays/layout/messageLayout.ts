@@ -1,17 +1,20 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlayMessage } from '../../../protocols/overlays/messages.ts'
 import { formatOverlayMessage, formatShortOverlayMessage } from '../../../protocols/overlays/messages.ts'
-import type { CapsulePlacement } from '../../../scene/graphics/capsulePlacement.ts'
-import { MESSAGE_CAPSULE_SIZE, placeCapsules } from '../../../scene/graphics/capsulePlacement.ts'
-import type { BezierCurve, Point } from '../../../scene/graphics/geometry.ts'
-import { distance } from '../../../scene/graphics/geometry.ts'
-import type { TravelPath, WrappedCurve } from '../../../scene/graphics/travelPath.ts'
-import { pointOnTravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import { byMessageImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
-import { MESSAGE_CURVE_DEPTHS } from '../../dht/ring/ringPointers.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { type BezierCurve, distance, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import {
+  type DrawnMessage,
+  MESSAGE_CAPSULE_SIZE,
+  type MessageRoute,
+  placeMessages,
+  positionsAlong,
+  REST_FRACTIONS,
+  scaleMessages,
+} from '../../../scene/graphics/messagePlacement.ts'
+import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
+import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import { transformCurve } from './curves.ts'
 import type { OverlayCenteredBox, OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
 
 /** The numbered arrow for one hop of a query. */
@@ -68,64 +71,43 @@ export function layOutOverlayMessages(
   hops: readonly OverlayHopShape[],
   zoom: number,
 ): DrawnMessage<TravelPath>[] {
-  const shown = visibleMessages(frame)
-    .sort((a, b) => byMessageImportance(a.look, b.look))
+  const routes = messagesByImportance(frame)
     .slice(0, MAX_DRAWN_ITEMS)
-    .flatMap(({ record, look }) => {
+    .flatMap(({ record, look }): MessageRoute<TravelPath>[] => {
       const [from, to] = [layout.marks.get(record.from as DhtId), layout.marks.get(record.to as DhtId)]
       if (from === undefined || to === undefined) return []
       const message = record.message as OverlayMessage
-      const text = chooseLabel(message, layout.area.width)
-      const path = (variant: number) => (from === to ? loopAt(from) : layout.pathBetween(from, to, variant))
-      return {
-        mark: { ...look, id: record.id, label: text },
-        isAside: message.kind === 'ack' && look.tone !== 'lost',
-        width: text.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding,
-        way: path,
-        curveAt: (depth: number) => path((MESSAGE_CURVE_DEPTHS as readonly number[]).indexOf(depth)),
+      const isAck = message.kind === 'ack' && look.tone !== 'lost'
+      const pathOf = (variant: number) => (from === to ? loopAt(from) : layout.pathBetween(from, to, variant))
+      const candidates = (isDot: boolean) => {
+        if (!isDot) return positionsAlong([0, 1, 2, 3].map(pathOf), REST_FRACTIONS)
+        const path = pathOf(isAck ? 1 : 0)
+        // A dot stays away from the edge where its path wraps around.
+        return positionsAlong(
+          [path],
+          'pieces' in path && path.pieces.length > 1 ? [0.3, 0.7, 0.8] : [0.5, 0.7, 0.3, 0.8],
+        )
       }
+      return [{ record, look, label: chooseLabel(message, layout.area.width), small: isAck, candidates }]
     })
-  const labelCandidates = shown.filter(({ isAside }) => !isAside)
   // If there are many messages, only the first message with each text gets a label.
-  const labelled = labelCandidates
-    .filter(
-      ({ mark }, i) =>
-        labelCandidates.length <= MAX_LABELED_MESSAGES ||
-        labelCandidates.findIndex((candidate) => candidate.mark.label === mark.label) === i,
-    )
-    .slice(0, MAX_LABELED_MESSAGES)
-  const half = Math.max(0, ...labelled.map(({ width }) => width / 2))
+  const labeled = routes.filter(({ small }) => !small)
+  const isRepeated = (route: MessageRoute<TravelPath>) =>
+    labeled.length > MAX_LABELED_MESSAGES && labeled.find(({ label }) => label === route.label) !== route
   const { x, y, width, height } = layout.area
-  const places = placeCapsules(labelled, {
-    height: MESSAGE_CAPSULE_SIZE.height,
-    nodes: [
-      ...getObstacles(layout),
-      ...(layout.spots ?? []).slice(0, MAX_AVOIDED_POINTS).map(({ at }) => ({ at, radius: 4 })),
-      ...hops.flatMap(({ at }) => (at ? { at, radius: HOP_BADGE_RADIUS } : [])),
-    ],
-    area: {
-      left: x + half,
-      right: x + width - half,
-      top: y + MESSAGE_CAPSULE_SIZE.height / 2,
-      bottom: y + height - MESSAGE_CAPSULE_SIZE.height / 2,
+  const messages = placeMessages(
+    routes.map((route) => (isRepeated(route) ? { ...route, small: true } : route)),
+    {
+      obstacles: [
+        ...[...layout.marks.values()].map(({ at, width, height }) => rectAround(at, width, height)),
+        ...(layout.spots ?? []).slice(0, MAX_AVOIDED_POINTS).map(({ at }) => rectAround(at, 8)),
+        ...hops.flatMap(({ at }) => (at ? rectAround(at, 2 * HOP_BADGE_RADIUS) : [])),
+      ],
+      area: { left: x - 2, right: x + width + 2, top: y - 2, bottom: y + height + 2 },
+      maxLabels: MAX_LABELED_MESSAGES,
     },
-    neverCovers: true,
-  })
-  return shown
-    .map((item) => {
-      const found = places[labelled.indexOf(item)]
-      const place = found?.small === false ? found : placeDot(item.way(item.isAside ? 1 : 0), hops)
-      return { ...item.mark, ...place, curve: scalePath(place.curve, zoom), width: item.width * zoom }
-    })
-    .reverse()
-}
-
-/** Places an unlabeled message on its curve, away from hop numbers and from any edge where the curve wraps around. */
-function placeDot<W extends TravelPath>(curve: W, hops: readonly OverlayHopShape[]): CapsulePlacement<W> {
-  const positions = 'pieces' in curve && curve.pieces.length > 1 ? [0.3, 0.7] : [0.5, 0.7, 0.3]
-  const isClear = (t: number) =>
-    hops.every(({ at }) => at === undefined || distance(at, pointOnTravelPath(curve, t)) > HOP_BADGE_RADIUS + 6)
-  return { curve, rest: positions.find(isClear) ?? 0.8, small: true }
+  )
+  return scaleMessages(messages, zoom)
 }
 
 /** Returns the boxes that hop numbers and message capsules cover, in pixels before zoom. */
@@ -153,7 +135,7 @@ export function getBoxesCoveredByMessages(
  */
 function chooseLabel(message: OverlayMessage, availableWidth: number): string {
   const text = formatOverlayMessage(message)
-  return text.length * MESSAGE_CAPSULE_SIZE.character < Math.min(150, availableWidth / 5)
+  return estimateTextWidth(text, MESSAGE_CAPSULE_SIZE.fontSize, 'code') < Math.min(150, availableWidth / 5)
     ? text
     : formatShortOverlayMessage(message)
 }
@@ -166,11 +148,4 @@ function loopAt({ at: { x, y }, height }: OverlayNodeShape): BezierCurve {
     control2: { x: x + 36, y: top - 42 },
     to: { x: x + 8, y: top },
   }
-}
-
-function scalePath(path: BezierCurve | WrappedCurve, zoom: number): TravelPath {
-  const larger = (curve: BezierCurve) => transformCurve(curve, ({ x, y }) => ({ x: x * zoom, y: y * zoom }))
-  return 'pieces' in path
-    ? { pieces: path.pieces.map((piece) => ({ ...piece, curve: larger(piece.curve) })) }
-    : larger(path)
 }

@@ -1,9 +1,14 @@
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
 import { CAN_SIDE_LENGTH } from '../../../protocols/overlays/can/zones.ts'
-import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
-import { pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  type PixelRect,
+  type Point,
+  pointOnCurve,
+  transformCurve,
+} from '../../../scene/graphics/geometry.ts'
 import type { WrappedCurve } from '../../../scene/graphics/travelPath.ts'
-import { bisectUnitInterval, transformCurve } from './curves.ts'
+import { bisectUnitInterval } from './curves.ts'
 
 /**
  * Maps a point in CAN's coordinate space into a box, with x to the right and y upward. A one-dimensional point lies on

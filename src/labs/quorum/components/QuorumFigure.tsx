@@ -1,4 +1,5 @@
 import { memo } from 'react'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { curveToSvgPath, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { useView } from '../../../store/view.ts'
 import type { QuorumClientShape } from '../layout/clientShapes.ts'
@@ -190,7 +191,7 @@ function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
 function OutcomeBadge({ label, box, zoom }: { label: OutcomeBadgeKind; box: QuorumClientShape; zoom: number }) {
   const size = Math.max(13, 13 * zoom)
   const text = `${OUTCOME_BADGE_SYMBOLS[label]} ${OUTCOME_BADGE_TEXTS[label]}`
-  const width = text.length * size * 0.58 + 14 * zoom
+  const width = estimateTextWidth(text, size) + 14 * zoom
   const height = size * 1.5
   const y = (box.outside === 'above' ? -1 : 1) * (box.height / 2 + 4 * zoom)
   return (

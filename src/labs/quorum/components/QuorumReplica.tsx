@@ -148,7 +148,7 @@ function HintTicket({ hint, zoom, y }: { hint: HandoffHintShape; zoom: number; y
 
 /** Draws the highlight behind a value that has just changed. */
 function Highlight({ text, size, zoom, dy }: { text: string; size: number; zoom: number; dy: number }) {
-  const width = text.length * size * 0.62 + 12 * zoom
+  const width = estimateTextWidth(text, size) + 12 * zoom
   const height = size * 1.35
   return (
     <g className={styles.highlight}>

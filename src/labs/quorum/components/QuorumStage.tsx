@@ -2,6 +2,7 @@ import { use, useMemo } from 'react'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { frameFocus } from '../../../scene/frameFocus.ts'
+import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { findViolationRanges } from '../../../scene/timeline/violationRanges.ts'
 import { CompareSideContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
@@ -26,7 +27,6 @@ import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { initialDisplayedKey, quorumParticipantsOf } from '../model/participants.ts'
 import { QuorumCode } from '../panes/QuorumCode.tsx'
-import { truncateLabel } from '../text.ts'
 import { PartitionGestureOverlay } from './PartitionGesture.tsx'
 import { QuorumFigure } from './QuorumFigure.tsx'
 import styles from './QuorumStage.module.css'
@@ -238,12 +238,12 @@ const MIN_FULL_FOOTER_HEIGHT = 480
 /** From this width, the explanation of a wrong result fits beside the writer's box. */
 const MIN_SIDE_EXPLANATION_WIDTH = 860
 
-/** The caption in the corner: its margin, the width of one character, and its length without the key. */
-const CORNER = { margin: 36, letter: 7.4, letters: 14 } as const
+/** The caption in the corner: its margin and font size. */
+const CORNER = { margin: 36, fontSize: 15 } as const
 
 /** Whether the upper right corner, which shows the key, is free of client boxes. */
 function isCornerFree({ boxes, height }: QuorumStageLayout, { width }: ElementSize, key = ''): boolean {
-  const labelWidth = (CORNER.letters + truncateLabel(key, MAX_KEY_LENGTH).length) * CORNER.letter
+  const labelWidth = estimateTextWidth(`Replicas of ${truncateLabel(key, MAX_KEY_LENGTH)}`, CORNER.fontSize)
   return [...boxes.values()].every(
     ({ at, width: wide }) => at.y > height / 2 || at.x + wide / 2 < width - CORNER.margin - labelWidth,
   )

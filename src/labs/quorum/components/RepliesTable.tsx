@@ -4,11 +4,12 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { formatReplyProgress } from '../../../protocols/quorum/narrationText.ts'
 import { mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import type { DisplayedGet, DisplayedOperations, DisplayedPut } from '../model/displayedOperations.ts'
 import { findMissedPut } from '../model/missedPut.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
-import { formatPutStatus, truncateLabel } from '../text.ts'
+import { formatPutStatus } from '../text.ts'
 import styles from './RepliesTable.module.css'
 
 /** More replies than this do not fit in one row. */

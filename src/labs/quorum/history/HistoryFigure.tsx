@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { truncateLabel } from '../text.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import styles from './HistoryFigure.module.css'
 import { HISTORY_ROW, type HistoryOperationShape, type KeyHistoryShapes } from './historyShapes.ts'
 

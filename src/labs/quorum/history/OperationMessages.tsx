@@ -1,9 +1,9 @@
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import { formatQuorumMessage, type QuorumMessage } from '../../../protocols/quorum/messages.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
-import { truncateLabel } from '../text.ts'
 import styles from './OperationMessages.module.css'
 
 /**

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import type { OpenRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
@@ -11,7 +12,6 @@ import { useFontsLoaded } from '../../../ui/hooks/useFontsLoaded.ts'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
-import { truncateLabel } from '../text.ts'
 import { CLIENT_COLUMN_WIDTH, OperationHistoryFigure } from './HistoryFigure.tsx'
 import {
   historyOperationsOfKey,

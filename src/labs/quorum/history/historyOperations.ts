@@ -8,7 +8,8 @@ import {
   type QuorumNodeName,
   type QuorumRequest,
 } from '../../../protocols/quorum/messages.ts'
-import { formatOrdinal, truncateLabel } from '../text.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
+import { formatOrdinal } from '../text.ts'
 
 /** An operation of a recording, as an interval in the history of its key. */
 export interface KeyHistoryOperation {

@@ -1,9 +1,9 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { sentenceToText } from '../../../engine/kernel/role.ts'
 import { mentionClient } from '../../../protocols/quorum/narrationText.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { StepPositions } from '../../../scene/timeline/stepAxis.ts'
-import { truncateLabel } from '../text.ts'
 import { type ConflictOperation, findLinearizabilityConflict, type RealTimePrecedence } from './conflict.ts'
 import type { HistoryOperationStatus, KeyHistoryOperation } from './historyOperations.ts'
 

@@ -1,6 +1,6 @@
 import type { HandoffHint } from '../../../protocols/quorum/messages.ts'
 import { formatReplicaValue } from '../../../protocols/quorum/messages.ts'
-import { truncateLabel } from '../text.ts'
+import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The writes that a fallback node stores for hinted handoff, drawn as a ticket with a dashed outline. */
@@ -11,8 +11,8 @@ export interface HandoffHintShape {
   readonly width: number
 }
 
-/** The width of one character in a ticket and the ticket's padding, before zoom. */
-const CHAR_WIDTH = 8
+/** The ticket's font size and padding, before zoom. */
+const FONT_SIZE = 13
 const PADDING = 22
 /** If replicas are closer together than this, the ticket shows only a symbol. */
 const MIN_TICKET_SPACING = 60
@@ -26,12 +26,12 @@ export function layOutHandoffHint(
   if (first === undefined) return undefined
   const all = hints.map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)
   const more = hints.length > 1 ? ` +${hints.length - 1}` : ''
-  const maxChars = Math.floor((spacing / zoom - PADDING) / CHAR_WIDTH) - more.length
+  const maxWidth = spacing / zoom - PADDING - estimateTextWidth(more, FONT_SIZE)
   const isSmall = dense || spacing < MIN_TICKET_SPACING * zoom
-  const text = isSmall ? '◇' : `${truncateLabel(all[0] as string, Math.max(4, maxChars))}${more}`
+  const text = isSmall ? '◇' : `${fitText(all[0] as string, Math.max(36, maxWidth), FONT_SIZE)}${more}`
   return {
     text,
     title: `stores hints: ${all.join(', ')}`,
-    width: (isSmall ? 18 : text.length * CHAR_WIDTH + PADDING) * zoom,
+    width: (isSmall ? 18 : estimateTextWidth(text, FONT_SIZE) + PADDING) * zoom,
   }
 }

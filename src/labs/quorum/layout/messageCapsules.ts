@@ -1,11 +1,17 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { type BezierCurve, pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts'
+import {
+  capsuleWidth,
+  type DrawnMessage,
+  MESSAGE_CAPSULE_SIZE,
+  type MessageRoute,
+  placeMessages,
+  positionsAlong,
+} from '../../../scene/graphics/messagePlacement.ts'
 import { byMessageImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
 import { type ReadPolicy, shortQuorumMessageLabel } from '../text.ts'
-import { type CenteredBox, centeredBoxesOverlap } from './centeredBox.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import {
   fractionClearOfOutlines,
@@ -16,8 +22,6 @@ import {
 } from './pastMessages.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
-/** The width of one character in a capsule and the capsule's padding, in pixels before zoom. */
-const CAPSULE = { character: 9.05, padding: 22 } as const
 /**
  * The resting position of a message, as a fraction of its path. It is nearer to the replicas, where the paths are
  * further apart.
@@ -29,92 +33,39 @@ const QUEUE_OFFSET = 0.26
 const MIN_POSITION = 0.1
 
 /**
- * Lays out the messages in flight as capsules, or as dots if the paths are too close together. Messages avoid the
- * `taken` areas.
+ * Lays out the messages in flight as capsules, or as dots if the paths are too close together.
  */
 export function layOutQuorumMessages(
   frame: Frame<unknown>,
   layout: QuorumStageLayout,
-  taken: readonly CenteredBox[],
+  obstacles: readonly PixelRect[],
   read: ReadPolicy = 'none',
 ): DrawnMessage[] {
   const countByLink = new Map<string, number>()
   const shown = visibleMessages(frame)
   const first = shown.map(({ look }) => look).sort(byMessageImportance)[0]
-  const drawn = shown.flatMap(({ record, look }): DrawnMessage[] => {
+  const routes = shown.flatMap(({ record, look }): MessageRoute[] => {
     const curve = quorumMessagePath(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
     if (curve === undefined) return []
     const label = shortQuorumMessageLabel(record.message as QuorumMessage, read)
-    const width = (label.length * CAPSULE.character + CAPSULE.padding) * layout.zoom
     const keepsLabel = look === first || look.tone === 'next'
+    const small = !keepsLabel && capsuleWidth(label) * layout.zoom > layout.spacing * 0.72
     const link = undirectedLinkKey(record)
     const isCutOff = look.tone === 'lost' && record.lost === 'partition'
     const before = countByLink.get(link) ?? 0
     countByLink.set(link, before + 1)
-    return [
-      {
-        ...look,
-        id: record.id,
-        label,
-        curve,
-        rest:
-          (isCutOff ? partitionCrossingFraction(curve, layout) : undefined) ??
-          restingPosition(layout, record, curve, before),
-        width,
-        small: !keepsLabel && width > layout.spacing * 0.72,
-      },
-    ]
+    const rest =
+      (isCutOff ? partitionCrossingFraction(curve, layout) : undefined) ??
+      restingPosition(layout, record, curve, before)
+    return [{ record, look, label, small, candidates: () => positionsAlong([curve], candidatePositions(rest)) }]
   })
-  // The message that the narration describes is drawn on top.
-  return avoidOverlaps(drawn.toSorted(byMessageImportance).reverse(), layout, taken)
+  return placeMessages(routes, { zoom: layout.zoom, obstacles })
 }
 
-/** The height of a capsule and the size of a dot, including a small margin, before zoom. */
-const HEIGHT = 32
-const DOT = 15
+/** The distance from the center of a capsule to the nearest outline or box, in pixels before zoom. */
+const CLEARANCE = MESSAGE_CAPSULE_SIZE.height / 2 + 1
 /** The distance between candidate positions, as a fraction of the path. */
 const POSITION_STEP = 0.05
-/** With more messages than this, overlaps are not resolved, because the messages are unreadable anyway. */
-const MAX_SEPARATED_MESSAGES = 80
-
-/**
- * Moves messages along their paths so that they cover neither each other nor a quorum label. A message becomes a dot if
- * its capsule fits nowhere. The most important message is placed first.
- */
-function avoidOverlaps(
-  drawn: readonly DrawnMessage[],
-  { zoom }: QuorumStageLayout,
-  labels: readonly CenteredBox[],
-): DrawnMessage[] {
-  if (drawn.length > MAX_SEPARATED_MESSAGES) return [...drawn]
-  const taken = [...labels]
-  const boundsOf = (message: DrawnMessage, rest: number) => boundsAt(message, rest, zoom)
-  const placed = (message: DrawnMessage): DrawnMessage | undefined => {
-    const rest = candidatePositions(message.rest).find((part) => {
-      const bounds = boundsOf(message, part)
-      return !taken.some((other) => centeredBoxesOverlap(bounds, other))
-    })
-    return rest === undefined ? undefined : { ...message, rest }
-  }
-  return drawn
-    .toReversed()
-    .map((message) => {
-      const found = placed(message) ?? placed({ ...message, small: true }) ?? { ...message, small: true }
-      taken.push(boundsOf(found, found.rest))
-      return found
-    })
-    .toReversed()
-}
-
-const boundsAt = ({ curve, small, width }: DrawnMessage, rest: number, zoom: number): CenteredBox => ({
-  ...pointOnCurve(curve, rest),
-  width: small ? DOT * zoom : width,
-  height: (small ? DOT : HEIGHT) * zoom,
-})
-
-/** Returns the bounding boxes of the messages at their resting positions. */
-export const messageBounds = (drawn: readonly DrawnMessage[], zoom: number): CenteredBox[] =>
-  drawn.map((message) => boundsAt(message, message.rest, zoom))
 
 /** Returns the candidate positions on a path, sorted by distance from the preferred position. */
 function candidatePositions(rest: number): number[] {
@@ -141,7 +92,7 @@ function restingPosition(layout: QuorumStageLayout, record: MessageRecord, curve
   // A dense layout has no quorum outlines to avoid.
   const clearOfLabel = layout.dense
     ? part
-    : fractionClearOfOutlines(curve, part, replicaEndOfMessage(record, layout), layout, HEIGHT / 2 - 1)
+    : fractionClearOfOutlines(curve, part, replicaEndOfMessage(record, layout), layout, CLEARANCE)
   const off = clientClearance(curve, layout.zoom)
   const rest = isSent ? Math.max(off, clearOfLabel) : Math.min(1 - off, clearOfLabel)
   return isSent ? Math.max(MIN_POSITION, rest - back) : Math.min(1 - MIN_POSITION, rest + back)
@@ -149,5 +100,5 @@ function restingPosition(layout: QuorumStageLayout, record: MessageRecord, curve
 
 /** Returns the fraction of the path that a capsule needs to stay clear of the client's box. */
 function clientClearance({ from, to }: BezierCurve, zoom: number): number {
-  return Math.min(1, ((HEIGHT / 2 - 1) * zoom) / Math.max(1, Math.abs(to.y - from.y)))
+  return Math.min(1, (CLEARANCE * zoom) / Math.max(1, Math.abs(to.y - from.y)))
 }

@@ -3,11 +3,18 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { type BezierCurve, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import {
+  type BezierCurve,
+  type PixelRect,
+  type Point,
+  pointOnCurve,
+  rectAround,
+  rectsOverlap,
+} from '../../../scene/graphics/geometry.ts'
 import type { DisplayedOperations } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import { type ReadPolicy, shortQuorumMessageLabel } from '../text.ts'
-import { type CenteredBox, centeredBoxesOverlap } from './centeredBox.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import { maxOutlinePadding } from './outlinePadding.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
@@ -50,7 +57,7 @@ export function layOutPastMessages(
   { put, get }: DisplayedOperations,
   layout: QuorumStageLayout,
   read: ReadPolicy,
-  taken: readonly CenteredBox[],
+  taken: readonly PixelRect[],
 ): PastMessageShape[] {
   const showsText =
     layout.spacing >= MIN_SPACING_FOR_LABELS * layout.zoom && layout.clientGap >= MIN_LENGTH_FOR_LABELS * layout.zoom
@@ -94,8 +101,9 @@ export function layOutPastMessages(
   return [...shapes.values()].map((shape) => (isQuiet ? { ...shape, label: '' } : shape))
 }
 
-/** The width of one character and the height of a label, before zoom. */
-const CHAR_WIDTH = 7.6
+/** The font size and height of a label, and the minimum gap between two labels, before zoom. */
+const FONT_SIZE = 14.5
+const LABEL_GAP = 22
 const LINE_HEIGHT = 17
 
 /**
@@ -105,22 +113,14 @@ const LINE_HEIGHT = 17
 function removeOverlappingLabels(
   shapes: Map<string, PastMessageShape>,
   layout: QuorumStageLayout,
-  taken: readonly CenteredBox[],
+  taken: readonly PixelRect[],
 ): void {
   const kept: PastMessageShape[] = []
-  const boundsOf = ({ label, labelAt }: PastMessageShape): CenteredBox => ({
-    ...labelAt,
-    width: CHAR_WIDTH * label.length * layout.zoom,
-    height: LINE_HEIGHT * layout.zoom,
-  })
+  const boundsOf = ({ label, labelAt }: PastMessageShape, gap = 0) =>
+    rectAround(labelAt, estimateTextWidth(label, FONT_SIZE * layout.zoom) + gap, LINE_HEIGHT * layout.zoom)
   const isCrowded = (shape: PastMessageShape) =>
-    taken.some((bounds) => centeredBoxesOverlap(bounds, boundsOf(shape))) ||
-    kept.some(
-      ({ labelAt, label }) =>
-        Math.abs(labelAt.y - shape.labelAt.y) < LINE_HEIGHT * layout.zoom &&
-        Math.abs(labelAt.x - shape.labelAt.x) <
-          (CHAR_WIDTH * (label.length + shape.label.length) * layout.zoom) / 2 + 3 * CHAR_WIDTH,
-    )
+    taken.some((bounds) => rectsOverlap(bounds, boundsOf(shape))) ||
+    kept.some((other) => rectsOverlap(boundsOf(other, LABEL_GAP), boundsOf(shape, LABEL_GAP)))
   for (const shape of [...shapes.values()].reverse()) {
     if (shape.label === '') continue
     const shorter = [shape.label, ...(shape.reply ? [REPLY_SYMBOLS[shape.reply]] : []), '']

@@ -1,4 +1,5 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
   type DisplayedGet,
@@ -6,7 +7,6 @@ import {
   type DisplayedPut,
   readQuorumOf,
 } from '../model/displayedOperations.ts'
-import type { CenteredBox } from './centeredBox.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import { contiguousMemberRanges, layOutQuorumOutline, type QuorumOutline } from './quorumOutline.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
@@ -21,7 +21,7 @@ export interface QuorumSetShape extends QuorumOutline {
    * The label is on the outline, away from the messages: at the bottom for the write quorum, and at the top for the
    * read quorum.
    */
-  readonly labelAt: CenteredBox
+  readonly labelAt: Point & { readonly width: number; readonly height: number }
 }
 
 /** A range of neighboring replicas that are in both quorums. */
@@ -77,10 +77,10 @@ const memberCount = (operation: DisplayedPut | DisplayedGet): number =>
 /** The distance from the corner of an outline to its label. */
 const INSET = 26
 /**
- * The width of one character of a label, and the length of outline that must stay visible beside the label, before
+ * The font size of a label, and the length of outline that must stay visible beside the label, before
  * zoom.
  */
-const CHAR_WIDTH = 8
+const FONT_SIZE = 14.5
 const LABEL_MARGIN = 44
 /** The height of a label, its horizontal padding, and half the width of an arrow. */
 const LABEL_HEIGHT = 14
@@ -100,7 +100,7 @@ function positionLabel(
   layout: QuorumStageLayout,
 ): Pick<QuorumSetShape, 'label' | 'labelAt'> {
   const { zoom } = layout
-  const [width, height] = [(label.length * CHAR_WIDTH + GAP) * zoom, LABEL_HEIGHT * zoom]
+  const [width, height] = [(estimateTextWidth(label, FONT_SIZE) + GAP) * zoom, LABEL_HEIGHT * zoom]
   const [y, edge, inwards] = end === 'left' ? [bottom, left, 1] : [top, right, -1]
   const defaultX = edge + inwards * Math.min((right - left) / 2, INSET * zoom + width / 2)
   const count = layout.low ? Math.ceil(Math.max(0, right - left - width + 2 * MAX_OVERHANG * zoom)) : 0
@@ -146,7 +146,7 @@ function labelOf(
   const have = memberCount(operation)
   if (have < need) return `${have} of ${letter} = ${need}`
   const fullLabel = `${name}, ${letter} = ${need}`
-  const fits = !low && (fullLabel.length * CHAR_WIDTH + LABEL_MARGIN) * zoom <= right - left
+  const fits = !low && (estimateTextWidth(fullLabel, FONT_SIZE) + LABEL_MARGIN) * zoom <= right - left
   return fits ? fullLabel : `${letter} = ${need}`
 }
 

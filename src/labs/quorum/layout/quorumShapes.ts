@@ -1,10 +1,11 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import { rectAround } from '../../../scene/graphics/geometry.ts'
+import { type DrawnMessage, restingMessageRect } from '../../../scene/graphics/messagePlacement.ts'
 import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { findMissedPut } from '../model/missedPut.ts'
 import { replicationSchemeNotes } from '../model/schemeNotes.ts'
 import { layOutQuorumClient, type QuorumClientShape } from './clientShapes.ts'
-import { layOutQuorumMessages, messageBounds } from './messageCapsules.ts'
+import { layOutQuorumMessages } from './messageCapsules.ts'
 import { layOutPartitionLines, type PartitionLineShape } from './partitionLines.ts'
 import { layOutPastMessages, type PastMessageShape } from './pastMessages.ts'
 import {
@@ -43,8 +44,8 @@ export function layOutQuorumShapes(scene: QuorumScene, layers: QuorumFigureLayer
   const sets = layers.sets && !layout.dense ? layOutQuorumSets(shown, inWrite, inRead, layout) : []
   // Messages and their labels must avoid the quorum labels and the client boxes.
   const taken = [
-    ...sets.map(({ labelAt }) => labelAt),
-    ...[...layout.boxes.values()].map(({ at, width, height }) => ({ ...at, width, height: height - BORDER })),
+    ...sets.map(({ labelAt }) => rectAround(labelAt, labelAt.width, labelAt.height)),
+    ...[...layout.boxes.values()].map(({ at, width, height }) => rectAround(at, width, height - BORDER)),
   ]
   const messages = layOutQuorumMessages(frame, layout, taken, read)
   const latest = latestVersionsOfKey(frame, shown.key)
@@ -68,7 +69,10 @@ export function layOutQuorumShapes(scene: QuorumScene, layers: QuorumFigureLayer
     sets,
     overlaps: layOutQuorumOverlaps(sets, inWrite, effectiveReadQuorum, layout),
     pastMessages: layers.ways
-      ? layOutPastMessages(frame, shown, layout, read, [...taken, ...messageBounds(messages, layout.zoom)])
+      ? layOutPastMessages(frame, shown, layout, read, [
+          ...taken,
+          ...messages.map((message) => restingMessageRect(message, layout.zoom)),
+        ])
       : [],
     messages,
     partitionLines: layOutPartitionLines(cast.sides, layout),

@@ -15,7 +15,7 @@ import {
 import type { MissedPut } from '../model/missedPut.ts'
 import { REPLICA_READ_STATUS_LABELS, type ReplicaReadStatus, replicaReadStatusOf } from '../model/replicaReadStatus.ts'
 import type { ReplicationSchemeNote } from '../model/schemeNotes.ts'
-import { type ReadPolicy, truncateLabel } from '../text.ts'
+import type { ReadPolicy } from '../text.ts'
 import { type HandoffHintShape, layOutHandoffHint } from './hintShapes.ts'
 import type { QuorumParticipants } from './replicaRow.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
@@ -59,7 +59,7 @@ const MIN_FONT_SIZE = 13
 export const VALUE_WIDTH_PER_RADIUS = 1.8
 /** The maximum width of a name, as a fraction of the spacing between replicas. */
 const NAME_WIDTH = 0.86
-const NOTE_CHAR_WIDTH = 7.2
+const NOTE_FONT_SIZE = 13
 
 /** A frame with the derived data that all shapes need. */
 export interface QuorumScene {
@@ -97,7 +97,6 @@ export function layOutQuorumReplica(
   const hint = layOutHandoffHint(state?.hints ?? [], layout)
   const fitted = (value: string) =>
     fitText(value, VALUE_WIDTH_PER_RADIUS * layout.radius, MIN_FONT_SIZE * Math.max(1, layout.zoom))
-  const maxNoteChars = Math.max(6, Math.floor(layout.spacing / (NOTE_CHAR_WIDTH * layout.zoom)))
   return {
     name,
     label: fitText(name, NAME_WIDTH * layout.spacing, 16 * Math.max(1, layout.zoom)),
@@ -112,7 +111,10 @@ export function layOutQuorumReplica(
     value: fitted(formatReplicaValue(copy)),
     lines: linesOf(copy, fitted),
     hint,
-    note: note && !layout.dense && !isDown ? { ...note, text: truncateLabel(note.text, maxNoteChars) } : undefined,
+    note:
+      note && !layout.dense && !isDown
+        ? { ...note, text: fitText(note.text, Math.max(44, layout.spacing / layout.zoom), NOTE_FONT_SIZE) }
+        : undefined,
     before: change && listVersions(copy).length < 2 ? fitted(formatReplicaValue(old)) : undefined,
     changed: change !== undefined,
     look: isDown ? 'down' : isOther ? 'other' : copy === undefined ? 'nil' : 'value',

@@ -1,4 +1,5 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { maxOutlinePadding } from './outlinePadding.ts'
 import {
@@ -50,8 +51,8 @@ const MIN_SPACING = 48
 const MAX_SPACING = 166
 const MAX_RADIUS = 43
 const MIN_SPACING_FOR_INLINE_STATUS = 104
-/** The width of one character of a name, and the width of the status label beside it. */
-const CHAR_WIDTH = 9
+/** The font size of a name, and the width of the status label beside it. */
+const NAME_FONT_SIZE = 16
 const STATUS_WIDTH = 66
 const LABEL = { one: 29, two: 44, note: 18, small: 21 } as const
 /** The empty space below the text of a name. */
@@ -159,8 +160,8 @@ export function layOutQuorumStage(
 
 /** Returns the spacing at which a status label fits beside the longest name. */
 function minSpacingForInlineStatus(names: readonly QuorumNodeName[]): number {
-  const longest = Math.max(0, ...names.map((name) => name.length))
-  return Math.max(MIN_SPACING_FOR_INLINE_STATUS, longest * CHAR_WIDTH + STATUS_WIDTH)
+  const longest = Math.max(0, ...names.map((name) => estimateTextWidth(name, NAME_FONT_SIZE)))
+  return Math.max(MIN_SPACING_FOR_INLINE_STATUS, longest + STATUS_WIDTH)
 }
 
 /** On a short stage, shrinks the circles to leave space for messages, as long as their values stay readable. */

@@ -1,6 +1,6 @@
 import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/anti-entropy/merkle.ts'
+import { fitText } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { truncateLabel } from '../text.ts'
 import type { MerkleComparisonView, MerkleNodeOutcome } from './merkleComparison.ts'
 
 /** A node of one of the two trees. */
@@ -36,8 +36,8 @@ export interface MerkleTreeShapes {
 /** For deeper trees, only the compared parts are drawn. */
 const MAX_FULLY_DRAWN_DEPTH = 3
 const MAX_ROWS = 16
-/** The width of one character of a key, the width reserved for the keys, and the margin beside each root. */
-const CHAR_WIDTH = 7.6
+/** The font size of a key, the width reserved for the keys, and the margin beside each root. */
+const FONT_SIZE = 13
 const MIDDLE = { part: 0.36, least: 90 } as const
 const EDGE = 14
 /** If the rows are closer together than this, the keys are not shown. */
@@ -55,7 +55,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, he
   const ys = nodeYPositions(yOf)
   const placed = [...ys.keys()]
   const xOf = (path: string) => EDGE + getMerkleLevel(path) * step
-  const maxChars = Math.floor((middle - 2 * radius - 12) / CHAR_WIDTH)
+  const keysWidth = middle - 2 * radius - 12
   return {
     radius,
     trees: [shown.by, shown.other].map((name, side) => {
@@ -82,7 +82,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, he
     keys: rows.flatMap((path) => {
       const keys = pitch < MIN_PITCH_FOR_LABELS ? [] : shown.keysOf(path)
       if (keys.length === 0 || getMerkleLevel(path) < shown.depth) return []
-      const text = truncateLabel(keys.map(({ key }) => key).join(', '), maxChars)
+      const text = fitText(keys.map(({ key }) => key).join(', '), keysWidth, FONT_SIZE)
       return [
         {
           path,

@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumOperationVerdict } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumRequest } from '../../../protocols/quorum/messages.ts'
-import { truncateLabel } from '../text.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 
 /** The number of characters of a key that fit in an invariant's label. */
 const MAX_KEY_LENGTH = 6

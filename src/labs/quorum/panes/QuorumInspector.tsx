@@ -14,6 +14,7 @@ import {
 import { formatReplyProgress } from '../../../protocols/quorum/narrationText.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import { type FrameFocus, findFocusedChange, frameFocus } from '../../../scene/frameFocus.ts'
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useView } from '../../../store/view.ts'
 import { useLabRun } from '../../../ui/hooks/useLabRun.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
@@ -27,7 +28,7 @@ import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
 import { createSharedKeyTest, merkleComparisonAt } from '../merkle/merkleComparison.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findMissedPut, summarizeMissedPut } from '../model/missedPut.ts'
-import { formatGetResult, formatPutStatus, formatVersion, truncateLabel } from '../text.ts'
+import { formatGetResult, formatPutStatus, formatVersion } from '../text.ts'
 
 /** Shows the state of one replica or client before and after the current event. */
 export function QuorumInspector() {

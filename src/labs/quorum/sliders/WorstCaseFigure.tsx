@@ -1,4 +1,5 @@
 import { type ReactNode, useId, useRef } from 'react'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { replicaNameAt } from '../pages/explore/quorumPair.ts'
 import { describeWorstCaseFigure } from './sliderText.ts'
@@ -107,16 +108,15 @@ function arrowEnds(
   return [`${x},${y}`, `${centerX + distance * Math.sin(angle)},${centerY - distance * Math.cos(angle)}`]
 }
 
-/** The average width of a character in the label of a quorum, in pixels. */
-const CHARACTER_WIDTH = 8.3
+const LABEL_FONT_SIZE = 16
 /** The outline width needed for the label "Write quorum, W = 10". */
 const MIN_LABEL_SPAN = 210
 
 /** Draws the longest label that fits on the bottom edge of an outline. */
 function QuorumLabel({ outline, names, size }: { outline: WorstCaseRect; names: readonly string[]; size: string }) {
-  const fits = (text: string) => text.length * CHARACTER_WIDTH + 40 <= outline.width
+  const fits = (text: string) => estimateTextWidth(text, LABEL_FONT_SIZE) + 40 <= outline.width
   const label = names.map((name) => `${name}, ${size}`).find(fits) ?? size
-  const width = label.length * CHARACTER_WIDTH + 12
+  const width = estimateTextWidth(label, LABEL_FONT_SIZE) + 12
   const [x, y] = [rectCenterX(outline), outline.y + outline.height]
   return (
     <g className={styles.label}>

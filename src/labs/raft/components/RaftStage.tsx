@@ -2,12 +2,13 @@ import { useMemo } from 'react'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
 import type { RaftState } from '../../../protocols/raft/state.ts'
+import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { type FigureSizing, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
-import { layOutRaftMessages, transformMessageToScreen } from '../layout/messageLayout.ts'
+import { layOutRaftMessages } from '../layout/messageLayout.ts'
 import { layOutRaftStage, type RaftRunExtent } from '../layout/raftLayout.ts'
 import { RAFT_LAYERS } from '../model/layers.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
@@ -63,10 +64,7 @@ function Stage({ picture }: { picture: RaftViewModel }) {
   const extent = useRunExtent()
   const plan = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
   const messages = useMemo(
-    () =>
-      layOutRaftMessages(picture, plan, layers.heartbeats).map((item) =>
-        transformMessageToScreen(item, space.origin, space.zoom),
-      ),
+    () => scaleMessages(layOutRaftMessages(picture, plan, layers.heartbeats), space.zoom, space.origin),
     [picture, plan, layers, space],
   )
   return (

@@ -37,9 +37,9 @@ export function RaftStageAnnotations({ picture: { frame }, plan }: { picture: Ra
         <g key={formatSvgPoint(box)} transform={`translate(${box.x - box.width / 2 - 2} ${box.y - box.radius * 0.7})`}>
           <rect
             className={styles.side}
-            x={-4 - 4 * box.side.length}
+            x={-4 - estimateTextWidth(box.side, 13) / 2}
             y={-8}
-            width={8 + 8 * box.side.length}
+            width={8 + estimateTextWidth(box.side, 13)}
             height={16}
             rx={8}
           />

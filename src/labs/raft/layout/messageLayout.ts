@@ -2,8 +2,6 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { partitionSeparates } from '../../../engine/network/partition.ts'
 import { raftMessageLabel } from '../../../protocols/raft/labels.ts'
 import type { RaftMessage } from '../../../protocols/raft/state.ts'
-import { MESSAGE_CAPSULE_SIZE, placeCapsules } from '../../../scene/graphics/capsulePlacement.ts'
-import { fitText } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
   curveSection,
@@ -12,9 +10,16 @@ import {
   type Point,
   pointBeforeEnd,
   pointOnCurve,
+  rectAround,
 } from '../../../scene/graphics/geometry.ts'
-import { byMessageImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import {
+  type DrawnMessage,
+  hasLossCross,
+  type MessageRoute,
+  placeMessages,
+  positionsAlong,
+} from '../../../scene/graphics/messagePlacement.ts'
+import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
 import { layOutRaftPartition } from './partitionLayout.ts'
 import type { RaftLayout, RaftNodeBox } from './raftLayout.ts'
@@ -54,66 +59,19 @@ export function layOutRaftMessages(
   showsHeartbeats: boolean,
 ): DrawnMessage[] {
   const { lines } = layOutRaftPartition(frame.networkPartition, layout)
-  const shown = visibleMessages(frame)
-    .map(({ record: { id, from, to, message }, look }) => {
-      const sent = message as RaftMessage
-      const text = fitText(raftMessageLabel(sent), 180, 15)
-      const isQuiet = 'isBeat' in sent && sent.isBeat && look.tone !== 'told' && !look.arrives
-      return {
-        ...look,
-        id,
-        isQuiet,
-        label: text,
-        width: text.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding,
-        curve: truncateAtLines(
-          look.tone === 'lost' && !look.lostAtReceiver && partitionSeparates(frame.networkPartition, from, to)
-            ? lines
-            : [],
-          findMessagePath(layout, from, to),
-        ),
-      }
-    })
-    .filter(({ isQuiet }) => showsHeartbeats || !isQuiet)
-    .sort(byMessageImportance)
-  const labeled = shown.filter(({ isQuiet }) => !isQuiet).slice(0, layout.isNarrow ? 1 : MAX_LABELED_MESSAGES)
-  const places = placeCapsules(
-    labeled.map(({ width, curve, tone }) => ({
-      width: width + (tone === 'lost' ? 18 : 0),
-      curveAt: () => curve,
-    })),
-    {
-      height: MESSAGE_CAPSULE_SIZE.height,
-      nodes: [...layout.nodes.values()].map((at) => ({ at, radius: at.radius * 0.8 })),
-      neverCovers: true,
-    },
-  )
-  const capsules = labeled.flatMap(({ id, width, curve }, i) => {
-    const { rest = 0.5, small } = places[i] ?? {}
-    const at = pointOnCurve(curve, rest)
-    return small || at.x - width / 2 < -8 || at.x + width / 2 > layout.x.heads ? [] : [{ id, width, rest, at }]
+  const routes = visibleMessages(frame).flatMap(({ record, look }): MessageRoute[] => {
+    const { from, to } = record
+    const message = record.message as RaftMessage
+    const small = 'isBeat' in message && message.isBeat && look.tone !== 'told' && !look.arrives
+    if (small && !showsHeartbeats) return []
+    const isPartitioned = hasLossCross(look) && partitionSeparates(frame.networkPartition, from, to)
+    const path = truncateAtLines(isPartitioned ? lines : [], findMessagePath(layout, from, to))
+    return [{ record, look, small, label: raftMessageLabel(message), candidates: () => positionsAlong([path]) }]
   })
-  const isOpen = ({ x, y }: Point) =>
-    capsules.every(
-      ({ at, width }) => Math.abs(x - at.x) > width / 2 + 8 || Math.abs(y - at.y) > MESSAGE_CAPSULE_SIZE.height / 2 + 8,
-    )
-  return shown
-    .map((item) => {
-      const own = capsules.find(({ id }) => id === item.id)
-      return {
-        ...item,
-        small: own === undefined,
-        rest: own?.rest ?? [0.5, 0.7, 0.3, 0.85].find((t) => isOpen(pointOnCurve(item.curve, t))) ?? 0.1,
-      }
-    })
-    .reverse()
-}
-
-export function transformMessageToScreen(message: DrawnMessage, corner: Point, zoom: number): DrawnMessage {
-  const place = ({ x, y }: Point) => ({ x: corner.x + x * zoom, y: corner.y + y * zoom })
-  const { from, control, to } = message.curve
-  return {
-    ...message,
-    width: message.width * zoom,
-    curve: { from: place(from), control: place(control), to: place(to) },
-  }
+  return placeMessages(routes, {
+    obstacles: [...layout.nodes.values()].map((node) => rectAround(node, 1.6 * node.radius)),
+    area: { left: -10, right: layout.x.heads + 2 },
+    maxLabels: layout.isNarrow ? 1 : MAX_LABELED_MESSAGES,
+    maxLabelLength: 24,
+  })
 }

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
+import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { type FigureSizing, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -54,13 +55,7 @@ export function StackStage() {
           <StackMargins picture={model} plan={layout} chosen={chosen} />
         </g>
       }
-      messages={layOutStackMessages(model, layout, layers.upkeep).map((item) => ({
-        ...item,
-        width: item.width * zoom,
-        curve: {
-          corners: item.curve.corners.map(({ x, y }) => ({ x: corner.x + x * zoom, y: corner.y + y * zoom })),
-        },
-      }))}
+      messages={scaleMessages(layOutStackMessages(model, layout, layers.upkeep), zoom, corner)}
       zoom={zoom * STACK_CAPSULE_ZOOM}
       tableView={<StackTables model={model} />}
       actions={<StackActions model={model} />}

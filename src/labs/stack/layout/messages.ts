@@ -2,12 +2,15 @@ import type { PartEnvelope } from '../../../engine/compose/protocolPart.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isRoutineStep, type MessageRecord } from '../../../engine/record/step.ts'
 import { stackProtocol } from '../../../protocols/stack/protocol.ts'
-import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/capsulePlacement.ts'
-import { fitText } from '../../../scene/graphics/fitText.ts'
-import { distance, type Point } from '../../../scene/graphics/geometry.ts'
-import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
-import { byMessageImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import { lerp, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import {
+  type DrawnMessage,
+  type MessageRoute,
+  placeMessages,
+  positionBetween,
+} from '../../../scene/graphics/messagePlacement.ts'
+import { polylineLength, type RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
+import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { STACK_LAYER_MASTERS, stackLayerOfNode, stackMachineOfNode } from '../model/layerNodes.ts'
 import type { StackViewModel } from '../model/stackViewModel.ts'
 import { COLUMN_GUTTER, type StackLayerRow, type StackLayout, stackCellRect, stackRectCenterX } from './stackLayout.ts'
@@ -69,39 +72,11 @@ function connectorPathsOf(
   ]
 }
 
-interface CapsulePosition extends Point {
-  readonly width: number
+/** Lists x coordinates by their distance from `middle`, up to `reach`. */
+function* coordinatesAround(middle: number, reach: number): Generator<number> {
+  yield middle
+  for (let offset = 4; offset <= reach; offset += 4) yield* [middle - offset, middle + offset]
 }
-
-/**
- * Finds the free position nearest to the middle of a message's path that keeps the arrowhead visible. Only the first
- * capsule may lie beyond the ends of its path.
- */
-function findCapsulePosition(
-  width: number,
-  start: Point,
-  end: Point,
-  { left, right }: StackLayout,
-  placed: readonly CapsulePosition[],
-): CapsulePosition | undefined {
-  const middle = (start.x + end.x) / 2
-  const reach = placed.length === 0 ? right : Math.abs(end.x - middle)
-  const obstacles = [...placed, { ...end, width: 10 }].filter(({ y }) => y === start.y)
-  const [x] = Array.from(
-    { length: (right - left + OVERHANG - width) / 4 },
-    (_, i) => left - OVERHANG + width / 2 + 4 * i,
-  )
-    .filter(
-      (at) =>
-        Math.abs(at - middle) <= reach &&
-        obstacles.every((obstacle) => Math.abs(obstacle.x - at) > (obstacle.width + width) / 2 + 6),
-    )
-    .sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle))
-  return x === undefined ? undefined : { x, y: start.y, width }
-}
-
-const lengthOf = (corners: readonly Point[]) =>
-  corners.reduce((sum, at, i) => sum + distance(corners[i - 1] ?? at, at), 0)
 
 /** Lays out the messages in flight, with the most important message last. */
 export function layOutStackMessages(
@@ -110,35 +85,29 @@ export function layOutStackMessages(
   showsHeartbeats: boolean,
 ): DrawnMessage<RoundedPolyline>[] {
   const { frame } = model
-  const placed: CapsulePosition[] = []
-  return visibleMessages(frame)
-    .sort((a, b) => byMessageImportance(a.look, b.look))
-    .flatMap(({ record, look }) => {
-      const arrival = frame.recording.step(record.endStep)
-      const isQuiet = look.tone === 'waiting' && (arrival === undefined || isRoutineStep(arrival))
-      if (isQuiet && !showsHeartbeats) return []
-      const label = fitText(stackProtocol.label(record.message as PartEnvelope), 190, 15)
-      const width = (label.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding) * STACK_CAPSULE_ZOOM
-      const [out, into] = connectorPathsOf(model, layout, record)
-      const [start, end] = [out.at(-1), into[0]] as [Point, Point]
-      const hasLabel = layout.masterPlacement === 'beside' && !isQuiet && placed.length < MAX_LABELED_MESSAGES
-      const position = hasLabel
-        ? findCapsulePosition(width + (look.tone === 'lost' ? 16 : 0), start, end, layout, placed)
-        : undefined
-      if (position) placed.push(position)
-      const behind = [...out, position ?? { x: start.x + 0.7 * (end.x - start.x), y: start.y }]
-      const corners = [...behind, ...into].filter((at, i, all) => i === 0 || distance(all[i - 1] as Point, at) > 0.01)
-      return corners.length < 2
-        ? []
-        : {
-            ...look,
-            id: record.id,
-            label,
-            width,
-            small: !position,
-            curve: { corners },
-            rest: lengthOf(behind) / lengthOf(corners),
-          }
-    })
-    .reverse()
+  const routes = messagesByImportance(frame).flatMap(({ record, look }, rank): MessageRoute<RoundedPolyline>[] => {
+    const arrival = frame.recording.step(record.endStep)
+    const small = look.tone === 'waiting' && (arrival === undefined || isRoutineStep(arrival))
+    if (small && !showsHeartbeats) return []
+    const [out, into] = connectorPathsOf(model, layout, record)
+    const [start, end] = [out.at(-1), into[0]] as [Point, Point]
+    if (polylineLength([...out, ...into]) < 0.01) return []
+    function* candidates(isDot: boolean) {
+      // Only the most important capsule may lie beyond the ends of its path.
+      const reach = rank === 0 ? layout.right : Math.abs(end.x - start.x) / 2
+      const xs = isDot
+        ? [0.7, 0.5, 0.3].map((t) => lerp(start, end, t).x)
+        : coordinatesAround((start.x + end.x) / 2, reach)
+      for (const x of xs) yield positionBetween([...out, { x, y: start.y }], into)
+    }
+    const label = stackProtocol.label(record.message as PartEnvelope)
+    // The obstacle keeps the arrowhead visible.
+    return [{ record, look, small, label, candidates, obstacles: [rectAround(end, 18)] }]
+  })
+  return placeMessages(routes, {
+    zoom: STACK_CAPSULE_ZOOM,
+    area: { left: layout.left - OVERHANG - 2, right: layout.right + 2 },
+    maxLabels: layout.masterPlacement === 'beside' ? MAX_LABELED_MESSAGES : 0,
+    maxLabelLength: 25,
+  })
 }

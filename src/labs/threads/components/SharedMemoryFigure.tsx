@@ -170,7 +170,7 @@ function ThreadCard({
         {THREAD_PHASE_LABELS[seen.phase]}
       </text>
       <text className={styles.code} y={25}>
-        {locals.length * 8.4 > spot.width - 8 ? locals.replaceAll(' = ', '=') : locals}
+        {estimateTextWidth(locals, 14, 'code') > spot.width - 8 ? locals.replaceAll(' = ', '=') : locals}
       </text>
     </g>
   )

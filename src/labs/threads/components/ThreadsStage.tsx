@@ -2,13 +2,12 @@ import { useMemo } from 'react'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import type { ThreadsMessage } from '../../../protocols/threads/state.ts'
 import { formatThreadsMessage } from '../../../protocols/threads/text.ts'
-import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/capsulePlacement.ts'
+import { type DrawnMessage, placeMessages, positionsAlong } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { type FigureSizing, type FigureSpace, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun } from '../../../ui/stage/SummarySlot.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
@@ -190,16 +189,13 @@ function layOutThreadMessages({ frame }: ThreadsViewModel, { nodes }: ThreadsLay
     const { x, y, width, height } = nodes.get(name) as ThreadsShapeBounds
     return { x: x * zoom, y: y * zoom, width: width * zoom, height: height * zoom }
   }
-  return visibleMessages(frame).map(({ record: { id, from, to, message }, look }) => {
-    const text = formatThreadsMessage(message as ThreadsMessage)
-    const width = (text.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding) * zoom
-    return {
-      ...look,
-      id,
-      label: text,
-      width,
-      rest: 0.5,
-      curve: threadsConnectorPath(onScreen(from as string), onScreen(to as string)),
-    }
-  })
+  const routes = visibleMessages(frame).map(({ record, look }) => ({
+    record,
+    look,
+    label: formatThreadsMessage(record.message as ThreadsMessage),
+    mayOverlap: true,
+    candidates: () =>
+      positionsAlong([threadsConnectorPath(onScreen(String(record.from)), onScreen(String(record.to)))]),
+  }))
+  return placeMessages(routes, { zoom })
 }

@@ -1,5 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import { getTiersLatency } from '../../../protocols/tiers/result.ts'
+import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { type FigureSizing, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
@@ -50,7 +51,7 @@ function Stage({ scenario, config, frame, recording, length }: OpenTiersRun) {
   const model = useMemo(() => buildTiersViewModel(frame, config), [frame, config])
   const layout = useMemo(() => layOutTiers(config, width, height), [config, width, height])
   const messages = useMemo(
-    () => layOutTiersMessages(model, layout, ({ x, y }) => ({ x: origin.x + x * zoom, y: origin.y + y * zoom }), zoom),
+    () => scaleMessages(layOutTiersMessages(model, layout), zoom, origin),
     [model, layout, origin, zoom],
   )
   const slot = useLoadTestSlot()

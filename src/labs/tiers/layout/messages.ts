@@ -1,10 +1,9 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { formatTiersMessage, type TiersMessage } from '../../../protocols/tiers/messages.ts'
-import { MESSAGE_CAPSULE_SIZE, placeCapsules } from '../../../scene/graphics/capsulePlacement.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
-import { pointOnTravelPath, type RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
-import { byMessageImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
-import type { DrawnMessage } from '../../../ui/stage/MessageLayer.tsx'
+import { type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import { type DrawnMessage, placeMessages, positionsAlong } from '../../../scene/graphics/messagePlacement.ts'
+import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
+import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { TiersViewModel } from '../model/tiersViewModel.ts'
 import type { TiersLayout, TiersNodeBox } from './tiersLayout.ts'
 
@@ -59,51 +58,16 @@ function requestPath({ x, pitch, border }: TiersLayout, a: TiersNodeBox, b: Tier
   ]
 }
 
-/**
- * Lays out the messages in flight. The most important message comes last, and only that message gets a label.
- * `toScreen` converts a point to screen pixels.
- */
-export function layOutTiersMessages(
-  { frame }: TiersViewModel,
-  layout: TiersLayout,
-  toScreen: (point: Point) => Point,
-  zoom: number,
-): DrawnMessage<RoundedPolyline>[] {
-  const nodes = [...layout.nodeBoxes.values()].flatMap(({ x, y, width, height }) => {
-    const radius = Math.min(width, height) / 2
-    return [-1, 1].map((side) => ({ at: { x: x + side * (width / 2 - radius), y }, radius }))
-  })
-  let covers: (point: Point) => boolean = () => false
-  return visibleMessages(frame)
-    .sort((a, b) => byMessageImportance(a.look, b.look))
+/** Lays out the messages in flight. The most important message comes last, and only that message gets a label. */
+export function layOutTiersMessages({ frame }: TiersViewModel, layout: TiersLayout): DrawnMessage<RoundedPolyline>[] {
+  const routes = messagesByImportance(frame)
     .slice(0, MAX_MESSAGES)
-    .map(({ record, look }, i) => {
-      const text = formatTiersMessage(record.message as TiersMessage)
-      const width = text.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding
-      const path = tiersMessagePath(layout, record.from, record.to)
-      const [found] =
-        i > 0
-          ? []
-          : placeCapsules([{ width, curveAt: () => path }], {
-              height: MESSAGE_CAPSULE_SIZE.height,
-              nodes,
-              neverCovers: true,
-            })
-      const rest = found?.rest ?? [0.5, 0.25, 0.75, 0.1].find((t) => !covers(pointOnTravelPath(path, t))) ?? 0.9
-      if (found?.small === false) {
-        const at = pointOnTravelPath(path, rest)
-        covers = ({ x, y }) =>
-          Math.abs(x - at.x) < width / 2 + 7 && Math.abs(y - at.y) < MESSAGE_CAPSULE_SIZE.height / 2 + 7
-      }
-      return {
-        ...look,
-        id: record.id,
-        label: text,
-        width: width * zoom,
-        rest,
-        small: found?.small ?? true,
-        curve: { corners: path.corners.map(toScreen) },
-      }
-    })
-    .reverse()
+    .map(({ record, look }) => ({
+      record,
+      look,
+      label: formatTiersMessage(record.message as TiersMessage),
+      candidates: () => positionsAlong([tiersMessagePath(layout, record.from, record.to)]),
+    }))
+  const obstacles = [...layout.nodeBoxes.values()].map((box) => rectAround(box, box.width, box.height))
+  return placeMessages(routes, { obstacles, maxLabels: 1 })
 }

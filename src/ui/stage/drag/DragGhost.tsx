@@ -1,8 +1,6 @@
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import styles from './DragGhost.module.css'
-
-/** Estimated width of a character, in pixels before zoom. */
-const CHARACTER_WIDTH = 9
 
 /** A dashed preview of a dragged node or message at its new position. */
 export function DragGhostTag({
@@ -18,7 +16,7 @@ export function DragGhostTag({
   height?: number
   isLost?: boolean
 }) {
-  const width = Math.max(height, (text.length + 2) * CHARACTER_WIDTH)
+  const width = Math.max(height, estimateTextWidth(` ${text} `, 15, 'code'))
   return (
     <g className={`${styles.tag} ${isLost ? styles.lost : ''}`} transform={`translate(${at.x} ${at.y}) scale(${zoom})`}>
       <rect

@@ -1,4 +1,5 @@
 import { type ReactNode, useId, useRef } from 'react'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
 import type { PlayheadPosition } from '../scrubber/playhead.ts'
 import { usePlayhead } from '../scrubber/playhead.ts'
@@ -6,7 +7,7 @@ import styles from './GanttBars.module.css'
 
 /** Narrower bars have no space for a label. In pixels. */
 const MIN_LABELED_WIDTH = 16
-const CHARACTER_WIDTH = 7.6
+const FONT_SIZE = 13
 
 /** Draws the work on each lane as bars: filled up to the playhead and pale after it. */
 export function GanttBars({
@@ -63,11 +64,10 @@ function Bar({ bar, when }: { bar: GanttBarShape; when: 'past' | 'future' }) {
 function BarLabel({ bar: { x1, x2, y, height, label, shortLabels } }: { bar: GanttBarShape }) {
   const width = x2 - x1
   if (width < MIN_LABELED_WIDTH || height < 9) return null
-  const maxCharacters = Math.floor((width - 6) / CHARACTER_WIDTH)
   // The first word of a label is the task's name, so it is the default short label.
   const labels = [label, ...(shortLabels ?? label.split(/[ ,]/, 1))]
-  const text = labels.find(({ length }) => length <= maxCharacters) ?? labels.at(-1) ?? ''
-  if (text.length > maxCharacters + 1) return null
+  const text = labels.find((candidate) => estimateTextWidth(candidate, FONT_SIZE) <= width - 6) ?? labels.at(-1) ?? ''
+  if (estimateTextWidth(text, FONT_SIZE) > width + 3) return null
   return (
     <text className={styles.label} x={x1 + 5} y={y + height / 2}>
       {text}

@@ -9,8 +9,8 @@ import { RING_BAND_WIDTH, type RingLayout } from '../../../../src/labs/dht/ring/
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { chordMessageLabel, shortChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
 import { frameFocus } from '../../../../src/scene/frameFocus.ts'
-import { MESSAGE_CAPSULE_SIZE } from '../../../../src/scene/graphics/capsulePlacement.ts'
 import { distance, pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../../src/scene/graphics/messagePlacement.ts'
 import { publicScenario, publicScenarioNames, recordedChord } from '../../../support/scenarios.ts'
 
 /** The stage sizes for windows of 1366 x 768 and 1280 x 720. */

@@ -10,11 +10,7 @@ import {
   minWorkerCount,
   withWorkerCount,
 } from '../../../../src/labs/mapreduce/jobSizes.ts'
-import {
-  formatValuesToFit,
-  truncateToCharCount,
-  wrapToColumns,
-} from '../../../../src/labs/mapreduce/layout/text/fitText.ts'
+import { formatValuesToFit } from '../../../../src/labs/mapreduce/layout/text/keyGroups.ts'
 import { planInputSplits } from '../../../../src/labs/mapreduce/model/inputSplits.ts'
 import {
   createScenarioFromDroppedText,
@@ -26,10 +22,14 @@ import { jobInputFiles } from '../../../../src/protocols/mapreduce/data/inputFil
 import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
 import { readSplitRecords } from '../../../../src/protocols/mapreduce/data/recordReader.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../../src/protocols/registry.ts'
+import { truncateLabel, wrapText } from '../../../../src/scene/graphics/fitText.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordJob, runOf } from './support.ts'
 
 const filesOf = ({ config, files }: Scenario) => jobInputFiles(config as MapReduceConfig, files).map(({ data }) => data)
+
+const wrapToColumns = (text: string, columns: number, maxLines: number) =>
+  wrapText(text, 6 * columns, 10, maxLines, 'code')
 
 describe('the number of mappers', () => {
   const files = fc.array(
@@ -197,9 +197,9 @@ describe('text in the figure', () => {
   })
 
   test('is truncated with an ellipsis, without splitting a character', () => {
-    expect(truncateToCharCount('part 0', 6)).toBe('part 0')
-    expect(truncateToCharCount('part 10', 6)).toBe('part …')
-    expect(truncateToCharCount('👍👍👍', 2)).toBe('👍…')
+    expect(truncateLabel('part 0', 6)).toBe('part 0')
+    expect(truncateLabel('part 10', 6)).toBe('part …')
+    expect(truncateLabel('👍👍👍', 2)).toBe('👍…')
   })
 
   test('shows each value in full or not at all', () => {

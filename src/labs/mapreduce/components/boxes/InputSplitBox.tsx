@@ -1,4 +1,5 @@
 import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
+import { estimateTextWidth, fitText } from '../../../../scene/graphics/fitText.ts'
 import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
 import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
 import {
@@ -9,7 +10,6 @@ import {
   showsSplitLocation,
   splitFooterBaseline,
 } from '../../layout/text/boxText.ts'
-import { truncateUiText } from '../../layout/text/fitText.ts'
 import { formatSplitLocation, type InputSplitViewModel } from '../../model/inputSplits.ts'
 import { ColumnArrow, DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
@@ -40,8 +40,8 @@ export function InputSplitBox({
   const hasFoot =
     hasLocation && (words.at(-1)?.y ?? head) <= lastBaselineAboveFooter(box, layout) && box.height >= 7 * fontSizes.text
   const isInTitle = hasLocation && !hasFoot
-  const numberWidth = isInTitle ? String(index).length * fontSizes.text * 0.62 + 12 * zoom : 0
-  const location = truncateUiText(formatSplitLocation(split), box.width - pad - numberWidth, fontSizes.text)
+  const numberWidth = isInTitle ? estimateTextWidth(String(index), fontSizes.text) + 12 * zoom : 0
+  const location = fitText(formatSplitLocation(split), box.width - pad - numberWidth, fontSizes.text)
   const middle = box.y + box.height / 2
   return (
     <g data-split={index} data-stored={stored}>

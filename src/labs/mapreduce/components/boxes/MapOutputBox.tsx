@@ -1,4 +1,5 @@
 import { useContext } from 'react'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { FollowableWords, FollowedWordContext } from '../../follow-word/FollowableWords.tsx'
 import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
 import { layOutPartitionPairs, layOutPartitionRows, partitionIndent } from '../../layout/partitionRows.ts'
@@ -104,7 +105,7 @@ function PartitionCounts({
   return partitions.map(({ records }, reducer) => {
     const x = box.x + 6 * zoom + reducer * cell
     const text = records > 9999 ? `${Math.round(records / 1000)}k` : String(records)
-    const fits = text.length * fontSizes.text * 0.58 <= (beside ? cell - side - 6 : cell)
+    const fits = estimateTextWidth(text, fontSizes.text) <= (beside ? cell - side - 6 : cell)
     return (
       <g key={reducer}>
         <ReducerSwatch

@@ -1,9 +1,8 @@
 import { formatGroupedCount } from '../../../../engine/text/plural.ts'
-import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, fitText } from '../../../../scene/graphics/fitText.ts'
 import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
 import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
 import { boxPadding, boxTitleBaseline, layOutEmittedPairs } from '../../layout/text/boxText.ts'
-import { truncateUiText, uiCharsThatFit } from '../../layout/text/fitText.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { ColumnArrow } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
@@ -44,7 +43,7 @@ export function MapTaskBox({
   const lineHeight = Math.min(25 * zoom, (box.height - idSize - 12 * zoom) / Math.max(1, shown.length))
   const inline = shown.length === 0 && worker !== undefined && status !== 'waiting'
   const fullName = `Map task ${map.index}`
-  const fits = fullName.length + (inline ? worker.length + 1 : 0) <= uiCharsThatFit(box.width - 2 * pad, idSize)
+  const fits = estimateTextWidth(inline ? `${fullName} ${worker}` : fullName, idSize) <= box.width - 2 * pad
   const first =
     shown.length === 0 ? box.y + box.height / 2 + idSize * 0.36 : box.y + Math.min(30 * zoom, idSize + 7 * zoom)
   const middle = box.y + box.height / 2
@@ -73,7 +72,7 @@ export function MapTaskBox({
       </text>
       {shown.map(({ text, tone }, i) => (
         <text key={i} className={ink[tone]} x={box.x + pad} y={first + lineHeight * (i + 1)} fontSize={fontSizes.text}>
-          {truncateUiText(text, box.width - pad, fontSizes.text)}
+          {fitText(text, box.width - pad, fontSizes.text)}
         </text>
       ))}
       <ColumnArrow

@@ -1,11 +1,11 @@
 import { useContext } from 'react'
 import { formatGroupedCount } from '../../../../engine/text/plural.ts'
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
+import { estimateTextWidth, monoCharsThatFit, truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import { FollowedWordContext, FollowWordTarget, rowHighlightBox } from '../../follow-word/FollowableWords.tsx'
 import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
-import { monoCharsThatFit, monoTextWidth, truncateToCharCount } from '../../layout/text/fitText.ts'
 import type { OutputFileViewModel } from '../../model/outputFiles.ts'
 import { DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
@@ -61,14 +61,14 @@ function Pairs({ output, layout }: { output: OutputFileViewModel; layout: JobLay
   return (
     <>
       {rows.map(({ row: [word, count], x, y, width }) => {
-        const number = truncateToCharCount(
+        const number = truncateLabel(
           String(count),
           Math.max(monoCharsThatFit(width * 0.6, mono), monoCharsThatFit(width, mono) - word.length - 1),
         )
         return (
           <FollowWordTarget key={word} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
             <text className={ink.data} x={x} y={y} fontSize={mono}>
-              {truncateToCharCount(word, monoCharsThatFit(width - monoTextWidth(number, mono) - 6, mono))}
+              {truncateLabel(word, monoCharsThatFit(width - estimateTextWidth(number, mono, 'code') - 6, mono))}
             </text>
             <text className={ink.count} x={x + width} y={y} textAnchor="end" fontSize={mono}>
               {number}

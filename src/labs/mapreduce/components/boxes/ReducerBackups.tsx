@@ -1,5 +1,5 @@
+import { fitText } from '../../../../scene/graphics/fitText.ts'
 import type { JobLayout } from '../../layout/jobLayout.ts'
-import { truncateUiText } from '../../layout/text/fitText.ts'
 import type { ReduceTaskViewModel } from '../../model/reduceTasks.ts'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
@@ -38,7 +38,7 @@ export function ReducerBackups({
         textAnchor="middle"
         fontSize={layout.fontSizes.text}
       >
-        {truncateUiText(label, width - 12, layout.fontSizes.text)}
+        {fitText(label, width - 12, layout.fontSizes.text)}
       </text>
     </g>
   )

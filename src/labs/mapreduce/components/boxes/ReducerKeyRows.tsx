@@ -1,4 +1,5 @@
 import { useContext } from 'react'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import {
   FeaturedKeyContext,
   FollowedWordContext,
@@ -7,7 +8,6 @@ import {
 } from '../../follow-word/FollowableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutReducerRows } from '../../layout/keyRows.ts'
-import { monoTextWidth } from '../../layout/text/fitText.ts'
 import { formatKeyGroups } from '../../layout/text/keyGroups.ts'
 import type { ReduceTaskViewModel } from '../../model/reduceTasks.ts'
 import { MonospaceText } from '../MonospaceText.tsx'
@@ -21,7 +21,7 @@ export function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel
   const placed = layOutReducerRows(reduce, layout, followed ?? featured)
   if (placed === undefined) return null
   const { mono } = layout.fontSizes
-  const cell = monoTextWidth('0', mono)
+  const cell = estimateTextWidth('0', mono, 'code')
   const groups = formatKeyGroups(
     placed.rows.map(({ row }) => row),
     (placed.rows[0]?.width ?? 0) / cell,

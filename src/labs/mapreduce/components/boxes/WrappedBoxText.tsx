@@ -1,5 +1,5 @@
+import { wrapText } from '../../../../scene/graphics/fitText.ts'
 import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
-import { uiCharsThatFit, wrapToColumns } from '../../layout/text/fitText.ts'
 import ink from '../textStyles.module.css'
 
 /** Draws a text wrapped into as many lines as fit under the title of a box. */
@@ -20,7 +20,7 @@ export function WrappedBoxText({
   const lineHeight = fontSizes.text * 1.3
   const maxLines = Math.floor((box.y + box.height - from - 4) / lineHeight)
   if (text === '' || maxLines < 1) return null
-  return wrapToColumns(text, uiCharsThatFit(box.width - 2 * pad, fontSizes.text), maxLines).map((line, i) => (
+  return wrapText(text, box.width - 2 * pad, fontSizes.text, maxLines).map((line, i) => (
     <text key={i} className={ink.plain} x={box.x + pad} y={from + lineHeight * (i + 1) + 1} fontSize={fontSizes.text}>
       {line}
     </text>

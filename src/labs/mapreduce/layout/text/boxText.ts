@@ -1,13 +1,13 @@
 import { decodeUtf8, encodeUtf8 } from '../../../../protocols/mapreduce/data/byteStrings.ts'
 import { wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'
 import type { KeyValuePair, MapInputMode } from '../../../../protocols/mapreduce/state.ts'
+import { estimateTextWidth, monoCharsThatFit } from '../../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
 import type { InputSplitViewModel } from '../../model/inputSplits.ts'
 import type { JobViewModel } from '../../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { valuesInReduceOrder } from '../../model/reduceTasks.ts'
 import { type FigureRect, JOB_LINE_HEIGHT, type JobLayout, jobCellBox } from '../jobLayout.ts'
-import { monoCharsThatFit, monoTextWidth } from './fitText.ts'
 import {
   ELLIPSIS_TOKEN,
   type FigureTextToken,
@@ -111,7 +111,7 @@ export function layOutTaskTextRow(
         (row): FigureTextToken => ({ text: `${row.word}→[${valuesInReduceOrder(row).join(', ')}]`, keys: [row.word] }),
       )
   }
-  const x = box.x + monoTextWidth('m00 ', fontSizes.mono)
+  const x = box.x + estimateTextWidth('m00 ', fontSizes.mono, 'code')
   const lineHeight = fontSizes.mono * JOB_LINE_HEIGHT.low
   const maxColumns = monoCharsThatFit(box.x + box.width - x, fontSizes.mono)
   const most = Math.max(1, Math.floor(box.height / lineHeight))
@@ -126,7 +126,7 @@ export function positionTokenLines(
   lineHeight: number,
   size: number,
 ): PositionedToken[] {
-  const cell = monoTextWidth('0', size)
+  const cell = estimateTextWidth('0', size, 'code')
   return lines.flatMap((line, i) =>
     line.map(({ at, ...token }) => ({
       ...token,
@@ -148,7 +148,7 @@ function layOutInBox(
   // The same line height in every box keeps the pairs beside the text that they come from.
   const { maxLines: most, lineHeight } = measureBoxLines(box, layout, Number.POSITIVE_INFINITY)
   if (most < 1) return []
-  const maxColumns = (box.width - 2 * pad) / monoTextWidth('0', mono)
+  const maxColumns = (box.width - 2 * pad) / estimateTextWidth('0', mono, 'code')
   const flowed = flowTextTokens(lines, maxColumns, maxLines ?? most)
   return positionTokenLines(flowed, { x: box.x + pad, y: boxTitleBaseline(box, layout) + lineHeight }, lineHeight, mono)
 }

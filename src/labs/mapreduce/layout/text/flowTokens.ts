@@ -1,6 +1,6 @@
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../../../protocols/mapreduce/text/phrases.ts'
-import { monoTextWidth } from './fitText.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 
 /** A piece of figure text that is kept on one line, with the job's keys that it represents. */
 export interface FigureTextToken {
@@ -36,7 +36,7 @@ const squeezeOf = (character = '') => (NARROW_CHARACTERS.test(character) ? SQUEE
 /** Returns the SVG `dx` attribute that narrows the punctuation, so that the text is `widthInColumns(text)` wide. */
 export function punctuationKerning(text: string, size: number): string | undefined {
   if (!NARROW_CHARACTERS.test(text)) return undefined
-  const half = monoTextWidth('0', size) / 2
+  const half = estimateTextWidth('0', size, 'code') / 2
   // SVG's `dx` has one entry for each code point.
   return Array.from(text)
     .map((character, i, all) => (-half * (squeezeOf(all[i - 1]) + squeezeOf(character))).toFixed(2))

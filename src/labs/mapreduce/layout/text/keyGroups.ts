@@ -1,5 +1,6 @@
+import type { PairValue } from '../../../../protocols/mapreduce/state.ts'
+import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import { type ReducerKeyGroup, valuesInReduceOrder } from '../../model/reduceTasks.ts'
-import { formatValuesToFit, truncateToCharCount } from './fitText.ts'
 import { widthInColumns } from './flowTokens.ts'
 
 /** The rows of a reducer as text, such as `"rose"` and `→ [1, 3] → 4`. */
@@ -29,7 +30,7 @@ export function formatKeyGroups(rows: readonly ReducerKeyGroup[], maxColumns: nu
   return {
     valuesAt,
     texts: rows.map((row) => ({
-      key: `"${truncateToCharCount(row.word, keyLength)}"`,
+      key: `"${truncateLabel(row.word, keyLength)}"`,
       values: formatValues(row, maxColumns - valuesAt),
     })),
   }
@@ -42,4 +43,17 @@ function formatValues(row: ReducerKeyGroup, maxColumns: number): string {
   const candidates = row.sum === undefined ? [list] : [`${list} → ${row.sum}`, list]
   const fitting = candidates.find((text) => widthInColumns(text) <= maxColumns + 0.01)
   return fitting ?? `→ [${formatValuesToFit(values, Math.floor(maxColumns - widthInColumns('→ []')))}]`
+}
+
+/** Joins as many whole values with commas as fit into `limit` characters. An ellipsis replaces the rest. */
+export function formatValuesToFit(values: readonly PairValue[], limit: number): string {
+  const all = values.join(', ')
+  if (all.length <= limit) return all
+  let shown = ''
+  for (const value of values) {
+    const longer = shown === '' ? String(value) : `${shown}, ${value}`
+    if (longer.length + 2 > limit) break
+    shown = longer
+  }
+  return shown === '' ? '…' : `${shown} …`
 }

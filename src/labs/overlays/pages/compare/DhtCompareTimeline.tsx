@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { useRef } from 'react'
 import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { StepButtons } from '../../../../ui/controls/StepButtons.tsx'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -9,8 +10,6 @@ import styles from './DhtCompareTimeline.module.css'
 import type { DhtLookupComparison } from './model/lookupComparison.ts'
 import { getLookupHopsAtStep } from './model/lookupComparison.ts'
 import { formatDhtStepLabel } from './model/narration.ts'
-
-const CHARACTER_WIDTH = 8
 
 /** Draws the paths of the five lookups above the slider. A step shows a symbol if its node IDs do not fit. */
 function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison; step: number }) {
@@ -38,7 +37,7 @@ function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison;
                 style={{ left: positionOf(at) }}
                 data-when={at < step ? 'past' : at === step ? 'now' : undefined}
               >
-                {at === 0 || (label.length + 1) * CHARACTER_WIDTH < stepWidth ? label : symbol}
+                {at === 0 || estimateTextWidth(label, 13) + 8 < stepWidth ? label : symbol}
               </span>
             )
           })}

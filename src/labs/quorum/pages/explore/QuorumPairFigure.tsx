@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { contiguousMemberRanges, layOutQuorumOutline } from '../../layout/quorumOutline.ts'
 import styles from './QuorumPairFigure.module.css'
@@ -144,7 +145,7 @@ function QuorumLabel({
   size: string
 }) {
   const full = `${label}, ${size}`
-  const fits = full.length * 7.2 <= room
+  const fits = estimateTextWidth(full, 13.5) <= room
   return (
     <text className={styles.set} x={x} y={y} dy="0.35em" textAnchor={anchor}>
       {fits ? full : size}

@@ -1,4 +1,5 @@
 import { useMemo, useRef, useState } from 'react'
+import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { measureTextWidth } from '../../../../ui/dom/measureText.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
@@ -7,7 +8,6 @@ import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIc
 import { CLIENT_COLUMN_WIDTH, OperationHistoryFigure } from '../../history/HistoryFigure.tsx'
 import { layOutKeyHistory, selectVisibleOperations } from '../../history/historyShapes.ts'
 import { maxIntervalsInWidth } from '../../history/intervalLayout.ts'
-import { truncateLabel } from '../../text.ts'
 import styles from './HistoryCheckPage.module.css'
 import { useHistoryCheck } from './useHistoryCheck.ts'
 import type { UserHistory } from './userHistoryUrl.ts'

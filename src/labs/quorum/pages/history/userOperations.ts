@@ -5,12 +5,12 @@ import {
   parseHistoryScalar,
 } from '../../../../engine/linearizability/historyOperation.ts'
 import type { LongNumber } from '../../../../engine/text/longNumber.ts'
+import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import type { KeyHistoryOperation } from '../../history/historyOperations.ts'
 import { type KeyHistoryShapes, keyHistoryShapes } from '../../history/historyShapes.ts'
 import { explainHistoryViolation } from '../../history/historyText.ts'
 import type { IntervalLayout } from '../../history/intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from '../../history/keyVerdict.ts'
-import { truncateLabel } from '../../text.ts'
 
 /** An operation of a user's history, in the form that the figure draws. */
 export interface UserHistoryOperation extends KeyHistoryOperation {

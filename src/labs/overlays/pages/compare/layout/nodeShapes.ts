@@ -1,4 +1,5 @@
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
+import { estimateTextWidth } from '../../../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { type DhtLookupRun, getLookupHopsAtStep, getNodesReachedByStep } from '../model/lookupComparison.ts'
@@ -6,7 +7,7 @@ import type { DhtDiagramLabel, DhtDiagramPill } from './diagramLayout.ts'
 
 export const ZERO_SIZE: ElementSize = { width: 0, height: 0 }
 
-export const estimateIdWidth = (id: DhtId): number => 8.2 * String(id).length
+export const estimateIdWidth = (id: DhtId): number => estimateTextWidth(String(id), 13)
 
 export const createDhtDiagramPill = (id: DhtId, at: Point, height = 24): DhtDiagramPill => ({
   id,
