@@ -34,7 +34,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 }
 
-/** `runPageCommand`: serves the built app on localhost and opens it in a browser. Runs until the user presses Ctrl+C. */
+/** `page`: serves the built app on localhost and opens it in a browser. Runs until the user presses Ctrl+C. */
 export async function runPageCommand(options: CliOptionValues): Promise<number> {
   const wanted = options.port ?? pageCommandOptions.port.default
   const port = Number(wanted)

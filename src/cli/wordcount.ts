@@ -43,7 +43,7 @@ interface Job {
   readonly words: MapReduceConfig['words']
 }
 
-/** The counts that the `runWordcountCommand` verb prints. */
+/** The counts that the `wordcount` command prints. */
 export interface WordCountReport {
   readonly bytes: number
   readonly splits: number

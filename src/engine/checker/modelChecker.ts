@@ -33,7 +33,7 @@ export type SearchLimit = 'states' | 'depth' | 'memory' | 'settling' | 'timers'
 export interface ModelCheckResult {
   /**
    * `holds`: the search finished, and no run within the bounds on faults and timeouts violates the property.
-   * `bounded`: the search stopped at a `limit`. `hasUnfinishedWork`: it was paused.
+   * `bounded`: the search stopped at a `limit`. `unfinished`: it was paused.
    */
   readonly outcome: 'violated' | 'holds' | 'bounded' | 'unfinished'
   readonly states: number

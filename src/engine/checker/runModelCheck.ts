@@ -10,7 +10,7 @@ import { describeSearchBounds, type ReportedSearchBounds } from './reportedBound
 import type { ModelCheckQuery } from './stateSpace.ts'
 import { traceToScenario } from './traceToScenario.ts'
 
-/** The result of a model check, as the `runModelCheck` command prints it. */
+/** The result of a model check, as the `check` command prints it. */
 export interface ModelCheckReport extends ModelCheckResult {
   /** The outcome and the bounds within which it is valid, in one line. */
   readonly summary: string

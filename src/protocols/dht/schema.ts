@@ -53,7 +53,7 @@ export const hashedNamesSchema = optionalField(
   }),
 )
 
-/** Adds the `hashedNamesSchema` field to each action that refers to nodes or keys. */
+/** Adds the `names` field to each action that refers to nodes or keys. */
 export function addNamesToActionSchemas<
   const Actions extends readonly (v.GenericSchema & { readonly entries: v.ObjectEntries })[],
 >(actions: Actions): Actions {

@@ -41,7 +41,7 @@ export interface HdfsFileViewModel {
 }
 
 /**
- * A block on a datanode's disk. `incoming` means in transfer to this disk, `garbage` means that the namenode no longer
+ * A block on a datanode's disk. `coming` means in transfer to this disk, `garbage` means that the namenode no longer
  * lists the replica, and `lost` means that the datanode is down.
  */
 export interface DiskBlockViewModel {

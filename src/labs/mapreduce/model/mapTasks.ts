@@ -28,7 +28,7 @@ export interface MapPartitionViewModel {
 /** A map task as the figure shows it. */
 export interface MapTaskViewModel {
   readonly index: number
-  /** `plannedMapTask` means that the job has not started yet. `done` means that the output can be fetched. */
+  /** `planned` means that the job has not started yet. `done` means that the output can be fetched. */
   readonly status: 'planned' | 'waiting' | 'running' | 'done'
   /** The worker that runs or ran the task. */
   readonly worker: string | undefined
