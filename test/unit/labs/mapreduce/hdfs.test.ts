@@ -264,9 +264,9 @@ describe('the layout of HDFS', () => {
       const recorded = recordJob({ ...publicScenario('mapreduce-hdfs-silent'), actions })
       return drawingAt(recorded, recorded.recording.length).map.files[0]
     }
-    expect(blocksOf(128)?.blocks[0]).toMatchObject({ label: 'blk_1', copies: [{}, {}, {}] })
+    expect(blocksOf(128)?.blocks[0]).toMatchObject({ label: 'blk_1', replicas: [{}, {}, {}] })
     expect(blocksOf(64 * 12)?.blocks).toHaveLength(12)
-    expect(blocksOf(64 * 12)?.blocks[0]).toMatchObject({ label: '1', copies: [] })
+    expect(blocksOf(64 * 12)?.blocks[0]).toMatchObject({ label: '1', replicas: [] })
     expect(blocksOf(64 * 60)?.blocks).toHaveLength(60)
     expect(blocksOf(64 * 60)?.blocks[0]?.label).toBeUndefined()
     const { caption, blocks } = blocksOf(64 * 300)

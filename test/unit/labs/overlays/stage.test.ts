@@ -141,11 +141,11 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
       const recording = recorded(overlayProtocol, overlayScenario(config, actions))
       for (let step = 0; step <= recording.length; step += Math.ceil(recording.length / 12)) {
         const picture = buildOverlayViewModel(recording.frame(step))
-        const { plan, ground } = OVERLAY_FIGURE_COMPOSERS[variant.overlay](picture, AREA, LAYERS)
+        const { plan, background } = OVERLAY_FIGURE_COMPOSERS[variant.overlay](picture, AREA, LAYERS)
         const messages = layOutOverlayMessages(picture, plan, layOutOverlayHops(picture, plan), 1)
-        expect(renderToStaticMarkup(ground) + messages.map(({ curve }) => travelPathToSvg(curve)).join()).not.toMatch(
-          /NaN|Infinity|(width|height)="-/,
-        )
+        expect(
+          renderToStaticMarkup(background) + messages.map(({ curve }) => travelPathToSvg(curve)).join(),
+        ).not.toMatch(/NaN|Infinity|(width|height)="-/)
         expect(findOverlayNodeAt(plan, plan.marks.get(picture.focusedNode).at)).toBe(picture.focusedNode)
       }
     },
