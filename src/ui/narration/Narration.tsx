@@ -1,8 +1,9 @@
-import { createContext, useContext } from 'react'
+import { useContext } from 'react'
 import { type Address, type Sentence, type SentenceSegment, sentenceToText } from '../../engine/kernel/role.ts'
 import { truncateLabel } from '../../scene/graphics/fitText.ts'
 import { segmentToMention } from '../../scene/mention.ts'
 import { GlossaryText } from '../highlight/GlossaryText.tsx'
+import { LectureClaimContext } from './lectureClaimContext.ts'
 import styles from './Narration.module.css'
 import { NodeChip, type NodeChipStyle } from './NodeChip.tsx'
 import { useNodeChipStyle } from './useNodeChipStyle.ts'
@@ -24,9 +25,6 @@ export function Narration({ sentence, isLive = true }: { sentence: Sentence; isL
     </>
   )
 }
-
-/** The lecture's headline for the current page, if a lecture is running. */
-export const LectureClaimContext = createContext<Sentence | undefined>(undefined)
 
 /** The narration of a lab page. During a lecture, the lecture's headline replaces it. */
 export function PageNarration({ sentence, isLive }: { sentence: Sentence; isLive?: boolean }) {
