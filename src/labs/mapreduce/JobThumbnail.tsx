@@ -1,12 +1,11 @@
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { frameFocus } from '../../scene/frameFocus.ts'
-import { curveToSvgPath, pointOnCurve } from '../../scene/graphics/geometry.ts'
+import { curveToSvgPath, type PixelRect, pointOnCurve } from '../../scene/graphics/geometry.ts'
 import { HdfsPreview } from '../hdfs/components/HdfsPreview.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import boxes from './components/boxes/boxes.module.css'
 import { DocumentShape, reducerFill } from './components/shapes.tsx'
 import styles from './JobThumbnail.module.css'
-import type { FigureRect } from './layout/jobLayout.ts'
 import { layOutJobThumbnail, type ThumbnailShuffleLine } from './layout/thumbnailLayout.ts'
 import { buildJobViewModel } from './model/jobViewModel.ts'
 
@@ -78,7 +77,7 @@ function JobPreview({ frame, config, width, height }: ThumbnailProps) {
 
 const LOOKS = { again: styles.again, quiet: styles.quiet, pale: styles.pale, active: styles.active, '': '' }
 
-function RoundedBox({ box, look }: { box: FigureRect; look: keyof typeof LOOKS }) {
+function RoundedBox({ box, look }: { box: PixelRect; look: keyof typeof LOOKS }) {
   return <rect className={`${styles.box} ${LOOKS[look]}`} {...box} rx={look === 'quiet' ? 4 : 8} />
 }
 
@@ -88,7 +87,7 @@ function PlaceholderLines({
   widths,
   quiet = false,
 }: {
-  box: FigureRect
+  box: PixelRect
   widths: readonly number[]
   quiet?: boolean
 }) {

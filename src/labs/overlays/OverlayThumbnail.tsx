@@ -1,5 +1,5 @@
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
-import type { PixelRect } from '../../scene/graphics/geometry.ts'
+import { type PixelRect, rectCenter } from '../../scene/graphics/geometry.ts'
 import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { CanKeys } from './components/can/CanKeys.tsx'
@@ -13,7 +13,6 @@ import { layOutCan } from './layout/canLayout.ts'
 import { layOutKademlia } from './layout/kademliaLayout.ts'
 import { layOutOverlayHops, layOutOverlayMessages } from './layout/messageLayout.ts'
 import { layOutPrefixRing } from './layout/prefixLayout.ts'
-import { centerOfBox } from './layout/torus.ts'
 import type { OverlayViewModel } from './model/overlayViewModel.ts'
 import { buildOverlayViewModel } from './model/overlayViewModel.ts'
 
@@ -24,7 +23,7 @@ function composeBareFigure(picture: OverlayViewModel, bounds: PixelRect): Overla
   const { rules, request } = picture
   if (rules.overlay === 'can') {
     const side = Math.min(bounds.width, bounds.height)
-    const { x, y } = centerOfBox(bounds)
+    const { x, y } = rectCenter(bounds)
     const plan = layOutCan(
       picture,
       { x: x - side / 2, y: y - side / 2, width: side, height: side },

@@ -4,6 +4,8 @@ export interface Point {
   readonly y: number
 }
 
+export const ORIGIN_POINT: Point = { x: 0, y: 0 }
+
 /** A rectangle given by its top left corner and its size, in pixels. */
 export interface PixelRect {
   readonly x: number
@@ -111,10 +113,39 @@ export function rectsOverlap(a: PixelRect, b: PixelRect): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 }
 
+export function isRectFree(rect: PixelRect, obstacles: readonly PixelRect[]): boolean {
+  return !obstacles.some((obstacle) => rectsOverlap(rect, obstacle))
+}
+
 /** Applies `move` to the endpoints and control points of a curve. */
 export function transformCurve(
   { from, control, control2, to }: BezierCurve,
   move: (point: Point) => Point,
 ): BezierCurve {
   return { from: move(from), control: move(control), ...(control2 && { control2: move(control2) }), to: move(to) }
+}
+
+export function rectCenter({ x, y, width, height }: PixelRect): Point {
+  return { x: x + width / 2, y: y + height / 2 }
+}
+
+/** Extends a rectangle by `padding` on each side. */
+export function padRect({ x, y, width, height }: PixelRect, padding: number): PixelRect {
+  return { x: x - padding, y: y - padding, width: width + 2 * padding, height: height + 2 * padding }
+}
+
+/** Whether a point lies in a rectangle. The right and bottom edges belong to the neighboring rectangle. */
+export function rectContains({ x, y, width, height }: PixelRect, point: Point): boolean {
+  return point.x >= x && point.x < x + width && point.y >= y && point.y < y + height
+}
+
+/** Limits a value to a range. If the range is empty, returns `min`. */
+export function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(max, value))
+}
+
+/** Returns the SVG path of a diagonal cross that extends `reach` pixels from its center. It marks a crash or a loss. */
+export function crossPath({ x, y }: Point, reach: number): string {
+  const side = 2 * reach
+  return `M${formatSvgPoint({ x: x - reach, y: y - reach })}l${side} ${side}m0 ${-side}l${-side} ${side}`
 }

@@ -5,6 +5,7 @@ import { estimateTextWidth, truncateLabel } from './fitText.ts'
 import {
   type BezierCurve,
   distance,
+  ORIGIN_POINT,
   overlapArea,
   type PixelRect,
   type Point,
@@ -189,7 +190,7 @@ export const restingMessageRect = (message: DrawnMessage<TravelPath>, zoom: numb
 export function scaleMessages(
   messages: readonly DrawnMessage<TravelPath>[],
   zoom: number,
-  origin: Point = { x: 0, y: 0 },
+  origin: Point = ORIGIN_POINT,
 ): DrawnMessage<TravelPath>[] {
   const toScreen = ({ x, y }: Point) => ({ x: origin.x + x * zoom, y: origin.y + y * zoom })
   return messages.map((message) => ({

@@ -4,7 +4,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type MessageRecord, type Step } from '../../engine/record/step.ts'
 import { visibleChanges } from '../frameFocus.ts'
-import { distance, formatSvgPoint, type Point, pointBeforeEnd } from '../graphics/geometry.ts'
+import { crossPath, distance, formatSvgPoint, type Point, pointBeforeEnd } from '../graphics/geometry.ts'
 import { type StepAxis, type StepWindow, sliceByKeyRange } from './stepAxis.ts'
 
 /** The status of a node, which determines how its lane is drawn. */
@@ -343,7 +343,7 @@ function layOutMessageArrow(
   return {
     ...marks,
     line: linePath(marks, scale),
-    head: lost ? lossCrossPath(to, 4 * scale) : headPath(marks, scale),
+    head: lost ? crossPath(to, 4 * scale) : headPath(marks, scale),
   }
 }
 
@@ -381,11 +381,6 @@ function headPath({ from, to, bump }: Pick<MessageArrow, 'from' | 'to' | 'bump'>
       y: tip.y - (uy * 7.5 - side * ux * 3.7) * scale,
     })
   return `M${formatSvgPoint(tip)}L${wing(1)}L${wing(-1)}Z`
-}
-
-/** Returns the SVG path of an X centered on a point. */
-export function lossCrossPath({ x, y }: Point, size: number): string {
-  return `M${formatSvgPoint({ x: x - size, y: y - size })}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}`
 }
 
 function laneSegments(

@@ -1,6 +1,6 @@
 import { type MouseEvent, useCallback, useLayoutEffect, useRef } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { easeInOut } from '../../scene/graphics/geometry.ts'
+import { crossPath, easeInOut, ORIGIN_POINT } from '../../scene/graphics/geometry.ts'
 import {
   type DrawnMessage,
   hasLossCross,
@@ -8,7 +8,6 @@ import {
   messageRect,
 } from '../../scene/graphics/messagePlacement.ts'
 import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
-import { lossCrossPath } from '../../scene/timeline/spaceTimeLayout.ts'
 import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../../store/player/stepAnimation.ts'
 import { useView } from '../../store/view.ts'
 import { Slot } from '../slots.tsx'
@@ -86,11 +85,7 @@ function MessagePath({ message, zoom }: { message: DrawnMessage<TravelPath>; zoo
         markerEnd={tone === 'lost' || small ? undefined : `url(#${head})`}
       />
       {lostAtReceiver && (
-        <path
-          className={styles.cross}
-          strokeWidth={2.5 * zoom}
-          d={lossCrossPath(pointOnTravelPath(curve, 1), 6 * zoom)}
-        />
+        <path className={styles.cross} strokeWidth={2.5 * zoom} d={crossPath(pointOnTravelPath(curve, 1), 6 * zoom)} />
       )}
     </g>
   )
@@ -120,7 +115,7 @@ function MessageCapsule({
       [curve],
     ),
   )
-  const { width, height } = messageRect(message, zoom, 0, { x: 0, y: 0 })
+  const { width, height } = messageRect(message, zoom, 0, ORIGIN_POINT)
   const open = (event: MouseEvent) => {
     event.preventDefault()
     event.stopPropagation()

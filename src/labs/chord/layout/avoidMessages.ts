@@ -1,4 +1,4 @@
-import { type PixelRect, type Point, pointOnCurve, rectAround, rectsOverlap } from '../../../scene/graphics/geometry.ts'
+import { isRectFree, type PixelRect, type Point, pointOnCurve, rectAround } from '../../../scene/graphics/geometry.ts'
 import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/messagePlacement.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from './fingerArrows.ts'
 import { fingerLabelCandidates } from './fingerLabelPositions.ts'
@@ -6,6 +6,14 @@ import type { ChordMessageShape } from './messageShapes.ts'
 
 /** The number of segments into which a message's path is divided for collision tests. */
 const PATH_SAMPLES = 40
+
+/** Returns the capsules of the messages, and small squares along their paths. */
+export function rectsCoveredByMessages(messages: readonly ChordMessageShape[], zoom: number): PixelRect[] {
+  return messages.flatMap(({ curve, rest, width }) => [
+    rectAround(pointOnCurve(curve, rest), width, MESSAGE_CAPSULE_SIZE.height * zoom),
+    ...Array.from({ length: PATH_SAMPLES + 1 }, (_, i) => rectAround(pointOnCurve(curve, i / PATH_SAMPLES), 2 * zoom)),
+  ])
+}
 
 /**
  * Moves each finger label that a message's path crosses. The label moves along its curve, or beside the curve if the
@@ -17,10 +25,7 @@ export function moveFingerLabelsOffMessages(
   nodes: readonly { readonly at: Point; readonly radius: number }[],
   zoom: number,
 ): readonly FingerArrow[] {
-  const covered = messages.flatMap(({ curve, rest, width }) => [
-    rectAround(pointOnCurve(curve, rest), width, MESSAGE_CAPSULE_SIZE.height * zoom),
-    ...Array.from({ length: PATH_SAMPLES + 1 }, (_, i) => rectAround(pointOnCurve(curve, i / PATH_SAMPLES), 2 * zoom)),
-  ])
+  const covered = rectsCoveredByMessages(messages, zoom)
   const height = FINGER_LABEL_SIZE.height * zoom
   const labels = fingers
     .filter(({ label }) => label !== '')
@@ -28,17 +33,15 @@ export function moveFingerLabelsOffMessages(
   return fingers.map((finger): FingerArrow => {
     const own = labels.find((label) => label.finger === finger)
     if (own === undefined) return finger
-    const overlapsAny = (at: Point, boxes: readonly PixelRect[]) => {
-      const label = rectAround(at, own.width, height)
-      return boxes.some((box) => rectsOverlap(label, box))
-    }
-    if (!overlapsAny(own.at, covered)) return finger
+    if (isRectFree(rectAround(own.at, own.width, height), covered)) return finger
     const taken = [
       ...covered,
       ...labels.filter((other) => other !== own).map(({ at, width }) => rectAround(at, width, height)),
       ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
     ]
-    const position = fingerLabelCandidates(finger.curve, own.width, height).find((at) => !overlapsAny(at, taken))
+    const position = fingerLabelCandidates(finger.curve, own.width, height).find((at) =>
+      isRectFree(rectAround(at, own.width, height), taken),
+    )
     if (position === undefined) return finger
     own.at = position
     return { ...finger, labelAt: position }

@@ -3,7 +3,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FrameFocus } from '../../../scene/frameFocus.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import type { BezierCurve, Point } from '../../../scene/graphics/geometry.ts'
+import { type BezierCurve, isRectFree, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
 import { RING_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { fingerCurve } from '../../dht/ring/ringPointers.ts'
 import {
@@ -85,14 +85,15 @@ function placeLabel(
   labels: readonly { readonly at: Point; readonly width: number }[],
 ): Point | undefined {
   const height = FINGER_LABEL_SIZE.height * zoom
-  const isFree = (at: Point) =>
-    labels.every((o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > height) &&
-    nodes.every(
-      (o) => Math.abs(o.at.x - at.x) > o.radius + width / 2 || Math.abs(o.at.y - at.y) > o.radius + height / 2,
-    )
+  const taken = [
+    ...labels.map((label) => rectAround(label.at, label.width, height)),
+    ...nodes.map((node) => rectAround(node.at, 2 * node.radius)),
+  ]
   const isClearOfBand = ({ x, y }: Point) =>
     Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) <
     radius - (RING_BAND_WIDTH / 2) * zoom
-  const free = fingerLabelCandidates(curve, width, height).filter(isFree)
+  const free = fingerLabelCandidates(curve, width, height).filter((at) =>
+    isRectFree(rectAround(at, width, height), taken),
+  )
   return free.find(isClearOfBand) ?? free[0]
 }

@@ -1,7 +1,7 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
 import type { FingerRow } from '../model/fingerRows.ts'
 import type { FingerRange } from '../model/fingerTable.ts'
@@ -52,7 +52,7 @@ export function layOutIntervalLabels(
   const labelAt = (text: string, angle: number, isHighlighted: boolean): FingerIntervalLabel => {
     const width = estimateTextWidth(text, (isHighlighted ? LABEL.highlightedFontSize : LABEL.fontSize) * zoom)
     const edge = ringPointAtAngle(layout, angle, (FINGER_INTERVAL_OFFSET.outside + LABEL.gap) * layout.zoom)
-    const side = (value: number) => Math.max(-1, Math.min(1, 2.5 * value))
+    const side = (value: number) => clamp(2.5 * value, -1, 1)
     const at = {
       x: edge.x + (side(Math.sin(angle)) * width) / 2,
       y: edge.y - (side(Math.cos(angle)) * height) / 2.5,

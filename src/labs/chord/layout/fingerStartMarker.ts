@@ -1,12 +1,11 @@
-import { range } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { FingerNote } from '../../../protocols/chord/narration/fingerNote.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { distance, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
-import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/messagePlacement.ts'
+import { distance, isRectFree, type PixelRect, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
 import { RING_BAND_WIDTH, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { rectsCoveredByMessages } from './avoidMessages.ts'
 import { FINGER_LABEL_SIZE, fingerLabelWidth } from './fingerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
@@ -27,17 +26,8 @@ export interface FingerStartLabel {
   readonly hasSum: boolean
 }
 
-/** A box, given by its center, that the label must not cover. */
-interface Obstacle {
-  readonly at: Point
-  readonly width: number
-  readonly height: number
-}
-
 /** The candidate distances of the label inside the ring, best first, in pixels before zoom. */
 const LABEL_DEPTHS = [30, 52, 74, 96] as const
-/** The number of segments into which a message's path is divided for collision tests. */
-const PATH_SAMPLES = 40
 /** In pixels before zoom. */
 const FONT_SIZE = 15
 
@@ -65,7 +55,7 @@ function placeLabel(
   node: DhtId,
   i: number,
   start: DhtId,
-  obstacles: readonly Obstacle[],
+  obstacles: readonly PixelRect[],
 ): FingerStartLabel | undefined {
   const sum = `${node} + 2${i} = ${start}`
   for (const text of [sum, `${start}`]) {
@@ -77,11 +67,8 @@ function placeLabel(
       const height = FINGER_LABEL_SIZE.height * layout.zoom
       const end = { x: 2 * middle.x - at.x, y: at.y }
       const isInside = distance(end, layout.centre) < layout.radius - (RING_BAND_WIDTH / 2) * layout.zoom
-      const isFree = obstacles.every(
-        (o) =>
-          Math.abs(o.at.x - middle.x) > (o.width + width) / 2 || Math.abs(o.at.y - middle.y) > (o.height + height) / 2,
-      )
-      if (isInside && isFree) return { at, anchor, hasSum: text === sum }
+      if (isInside && isRectFree(rectAround(middle, width, height), obstacles))
+        return { at, anchor, hasSum: text === sum }
     }
   }
   return undefined
@@ -90,20 +77,13 @@ function placeLabel(
 function collectObstacles(
   { nodes, fingers, messages }: Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>,
   zoom: number,
-): Obstacle[] {
+): PixelRect[] {
   return [
-    ...nodes.map(({ at, radius }) => ({ at, width: 2 * radius, height: 2 * radius })),
+    ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
     ...fingers
       .filter(({ label }) => label !== '')
-      .map(({ label, labelAt }) => ({
-        at: labelAt,
-        width: fingerLabelWidth(label, zoom),
-        height: FINGER_LABEL_SIZE.height * zoom,
-      })),
-    ...messages.flatMap(({ curve, rest, width }) => [
-      { at: pointOnCurve(curve, rest), width, height: MESSAGE_CAPSULE_SIZE.height * zoom },
-      ...range(0, 1, 1 / PATH_SAMPLES).map((t) => ({ at: pointOnCurve(curve, t), width: 2 * zoom, height: 2 * zoom })),
-    ]),
+      .map(({ label, labelAt }) => rectAround(labelAt, fingerLabelWidth(label, zoom), FINGER_LABEL_SIZE.height * zoom)),
+    ...rectsCoveredByMessages(messages, zoom),
   ]
 }
 

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -95,7 +96,7 @@ function firstFitting(width: number, columnsWith: (hasSums: boolean, hasInterval
     { hasSums: true, columns: columnsWith(true, true) },
     { hasSums: false, columns: columnsWith(false, true) },
     { hasSums: false, columns: columnsWith(false, false) },
-  ].find(({ columns }) => columns.reduce((sum, column) => sum + column.width, 0) <= width)
+  ].find(({ columns }) => sum(columns, (column) => column.width) <= width)
 }
 
 function stripLayout(table: FingerTableModel, width: number, cellWidth: number): FingerTableLayout {

@@ -1,5 +1,5 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { ringLabelPosition, ringLabelsOverlap } from '../../dht/ring/ringLabels.ts'
 import { idFitsInsideNode, isRingDense, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
@@ -90,7 +90,7 @@ export function layOutRingNodes(
  */
 function enlargedRadius(radius: number, dense: boolean, zoom: number): number {
   if (!dense) return radius * (21 / 18)
-  return radius > 9 * zoom ? radius * (21 / 18) : Math.min(9 * zoom, Math.max(6 * zoom, radius * 1.5))
+  return radius > 9 * zoom ? radius * (21 / 18) : clamp(radius * 1.5, 6 * zoom, 9 * zoom)
 }
 
 /**

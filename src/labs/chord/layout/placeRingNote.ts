@@ -1,5 +1,5 @@
 import { range } from 'd3-array'
-import { pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import { isRectFree, pointOnCurve, rectAround } from '../../../scene/graphics/geometry.ts'
 import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/messagePlacement.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
@@ -15,18 +15,13 @@ export function placeRingNote({ scene, pointers, route, fingers, messages }: Cho
   if (radius < 1.4 * HALF_SIZE.width * scale) return undefined
   const obstacles = [
     ...[...pointers, ...route, ...fingers, ...messages].flatMap(({ curve }) =>
-      curve === undefined ? [] : range(0, 1, 0.05).map((t) => ({ ...pointOnCurve(curve, t), dx: 0, dy: 0 })),
+      curve === undefined ? [] : range(0, 1, 0.05).map((t) => rectAround(pointOnCurve(curve, t), 0)),
     ),
-    ...messages.map(({ curve, rest, width }) => ({
-      ...pointOnCurve(curve, rest),
-      dx: width / 2,
-      dy: (MESSAGE_CAPSULE_SIZE.height / 2) * zoom,
-    })),
+    ...messages.map(({ curve, rest, width }) =>
+      rectAround(pointOnCurve(curve, rest), width, MESSAGE_CAPSULE_SIZE.height * zoom),
+    ),
   ]
-  return CANDIDATE_OFFSETS.map((offset) => centre.y + offset * radius).find((middle) =>
-    obstacles.every(
-      ({ x, y, dx, dy }) =>
-        Math.abs(x - centre.x) > HALF_SIZE.width * scale + dx || Math.abs(y - middle) > HALF_SIZE.height * scale + dy,
-    ),
+  return CANDIDATE_OFFSETS.map((offset) => centre.y + offset * radius).find((y) =>
+    isRectFree(rectAround({ x: centre.x, y }, 2 * HALF_SIZE.width * scale, 2 * HALF_SIZE.height * scale), obstacles),
   )
 }

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
@@ -29,11 +30,11 @@ export function listRingMachines(world: World<ChordState>, machineByNode: Readon
   const ids = new Map<number, DhtId[]>()
   for (const [id, machine] of machineByNode) ids.set(machine, [...(ids.get(machine) ?? []), id])
   const owned = countOwnedKeys(world)
-  const all = [...owned.values()].reduce((sum, count) => sum + count, 0)
+  const all = sum([...owned.values()])
   return [...ids]
     .sort(([a], [b]) => a - b)
     .map(([number, nodeIds]) => {
-      const keys = nodeIds.reduce((sum, id) => sum + (owned.get(id) ?? 0), 0)
+      const keys = sum(nodeIds, (id) => owned.get(id) ?? 0)
       return {
         number,
         letter: formatMachineLetter(number),

@@ -1,3 +1,4 @@
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import { clockwiseAngle, type RingLayout } from './ringGeometry.ts'
 
 /** With at least this many nodes, nodes are drawn as dots without an identifier inside. */
@@ -37,14 +38,14 @@ export function ringNodeRadius(layout: RingLayout, sorted: readonly number[], i:
   const gap = Math.min(clockwiseAngle(layout, before, id), clockwiseAngle(layout, id, after)) * radius
   const maxRadius = 18 * zoom
   const fits = Math.min(maxRadius, gap / 2 - 2)
-  if (layout.lettered) return Math.max(LETTERED_RADIUS_RANGE[0] * zoom, Math.min(LETTERED_RADIUS_RANGE[1] * zoom, fits))
+  if (layout.lettered) return clamp(fits, LETTERED_RADIUS_RANGE[0] * zoom, LETTERED_RADIUS_RANGE[1] * zoom)
   if (!isRingDense(count)) return Math.max(9, fits)
   const minRadius = minRadiusForId(layout) * zoom
   const spacing = meanNodeSpacing(layout, count)
-  const dot = Math.max(3, Math.min(6, spacing / Math.PI)) * zoom
+  const dot = clamp(spacing / Math.PI, 3, 6) * zoom
   if (spacing < MIN_LABELED_NODE_SPACING * zoom) return dot
   if (fits >= minRadius && minRadius <= maxRadius) return fits
-  return Math.max(dot, Math.min(MAX_DOT_RADIUS * zoom, fits))
+  return clamp(fits, dot, MAX_DOT_RADIUS * zoom)
 }
 
 /** Whether the identifier fits inside a node of this radius. */

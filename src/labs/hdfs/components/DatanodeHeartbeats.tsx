@@ -1,4 +1,5 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { crossPath } from '../../../scene/graphics/geometry.ts'
 import type { DatanodeShape } from '../layout/diskBlocks.ts'
 import styles from './figure.module.css'
 
@@ -44,11 +45,7 @@ export function DatanodeHeartbeats({
           {label}
         </text>
       )}
-      {missed > 0 && (
-        <path
-          d={`M${end - 2 * cross} ${y - cross}l${2 * cross} ${2 * cross}m0 ${-2 * cross}l${-2 * cross} ${2 * cross}`}
-        />
-      )}
+      {missed > 0 && <path d={crossPath({ x: end - cross, y }, cross)} />}
     </g>
   )
 }

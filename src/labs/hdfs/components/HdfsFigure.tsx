@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import { layOutClientCard } from '../layout/clientCard.ts'
 import type { HdfsFrameLayout } from '../layout/hdfsFrameLayout.ts'
 import { formatRackName } from '../model/placementReasons.ts'
@@ -53,18 +53,9 @@ export const HdfsFigure = memo(function HdfsFigure({
 })
 
 /** The extra outline around the selected node, as in every lab. */
-function SelectionOutline({ box: { x, y, width, height }, zoom }: { box: PixelRect; zoom: number }) {
+function SelectionOutline({ box, zoom }: { box: PixelRect; zoom: number }) {
   const gap = 4 * zoom
-  return (
-    <rect
-      className={styles.halo}
-      x={x - gap}
-      y={y - gap}
-      width={width + 2 * gap}
-      height={height + 2 * gap}
-      rx={9 * zoom + gap}
-    />
-  )
+  return <rect className={styles.halo} {...padRect(box, gap)} rx={9 * zoom + gap} />
 }
 
 /** Draws the client with the latest request and the data that a read returned. */

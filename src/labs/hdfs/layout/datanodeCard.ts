@@ -1,5 +1,5 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 
 export interface HdfsLayers {
   readonly heartbeats: boolean
@@ -60,7 +60,7 @@ export function layOutDatanodeCard(
   const height = hasRole
     ? 35 * Math.max(1, zoom)
     : 2 * Math.min(19 * zoom, card.height * 0.3, Math.max(13, card.width * 0.14))
-  const letter = Math.max(13, Math.min(16 * zoom, height * 0.45))
+  const letter = clamp(height * 0.45, 13, 16 * zoom)
   const width = Math.min(
     Math.max(
       hasRole ? ROLE_WIDTH * Math.max(1, zoom) : height,

@@ -1,4 +1,5 @@
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { sum } from 'd3-array'
+import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { GAP_BEFORE_CODE_PX } from '../../mapreduce/layout/jobLayout.ts'
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
@@ -60,7 +61,7 @@ export function layOutHdfs(
   const width = size.width - 2 * margin - (presenting && !isPhone ? GAP_BEFORE_CODE_PX : 0)
   const isLow = height < 330 * zoom
   const headHeight = Math.min((isPhone ? 0.4 : 0.36) * height, 152 * zoom)
-  const corridor = Math.min(100 * zoom, Math.max(38 * zoom, 0.18 * height))
+  const corridor = clamp(0.18 * height, 38 * zoom, 100 * zoom)
   const head = { x: margin, y: top, width, height: headHeight }
   const { client, namenode } = isPhone ? stacked(head) : sideBySide(head, zoom)
   const bottom = top + headHeight + corridor
@@ -122,7 +123,7 @@ function placeRacks(
   const columnsFor = (rows: number) => racks.map(({ datanodes }) => Math.ceil(datanodes.length / rows))
   const cardFor = (rows: number) => {
     const columns = columnsFor(rows)
-    const count = columns.reduce((sum, some) => sum + some, 0)
+    const count = sum(columns)
     const free = area.width - (racks.length - 1) * between - racks.length * 2 * pad
     const inner = (count - racks.length) * 2 * gap
     return {

@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
 import type { DatanodeShape } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 
@@ -65,7 +65,7 @@ export function findHdfsRouteEnds(
     return [{ x: client.x + client.width * (isReceiver ? 0.4 : 0.6), y: client.y + client.height }]
   }
   // The namenode is nearly as wide as the corridor, so its end of the path is directly above the other end.
-  const above = (x: number): readonly Point[] => [{ x: clampToSpan(x, over), y: namenode.y + namenode.height }]
+  const above = (x: number): readonly Point[] => [{ x: clamp(x, ...over), y: namenode.y + namenode.height }]
   const start = from === NAMENODE ? undefined : portOf(from, false)
   const end = to === NAMENODE ? undefined : portOf(to, true)
   return {
@@ -91,7 +91,7 @@ function datanodePort(
     return [sheet ? { x: sheet.x + sheet.width / 2, y: sheet.y } : { x: x + width * (isReceiver ? 0.4 : 0.6), y }]
   }
   const isBusy = (side: number) => busy.some((taken) => Math.abs(taken - side) < SAME_GAP_TOLERANCE_PX * zoom)
-  const far = (side: number) => Math.abs(side - clampToSpan(side, other)) + (isBusy(side) ? MAX_DETOUR_PX * zoom : 0)
+  const far = (side: number) => Math.abs(side - clamp(side, ...other)) + (isBusy(side) ? MAX_DETOUR_PX * zoom : 0)
   const isLeft = far(left) === far(right) ? !isReceiver : far(left) < far(right)
   const side = isLeft ? left : right
   busy.push(side)
@@ -99,8 +99,4 @@ function datanodePort(
   const corner = { x: beside, y: y + height / 2 }
   const edge = { x: isLeft ? x : x + width, y: y + height / 2 }
   return isReceiver ? [corner, edge] : [edge, corner]
-}
-
-function clampToSpan(x: number, [left, right]: Span): number {
-  return Math.min(right, Math.max(left, x))
 }

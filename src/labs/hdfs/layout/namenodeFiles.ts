@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { formatGroupedCount } from '../../../engine/text/plural.ts'
 import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
@@ -261,9 +262,7 @@ function layOutInLines(
     )
     return { ...square, columns, lineHeight, heights }
   })
-  const square = sizes.find(
-    ({ columns, heights }) => columns > 0 && heights.reduce((sum, height) => sum + height, 0) <= area.height + 2,
-  )
+  const square = sizes.find(({ columns, heights }) => columns > 0 && sum(heights) <= area.height + 2)
   let y = area.y
   const shapes = shown.map((file, i): NamenodeFileShape => {
     const top = y

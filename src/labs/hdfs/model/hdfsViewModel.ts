@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
@@ -205,7 +206,7 @@ function datanodeOf(
   )
   // A datanode that is late by less than one heartbeat interval does not count as silent yet.
   const missed = Math.max(0, namenode.tick - (tracked?.heard ?? 0) - 1)
-  const used = Object.values(state.blocks).reduce((sum, { data }) => sum + data.length, 0)
+  const used = sum(Object.values(state.blocks), ({ data }) => data.length)
   const disk = tracked?.disk
   return {
     name,

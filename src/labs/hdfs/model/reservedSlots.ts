@@ -1,3 +1,4 @@
+import { groups } from 'd3-array'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
@@ -33,17 +34,18 @@ export function reserveBlockSlots(
   )
   if (stops.length * recording.addressesAt(length).length > MAX_NODE_STATES) return undefined
   const viewModels = stops.map((stop) => buildHdfsViewModel(recording.frame(stop), config))
-  const files = groupByName(viewModels.flatMap((viewModel) => viewModel.files))
-  const datanodes = groupByName(viewModels.flatMap(({ racks }) => racks.flatMap((rack) => rack.datanodes)))
+  const files = groups(
+    viewModels.flatMap((viewModel) => viewModel.files),
+    ({ name }) => name,
+  )
+  const datanodes = groups(
+    viewModels.flatMap(({ racks }) => racks.flatMap((rack) => rack.datanodes)),
+    ({ name }) => name,
+  )
   return {
     files: files.map(([name, snapshots]) => ({ name, isOpen: false, blocks: blocksAtPeakReplication(snapshots) })),
     disks: new Map(datanodes.map(([name, snapshots]) => [name, assignDiskSlots(snapshots)])),
   }
-}
-
-function groupByName<T extends { readonly name: string }>(all: readonly T[]): [string, T[]][] {
-  const names = new Set(all.map(({ name }) => name))
-  return [...names].map((name) => [name, all.filter((item) => item.name === name)])
 }
 
 function blocksAtPeakReplication(snapshots: readonly HdfsFileViewModel[]): HdfsBlockViewModel[] {

@@ -1,9 +1,9 @@
 import { categoryFill, categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
-import type { FigureRect } from '../layout/jobLayout.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import styles from './boxes/boxes.module.css'
 
 /** A rectangle with a folded corner, used for a block or a file. */
-export function DocumentShape({ box, zoom, className = '' }: { box: FigureRect; zoom: number; className?: string }) {
+export function DocumentShape({ box, zoom, className = '' }: { box: PixelRect; zoom: number; className?: string }) {
   const { x, y, width, height } = box
   const fold = Math.min(10 * zoom, height / 3)
   return (

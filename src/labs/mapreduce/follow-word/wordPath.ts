@@ -1,7 +1,7 @@
 import { encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { reducerForKey } from '../../../protocols/mapreduce/data/partitioners.ts'
-import { curveToSvgPath, type Point } from '../../../scene/graphics/geometry.ts'
-import { type FigureRect, type JobLayout, jobCellBox } from '../layout/jobLayout.ts'
+import { curveToSvgPath, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
+import { type JobLayout, jobCellBox } from '../layout/jobLayout.ts'
 import { layOutOutputRows, layOutReducerRows } from '../layout/keyRows.ts'
 import { reducerEntryPoint, shuffleCurve } from '../layout/messageCurves.ts'
 import { findPartitionRowBox } from '../layout/partitionRows.ts'
@@ -92,8 +92,8 @@ export function layOutWordPath(viewModel: JobViewModel, layout: JobLayout, word:
 function pathThroughMap(
   inText: readonly PositionedToken[],
   emitted: readonly PositionedToken[],
-  box: FigureRect | undefined,
-  row: FigureRect | undefined,
+  box: PixelRect | undefined,
+  row: PixelRect | undefined,
   { fontSizes, zoom }: JobLayout,
 ): string {
   if (box === undefined) return ''

@@ -4,6 +4,7 @@ import { decodeUtf8, displayPairValue, encodeUtf8 } from '../../../protocols/map
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
   type DrawnMessage,
   type MessageRoute,
@@ -14,7 +15,7 @@ import {
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
-import { type FigureRect, type JobLayout, jobCellBox } from './jobLayout.ts'
+import { type JobLayout, jobCellBox } from './jobLayout.ts'
 import { type JobMessageAnchors, jobMessageCurve } from './messageCurves.ts'
 import { findJobMessagePath, shortJobMessageLabel } from './messageEndpoints.ts'
 import { layOutPartitionPairs, layOutPartitionRows } from './partitionRows.ts'
@@ -55,7 +56,7 @@ export function layOutJobMessages(
       candidates: () => positionsAlong([curve], CANDIDATE_POSITIONS),
     }
   })
-  const weighted = (weight: number, boxes: readonly FigureRect[]) => boxes.map((box) => ({ ...box, weight }))
+  const weighted = (weight: number, boxes: readonly PixelRect[]) => boxes.map((box) => ({ ...box, weight }))
   return placeMessages(routes, {
     zoom: layout.zoom,
     obstacles: [
@@ -102,7 +103,7 @@ function capsuleLabel(message: MapReduceMessage): string {
 }
 
 /** Returns the boxes that contain text. A capsule should avoid covering them. */
-function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayout): FigureRect[] {
+function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
   const boxes = [
     ...splits.map(({ index }) => jobCellBox(layout, 'split', index)),
     ...maps.map(({ index }) => jobCellBox(layout, 'map', index)),
@@ -113,7 +114,7 @@ function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayou
 }
 
 /** Returns the areas of the text on both sides of the shuffle gap, which is narrower than a capsule. */
-function textBesideShuffle({ maps, reduces }: JobViewModel, layout: JobLayout): FigureRect[] {
+function textBesideShuffle({ maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
   const height = layout.fontSizes.mono
   const pairs = maps.flatMap((map) =>
     layOutPartitionRows(map, layout).flatMap((row) => {

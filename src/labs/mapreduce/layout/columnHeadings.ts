@@ -1,10 +1,11 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { CursorTense } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { JOB_DISPLAY_PHASES, type JobDisplayPhase } from '../model/jobPhase.ts'
-import type { FigureRect, HorizontalExtent, JobLayout } from './jobLayout.ts'
+import type { HorizontalExtent, JobLayout } from './jobLayout.ts'
 
 /** The heading of a column. The box encloses its text. */
-export interface JobColumnHeading extends FigureRect {
+export interface JobColumnHeading extends PixelRect {
   readonly name: string
   /** The extent of the arrow-shaped band behind the text. */
   readonly band: HorizontalExtent
@@ -13,7 +14,7 @@ export interface JobColumnHeading extends FigureRect {
 
 /** Returns the font size in pixels. */
 export function columnHeadingFontSize({ zoom, fontSizes }: Pick<JobLayout, 'zoom' | 'fontSizes'>): number {
-  return Math.max(13, Math.min(15 * zoom, fontSizes.text * 1.05))
+  return clamp(fontSizes.text * 1.05, 13, 15 * zoom)
 }
 
 /** A name, the first phase that it covers, and its left edge. */

@@ -7,12 +7,13 @@ import {
   NAMENODE,
 } from '../../../protocols/mapreduce/state.ts'
 import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
 import { currentJobPhase } from '../model/jobPhase.ts'
 import { type JobViewModel, listWorkerNames } from '../model/jobViewModel.ts'
 import { type FollowedWord, layOutJobMessages } from './capsules.ts'
 import { type JobColumnHeading, layOutColumnHeadings } from './columnHeadings.ts'
-import { type FigureRect, type JobLayout, jobCellBox } from './jobLayout.ts'
+import { type JobLayout, jobCellBox } from './jobLayout.ts'
 import type { JobMessageAnchors } from './messageCurves.ts'
 import { findJobMessagePath, type JobEndpoint } from './messageEndpoints.ts'
 import { layOutNodeChips, type NodeChipBox } from './nodeChips.ts'
@@ -30,7 +31,7 @@ export interface JobNodeChip extends NodeChipBox {
 }
 
 /** A replica of an input block, drawn while the input is being written. */
-export interface InputReplicaShape extends FigureRect {
+export interface InputReplicaShape extends PixelRect {
   readonly split: number
   readonly worker: string
   readonly stored: boolean

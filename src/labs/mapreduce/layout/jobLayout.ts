@@ -1,3 +1,5 @@
+import { sum } from 'd3-array'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import {
   BASE_JOB_WIDTH_PX,
@@ -8,14 +10,6 @@ import {
   type JobColumnWidths,
   type JobContentKind,
 } from './columnWidths.ts'
-
-/** A rectangle in pixels, measured from the top left corner of the figure. */
-export interface FigureRect {
-  readonly x: number
-  readonly y: number
-  readonly width: number
-  readonly height: number
-}
 
 /** A horizontal range in pixels. */
 export interface HorizontalExtent {
@@ -66,7 +60,7 @@ export interface JobLayout {
   readonly top: number
   readonly bottom: number
   /** The box for a reducer's backup task, below the reducers. */
-  readonly backup: FigureRect
+  readonly backup: PixelRect
   /** The font sizes in pixels. */
   readonly fontSizes: { readonly text: number; readonly mono: number }
 }
@@ -169,7 +163,7 @@ export function layOutJob(
   const keys = evenRows.map((_, i) => Math.min(MAX_WEIGHTED_KEYS, Math.max(1, shape.keys?.[i] ?? 1)))
   const smallest = 13 * Math.max(1, zoom)
   // Text grows with the columns, as long as three lines of a split and the keys of the reducers still fit.
-  const reduceLines = keys.reduce((sum, count) => sum + count + TITLE_LINES, 0)
+  const reduceLines = sum(keys, (count) => count + TITLE_LINES)
   const fitting = Math.min(
     presenting ? Number.POSITIVE_INFINITY : 17 * zoom,
     row / ((content === 'pairs' ? 2 : 3) + TITLE_LINES) / 1.25,
@@ -225,7 +219,7 @@ function weightRowsByKeys(rows: JobLayout['rows'], keys: readonly number[], minH
   const even = rows[0]?.height ?? 0
   const base = Math.min(even, minHeight)
   const weights = keys.map((count) => count - 0.8)
-  const unit = ((even - base) * rows.length) / weights.reduce((sum, weight) => sum + weight, 0)
+  const unit = ((even - base) * rows.length) / sum(weights)
   let shift = 0
   return rows.map(({ y }, i) => {
     const row = { y: y + shift, height: base + (weights[i] ?? 0) * unit }
@@ -271,7 +265,7 @@ function layOutColumns(
     0,
   )
   const unit = Math.max(0.2, (end - start) / units)
-  const before = JOB_COLUMNS.slice(0, from).reduce((sum, column) => sum + widths[column].width + widths[column].gap, 0)
+  const before = sum(JOB_COLUMNS.slice(0, from), (column) => widths[column].width + widths[column].gap)
   let x = start - before * unit
   const found = {} as Record<JobColumn, HorizontalExtent>
   for (const column of JOB_COLUMNS) {
@@ -307,7 +301,7 @@ function chooseDisplayMode(
 }
 
 /** Returns the box at the given column and row. */
-export function jobCellBox(layout: JobLayout, column: JobColumn, index: number): FigureRect | undefined {
+export function jobCellBox(layout: JobLayout, column: JobColumn, index: number): PixelRect | undefined {
   const row = (column === 'reduce' || column === 'output' ? layout.reduceRows : layout.rows)[index]
   return row && { ...layout.columns[column], ...row }
 }

@@ -1,6 +1,6 @@
-import type { Point } from '../../../scene/graphics/geometry.ts'
+import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { ReducerKeyGroup, ReduceTaskViewModel } from '../model/reduceTasks.ts'
-import { type FigureRect, type JobLayout, jobCellBox } from './jobLayout.ts'
+import { type JobLayout, jobCellBox } from './jobLayout.ts'
 import { boxPadding, boxTitleBaseline, measureBoxLines } from './text/boxText.ts'
 
 /** One row of a box, with its position. */
@@ -27,7 +27,7 @@ export interface KeyRowsLayout<T> {
  */
 function placeRows<T>(
   all: readonly T[],
-  box: FigureRect,
+  box: PixelRect,
   layout: JobLayout,
   isWanted: (row: T) => boolean,
 ): KeyRowsLayout<T> {

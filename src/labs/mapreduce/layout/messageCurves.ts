@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { BezierCurve, Point } from '../../../scene/graphics/geometry.ts'
-import { type FigureRect, type JobLayout, jobCellBox } from './jobLayout.ts'
+import { type BezierCurve, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { type JobLayout, jobCellBox } from './jobLayout.ts'
 import type { JobEndpoint, JobMessagePath } from './messageEndpoints.ts'
 import type { NodeChipBox } from './nodeChips.ts'
 
@@ -9,13 +9,13 @@ export interface JobMessageAnchors {
   readonly layout: JobLayout
   readonly chips: ReadonlyMap<Address, NodeChipBox>
   /** The row of a map task's output for one reducer. */
-  readonly partition: (map: number, reducer: number) => FigureRect | undefined
+  readonly partition: (map: number, reducer: number) => PixelRect | undefined
   /** The boxes of the column headings. */
-  readonly titles: readonly FigureRect[]
+  readonly titles: readonly PixelRect[]
   /** The box of a replica, while the input is being written. */
-  readonly replica: (split: number, worker: string) => FigureRect | undefined
+  readonly replica: (split: number, worker: string) => PixelRect | undefined
   /** The box of a task's tile, if the job is drawn as tiles. */
-  readonly tile: (kind: 'map' | 'reduce', index: number) => FigureRect | undefined
+  readonly tile: (kind: 'map' | 'reduce', index: number) => PixelRect | undefined
 }
 
 /** The gap between the tip of an arrow and its target. */
@@ -43,12 +43,10 @@ function reversed({ from, control, control2, to }: BezierCurve): BezierCurve {
     : { from: to, control: control2, control2: control, to: from }
 }
 
-const middle = ({ x, y, width, height }: FigureRect): Point => ({ x: x + width / 2, y: y + height / 2 })
-
 /** Returns the box of an endpoint. Falls back to the top left corner of the columns if the endpoint is not drawn. */
-export function endpointBox(endpoint: JobEndpoint, anchors: JobMessageAnchors): FigureRect {
+export function endpointBox(endpoint: JobEndpoint, anchors: JobMessageAnchors): PixelRect {
   const { layout } = anchors
-  const fallback: FigureRect = { x: layout.margin, y: layout.top, width: 0, height: 0 }
+  const fallback: PixelRect = { x: layout.margin, y: layout.top, width: 0, height: 0 }
   switch (endpoint.at) {
     case 'node':
       return anchors.chips.get(endpoint.address) ?? fallback
@@ -79,11 +77,11 @@ function curveBetweenNodes(from: Address, to: Address, { chips, layout }: JobMes
     (chip) => chip !== a && chip !== b && chip.x > Math.min(a.x, b.x) && chip.x < Math.max(a.x, b.x),
   )
   if (!passed && a !== b && a.y === b.y) {
-    const start = { x: right ? a.x + a.width : a.x, y: middle(a).y }
-    const end = { x: right ? b.x - ARROW_GAP_PX : b.x + b.width + ARROW_GAP_PX, y: middle(b).y }
+    const start = { x: right ? a.x + a.width : a.x, y: rectCenter(a).y }
+    const end = { x: right ? b.x - ARROW_GAP_PX : b.x + b.width + ARROW_GAP_PX, y: rectCenter(b).y }
     return straight(start, end)
   }
-  const [start, end] = [middle(a), middle(b)]
+  const [start, end] = [rectCenter(a), rectCenter(b)]
   // A message from a node to itself leaves on one side and returns on the other.
   const aside = a === b ? a.width / 4 : 0
   // Choose the depth so that the curve's midpoint, where the capsule is drawn, lies in the corridor below the nodes.
@@ -109,9 +107,9 @@ function curveFromNode(address: Address, endpoint: JobEndpoint, anchors: JobMess
   const { layout, chips } = anchors
   const chip = chips.get(address)
   const box = endpointBox(endpoint, anchors)
-  const start = chip === undefined ? { x: layout.margin, y: 0 } : { x: middle(chip).x, y: chip.y + chip.height }
+  const start = chip === undefined ? { x: layout.margin, y: 0 } : { x: rectCenter(chip).x, y: chip.y + chip.height }
   if (endpoint.at === 'node' || layout.scale === 'tiles') {
-    const end = { x: middle(box).x, y: box.y - ARROW_GAP_PX }
+    const end = { x: rectCenter(box).x, y: box.y - ARROW_GAP_PX }
     return { from: start, control: { x: end.x, y: layout.corridorY }, to: end }
   }
   // The arrow between two replicas is at half their height, so this curve ends higher. A replica is also narrower than
@@ -165,11 +163,11 @@ function cubic(t: number, a: number, b: number, c: number, d: number): number {
 }
 
 /** Returns a straight line across the gap between two neighboring boxes in a row. */
-function curveAcrossGap(a: FigureRect, b: FigureRect, layout: JobLayout): BezierCurve {
+function curveAcrossGap(a: PixelRect, b: PixelRect, layout: JobLayout): BezierCurve {
   const right = b.x > a.x
   const low = Math.min(a.y + a.height, b.y + b.height) - Math.min(20 * layout.zoom, a.height / 2)
-  const sameRow = Math.abs(middle(a).y - middle(b).y) < 2
-  const y = (box: FigureRect) => (sameRow && a.height > 40 ? low : middle(box).y)
+  const sameRow = Math.abs(rectCenter(a).y - rectCenter(b).y) < 2
+  const y = (box: PixelRect) => (sameRow && a.height > 40 ? low : rectCenter(box).y)
   return straight(
     { x: right ? a.x + a.width : a.x, y: y(a) },
     { x: right ? b.x - ARROW_GAP_PX : b.x + b.width + ARROW_GAP_PX, y: y(b) },
@@ -177,8 +175,8 @@ function curveAcrossGap(a: FigureRect, b: FigureRect, layout: JobLayout): Bezier
 }
 
 /** Returns the curve from a partition to its reducer. The curve is horizontal at both ends. */
-export function shuffleCurve(from: FigureRect, to: Point, zoom: number): BezierCurve {
-  const start = { x: from.x + from.width, y: middle(from).y }
+export function shuffleCurve(from: PixelRect, to: Point, zoom: number): BezierCurve {
+  const start = { x: from.x + from.width, y: rectCenter(from).y }
   const reach = (to.x - start.x) * 0.5
   return {
     from: start,
@@ -192,7 +190,7 @@ export function shuffleCurve(from: FigureRect, to: Point, zoom: number): BezierC
  * Returns the point on a reducer's left edge where a map task's data arrives. The points lie below the title, in the
  * order of the map tasks.
  */
-export function reducerEntryPoint(box: FigureRect, map: number, maps: number, zoom: number): Point {
+export function reducerEntryPoint(box: PixelRect, map: number, maps: number, zoom: number): Point {
   const above = Math.min(30 * zoom, box.height * 0.3)
   const availableHeight = box.height - above - Math.min(14 * zoom, box.height * 0.15)
   return { x: box.x, y: box.y + above + availableHeight * ((map + 0.5) / maps) }
@@ -201,10 +199,10 @@ export function reducerEntryPoint(box: FigureRect, map: number, maps: number, zo
 function shuffleEndPoint(
   reduce: JobEndpoint,
   partition: JobEndpoint,
-  box: FigureRect,
+  box: PixelRect,
   { layout }: JobMessageAnchors,
 ): Point {
   const isTile = layout.scale === 'tiles'
-  if (isTile || partition.at !== 'partition' || reduce.at !== 'reduce') return { x: box.x, y: middle(box).y }
+  if (isTile || partition.at !== 'partition' || reduce.at !== 'reduce') return { x: box.x, y: rectCenter(box).y }
   return reducerEntryPoint(box, partition.map, layout.rows.length, layout.zoom)
 }

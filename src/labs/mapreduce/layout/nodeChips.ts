@@ -1,7 +1,9 @@
-import type { FigureRect, JobLayout } from './jobLayout.ts'
+import { sum } from 'd3-array'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { JobLayout } from './jobLayout.ts'
 
 /** The position of a node in the row above the columns. */
-export interface NodeChipBox extends FigureRect {
+export interface NodeChipBox extends PixelRect {
   readonly address: string
   /** Undefined if the chip is too small for a name. */
   readonly label: string | undefined
@@ -28,14 +30,14 @@ export function layOutNodeChips(
   const { zoom, margin, right, nodeRow } = layout
   const widthOf = (name: string) => widthOfName(name.length, zoom)
   const inTwo = nodeRow.lines === 2
-  const needed = services.reduce((sum, name) => sum + widthOf(name) + 6 * zoom, 0)
+  const needed = sum(services, (name) => widthOf(name) + 6 * zoom)
   // On a single line, try giving the workers more and more of the width until their names fit. The other nodes start
   // with two thirds.
   const halves = (inTwo ? [1] : [0.66, 0.5, 0.4]).map((share) => {
     const end = margin + Math.max((right - margin) * share, Math.min(needed, right - margin))
     const x = inTwo ? margin : end + 12 * zoom
     const y = inTwo ? nodeRow.y + nodeRow.height + 5 : nodeRow.y
-    const box: FigureRect = { x, y, width: Math.max(0, right - x), height: nodeRow.height }
+    const box: PixelRect = { x, y, width: Math.max(0, right - x), height: nodeRow.height }
     return { end, box, chips: layOutNamedChips(workers, box, inTwo, zoom) }
   })
   const found = halves.find(({ chips }) => chips !== undefined) ?? (halves.at(-1) as (typeof halves)[number])
@@ -49,7 +51,7 @@ export function layOutNodeChips(
 /** Returns equally wide chips with names, with full padding if possible. Returns undefined if they do not fit. */
 function layOutNamedChips(
   workers: readonly string[],
-  box: FigureRect,
+  box: PixelRect,
   fromLeft: boolean,
   zoom: number,
 ): NodeChipBox[] | undefined {
@@ -78,7 +80,7 @@ function spreadNames(
   widthOf: (name: string) => number,
   how: 'start' | 'edges',
 ): { address: string; label: string; x: number; width: number }[] {
-  const total = names.reduce((sum, name) => sum + widthOf(name), 0)
+  const total = sum(names, (name) => widthOf(name))
   const gaps = how === 'edges' ? names.length - 1 : names.length
   const gap = Math.max(4, (to - from - total) / Math.max(1, gaps))
   let x = from
@@ -90,7 +92,7 @@ function spreadNames(
 }
 
 /** Returns the largest squares that all fit into the box. */
-function layOutSquares(names: readonly string[], box: FigureRect): NodeChipBox[] {
+function layOutSquares(names: readonly string[], box: PixelRect): NodeChipBox[] {
   let side = MAX_SQUARE_PX
   const inRow = () => Math.max(1, Math.floor((box.width + 2) / (side + 2)))
   while (side > 4 && Math.ceil(names.length / inRow()) * (side + 2) > box.height + 2) side--

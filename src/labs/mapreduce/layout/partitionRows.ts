@@ -1,13 +1,14 @@
 import { displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { MapPartitionViewModel, MapTaskViewModel } from '../model/mapTasks.ts'
-import { type FigureRect, JOB_LINE_HEIGHT, type JobLayout, jobCellBox } from './jobLayout.ts'
+import { JOB_LINE_HEIGHT, type JobLayout, jobCellBox } from './jobLayout.ts'
 import { type PositionedToken, positionTokenLines } from './text/boxText.ts'
 import { ELLIPSIS_TOKEN, type FigureTextToken, flowTextTokens, tokenOfPair } from './text/flowTokens.ts'
 
 /** The lines of a map task's output that go to one reducer. */
-export interface PartitionRow extends FigureRect {
+export interface PartitionRow extends PixelRect {
   readonly reducer: number
   readonly lines: number
 }
@@ -57,7 +58,7 @@ export function findPartitionRowBox(
   map: MapTaskViewModel | undefined,
   reducer: number,
   layout: JobLayout,
-): FigureRect | undefined {
+): PixelRect | undefined {
   if (map === undefined) return undefined
   return (
     layOutPartitionRows(map, layout).find((row) => row.reducer === reducer) ??

@@ -1,5 +1,6 @@
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
-import type { FigureRect, JobLayout } from './jobLayout.ts'
+import type { JobLayout } from './jobLayout.ts'
 
 /** The state of a task, which decides the style of its tile. */
 export type TaskTileState = 'waiting' | 'running' | 'again' | 'done'
@@ -9,11 +10,11 @@ export interface TaskTileGrid {
   /** One SVG path per state, with all tiles in that state. Thousands of tiles therefore need only four elements. */
   readonly paths: Readonly<Record<TaskTileState, string>>
   readonly counts: Readonly<Record<TaskTileState, number>>
-  readonly area: FigureRect
+  readonly area: PixelRect
   /** The side length of a tile, in pixels. */
   readonly side: number
   /** Returns the box of a task's tile. */
-  boxOf(index: number): FigureRect | undefined
+  boxOf(index: number): PixelRect | undefined
 }
 
 /** The tiles for the tasks of a large job. */
@@ -54,7 +55,7 @@ function layOutGrids(viewModel: JobViewModel, layout: JobLayout): JobTiles {
   // Leave space above the tiles for the task counts.
   const top = layout.top + 30 * zoom
   const height = Math.max(20, bottom - top)
-  const area = (from: 'split' | 'reduce', to: 'partition' | 'output'): FigureRect => ({
+  const area = (from: 'split' | 'reduce', to: 'partition' | 'output'): PixelRect => ({
     x: columns[from].x,
     y: top,
     width: columns[to].x + columns[to].width - columns[from].x,
@@ -86,10 +87,10 @@ function toTileState(status: string): TaskTileState {
 }
 
 /** Lays out tiles in rows, at the largest size at which they all fit into the area. */
-export function layOutTileGrid(states: readonly TaskTileState[], area: FigureRect): TaskTileGrid {
+export function layOutTileGrid(states: readonly TaskTileState[], area: PixelRect): TaskTileGrid {
   const side = sideFor(states.length, area)
   const inRow = Math.max(1, Math.floor((area.width + GAP) / (side + GAP)))
-  const boxOf = (index: number): FigureRect | undefined =>
+  const boxOf = (index: number): PixelRect | undefined =>
     index < states.length
       ? {
           x: area.x + (index % inRow) * (side + GAP),
@@ -101,14 +102,14 @@ export function layOutTileGrid(states: readonly TaskTileState[], area: FigureRec
   const paths = { waiting: '', running: '', again: '', done: '' }
   const counts = { waiting: 0, running: 0, again: 0, done: 0 }
   states.forEach((state, index) => {
-    const { x, y } = boxOf(index) as FigureRect
+    const { x, y } = boxOf(index) as PixelRect
     paths[state] += `M${x} ${y}h${side}v${side}h${-side}z`
     counts[state]++
   })
   return { paths, counts, area, side, boxOf }
 }
 
-function sideFor(count: number, { width, height }: FigureRect): number {
+function sideFor(count: number, { width, height }: PixelRect): number {
   let side = MAX_TILE_PX
   const rows = () => Math.ceil(count / Math.max(1, Math.floor((width + GAP) / (side + GAP))))
   while (side > 2 && rows() * (side + GAP) > height + GAP) side--

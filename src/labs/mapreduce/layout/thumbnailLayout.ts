@@ -1,10 +1,9 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
-import type { BezierCurve } from '../../../scene/graphics/geometry.ts'
+import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { PartitionFetchStatus } from '../model/reduceTasks.ts'
-import type { FigureRect } from './jobLayout.ts'
 import { reducerEntryPoint, shuffleCurve } from './messageCurves.ts'
 
 /** The line from a partition to its reducer in the thumbnail. */
@@ -19,11 +18,11 @@ export interface ThumbnailShuffleLine {
 
 /** The positions of a job's boxes in the thumbnail, which has no text. */
 export interface JobThumbnailLayout {
-  readonly splits: readonly FigureRect[]
-  readonly maps: readonly FigureRect[]
-  readonly partitions: readonly FigureRect[]
-  readonly reduces: readonly FigureRect[]
-  readonly outputs: readonly FigureRect[]
+  readonly splits: readonly PixelRect[]
+  readonly maps: readonly PixelRect[]
+  readonly partitions: readonly PixelRect[]
+  readonly reduces: readonly PixelRect[]
+  readonly outputs: readonly PixelRect[]
   readonly pieces: readonly ThumbnailShuffleLine[]
   /** The reducer that receives the next message. */
   readonly active: number | undefined
@@ -46,7 +45,7 @@ export function layOutJobThumbnail(
   height: number,
 ): JobThumbnailLayout {
   const unit = width / UNITS
-  const column = (name: keyof typeof COLUMNS, count: number, gap: number): FigureRect[] => {
+  const column = (name: keyof typeof COLUMNS, count: number, gap: number): PixelRect[] => {
     const [x, wide] = COLUMNS[name]
     const pitch = (height - 4) / Math.max(1, count)
     return Array.from({ length: count }, (_, i) => ({

@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
-import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { AgentShape, ResourceBarSegment, ResourceBarShape } from '../layout/agentShapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import { ExecutorBoxes, ExecutorTags } from './Executors.tsx'
@@ -106,7 +106,7 @@ export function ResourceSegment({
 }) {
   const { box, kind, label, fill, staging, fresh } = segment
   const text = 15 * zoom
-  const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 }
+  const middle = rectCenter(box)
   if (kind === 'offered') {
     const inset = large ? 3 * zoom : 1
     return (

@@ -1,17 +1,8 @@
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import styles from './MesosFigure.module.css'
 
 /** The second outline around the selected node, as in every lab. */
-export function MesosSelectionRing({ box: { x, y, width, height }, zoom }: { box: PixelRect; zoom: number }) {
+export function MesosSelectionRing({ box, zoom }: { box: PixelRect; zoom: number }) {
   const gap = 5 * zoom
-  return (
-    <rect
-      className={styles.halo}
-      x={x - gap}
-      y={y - gap}
-      width={width + 2 * gap}
-      height={height + 2 * gap}
-      rx={8 * zoom + gap}
-    />
-  )
+  return <rect className={styles.halo} {...padRect(box, gap)} rx={8 * zoom + gap} />
 }

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { type MouseEvent, useLayoutEffect, useRef } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import {
@@ -11,7 +12,7 @@ import {
   sumResources,
 } from '../../../protocols/mesos/resources.ts'
 import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
-import { easeInOut, lerp, type Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, easeInOut, lerp, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../../../store/player/stepAnimation.ts'
 import { useView } from '../../../store/view.ts'
 import { getOfferCardOutline } from '../layout/offerCardOutline.ts'
@@ -116,7 +117,7 @@ function CardPaths({ mark: { box, start, end, tone }, zoom }: { mark: OfferCardS
   const left = { x: box.x, y: box.y + box.height / 2 }
   const controlOffset = (left.x - start.x) / 2
   const inset = 24 * zoom
-  const top = { x: Math.max(box.x + inset, Math.min(box.x + box.width - inset, end.x)), y: box.y - 2 * zoom }
+  const top = { x: clamp(end.x, box.x + inset, box.x + box.width - inset), y: box.y - 2 * zoom }
   const foot = { x: end.x, y: end.y + 3 * zoom }
   const middle = (top.y + foot.y) / 2
   const head = tone === 'waiting' ? 'head-waiting' : 'head-message'
@@ -160,7 +161,7 @@ function CardBody({
   const groups = isWrapped ? [kinds.slice(0, 2), kinds.slice(2)] : [kinds]
   const lines = mark.rows.length * groups.length + (mark.more > 0 ? 1 : 0)
   const step = Math.min(24 * zoom, availableHeight / Math.max(1, lines))
-  const text = Math.max(12.5, Math.min(15 * zoom, step * 0.75))
+  const text = clamp(step * 0.75, 12.5, 15 * zoom)
   const first = y + fold + (height - fold - lines * step) / 2 + step / 2
   const column = (share: number) => x + width * share
   const lineY = (row: number, line = 0) => first + (row * groups.length + line) * step
@@ -207,7 +208,7 @@ function columnEnds(kinds: readonly ResourceKind[], rows: readonly Resources[]):
   const widths = kinds.map((kind) =>
     Math.max(...rows.map((part) => estimateTextWidth(formatResourceAmount(kind, resourceAmount(part, kind)), 15))),
   )
-  const all = widths.reduce((sum, width) => sum + width, 0)
+  const all = sum(widths)
   return widths.map((_, i) => widths.slice(0, i + 1).reduce((sum, width) => sum + width, 0) / all)
 }
 
@@ -215,7 +216,7 @@ function getCardPosition(
   { box, start, end, arrives, sentNow, stays }: OfferCardShape,
   { phase, progress }: StepAnimation,
 ): { at: Point; scale: number } {
-  const rest = { x: box.x + box.width / 2, y: box.y + box.height / 2 }
+  const rest = rectCenter(box)
   const t = easeInOut(progress)
   if (phase === 'landing' && arrives && !stays) return { at: lerp(rest, end, t), scale: 1 + (MIN_SCALE - 1) * t }
   if (phase === 'changing' && sentNow) return { at: start, scale: MIN_SCALE }

@@ -4,7 +4,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
-import { type BezierCurve, lerp, type Point } from '../../../scene/graphics/geometry.ts'
+import { type BezierCurve, clamp, lerp, type Point } from '../../../scene/graphics/geometry.ts'
 import {
   type DrawnMessage,
   MESSAGE_CAPSULE_SIZE,
@@ -124,11 +124,11 @@ function getEndpoints(
   offset: number,
 ): { master: Point; other: Point } | undefined {
   const box = frameworks.get(name)
-  const inside = (x: number) => Math.max(master.x + 36 * zoom, Math.min(master.x + master.width - 36 * zoom, x))
+  const inside = (x: number) => clamp(x, master.x + 36 * zoom, master.x + master.width - 36 * zoom)
   if (box !== undefined) {
     // Attach on the side that is closest to the master, away from the path of the offer cards.
     const middle = box.x + box.width / 2
-    const above = (x: number) => Math.max(box.x + 24 * zoom, Math.min(box.x + box.width - 24 * zoom, x))
+    const above = (x: number) => clamp(x, box.x + 24 * zoom, box.x + box.width - 24 * zoom)
     const x = above(inside(middle))
     return {
       master: { x: inside(x + offset), y: master.y },
@@ -144,7 +144,7 @@ function getEndpoints(
   const agent = agents.find((agent) => agent.name === name)
   if (agent === undefined) return undefined
   const { frame, port } = agent
-  const x = Math.max(frame.x, Math.min(frame.x + frame.width, port.x + offset))
+  const x = clamp(port.x + offset, frame.x, frame.x + frame.width)
   return {
     master: { x: inside(port.x + offset), y: master.y + master.height },
     other: { x, y: port.y },

@@ -4,7 +4,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { AgentResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
-import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 import { type MessageAppearance, type VisibleMessage, visibleMessages } from '../../../scene/visibleMessages.ts'
 import { getHeldOffers } from '../model/openOffers.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
@@ -90,7 +90,7 @@ function layOutCard(framework: string, index: number, { ticket, master, framewor
   const target = frameworks.get(framework) ?? master
   const maxOffset = target.width / 2 - 16 * zoom
   const middle = target.x + target.width / 2
-  const towards = Math.max(-maxOffset, Math.min(maxOffset, box.x + box.width / 2 - middle))
+  const towards = clamp(box.x + box.width / 2 - middle, -maxOffset, maxOffset)
   return {
     box,
     start: { x: master.x + master.width, y: master.y + master.height / 2 },

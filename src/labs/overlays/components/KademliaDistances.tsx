@@ -2,7 +2,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { compareIdDigits } from '../layout/digitBoxes.ts'
 import type { IdTreeLayout } from '../layout/idTree.ts'
 import { OVERLAY_FONT_SIZE } from '../layout/overlayLayout.ts'
@@ -38,7 +38,7 @@ export function KademliaDistances({
   const distanceWidth = bits <= 16 ? Math.max(32, estimateTextWidth(String(2 ** bits), OVERLAY_FONT_SIZE) + 8) : 0
   const statusWidth = box.width > 204 ? 84 : 0
   const bitsWidth = box.width - 6 - distanceWidth - statusWidth
-  const pitch = Math.max(14, Math.min(25, bitsWidth / bits))
+  const pitch = clamp(bitsWidth / bits, 14, 25)
   const maxBits = Math.floor(bitsWidth / pitch + 0.01)
   const row = (id: DhtId, y: number, marks: 'prefix' | 'difference') =>
     maxBits >= 4 && (

@@ -1,7 +1,6 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
-import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
-import { lossCrossPath } from '../../../scene/timeline/spaceTimeLayout.ts'
+import { crossPath, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../layout/curves.ts'
 import type { OverlayLayout, OverlayNodeShape } from '../layout/overlayLayout.ts'
 import { getOverlayNodeFontSize } from '../layout/overlayLayout.ts'
@@ -73,7 +72,7 @@ function PeerShape({
     >
       {isChosen && <rect className={styles.halo} {...pill(4)} />}
       <rect className={styles.disc} {...pill(0)} />
-      {status === 'down' && <path className={styles.cross} d={lossCrossPath({ x: 0, y: 0 }, height / 2)} />}
+      {status === 'down' && <path className={styles.cross} d={crossPath({ x: 0, y: 0 }, height / 2)} />}
       {isNamed && (
         <text dy="0.35em" fontSize={getOverlayNodeFontSize(height)}>
           {id}

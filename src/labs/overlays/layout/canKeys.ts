@@ -4,10 +4,10 @@ import { CAN_SIDE_LENGTH, getCanPoint, zoneContains } from '../../../protocols/o
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import { getPeerKeys } from '../../../protocols/overlays/peer.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, type Point, rectContains } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { OverlayCenteredBox } from './overlayLayout.ts'
-import { isPointInBox, OVERLAY_FONT_SIZE, OVERLAY_LINE_HEIGHT } from './overlayLayout.ts'
+import { OVERLAY_FONT_SIZE, OVERLAY_LINE_HEIGHT } from './overlayLayout.ts'
 import { projectCanPoint } from './torus.ts'
 
 export interface CanKeyPosition {
@@ -43,10 +43,10 @@ export function layOutCanKeyLabels(
   const taken = [...covered, ...spots.map(({ at }) => ({ at, width: 12, height: 12 }))]
   return (spots.length > MAX_LABELED_KEYS ? [] : spots).flatMap(({ key, at: { x, y } }) => {
     const width = estimateTextWidth(String(key), OVERLAY_FONT_SIZE)
-    const zone = zones.findLast((box) => isPointInBox(box, { x, y }))
+    const zone = zones.findLast((box) => rectContains(box, { x, y }))
     if (zone === undefined) return []
     const isFree = (one: Point) =>
-      [-width / 2 - 2, width / 2 + 2].every((side) => isPointInBox(zone, { x: one.x + side, y: one.y - 6 })) &&
+      [-width / 2 - 2, width / 2 + 2].every((side) => rectContains(zone, { x: one.x + side, y: one.y - 6 })) &&
       taken.every(
         (other) =>
           Math.abs(other.at.x - one.x) > (other.width + width) / 2 ||

@@ -4,10 +4,16 @@ import type { CanState } from '../../../protocols/overlays/can/state.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
 import { anyZonesTouch, getCanPoint, zoneFromCode } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
-import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
-import { distance } from '../../../scene/graphics/geometry.ts'
-import type { TravelPath, WrappedCurve } from '../../../scene/graphics/travelPath.ts'
-import { pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
+import {
+  type BezierCurve,
+  clamp,
+  distance,
+  type PixelRect,
+  type Point,
+  rectCenter,
+  rectContains,
+} from '../../../scene/graphics/geometry.ts'
+import { pointOnTravelPath, type TravelPath, type WrappedCurve } from '../../../scene/graphics/travelPath.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { CanKeyPosition } from './canKeys.ts'
 import { layOutCanKeys } from './canKeys.ts'
@@ -15,12 +21,11 @@ import { createBowedCurve, trimCurveEnds } from './curves.ts'
 import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
 import {
   createOverlayNodeShape,
-  isPointInBox,
   OVERLAY_LINE_HEIGHT,
   OVERLAY_NARROW_WIDTH,
   shrinkOverlappingNodes,
 } from './overlayLayout.ts'
-import { centerOfBox, projectCanZone, routeAroundTorus } from './torus.ts'
+import { projectCanZone, routeAroundTorus } from './torus.ts'
 
 export interface CanZoneTile {
   readonly id: DhtId
@@ -79,7 +84,7 @@ export function layOutCan(picture: OverlayViewModel, square: PixelRect, margin: 
     }
     usedZones.add(anchorZone.code)
     const box = projectCanZone(square, anchorZone)
-    const mark = createOverlayNodeShape(id, centerOfBox(box), Math.max(22, Math.min(height, box.width - 4)))
+    const mark = createOverlayNodeShape(id, rectCenter(box), Math.max(22, Math.min(height, box.width - 4)))
     // A label much larger than its zone would hide the lookup path.
     const slack = important.has(id) ? 2 : 1
     const isNamed = mark.width <= slack * box.width && mark.height <= slack * box.height
@@ -101,7 +106,7 @@ export function layOutCan(picture: OverlayViewModel, square: PixelRect, margin: 
       const abut =
         anyZonesTouch(getCanZones(frame.state(from.id)), getCanZones(frame.state(to.id))) ||
         request?.hops.some(({ id, forwarded }) => id === from.id && forwarded?.to === to.id)
-      const wraps = abut && isPointInBox(square, from.at) && isPointInBox(square, to.at)
+      const wraps = abut && rectContains(square, from.at) && rectContains(square, to.at)
       const paths = (rules.dimensions === 1 ? STRIP_CURVE_OFFSETS : CURVE_OFFSETS).map((bow) => {
         const curveTo = (end: Point) => trimCurveEnds(createBowedCurve(from.at, end, bow), from, to)
         return wraps ? routeAroundTorus(square, from.at, to.at, curveTo) : curveTo(to.at)
@@ -110,7 +115,7 @@ export function layOutCan(picture: OverlayViewModel, square: PixelRect, margin: 
       const clear = paths.filter((path) => !crosses(path, others))
       return [...clear, ...paths][variant] as BezierCurve | WrappedCurve
     },
-    nodeAt: (point) => tiles.findLast(({ box }) => isPointInBox(box, point))?.id,
+    nodeAt: (point) => tiles.findLast(({ box }) => rectContains(box, point))?.id,
   }
 }
 
@@ -162,7 +167,7 @@ function layOutInMargin(ids: readonly DhtId[], margin: PixelRect): OverlayNodeSh
         24,
       ),
     )
-    .filter(({ at }) => isPointInBox(margin, { x: at.x + width / 2, y: at.y + 12 }))
+    .filter(({ at }) => rectContains(margin, { x: at.x + width / 2, y: at.y + 12 }))
 }
 
 /**
@@ -192,7 +197,7 @@ export function getCanRegions(
     const left = panel ? panel.width + 24 : 0
     return { square, panel, margin: { x: x + left, y: under, width: width - left, height: 48 } }
   }
-  const left = width < OVERLAY_NARROW_WIDTH ? 0 : Math.min(210, Math.max(150, width * 0.23))
+  const left = width < OVERLAY_NARROW_WIDTH ? 0 : clamp(width * 0.23, 150, 210)
   const side = Math.max(60, Math.min(bottom - top - around, width - left - around - CAN_BORDER_WIDTH - 112))
   const square = {
     x: Math.max(x + left + around, x + (width - side) / 2 - (left ? 0 : 40)),

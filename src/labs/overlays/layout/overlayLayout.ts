@@ -74,9 +74,6 @@ export function findOverlayNodeAt(layout: OverlayLayout, point: Point): DhtId | 
   return hit?.id ?? layout.nodeAt?.(point)
 }
 
-export const isPointInBox = ({ x, y, width, height }: PixelRect, point: Point): boolean =>
-  point.x >= x && point.x < x + width && point.y >= y && point.y < y + height
-
 /**
  * Returns the last items that fit in the given number of lines, and the number of omitted items. If any are omitted,
  * one line is reserved for their count.

@@ -1,14 +1,12 @@
 import { least } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { distance, lerp } from '../../../scene/graphics/geometry.ts'
+import { distance, lerp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { ringAngleOf, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { trimCurveEnds } from './curves.ts'
 import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
 import { createOverlayNodeShape, OVERLAY_NARROW_WIDTH, shrinkOverlappingNodes } from './overlayLayout.ts'
-import { centerOfBox } from './torus.ts'
 
 export interface PrefixRingLayout extends OverlayLayout {
   readonly ring: RingLayout
@@ -30,7 +28,7 @@ export function layOutPrefixRing(
   const size = 2 ** rules.bits
   const isLong = rules.bits > 16
   const radius = Math.max(30, Math.min(bounds.width - (isLong ? 36 : 0), bounds.height) / 2 - inset)
-  const ring = { centre: centerOfBox(bounds), radius, size, zoom: 1 }
+  const ring = { centre: rectCenter(bounds), radius, size, zoom: 1 }
   const height = radius >= 135 && allIds.length <= 20 && size <= 1024 ? 30 : 22
   const gap =
     ((createOverlayNodeShape(allIds.at(-1) as DhtId, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size

@@ -30,8 +30,6 @@ export function projectCanZone(
   }
 }
 
-export const centerOfBox = ({ x, y, width, height }: PixelRect): Point => ({ x: x + width / 2, y: y + height / 2 })
-
 /**
  * Returns the shortest path between two points in a box whose opposite edges are joined.
  *

@@ -4,6 +4,7 @@ import { formatIdDigits, getDigitBase, getIdDigit, getIdDigitCount } from '../..
 import type { PrefixRoutingPeer } from '../../../protocols/overlays/prefix/repair.ts'
 import { getPrefixEntry } from '../../../protocols/overlays/prefix/table.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from './overlayViewModel.ts'
 import { orderLeafSet } from './routingEntries.ts'
 import type { PrefixRoutingReason } from './routingReason.ts'
@@ -48,7 +49,7 @@ export function buildPrefixTableModel({ frame, rules, focusedNode, before, after
     }
   }
   const { table } = after as PrefixRoutingPeer
-  const rows = Array.from({ length: Math.max(table.length, Math.min(3, getIdDigitCount(rules))) }, (_, row) => ({
+  const rows = Array.from({ length: clamp(getIdDigitCount(rules), table.length, 3) }, (_, row) => ({
     id: `${row}`,
     label: `row ${row}`,
     isUsed: row === source,

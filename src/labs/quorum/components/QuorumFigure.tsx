@@ -1,6 +1,13 @@
 import { memo } from 'react'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { curveToSvgPath, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import {
+  crossPath,
+  curveToSvgPath,
+  formatSvgPoint,
+  ORIGIN_POINT,
+  padRect,
+  rectAround,
+} from '../../../scene/graphics/geometry.ts'
 import { useView } from '../../../store/view.ts'
 import type { QuorumClientShape } from '../layout/clientShapes.ts'
 import type { PastMessageShape } from '../layout/pastMessages.ts'
@@ -122,15 +129,10 @@ function PastMessageArrow({ way, zoom }: { way: PastMessageShape; zoom: number }
     )
   }
   const { labelAt, curve } = way
-  const arm = 5.5 * zoom
   return (
     <g className={styles.lostWay} strokeWidth={1.75 * zoom} data-way={way.name} data-lost="true" data-marked={marked}>
       <path className={styles.lostLine} d={`M${formatSvgPoint(curve.from)}L${formatSvgPoint(labelAt)}`} />
-      <path
-        className={styles.lostCross}
-        strokeWidth={2.5 * zoom}
-        d={`M${labelAt.x - arm} ${labelAt.y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`}
-      />
+      <path className={styles.lostCross} strokeWidth={2.5 * zoom} d={crossPath(labelAt, 5.5 * zoom)} />
     </g>
   )
 }
@@ -151,20 +153,14 @@ function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
       {selected && (
         <rect
           className={styles.halo}
-          x={-width / 2 - 4.5 * zoom}
-          y={-height / 2 - 4.5 * zoom}
-          width={width + 9 * zoom}
-          height={height + 9 * zoom}
+          {...padRect(rectAround(ORIGIN_POINT, width, height), 4.5 * zoom)}
           rx={11 * zoom}
           strokeWidth={2.5 * zoom}
         />
       )}
       <rect
         className={styles.frame}
-        x={-width / 2}
-        y={-height / 2}
-        width={width}
-        height={height}
+        {...rectAround(ORIGIN_POINT, width, height)}
         rx={8 * zoom}
         strokeWidth={(active || selected ? 2.25 : 1.75) * zoom}
       />
@@ -199,7 +195,7 @@ function OutcomeBadge({ label, box, zoom }: { label: OutcomeBadgeKind; box: Quor
       className={`${styles.label} ${styles[label]}`}
       transform={`translate(${box.width / 2 - width / 2 - 10 * zoom} ${y})`}
     >
-      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} strokeWidth={1.5 * zoom} />
+      <rect {...rectAround(ORIGIN_POINT, width, height)} rx={height / 2} strokeWidth={1.5 * zoom} />
       <text fontSize={size} dy="0.35em">
         {text}
       </text>

@@ -1,5 +1,5 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { type BezierCurve, lerp, type Point, pointBeforeEnd } from '../../../scene/graphics/geometry.ts'
+import { type BezierCurve, clamp, lerp, type Point, pointBeforeEnd } from '../../../scene/graphics/geometry.ts'
 import type { ClientBoxBounds, QuorumStageLayout } from './stageLayout.ts'
 
 /**
@@ -62,6 +62,6 @@ function replicaAnchor(replica: Point, clientPoint: Point, { radius, below, zoom
 function clientAnchor({ at, width, height }: ClientBoxBounds, towards: Point): Point {
   const side = Math.sign(towards.y - at.y) || 1
   const maxOffset = width / 2 - 18
-  const x = at.x + Math.max(-maxOffset, Math.min(maxOffset, (towards.x - at.x) * 0.42))
+  const x = at.x + clamp((towards.x - at.x) * 0.42, -maxOffset, maxOffset)
   return { x, y: at.y + (side * height) / 2 }
 }

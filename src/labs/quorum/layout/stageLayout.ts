@@ -1,6 +1,6 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
 import { maxOutlinePadding } from './outlinePadding.ts'
 import {
   type ClientZone,
@@ -87,7 +87,7 @@ export function layOutQuorumStage(
   const row = layOutReplicaRow(participants)
   const names = row.names
   const { slots } = row
-  const boxHeight = Math.max(BOX.lowest * zoom, Math.min(BOX.height * zoom, height * 0.13))
+  const boxHeight = clamp(height * 0.13, BOX.lowest * zoom, BOX.height * zoom)
   const edge = 8 * zoom
   const below = participants.bottom.length === 0 && height < MIN_HEIGHT_FOR_EMPTY_ROW * zoom ? 0 : boxHeight
   const availableHeight = height - 2 * edge - boxHeight - below

@@ -1,6 +1,7 @@
+import { sum } from 'd3-array'
 import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import { fitText } from '../../../scene/graphics/fitText.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
 import type { MerkleComparisonView, MerkleNodeOutcome } from './merkleComparison.ts'
 
 /** A node of one of the two trees. */
@@ -47,7 +48,7 @@ const MIN_PITCH_FOR_LABELS = 12
 export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, height: number): MerkleTreeShapes {
   const rows = rowsOf(shown)
   const pitch = height / Math.max(1, rows.length)
-  const radius = Math.max(3, Math.min(8, pitch * 0.38))
+  const radius = clamp(pitch * 0.38, 3, 8)
   const middle = Math.max(MIDDLE.least, width * MIDDLE.part)
   const deepest = Math.max(1, ...rows.map(getMerkleLevel))
   const step = ((width - middle) / 2 - EDGE - radius) / deepest
@@ -117,7 +118,7 @@ function nodeYPositions(rows: ReadonlyMap<string, number>): Map<string, number> 
     const here = [...ys.keys()].filter((path) => getMerkleLevel(path) === level)
     for (const parent of new Set(here.map((path) => path.slice(0, -1)))) {
       const children = here.filter((path) => path.startsWith(parent))
-      ys.set(parent, children.reduce((sum, path) => sum + (ys.get(path) as number), 0) / children.length)
+      ys.set(parent, sum(children, (path) => ys.get(path) as number) / children.length)
     }
   }
   return ys

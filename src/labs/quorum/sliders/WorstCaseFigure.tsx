@@ -1,5 +1,6 @@
 import { type ReactNode, useId, useRef } from 'react'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { type ElementSize, useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { replicaNameAt } from '../pages/explore/quorumPair.ts'
 import { describeWorstCaseFigure } from './sliderText.ts'
@@ -11,7 +12,7 @@ import {
   WORST_CASE_OLD_VALUE,
   worstCaseQuorums,
 } from './worstCase.ts'
-import { layOutWorstCase, rectCenterX, type WorstCaseLayout, type WorstCaseRect } from './worstCaseLayout.ts'
+import { layOutWorstCase, type WorstCaseLayout } from './worstCaseLayout.ts'
 
 /** A completed write, and the read that shares the fewest replicas with it. */
 export function WorstCaseFigure({ sizes }: { sizes: QuorumSizes }) {
@@ -91,19 +92,14 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: ElementSize }) {
 }
 
 /** Returns the two ends of an arrow as "x,y": first at the client, then at the edge of the replica. */
-function arrowEnds(
-  layout: WorstCaseLayout,
-  client: WorstCaseRect,
-  quorum: readonly number[],
-  replica: number,
-): string[] {
+function arrowEnds(layout: WorstCaseLayout, client: PixelRect, quorum: readonly number[], replica: number): string[] {
   const { centers, centerY, radius } = layout
   const spacing = Math.min(72, (client.width - 40) / quorum.length)
-  const x = rectCenterX(client) + (quorum.indexOf(replica) - (quorum.length - 1) / 2) * spacing
+  const x = rectCenter(client).x + (quorum.indexOf(replica) - (quorum.length - 1) / 2) * spacing
   const y = client.y + client.height + 3
   const centerX = centers[replica] ?? 0
   // A flat arrow would cross the neighboring replicas, so every arrow ends near the top of its circle.
-  const angle = Math.max(-0.6, Math.min(0.6, Math.atan2(x - centerX, centerY - y)))
+  const angle = clamp(Math.atan2(x - centerX, centerY - y), -0.6, 0.6)
   const distance = radius + 5
   return [`${x},${y}`, `${centerX + distance * Math.sin(angle)},${centerY - distance * Math.cos(angle)}`]
 }
@@ -113,11 +109,11 @@ const LABEL_FONT_SIZE = 16
 const MIN_LABEL_SPAN = 210
 
 /** Draws the longest label that fits on the bottom edge of an outline. */
-function QuorumLabel({ outline, names, size }: { outline: WorstCaseRect; names: readonly string[]; size: string }) {
+function QuorumLabel({ outline, names, size }: { outline: PixelRect; names: readonly string[]; size: string }) {
   const fits = (text: string) => estimateTextWidth(text, LABEL_FONT_SIZE) + 40 <= outline.width
   const label = names.map((name) => `${name}, ${size}`).find(fits) ?? size
   const width = estimateTextWidth(label, LABEL_FONT_SIZE) + 12
-  const [x, y] = [rectCenterX(outline), outline.y + outline.height]
+  const [x, y] = [rectCenter(outline).x, outline.y + outline.height]
   return (
     <g className={styles.label}>
       <rect x={x - width / 2} y={y - 11} width={width} height={22} rx={6} />
@@ -165,13 +161,13 @@ function Client({
   hasTwoLines,
   children,
 }: {
-  box: WorstCaseRect
+  box: PixelRect
   name: string
   call: string
   hasTwoLines: boolean
   children: ReactNode
 }) {
-  const x = rectCenterX(box)
+  const x = rectCenter(box).x
   return (
     <g className={styles.client} fontSize={hasTwoLines ? 13 : 15.5}>
       <rect {...box} rx={9} />

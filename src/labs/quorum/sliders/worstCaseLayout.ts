@@ -1,21 +1,15 @@
+import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
-export interface WorstCaseRect {
-  readonly x: number
-  readonly y: number
-  readonly width: number
-  readonly height: number
-}
-
 /** Positions in the worst-case figure, in pixels. */
 export interface WorstCaseLayout {
-  readonly writer: WorstCaseRect
-  readonly reader: WorstCaseRect
+  readonly writer: PixelRect
+  readonly reader: PixelRect
   /** Whether a client's name and its call each need their own line. */
   readonly hasTwoLines: boolean
-  readonly writeQuorum: WorstCaseRect
-  readonly readQuorum: WorstCaseRect
+  readonly writeQuorum: PixelRect
+  readonly readQuorum: PixelRect
   /** The x coordinate of each replica's center. */
   readonly centers: readonly number[]
   readonly centerY: number
@@ -36,10 +30,6 @@ const PADDING = { top: 20, bottom: 48 } as const
 const ARROWS = { min: 30, max: 72 } as const
 const LABEL_OVERHANG = 12
 
-const clamp = (value: number, min: number, max: number) => Math.max(min, Math.min(max, value))
-
-export const rectCenterX = ({ x, width }: WorstCaseRect): number => x + width / 2
-
 export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: ElementSize): WorstCaseLayout {
   const pitch = Math.min(MAX_PITCH, (width - 4) / n)
   const left = (width - n * pitch) / 2
@@ -50,7 +40,7 @@ export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: Ele
   const arrows = clamp(height - fixed - 2 * radius, ARROWS.min, ARROWS.max)
   const top = Math.max(1, (height - fixed - 2 * radius - arrows) / 2)
   const inset = Math.min(8, pitch * 0.05)
-  const outline = (first: number, count: number): WorstCaseRect => ({
+  const outline = (first: number, count: number): PixelRect => ({
     x: left + first * pitch + inset,
     y: top + clientHeight + arrows,
     width: count * pitch - 2 * inset,
@@ -68,8 +58,8 @@ export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: Ele
           height: read.height - READ_SHIFT.top + READ_SHIFT.bottom,
         }
   const clientWidth = Math.min(CLIENT_WIDTH, (width - CLIENT_GAP) / 2 - 1)
-  const client = (quorum: WorstCaseRect, min: number, max: number): WorstCaseRect => ({
-    x: clamp(rectCenterX(quorum) - clientWidth / 2, min, max),
+  const client = (quorum: PixelRect, min: number, max: number): PixelRect => ({
+    x: clamp(rectCenter(quorum).x - clientWidth / 2, min, max),
     y: top,
     width: clientWidth,
     height: clientHeight,

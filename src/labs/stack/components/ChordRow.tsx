@@ -1,14 +1,15 @@
 import { stackRingId } from '../../../protocols/stack/parts.ts'
+import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import { type StackLayout, type StackRect, stackCellRect, stackRectCenterX } from '../layout/stackLayout.ts'
+import { type StackLayout, stackCellRect } from '../layout/stackLayout.ts'
 import type { StackViewModel } from '../model/stackViewModel.ts'
 import styles from './figure.module.css'
 import type { StackCellProps } from './LayerCells.tsx'
 
 /** A node sits at the bottom of its cell, so that other nodes' pointers can pass above it. */
-function ellipseIn(cell: StackRect) {
+function ellipseIn(cell: PixelRect) {
   const ry = Math.max(8, Math.min(18, cell.height / 2 - 5, cell.width / 2 - 5))
-  return { cx: stackRectCenterX(cell), cy: cell.y + cell.height - ry, rx: Math.max(14, ry), ry }
+  return { cx: rectCenter(cell).x, cy: cell.y + cell.height - ry, rx: Math.max(14, ry), ry }
 }
 
 export function StackChordCell({ cell, machine: { name, isUp, ring, before }, picture: { request } }: StackCellProps) {
@@ -36,7 +37,7 @@ export function StackSuccessorArrows({ picture: { machines }, plan }: { picture:
     if (!isUp || next === undefined) return null
     const [a, b] = [ellipseIn(stackCellRect(plan, 'chord', name)), ellipseIn(stackCellRect(plan, 'chord', next.name))]
     const [start, end] = [a.cx + a.rx, b.cx - b.rx - 1]
-    const out = Math.max(2, Math.min(26, stackCellRect(plan, 'chord', name).width / 2 - a.rx))
+    const out = clamp(stackCellRect(plan, 'chord', name).width / 2 - a.rx, 2, 26)
     const over = k > i ? a.cy - a.ry - 4 : top
     const detour =
       k === i + 1

@@ -1,6 +1,6 @@
 import { HADOOP_FRAMEWORK } from '../../../protocols/stack/addresses.ts'
 import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
-import { type StackRect, stackRectCenterX } from '../layout/stackLayout.ts'
+import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { layOutCellTiles, type StackCellCapacity } from '../layout/tiles.ts'
 import { taskOfAttemptId } from '../model/machineContents.ts'
 import type { StackMachineView, StackViewModel } from '../model/stackViewModel.ts'
@@ -11,13 +11,13 @@ import { StackTile, type StackTileTone } from './StackTile.tsx'
 export interface StackCellProps {
   readonly picture: StackViewModel
   readonly machine: StackMachineView
-  readonly cell: StackRect
+  readonly cell: PixelRect
   readonly extent: StackCellCapacity
 }
 
-export const taskTileRects = ({ cell, extent, machine }: StackCellProps): StackRect[] =>
+export const taskTileRects = ({ cell, extent, machine }: StackCellProps): PixelRect[] =>
   layOutCellTiles(cell, Math.max(extent.tasks, machine.tasks.length), 1.7)
-export const blockTileRects = ({ cell, extent, machine }: StackCellProps): StackRect[] =>
+export const blockTileRects = ({ cell, extent, machine }: StackCellProps): PixelRect[] =>
   layOutCellTiles(cell, Math.max(extent.blocks, machine.blocks.length + machine.incomingBlocks.length), 1)
 
 const isCurrentTask = ({ picture: { currentTask }, machine }: StackCellProps, task: string) =>
@@ -28,7 +28,7 @@ export function StackTasksCell(props: StackCellProps) {
   return props.machine.tasks.map(({ id, task, is }, i) => (
     <StackTile
       key={id}
-      box={rects[i] as StackRect}
+      box={rects[i] as PixelRect}
       round={12}
       tone={isCurrentTask(props, task) && (is === 'running' || is === 'done') ? 'new' : is}
       wordings={[task + { done: ' ✓', again: ' rerun', running: '', lost: '' }[is], task]}
@@ -89,7 +89,7 @@ export function StackResourcesCell(props: StackCellProps) {
           />
         )}
         {(height < cell.height || (isUp && mesosTasks.length === 0 && onOffer === 0 && height > 18)) && (
-          <text x={stackRectCenterX(bar)} y={cell.y + cell.height - (height < cell.height ? 2 : 5)} textAnchor="middle">
+          <text x={rectCenter(bar).x} y={cell.y + cell.height - (height < cell.height ? 2 : 5)} textAnchor="middle">
             {unit}
           </text>
         )}
@@ -112,7 +112,7 @@ export function StackBlocksCell(props: StackCellProps) {
     return inherited.blocks.includes(id) ? 'again' : 'plain'
   }
   return [...blocks, ...incomingBlocks].map((id, i) => (
-    <StackTile key={id} box={rects[i] as StackRect} tone={toneOf(id)} wordings={[id.replace('blk_', '')]} />
+    <StackTile key={id} box={rects[i] as PixelRect} tone={toneOf(id)} wordings={[id.replace('blk_', '')]} />
   ))
 }
 
@@ -157,7 +157,7 @@ export function StackWordCountsCell({
         />
       )}
       {cell.height >= 33 && (
-        <text x={stackRectCenterX(cell)} y={box.y - (cell.height > 50 ? 9 : 4)} textAnchor="middle">
+        <text x={rectCenter(cell).x} y={box.y - (cell.height > 50 ? 9 : 4)} textAnchor="middle">
           {lists.find((list) => estimateTextWidth(list, 13) <= cell.width)}
         </text>
       )}

@@ -1,6 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
-import { type StackLayout, type StackRect, stackCellRect, stackRectCenterX } from '../layout/stackLayout.ts'
+import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { type StackLayout, stackCellRect } from '../layout/stackLayout.ts'
 import type { StackCellCapacity } from '../layout/tiles.ts'
 import { stackNodeOnMachine } from '../model/layerNodes.ts'
 import type { StackViewModel } from '../model/stackViewModel.ts'
@@ -56,7 +57,7 @@ export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
   return (
     <>
       {machines.map(({ name, isUp }) => {
-        const box = plan.columns.get(name) as StackRect
+        const box = plan.columns.get(name) as PixelRect
         return (
           <g
             key={name}
@@ -66,7 +67,7 @@ export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
             data-is={!isUp ? 'dead' : name === active.machine ? 'active' : 'up'}
           >
             <rect {...box} rx={9} />
-            <text x={stackRectCenterX(box)} y={plan.rows.mapreduce.head / 2 + 5}>
+            <text x={rectCenter(box).x} y={plan.rows.mapreduce.head / 2 + 5}>
               {name}
             </text>
           </g>
@@ -128,7 +129,7 @@ function BlockReadArrow({ picture, plan, extent }: Props) {
   const task = taskTileRects(inRow('mapreduce'))[machine.tasks.findLastIndex((task) => task.task === currentTask.task)]
   if (block === undefined || task === undefined) return null
   const { cell } = inRow('mesos')
-  const [from, through, to] = [block, cell, task].map(stackRectCenterX)
+  const [from, through, to] = [block, cell, task].map((rect) => rectCenter(rect).x)
   const [low, high] = [plan.rows.mesos.street, plan.rows.mapreduce.street + 4]
   return (
     <path

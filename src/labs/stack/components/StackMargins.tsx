@@ -2,7 +2,8 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { stackRingId } from '../../../protocols/stack/parts.ts'
 import { fitText } from '../../../scene/graphics/fitText.ts'
-import { COLUMN_GUTTER, type StackLayout, stackRectCenterX } from '../layout/stackLayout.ts'
+import { rectCenter } from '../../../scene/graphics/geometry.ts'
+import { COLUMN_GUTTER, type StackLayout } from '../layout/stackLayout.ts'
 import { layerCrashEffects } from '../model/crashEffects.ts'
 import type { StackStoreRequest } from '../model/currentActivity.ts'
 import { STACK_LAYER_MASTERS } from '../model/layerNodes.ts'
@@ -65,7 +66,7 @@ export function StackMargins({
                 }
               >
                 <rect {...box} rx={6} />
-                <text x={stackRectCenterX(box)} y={box.y + box.height / 2 + 4.5}>
+                <text x={rectCenter(box).x} y={box.y + box.height / 2 + 4.5}>
                   {fitText(String(node), box.width - 6, 13)}
                 </text>
               </g>

@@ -1,5 +1,5 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { type StackRect, stackRectCenterX } from '../layout/stackLayout.ts'
+import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from './figure.module.css'
 
 export type StackTileTone =
@@ -26,7 +26,7 @@ export function StackTile({
   round,
   wordings,
 }: {
-  box: StackRect
+  box: PixelRect
   tone: StackTileTone
   round?: number
   wordings: readonly string[]
@@ -46,7 +46,7 @@ export function StackTile({
         <rect {...box} rx={Math.min(round, height / 3, width / 3)} />
       )}
       {label && (
-        <text x={stackRectCenterX(box)} y={y + height / 2 + size * 0.36} fontSize={size}>
+        <text x={rectCenter(box).x} y={y + height / 2 + size * 0.36} fontSize={size}>
           {label}
         </text>
       )}

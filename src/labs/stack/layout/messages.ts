@@ -2,7 +2,7 @@ import type { PartEnvelope } from '../../../engine/compose/protocolPart.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isRoutineStep, type MessageRecord } from '../../../engine/record/step.ts'
 import { stackProtocol } from '../../../protocols/stack/protocol.ts'
-import { lerp, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import { lerp, type Point, rectAround, rectCenter } from '../../../scene/graphics/geometry.ts'
 import {
   type DrawnMessage,
   type MessageRoute,
@@ -13,7 +13,7 @@ import { polylineLength, type RoundedPolyline } from '../../../scene/graphics/tr
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { STACK_LAYER_MASTERS, stackLayerOfNode, stackMachineOfNode } from '../model/layerNodes.ts'
 import type { StackViewModel } from '../model/stackViewModel.ts'
-import { COLUMN_GUTTER, type StackLayerRow, type StackLayout, stackCellRect, stackRectCenterX } from './stackLayout.ts'
+import { COLUMN_GUTTER, type StackLayerRow, type StackLayout, stackCellRect } from './stackLayout.ts'
 
 /** Scales capsules to the font size of the figure, so that they fit between two rows. */
 export const STACK_CAPSULE_ZOOM = 13 / 15
@@ -37,7 +37,7 @@ function connectorPath(
   const nodeBox = row.nodeBoxes.find((box) => box.node === node)
   const box = machine ? stackCellRect(layout, row.layer, machine) : layout.masterPlacement === 'above' && nodeBox
   if (box) {
-    const x = stackRectCenterX(box) + offsetX
+    const x = rectCenter(box).x + offsetX
     return [
       { x, y: messageY < box.y ? box.y + 2 : box.y + box.height - 2 },
       { x, y: messageY },

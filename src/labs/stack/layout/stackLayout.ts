@@ -3,16 +3,10 @@ import type { StackConfig } from '../../../protocols/stack/config.ts'
 import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { stackMachineNames } from '../../../protocols/stack/parts.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { clientsOfStackLayer, STACK_LAYER_MASTERS } from '../model/layerNodes.ts'
 
-export interface StackRect {
-  readonly x: number
-  readonly y: number
-  readonly width: number
-  readonly height: number
-}
-
-export interface StackNodeBox extends StackRect {
+export interface StackNodeBox extends PixelRect {
   readonly node: Address
 }
 
@@ -38,7 +32,7 @@ export interface StackLayout {
   /** The left edge of the first column. `right` is the right edge of the last column. */
   readonly left: number
   readonly right: number
-  readonly columns: ReadonlyMap<string, StackRect>
+  readonly columns: ReadonlyMap<string, PixelRect>
   readonly rows: Readonly<Record<StackLayer, StackLayerRow>>
 }
 
@@ -66,7 +60,7 @@ export function layOutStack(config: StackConfig, width: number, availableHeight:
   const pitch = (right - left + gap) / names.length
   const defaultHeight = (height - top) / STACK_LAYERS.length - above - street
   // Move some height from the Chord row to the Mesos row, whose bars need it more.
-  const spare = Math.max(0, Math.min(14, defaultHeight - 44))
+  const spare = clamp(defaultHeight - 44, 0, 14)
   let next = top
   const rows = STACK_LAYERS.map((layer): [StackLayer, StackLayerRow] => {
     const head = next
@@ -132,10 +126,8 @@ function nodeBoxesAbove(
     .filter((box) => box.x > SPACES.none.left + 16)
 }
 
-export function stackCellRect({ columns, rows }: StackLayout, layer: StackLayer, machine: string): StackRect {
-  const { x, width } = columns.get(machine) as StackRect
+export function stackCellRect({ columns, rows }: StackLayout, layer: StackLayer, machine: string): PixelRect {
+  const { x, width } = columns.get(machine) as PixelRect
   const inset = width > 90 ? 7 : width > 54 ? 3 : 1
   return { x: x + inset, y: rows[layer].y, width: width - 2 * inset, height: rows[layer].height }
 }
-
-export const stackRectCenterX = ({ x, width }: StackRect): number => x + width / 2

@@ -1,6 +1,6 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { MapReduceWorkerState } from '../../../protocols/mapreduce/state.ts'
-import type { StackRect } from './stackLayout.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 
 /**
  * The largest number of tasks and blocks on any one machine during the run. Cells reserve space for them from the
@@ -24,7 +24,7 @@ const GAP = 2
  * Lays out `count` tiles in a cell, from the bottom up. It chooses the grid that best fits labels with the given aspect
  * ratio.
  */
-export function layOutCellTiles(cell: StackRect, count: number, aspect: number): StackRect[] {
+export function layOutCellTiles(cell: PixelRect, count: number, aspect: number): PixelRect[] {
   const grids = Array.from({ length: count }, (_, i) => ({
     across: i + 1,
     width: (cell.width + GAP) / (i + 1) - GAP,

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { mapReduceClusterIn, type StackLayer, writtenWordCounts } from '../../../protocols/stack/layers.ts'
@@ -7,7 +8,7 @@ import type { StackMachineContents } from './machineContents.ts'
 import type { StackViewModel } from './stackViewModel.ts'
 
 export const roundedSumBy = <T>(items: readonly T[], amount: (one: T) => number): number =>
-  Number(items.reduce((sum, one) => sum + amount(one), 0).toFixed(3))
+  Number(sum(items, amount).toFixed(3))
 
 export const formatStoreCall = ({ verb, word }: StackStoreRequest): string => `${verb}("${word}")`
 export const formatStoreResult = ({ answer, responders, need }: StackStoreRequest): string =>

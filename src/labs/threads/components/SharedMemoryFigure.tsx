@@ -5,8 +5,11 @@ import {
   type BezierCurve,
   curveToSvgPath,
   formatSvgPoint,
+  ORIGIN_POINT,
   type PixelRect,
+  padRect,
   pointOnCurve,
+  rectAround,
 } from '../../../scene/graphics/geometry.ts'
 import {
   type ThreadsLayout,
@@ -23,12 +26,8 @@ import {
 import styles from './figure.module.css'
 import { threadClassName, WaitForArrow } from './threadShapes.tsx'
 
-const centeredRect = ({ width, height }: ThreadsShapeBounds, padding = 0) => ({
-  x: -width / 2 - padding,
-  y: -height / 2 - padding,
-  width: width + 2 * padding,
-  height: height + 2 * padding,
-})
+const centeredRect = ({ width, height }: ThreadsShapeBounds, padding = 0) =>
+  padRect(rectAround(ORIGIN_POINT, width, height), padding)
 
 /** Draws the threads above their shared objects, with the held locks, the wait-for graph and the last memory access. */
 export function SharedMemoryFigure({

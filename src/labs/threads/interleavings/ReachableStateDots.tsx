@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import type { InterleavingSummary } from '../../../engine/checker/interleavings.ts'
-import { lossCrossPath } from '../../../scene/timeline/spaceTimeLayout.ts'
+import { crossPath } from '../../../scene/graphics/geometry.ts'
 import styles from './InterleavingList.module.css'
 
 const [WIDTH, HEIGHT, MARGIN, PITCH] = [340, 170, 10, 6]
@@ -27,7 +27,7 @@ export const ReachableStateDots = memo(function StateDots({ all: { levels, state
             level.wrong > 0 && (
               <g key={i} className={styles.end}>
                 <circle cx={xOf(i)} cy={HEIGHT / 2} r={8} />
-                <path d={lossCrossPath({ x: xOf(i), y: HEIGHT / 2 }, 3)} />
+                <path d={crossPath({ x: xOf(i), y: HEIGHT / 2 }, 3)} />
               </g>
             ),
         )}

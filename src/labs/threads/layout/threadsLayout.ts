@@ -1,6 +1,6 @@
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
-import { type BezierCurve, lerp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
+import { type BezierCurve, lerp, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 
 /** The center and size of a shape. */
 export interface ThreadsShapeBounds extends Point {
@@ -35,7 +35,7 @@ export function diningTablePoint({ x, y, seats }: DiningTableLayout, seat: numbe
 }
 
 export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect): ThreadsLayout {
-  const middle = { x: area.x + area.width / 2, y: area.y + area.height / 2 }
+  const middle = rectCenter(area)
   if (memory.setup.program === 'philosophers') {
     const table = {
       ...middle,

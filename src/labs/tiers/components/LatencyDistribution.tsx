@@ -1,9 +1,9 @@
+import { group } from 'd3-array'
 import { slowRequestProbability, type TiersLoadTestStats } from '../../../experiments/tiers/loadTest.ts'
 import { SLOW_REPLY_ms } from '../../../protocols/tiers/latencies.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import type { TiersLayout } from '../layout/tiersLayout.ts'
 import { useLoadTestSlot, useLoadTests } from '../load-test/loadTestStore.ts'
-import { groupByKey } from '../model/groupByKey.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
 import type { TiersViewModel } from '../model/tiersViewModel.ts'
 import styles from './figure.module.css'
@@ -112,7 +112,7 @@ function Dots({
   const width = (xOf(span_ms) - xOf(0)) / BINS
   const across = Math.max(1, Math.round(width / DOT))
   const bins = [
-    ...groupByKey(tally.percentiles_ms.slice(0, -1), (ms) => Math.min(BINS - 1, Math.floor((ms / span_ms) * BINS))),
+    ...group(tally.percentiles_ms.slice(0, -1), (ms) => Math.min(BINS - 1, Math.floor((ms / span_ms) * BINS))),
   ]
   const heightAbove = (bin: number) => height - 4 - ((BINS - 1 - bin) * width < 115 ? below : 0)
   const rise = Math.min(DOT, ...bins.map(([bin, dots]) => heightAbove(bin) / Math.ceil(dots.length / across)))

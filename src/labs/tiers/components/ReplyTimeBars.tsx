@@ -1,5 +1,5 @@
+import { group } from 'd3-array'
 import { TIERS_HEADER_HEIGHT, type TiersLayout } from '../layout/tiersLayout.ts'
-import { groupByKey } from '../model/groupByKey.ts'
 import type { TiersViewModel } from '../model/tiersViewModel.ts'
 import styles from './figure.module.css'
 
@@ -33,7 +33,7 @@ export function ReplyTimeBars({
       </g>
       <path className={styles.rule} d={`M${xOf(0)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
       {operation && <path className={styles.way} d={`M${xOf(elapsed_ms)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />}
-      {[...groupByKey(waits, ({ shard }) => shard)].map(([shard, row]) => {
+      {[...group(waits, ({ shard }) => shard)].map(([shard, row]) => {
         const height = Math.min(14, (plan.pitch * 0.8) / row.length)
         const end_ms = Math.max(...row.map(({ to_ms }) => to_ms))
         const isOver =

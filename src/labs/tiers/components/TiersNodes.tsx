@@ -8,7 +8,7 @@ import {
   LOAD_BALANCER_NODE,
   WEB_SERVER_NODES,
 } from '../../../protocols/tiers/names.ts'
-import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint, ORIGIN_POINT, rectAround } from '../../../scene/graphics/geometry.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import { tiersMessagePath } from '../layout/messages.ts'
 import type { TiersLayout } from '../layout/tiersLayout.ts'
@@ -57,16 +57,9 @@ export function TiersNodes({
             data-thin={isThin || undefined}
           >
             {name === chosen && (
-              <rect
-                className={styles.halo}
-                x={-width / 2 - 3}
-                y={-height / 2 - 3}
-                width={width + 6}
-                height={height + 6}
-                rx={rx + 3}
-              />
+              <rect className={styles.halo} {...rectAround(ORIGIN_POINT, width + 6, height + 6)} rx={rx + 3} />
             )}
-            <rect className={styles.body} x={-width / 2} y={-height / 2} width={width} height={height} rx={rx} />
+            <rect className={styles.body} {...rectAround(ORIGIN_POINT, width, height)} rx={rx} />
             {isDown && (
               <path
                 className={styles.cross}

@@ -9,7 +9,7 @@ import {
   rangeFromOne,
   WEB_SERVER_NODES,
 } from '../../../protocols/tiers/names.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
+import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
 
 /** The center and size of a node. */
 export interface TiersNodeBox extends Point {
@@ -47,7 +47,7 @@ export function layOutTiers(config: TiersConfig, width: number, height: number):
   const step = isTiny ? 31 : 40
   const caches = shaft - (isTiny ? 4 : isNarrow ? 58 : 134)
   const shards = caches - config.replicas * step - 4
-  const border = height - Math.min(150, Math.max(84, height * 0.3))
+  const border = height - clamp(height * 0.3, 84, 150)
   const pitch = Math.min(52, (border - TIERS_HEADER_HEIGHT - 6) / config.shards)
   const middle = (TIERS_HEADER_HEIGHT + border - 6) / 2
   const rowOf = (shard: number) => middle + (shard - (config.shards + 1) / 2) * pitch

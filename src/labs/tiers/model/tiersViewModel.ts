@@ -1,3 +1,4 @@
+import { group } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
@@ -6,7 +7,6 @@ import type { TiersConfig } from '../../../protocols/tiers/config.ts'
 import type { TiersDatabaseState, TiersMessage, TiersState } from '../../../protocols/tiers/messages.ts'
 import { getTiersCacheStats } from '../../../protocols/tiers/result.ts'
 import { frameFocus } from '../../../scene/frameFocus.ts'
-import { groupByKey } from './groupByKey.ts'
 
 /** The period during which a web server waits for one reply. Times are measured from the user's request. */
 export interface ShardReplyWait {
@@ -59,7 +59,7 @@ function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start
   const kindOf = ({ message }: MessageRecord) => (message as TiersMessage).kind
   const shardOf = ({ message, to }: MessageRecord): number => Object(message).shard ?? Number.parseInt(String(to), 10)
   const reply = sent.find((item) => kindOf(item) === 'page' || kindOf(item) === 'ok')
-  const bySender = groupByKey(sent, ({ from }) => from)
+  const bySender = group(sent, ({ from }) => from)
   const requests = sent.filter(
     (item) => frame.state(item.from)?.role === 'web' && ['ask', 'put', 'find'].includes(kindOf(item)),
   )

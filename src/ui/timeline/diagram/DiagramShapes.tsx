@@ -1,10 +1,6 @@
 import { memo } from 'react'
-import {
-  type CursorTense,
-  type EventMarker,
-  lossCrossPath,
-  type MessageArrow,
-} from '../../../scene/timeline/spaceTimeLayout.ts'
+import { crossPath } from '../../../scene/graphics/geometry.ts'
+import type { CursorTense, EventMarker, MessageArrow } from '../../../scene/timeline/spaceTimeLayout.ts'
 import styles from './SpaceTimeDiagram.module.css'
 
 type MessageProps = { message: MessageArrow; tense: CursorTense; highlighted: boolean }
@@ -41,7 +37,7 @@ export const DiagramEvent = memo(function DiagramEvent({ event, scale, past, hig
       data-highlighted={highlighted || undefined}
     >
       {glyph === 'cross' ? (
-        <path className={styles.cross} d={lossCrossPath({ x: 0, y: 0 }, 4.5 * scale)} />
+        <path className={styles.cross} d={crossPath({ x: 0, y: 0 }, 4.5 * scale)} />
       ) : (
         <circle r={(glyph === 'dot' && !changed ? 3.4 : 5) * scale} />
       )}

@@ -1,14 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import {
-  type FigureRect,
-  jobCellBox,
-  layOutJob,
-  NARROW_JOB_STAGE_PX,
-} from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { jobCellBox, layOutJob, NARROW_JOB_STAGE_PX } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { layOutNodeChips } from '../../../../src/labs/mapreduce/layout/nodeChips.ts'
 import { layOutTileGrid, type TaskTileState } from '../../../../src/labs/mapreduce/layout/taskTiles.ts'
 import { findCurrentJobSection } from '../../../../src/labs/mapreduce/layout/visibleSection.ts'
-import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
+import { type PixelRect, pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalStep, jobLayoutAt, milestoneStep, recordJob, runOf } from './support.ts'
 
@@ -26,7 +21,7 @@ const SHAPES = [
   { maps: 12, reducers: 8 },
 ] as const
 
-const overlaps = (a: FigureRect, b: FigureRect) =>
+const overlaps = (a: PixelRect, b: PixelRect) =>
   a.x < b.x + b.width - 0.01 && b.x < a.x + a.width - 0.01 && a.y < b.y + b.height - 0.01 && b.y < a.y + a.height - 0.01
 
 describe('the layout', () => {
@@ -199,7 +194,7 @@ describe('messages on the figure', () => {
     const recorded = runOf('mapreduce-word-count')
     const cursor = arrivalStep(recorded, 'blocks')
     const { messages } = jobLayoutAt(recorded, cursor)
-    const boxes = messages.map(({ curve, rest, width }): FigureRect => {
+    const boxes = messages.map(({ curve, rest, width }): PixelRect => {
       const at = pointOnCurve(curve, rest)
       return { x: at.x - width / 2, y: at.y - 14, width, height: 28 }
     })
@@ -246,7 +241,7 @@ describe('tiles', () => {
     expect(paths.done.match(/M/g)).toHaveLength(500)
     expect(paths.running).toBe('')
     expect(side).toBeGreaterThanOrEqual(4)
-    const last = boxOf(1999) as FigureRect
+    const last = boxOf(1999) as PixelRect
     expect(last.y + last.height).toBeLessThanOrEqual(area.y + area.height)
     expect(boxOf(2000)).toBeUndefined()
   })

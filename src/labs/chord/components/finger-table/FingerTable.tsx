@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
@@ -70,7 +71,7 @@ export function FingerTable({
       </>
     )
   }
-  const totalWidth = columns.reduce((sum, { width }) => sum + width, 0)
+  const totalWidth = sum(columns, ({ width }) => width)
   return (
     <table
       className={`${styles.table} ${styles[shape]} ${highlight ? tones[highlight.tone] : ''}`}

@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import { curveToSvgPath, type Point } from '../../../../scene/graphics/geometry.ts'
+import { clamp, crossPath, curveToSvgPath, type Point } from '../../../../scene/graphics/geometry.ts'
 import { RING_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { layOutRingTicks } from '../../../dht/ring/ringTicks.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from '../../layout/fingerArrows.ts'
@@ -151,14 +151,9 @@ const Keys = memo(function Keys({ keys, layout }: { keys: readonly RingKeyShape[
 })
 
 /** Draws a cross at a lookup target where no key is stored. */
-function IdentifierCross({ id, at: { x, y }, reach }: { id: DhtId; at: Point; reach: number }) {
-  const across = 2 * reach
+function IdentifierCross({ id, at, reach }: { id: DhtId; at: Point; reach: number }) {
   return (
-    <path
-      className={styles.bare}
-      d={`M${x - reach} ${y - reach}l${across} ${across}m0 ${-across}l${-across} ${across}`}
-      data-bare={id}
-    >
+    <path className={styles.bare} d={crossPath(at, reach)} data-bare={id}>
       <title>Identifier {id} is the target of the lookup. No key is stored there.</title>
     </path>
   )
@@ -271,7 +266,7 @@ const Names = memo(function Names({ names, zoom }: { names: readonly RingNodeLab
 
 /** Returns the font size of an identifier inside its node's circle. */
 function labelFontSize(radius: number, zoom: number): number {
-  return Math.max(13 * Math.max(1, zoom), Math.min(17 * zoom, radius * 0.94))
+  return clamp(radius * 0.94, 13 * Math.max(1, zoom), 17 * zoom)
 }
 
 /** A node that is about to join. It has no `data-node` attribute, because it cannot be selected yet. */

@@ -1,7 +1,8 @@
 import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
 import { estimateTextWidth, fitText } from '../../../../scene/graphics/fitText.ts'
+import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
-import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import type { JobLayout } from '../../layout/jobLayout.ts'
 import {
   boxPadding,
   boxTitleBaseline,
@@ -25,7 +26,7 @@ export function InputSplitBox({
 }: {
   split: InputSplitViewModel
   map: MapInputMode
-  box: FigureRect
+  box: PixelRect
   layout: JobLayout
   active: boolean
 }) {

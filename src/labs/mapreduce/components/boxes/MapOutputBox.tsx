@@ -1,7 +1,8 @@
 import { useContext } from 'react'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { FollowableWords, FollowedWordContext } from '../../follow-word/FollowableWords.tsx'
-import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutPartitionPairs, layOutPartitionRows, partitionIndent } from '../../layout/partitionRows.ts'
 import type { MapPartitionViewModel, MapTaskViewModel } from '../../model/mapTasks.ts'
 import { ReducerSwatch } from '../shapes.tsx'
@@ -17,7 +18,7 @@ export function MapOutputBox({
   reducers,
 }: {
   map: MapTaskViewModel
-  box: FigureRect
+  box: PixelRect
   layout: JobLayout
   active: ReadonlySet<string>
   reducers: number
@@ -30,14 +31,7 @@ export function MapOutputBox({
       data-partitions={index}
       data-node={partitions === undefined ? undefined : map.worker}
     >
-      <rect
-        className={styles.frame}
-        x={box.x}
-        y={box.y}
-        width={box.width}
-        height={box.height}
-        rx={Math.min(8 * zoom, box.height / 4)}
-      />
+      <rect className={styles.frame} {...box} rx={Math.min(8 * zoom, box.height / 4)} />
       {partitions !== undefined &&
         (detailed.maps ? (
           <PartitionRows map={map} layout={layout} active={active} />
@@ -92,7 +86,7 @@ function PartitionCounts({
   reducers,
 }: {
   partitions: readonly MapPartitionViewModel[]
-  box: FigureRect
+  box: PixelRect
   layout: JobLayout
   reducers: number
 }) {

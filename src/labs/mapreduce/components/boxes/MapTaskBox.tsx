@@ -1,7 +1,8 @@
 import { formatGroupedCount } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth, fitText } from '../../../../scene/graphics/fitText.ts'
+import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
-import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import type { JobLayout } from '../../layout/jobLayout.ts'
 import { boxPadding, boxTitleBaseline, layOutEmittedPairs } from '../../layout/text/boxText.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { ColumnArrow } from '../shapes.tsx'
@@ -17,7 +18,7 @@ export function MapTaskBox({
   active,
 }: {
   map: MapTaskViewModel
-  box: FigureRect
+  box: PixelRect
   layout: JobLayout
   active: boolean
 }) {
@@ -54,14 +55,7 @@ export function MapTaskBox({
       data-standing={status}
       data-node={worker}
     >
-      <rect
-        className={styles.frame}
-        x={box.x}
-        y={box.y}
-        width={box.width}
-        height={box.height}
-        rx={Math.min(14 * zoom, box.height / 4)}
-      />
+      <rect className={styles.frame} {...box} rx={Math.min(14 * zoom, box.height / 4)} />
       <text x={box.x + pad} y={first} fontSize={idSize}>
         <tspan className={look === styles.pale ? ink.faint : ink.strong}>{fits ? fullName : `Map ${map.index}`}</tspan>
         {inline && (
@@ -95,7 +89,7 @@ function MapTaskBoxWithPairs({
 }: {
   map: MapTaskViewModel
   lines: readonly StatusLine[]
-  box: FigureRect
+  box: PixelRect
   layout: JobLayout
   look: string
 }) {

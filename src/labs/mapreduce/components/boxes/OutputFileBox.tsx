@@ -2,8 +2,9 @@ import { useContext } from 'react'
 import { formatGroupedCount } from '../../../../engine/text/plural.ts'
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
 import { estimateTextWidth, monoCharsThatFit, truncateLabel } from '../../../../scene/graphics/fitText.ts'
+import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { FollowedWordContext, FollowWordTarget, rowHighlightBox } from '../../follow-word/FollowableWords.tsx'
-import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
 import type { OutputFileViewModel } from '../../model/outputFiles.ts'
@@ -23,7 +24,7 @@ export function OutputFileBox({
   active,
 }: {
   output: OutputFileViewModel
-  box: FigureRect
+  box: PixelRect
   layout: JobLayout
   active: boolean
 }) {

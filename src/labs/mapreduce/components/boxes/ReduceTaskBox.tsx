@@ -1,6 +1,7 @@
 import { formatGroupedCount } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import type { JobLayout } from '../../layout/jobLayout.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
 import type { ReduceTaskViewModel } from '../../model/reduceTasks.ts'
 import { ColumnArrow, ReducerSwatch } from '../shapes.tsx'
@@ -17,7 +18,7 @@ export function ReduceTaskBox({
   active,
 }: {
   reduce: ReduceTaskViewModel
-  box: FigureRect
+  box: PixelRect
   layout: JobLayout
   active: boolean
 }) {
@@ -43,14 +44,7 @@ export function ReduceTaskBox({
       data-standing={standing}
       data-node={worker}
     >
-      <rect
-        className={styles.frame}
-        x={box.x}
-        y={box.y}
-        width={box.width}
-        height={box.height}
-        rx={Math.min(10 * zoom, box.height / 4)}
-      />
+      <rect className={styles.frame} {...box} rx={Math.min(10 * zoom, box.height / 4)} />
       <ReducerSwatch reducer={reduce.index} x={box.x + pad} y={head - side * 0.86} side={side} empty={pale} />
       <text x={titleX} y={head} fontSize={fontSizes.text}>
         <tspan className={pale ? ink.faint : ink.strong}>{title}</tspan>

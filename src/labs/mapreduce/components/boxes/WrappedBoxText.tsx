@@ -1,5 +1,6 @@
 import { wrapText } from '../../../../scene/graphics/fitText.ts'
-import type { FigureRect, JobLayout } from '../../layout/jobLayout.ts'
+import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import type { JobLayout } from '../../layout/jobLayout.ts'
 import ink from '../textStyles.module.css'
 
 /** Draws a text wrapped into as many lines as fit under the title of a box. */
@@ -11,7 +12,7 @@ export function WrappedBoxText({
   fontSizes,
 }: {
   text: string
-  box: FigureRect
+  box: PixelRect
   /** The baseline of the box's title. */
   from: number
   pad: number

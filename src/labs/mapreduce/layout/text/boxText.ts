@@ -2,12 +2,12 @@ import { decodeUtf8, encodeUtf8 } from '../../../../protocols/mapreduce/data/byt
 import { wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'
 import type { KeyValuePair, MapInputMode } from '../../../../protocols/mapreduce/state.ts'
 import { estimateTextWidth, monoCharsThatFit } from '../../../../scene/graphics/fitText.ts'
-import type { Point } from '../../../../scene/graphics/geometry.ts'
+import type { PixelRect, Point } from '../../../../scene/graphics/geometry.ts'
 import type { InputSplitViewModel } from '../../model/inputSplits.ts'
 import type { JobViewModel } from '../../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { valuesInReduceOrder } from '../../model/reduceTasks.ts'
-import { type FigureRect, JOB_LINE_HEIGHT, type JobLayout, jobCellBox } from '../jobLayout.ts'
+import { JOB_LINE_HEIGHT, type JobLayout, jobCellBox } from '../jobLayout.ts'
 import {
   ELLIPSIS_TOKEN,
   type FigureTextToken,
@@ -26,16 +26,16 @@ export interface PositionedToken extends FigureTextToken {
 }
 
 /** Returns the baseline of a box's title. */
-export function boxTitleBaseline(box: FigureRect, { fontSizes }: JobLayout): number {
+export function boxTitleBaseline(box: PixelRect, { fontSizes }: JobLayout): number {
   const isLow = box.height < 6 * fontSizes.text
   return box.y + Math.min(fontSizes.text * (isLow ? 1.2 : 1.45), box.height * 0.5 + fontSizes.text * 0.35)
 }
 
-export const boxPadding = (box: FigureRect, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
+export const boxPadding = (box: PixelRect, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
 
 /** Returns how many lines fit under the title of a box, and the line height to use if `wanted` lines are needed. */
 export function measureBoxLines(
-  box: FigureRect,
+  box: PixelRect,
   layout: JobLayout,
   wanted: number,
 ): { maxLines: number; lineHeight: number } {
@@ -49,11 +49,11 @@ export function measureBoxLines(
 }
 
 /** Returns the baseline of a split's footer, which says where the split is stored. */
-export const splitFooterBaseline = (box: FigureRect, { fontSizes }: JobLayout) =>
+export const splitFooterBaseline = (box: PixelRect, { fontSizes }: JobLayout) =>
   box.y + box.height - fontSizes.text * 0.6
 
 /** Returns the lowest baseline for a split's text that leaves space for the footer. */
-export const lastBaselineAboveFooter = (box: FigureRect, layout: JobLayout) =>
+export const lastBaselineAboveFooter = (box: PixelRect, layout: JobLayout) =>
   splitFooterBaseline(box, layout) - layout.fontSizes.text * 1.2
 
 export const showsSplitLocation = ({ hosts }: InputSplitViewModel, { hasNodes }: JobLayout) =>
@@ -88,7 +88,7 @@ export function layOutEmittedPairs({ index, emission }: MapTaskViewModel, layout
 export function layOutTaskTextRow(
   { splits, maps, reduces, outputs, shape }: JobViewModel,
   index: number,
-  box: FigureRect,
+  box: PixelRect,
   { part, fontSizes }: JobLayout,
 ): PositionedToken[] {
   const pairs = (all: readonly KeyValuePair[]) =>
@@ -139,7 +139,7 @@ export function positionTokenLines(
 
 function layOutInBox(
   lines: readonly (readonly FigureTextToken[])[],
-  box: FigureRect,
+  box: PixelRect,
   layout: JobLayout,
   maxLines?: number,
 ): PositionedToken[] {

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../../../protocols/mapreduce/text/phrases.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
@@ -46,7 +47,7 @@ export function punctuationKerning(text: string, size: number): string | undefin
 /** Returns the width of a text, measured in monospace characters. */
 export function widthInColumns(text: string): number {
   const maxColumns = text.match(WIDE_CHARACTERS) ?? []
-  const units = maxColumns.reduce((sum, character) => sum + character.length, 0)
+  const units = sum(maxColumns, (character) => character.length)
   const narrow = text.split(NARROW_CHARACTERS).length - 1
   return text.length - units + (maxColumns.length * 5) / 3 - narrow * SQUEEZE
 }

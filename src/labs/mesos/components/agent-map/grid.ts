@@ -1,4 +1,4 @@
-import type { PixelRect, Point } from '../../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect, type Point } from '../../../../scene/graphics/geometry.ts'
 
 /** A grid of equal squares, filled row by row from the top left. */
 export interface AgentGrid {
@@ -20,7 +20,7 @@ export function layOutAgentGrid(count: number, area: PixelRect, zoom = 1): Agent
   const down = Math.max(1, Math.ceil(Math.sqrt((count * height) / width)))
   const byColumns = Math.min(width / across, height / Math.ceil(count / across))
   const byRows = Math.min(height / down, width / Math.ceil(count / down))
-  const pitch = Math.max(1, Math.min(MAX_PITCH * zoom, Math.max(byColumns, byRows)))
+  const pitch = clamp(Math.max(byColumns, byRows), 1, MAX_PITCH * zoom)
   // The epsilon is needed because rounding can make `width / pitch` slightly less than a whole number.
   return { area, count, columns: Math.max(1, Math.floor(width / pitch + 1e-6)), pitch }
 }

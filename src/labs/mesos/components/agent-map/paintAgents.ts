@@ -1,3 +1,4 @@
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import type { FrameworkStyle } from '../../model/frameworkStyle.ts'
 import { getColorAndPattern } from '../../model/frameworkStyle.ts'
 import type { AgentCell } from './cells.ts'
@@ -94,7 +95,7 @@ function paintLetters(
   identities: ReadonlyMap<string, FrameworkStyle>,
   colors: Colors,
 ): void {
-  const size = Math.min(15, Math.max(11, grid.pitch * 0.42))
+  const size = clamp(grid.pitch * 0.42, 11, 15)
   context.font = `650 ${size}px Inter, system-ui, sans-serif`
   context.textAlign = 'center'
   context.textBaseline = 'middle'

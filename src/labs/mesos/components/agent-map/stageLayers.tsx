@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
 import type { World } from '../../../../engine/kernel/world.ts'
 import type { MesosState } from '../../../../protocols/mesos/state.ts'
-import type { PixelRect, Point } from '../../../../scene/graphics/geometry.ts'
+import { type Point, rectContains } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { AgentMapLayout, MesosStageLayout } from '../../layout/stageLayout.ts'
 import { getAllFrameworkStyles } from '../../model/frameworkStyle.ts'
@@ -83,9 +83,6 @@ export function AgentMapOutlines({
   })
 }
 
-const boxContains = (box: PixelRect, { x, y }: Point) =>
-  x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height
-
 /** Returns the node at a point of a stage on which agents are drawn as squares. */
 export function findMesosNodeAt(
   { frameworks, master }: MesosStageLayout,
@@ -93,8 +90,8 @@ export function findMesosNodeAt(
   leader: string,
   at: Point,
 ): string | undefined {
-  if (boxContains(master, at)) return leader
-  const framework = [...frameworks].find(([, box]) => boxContains(box, at))
+  if (rectContains(master, at)) return leader
+  const framework = [...frameworks].find(([, box]) => rectContains(box, at))
   const index = findAgentCellAt(grid, at)
   return framework?.[0] ?? (index === undefined ? undefined : names[index])
 }

@@ -1,11 +1,10 @@
 import { CAN_AXES, CAN_SIDE_LENGTH } from '../../../../protocols/overlays/can/zones.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { CAN_BORDER_WIDTH } from '../../layout/canLayout.ts'
 import { svgBoxPath } from '../../layout/curves.ts'
 import { OVERLAY_FONT_SIZE, OVERLAY_LINE_HEIGHT } from '../../layout/overlayLayout.ts'
-import { centerOfBox } from '../../layout/torus.ts'
 import styles from '../figure.module.css'
 import { OverlayLabel } from '../OverlayLabel.tsx'
 
@@ -31,7 +30,7 @@ export function CanBorder({ plan: { square, tiles, slice }, dimensions }: { plan
         ({ id, cell }, i) =>
           estimateTextWidth(String(id), OVERLAY_FONT_SIZE) + 3 < cell.width &&
           cell.height >= OVERLAY_LINE_HEIGHT && (
-            <OverlayLabel key={i} {...centerOfBox(cell)} anchor="middle" tone="faint">
+            <OverlayLabel key={i} {...rectCenter(cell)} anchor="middle" tone="faint">
               {id}
             </OverlayLabel>
           ),

@@ -4,10 +4,11 @@ import type { CanZone } from '../../../../protocols/overlays/can/zones.ts'
 import { subtractZone } from '../../../../protocols/overlays/can/zones.ts'
 import type { OverlayMessage } from '../../../../protocols/overlays/messages.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import { rectContains } from '../../../../scene/graphics/geometry.ts'
 import type { CanLayout, CanZoneTile } from '../../layout/canLayout.ts'
 import { getCanZones, isZoneInSlice } from '../../layout/canLayout.ts'
 import { svgBoxPath } from '../../layout/curves.ts'
-import { isPointInBox, OVERLAY_FONT_SIZE } from '../../layout/overlayLayout.ts'
+import { OVERLAY_FONT_SIZE } from '../../layout/overlayLayout.ts'
 import { projectCanZone } from '../../layout/torus.ts'
 import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
 import styles from '../figure.module.css'
@@ -63,7 +64,7 @@ export function CanExtraZoneLabels({ plan: { tiles, marks } }: { plan: CanLayout
     if (
       isDead ||
       mark === undefined ||
-      isPointInBox(box, mark.at) ||
+      rectContains(box, mark.at) ||
       box.height < 56 ||
       estimateTextWidth(`${id}’s`, OVERLAY_FONT_SIZE) + 8 > box.width
     )

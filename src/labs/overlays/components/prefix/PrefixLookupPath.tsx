@@ -2,7 +2,7 @@ import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getDigitBase, getIdDigitCount } from '../../../../protocols/overlays/prefix/digits.ts'
 import type { OverlaySettings } from '../../../../protocols/overlays/settings.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import { clamp, type PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { compareIdDigits } from '../../layout/digitBoxes.ts'
 import { OVERLAY_FONT_SIZE, takeLastThatFit } from '../../layout/overlayLayout.ts'
 import type { OverlayRequestProgress } from '../../model/requestProgress.ts'
@@ -23,7 +23,7 @@ export function PrefixLookupPath({
   box: PixelRect
 }) {
   const { task, hops } = request
-  const line = Math.max(24, Math.min(36, height / 5.2))
+  const line = clamp(height / 5.2, 24, 36)
   const { shown, earlier } = takeLastThatFit(hops, height / line - 1)
   const names = estimateTextWidth(`key ${2 ** rules.bits - 1}`, OVERLAY_FONT_SIZE) + 14
   const digitsWidth = Math.max(60, width - names - 116)

@@ -1,7 +1,6 @@
 import { formatIdDigits, getDigitBase } from '../../../../protocols/overlays/prefix/digits.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import { OVERLAY_LINE_HEIGHT } from '../../layout/overlayLayout.ts'
-import { centerOfBox } from '../../layout/torus.ts'
 import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
 import type { PrefixTableRow } from '../../model/prefixTable.ts'
 import { buildPrefixTableModel } from '../../model/prefixTable.ts'
@@ -81,7 +80,7 @@ function Row({
   columns: number
 }) {
   const pitch = (box.width - LABEL_WIDTH) / columns
-  const { y } = centerOfBox(box)
+  const { y } = rectCenter(box)
   return (
     <g data-grid-row={id}>
       <OverlayLabel x={box.x} y={y} tone={isUsed ? 'ofMessage' : 'faint'}>
@@ -102,7 +101,7 @@ function Row({
               rx={4}
             />
             <OverlayLabel
-              {...centerOfBox(cell)}
+              {...rectCenter(cell)}
               anchor="middle"
               tone={isDead ? 'failed' : look === 'used' ? 'ofMessage' : look === 'itself' ? 'faint' : 'plain'}
             >

@@ -1,9 +1,9 @@
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { CanState } from '../../../../../protocols/overlays/can/state.ts'
 import { type CanZone, getCanPoint } from '../../../../../protocols/overlays/can/zones.ts'
-import { curveSection } from '../../../../../scene/graphics/geometry.ts'
+import { curveSection, rectCenter } from '../../../../../scene/graphics/geometry.ts'
 import { createBowedCurve, svgBoxPath, svgDiamondPath, trimCurveEnds } from '../../../layout/curves.ts'
-import { centerOfBox, projectCanPoint, projectCanZone, routeAroundTorus } from '../../../layout/torus.ts'
+import { projectCanPoint, projectCanZone, routeAroundTorus } from '../../../layout/torus.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
 import { createDhtDiagramLabel, createDhtDiagramPill, getVisitedDhtNodes } from './nodeShapes.ts'
 
@@ -20,7 +20,7 @@ export const layOutCanDiagram: DhtDiagramLayoutFunction = (run, step, { width, h
   const square = { x: (width - side) / 2, y: (height - side) / 2, width: side, height: side }
   // No takeover happens on this page, so each node has exactly one zone.
   const boxOf = (id: DhtId) => projectCanZone(square, (testbed.tables.get(id) as CanState).zones[0] as CanZone)
-  const middle = (id: DhtId) => centerOfBox(boxOf(id))
+  const middle = (id: DhtId) => rectCenter(boxOf(id))
   const outline = (ids: Iterable<DhtId>) => Array.from(ids, (id) => svgBoxPath(boxOf(id))).join('')
   const visited = getVisitedDhtNodes(run, step)
   const named = isNamed ? [...testbed.tables.keys()] : []

@@ -1,5 +1,5 @@
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
-import { distance, formatSvgPoint, lerp, pointBeforeEnd } from '../../../../../scene/graphics/geometry.ts'
+import { crossPath, distance, formatSvgPoint, lerp, pointBeforeEnd } from '../../../../../scene/graphics/geometry.ts'
 import { type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
 import { svgDiamondPath, trimCurveEnds } from '../../../layout/curves.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
@@ -7,7 +7,6 @@ import {
   createDhtDiagramLabel,
   createDhtDiagramPill,
   getVisitedDhtNodes,
-  smallCrossPath,
   svgCirclePath,
   ZERO_SIZE,
 } from './nodeShapes.ts'
@@ -48,7 +47,7 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
       },
       { kind: 'chosen', path: svgCirclePath(on(run.from), 6) },
       { kind: 'dot', path: ids.map((id) => (testbed.failed.has(id) ? '' : svgCirclePath(on(id), 3))).join('') },
-      { kind: 'cross', path: ids.map((id) => (testbed.failed.has(id) ? smallCrossPath(on(id)) : '')).join('') },
+      { kind: 'cross', path: ids.map((id) => (testbed.failed.has(id) ? crossPath(on(id), 3) : '')).join('') },
       { kind: 'key', path: svgDiamondPath(on(run.key), 6) },
     ],
     arrows: queries.map((leg) => {

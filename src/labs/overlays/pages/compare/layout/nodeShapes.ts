@@ -29,5 +29,3 @@ export function getVisitedDhtNodes(run: DhtLookupRun, step: number): DhtId[] {
 
 export const svgCirclePath = ({ x, y }: Point, r: number): string =>
   `M${formatSvgPoint({ x: x - r, y })}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
-
-export const smallCrossPath = (at: Point): string => `M${formatSvgPoint(at)}m-3 -3l6 6m0 -6l-6 6`

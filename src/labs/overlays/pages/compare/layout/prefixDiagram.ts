@@ -1,19 +1,12 @@
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { getIdDigitCount } from '../../../../../protocols/overlays/prefix/digits.ts'
-import type { PixelRect, Point } from '../../../../../scene/graphics/geometry.ts'
+import { crossPath, type PixelRect, type Point, rectCenter } from '../../../../../scene/graphics/geometry.ts'
 import { svgBoxPath, svgDiamondPath } from '../../../layout/curves.ts'
 import { compareIdDigits } from '../../../layout/digitBoxes.ts'
-import { centerOfBox } from '../../../layout/torus.ts'
 import { type DhtLookupHop, type DhtLookupRun, getNodesReachedByStep } from '../model/lookupComparison.ts'
 import { getPrefixRoutingChoice } from '../model/routingChoice.ts'
 import type { DhtDiagramLabel, DhtDiagramLayout, DhtDiagramLayoutFunction, DhtDiagramShape } from './diagramLayout.ts'
-import {
-  createDhtDiagramLabel,
-  createDhtDiagramPill,
-  estimateIdWidth,
-  smallCrossPath,
-  svgCirclePath,
-} from './nodeShapes.ts'
+import { createDhtDiagramLabel, createDhtDiagramPill, estimateIdWidth, svgCirclePath } from './nodeShapes.ts'
 
 const CELL_HEIGHT = 22
 const TOP = 44
@@ -107,18 +100,18 @@ function layOutTableRow(
     { kind: 'plain', text: title, at: { x: row.x + row.width, y: row.y - 8 }, anchor: 'end' },
   ]
   for (const [i, id] of cells.entries()) {
-    const at = centerOfBox(boxAt(i))
+    const at = rectCenter(boxAt(i))
     if (id === undefined) words.push({ kind: 'plain', text: '–', at })
     else if (width >= estimateIdWidth(2 ** run.workload.bits) + 2) words.push(createDhtDiagramLabel(run, id, at))
     else
       shapes.push(
         run.testbed.failed.has(id)
-          ? { kind: 'cross', path: smallCrossPath(at) }
+          ? { kind: 'cross', path: crossPath(at, 3) }
           : { kind: 'dot', path: svgCirclePath(at, 2) },
       )
   }
   if (next === undefined || hop.isUnanswered) return { shapes, words }
-  const from = { x: centerOfBox(chosen).x, y: row.y + CELL_HEIGHT }
+  const from = { x: rectCenter(chosen).x, y: row.y + CELL_HEIGHT }
   const y = from.y + (next.y - from.y) / 3
   return {
     shapes,
