@@ -1,0 +1,40 @@
+// The compiler cannot check class names: a missing class only leaves an element without its style.
+import { readdirSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+
+const read = (file: string) => readFileSync(file, 'utf8')
+const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1] ?? '')
+const listSources = (pattern: RegExp) =>
+  readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .filter((file) => pattern.test(file))
+    .map((file) => join('src', file))
+
+/** Returns the class names in the selectors of a stylesheet. */
+function readClassNames(file: string): Set<string> {
+  const selectors = captures(read(file).replace(/\/\*.*?\*\//gs, ''), /([^{};]+)\{/g)
+  return new Set(captures(selectors.join(), /\.([a-z][\w-]*)/gi))
+}
+
+describe('CSS classes', () => {
+  test('the shared stylesheets define exactly the classes that modules compose', () => {
+    const defined = ['shared', 'figure'].flatMap((name) => [...readClassNames(`src/app/styles/${name}.css`)])
+    const composed = listSources(/\.module\.css$/)
+      .flatMap((file) => captures(read(file), /composes:([^;]+)from global/g))
+      .flatMap((names) => names.trim().split(/\s+/))
+    expect(new Set(composed)).toEqual(new Set(defined))
+  })
+
+  test('every class that code reads from a CSS module is defined there', () => {
+    const missing = listSources(/\.tsx?$/).flatMap((file) => {
+      const source = read(file)
+      return [...source.matchAll(/^import (\w+) from '(.+\.module\.css)'/gm)].flatMap(([, binding, path = '']) => {
+        const defined = readClassNames(join(dirname(file), path))
+        return captures(source, new RegExp(`(?<![\\w./])${binding}\\.(\\w+)`, 'g'))
+          .filter((name) => !defined.has(name))
+          .map((name) => `${file}: ${binding}.${name}`)
+      })
+    })
+    expect(missing).toEqual([])
+  })
+})
