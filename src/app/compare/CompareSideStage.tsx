@@ -49,7 +49,7 @@ function SideNarration({ name, opened, waits }: Pick<Props, 'name' | 'opened' | 
   const sentence = frameCaption(opened.frame, opened.protocol, openingCaption(opened.scenario))
   return (
     <>
-      <div className={styles.voice} data-waits={waits} aria-hidden="true">
+      <div className={styles.narration} data-waits={waits} aria-hidden="true">
         <StaticNarration sentence={sentence} toneOf={useNodeChipStyle()} />
       </div>
       <p className="visually-hidden" aria-live="polite">{`${name}: ${sentenceToText(sentence)}`}</p>

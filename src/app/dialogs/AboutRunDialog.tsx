@@ -14,8 +14,8 @@ export function AboutRunDialog() {
   if (opened === undefined) return null
   return (
     <Dialog title="About this run">
-      {opened.scenario.summary !== '' && <p className={styles.words}>{opened.scenario.summary}</p>}
-      <p className={styles.words}>
+      {opened.scenario.summary !== '' && <p className={styles.description}>{opened.scenario.summary}</p>}
+      <p className={styles.description}>
         The same scenario and random seed produce exactly this run on every computer. The fingerprint is a hash of all
         steps, so you can use it to check that two runs are identical. The command-line tool prints the same
         fingerprint.

@@ -65,7 +65,7 @@ const COMMON_ENTRIES: readonly LegendEntry[] = [
 /** Explains the shapes in the figure: first the common shapes, then the shapes of the current lab. */
 export function FigureLegend({ own }: { own: readonly LegendEntry[] }) {
   return (
-    <ul className={styles.signs}>
+    <ul className={styles.legend}>
       {[...COMMON_ENTRIES, ...own].map(({ drawing, name, meaning }) => (
         <li key={name}>
           <svg width="64" height="32" viewBox="0 0 64 32" aria-hidden="true">

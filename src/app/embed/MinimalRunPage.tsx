@@ -91,7 +91,7 @@ function RunView({ opened, views, home }: { opened: OpenRun; views: LabViews; ho
       <main ref={run} className={styles.run} data-ready="true" data-step={cursor} data-steps={length}>
         <h1 className="visually-hidden">{scenario.title}</h1>
         <SharedSvgDefs />
-        <div className={styles.voice}>
+        <div className={styles.narration}>
           <StepNarration opened={opened} />
         </div>
         <div className={styles.figure}>

@@ -108,7 +108,7 @@ function MenuThumbnail({ picture }: { picture: StopThumbnail | undefined }) {
   return (
     picture && (
       <svg
-        className={styles.picture}
+        className={styles.thumbnail}
         viewBox={`0 0 ${width} ${height}`}
         aria-hidden="true"
         // biome-ignore lint/security/noDangerouslySetInnerHtml: the build drew it; no text of a user's is in it

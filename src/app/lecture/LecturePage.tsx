@@ -49,7 +49,7 @@ export function LecturePage({ id }: { id: string }) {
           Export as PowerPoint…
         </button>
       </section>
-      <ol className={styles.road} aria-label={`Contents of ${lecture.title}`}>
+      <ol className={styles.sections} aria-label={`Contents of ${lecture.title}`}>
         {stops.map((stop, i) => (
           <li
             key={`${stop.rows.join()} ${stop.question}`}

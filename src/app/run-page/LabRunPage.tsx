@@ -105,7 +105,7 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
               <Intro topicLine={topicLine} />
             ) : (
               <section className={styles.stage} aria-label="Figure" data-stage>
-                <div className={styles.voice}>
+                <div className={styles.narration}>
                   <div className={styles.topic}>
                     {topicLine}
                     {!presenting && <Slot name="NarrationAction" />}
@@ -130,7 +130,7 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
               </section>
             )}
             {summaryTarget instanceof HTMLElement && createPortal(<SummaryCard />, summaryTarget)}
-            <Slot name="PageOverlay" opened={opened} figure={figure} sidebarClass={sidebar.rail} />
+            <Slot name="PageOverlay" opened={opened} figure={figure} sidebarClass={sidebar.sidebar} />
             {!Intro && !isFullWidth && showsSidebar && (
               <SidebarWrapper>
                 <Sidebar panes={panes} presenting={presenting} QuickSettings={views.QuickSettings} />

@@ -52,7 +52,7 @@ export function PresenterBar() {
       data-steps={length}
       data-branch={opened.branch}
     >
-      <p className={styles.words}>
+      <p className={styles.caption}>
         {question !== undefined ? (
           <>
             <span>Question</span> <b>{question}</b>

@@ -36,7 +36,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   // size.
   const replaced = tab === 'Summary' && chosen !== 'Summary' ? tabPanes[1] : undefined
   return (
-    <aside className={styles.rail} aria-label="Code, state and invariants">
+    <aside className={styles.sidebar} aria-label="Code, state and invariants">
       {panes.length > 1 && (
         <div className={styles.tabs} role="group" aria-label="Panels">
           {panes.map(({ id, label }) => (

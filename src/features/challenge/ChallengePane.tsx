@@ -182,7 +182,7 @@ function ChallengeAttemptList({ opened, attempts }: { opened: OpenRun; attempts:
                 onClick={() => switchTo(branch)}
               >
                 <span className={styles.number}>{i + 1}</span>
-                <span className={styles.words}>{isSampleSolution ? 'Sample solution' : description}</span>
+                <span className={styles.description}>{isSampleSolution ? 'Sample solution' : description}</span>
                 <meter className="visually-hidden" min={0} max={parts.length} value={met} />
                 <svg className={styles.bar} aria-hidden="true">
                   <rect width="100%" height="6" y="5" className={styles.track} />

@@ -32,7 +32,7 @@ export function OrderPreviewOverlay({ axis, layout: { lanes, messages }, trackY 
     <g className={styles.arrivals}>
       {arrivals.map(({ id, x, y, from }) =>
         from === undefined ? null : (
-          <path key={id} className={styles.way} d={`M${from.x.toFixed(1)} ${from.y}L${x.toFixed(1)} ${y}`} />
+          <path key={id} className={styles.path} d={`M${from.x.toFixed(1)} ${from.y}L${x.toFixed(1)} ${y}`} />
         ),
       )}
       {arrivals.map(({ id, x, y }, i) => (

@@ -48,7 +48,7 @@ function WhatIfContent({ opened }: { opened: OpenRun }) {
   return (
     <section
       ref={box}
-      className={styles.futures}
+      className={styles.whatIf}
       tabIndex={-1}
       aria-label="What if?"
       data-futures={state}

@@ -105,7 +105,7 @@ function ShuffleLine({ piece: { curve, status, reducer, isNext } }: { piece: Thu
   return (
     <>
       <path
-        className={`${styles.way} ${isNext ? styles.next : status === 'here' ? styles.here : styles.coming}`}
+        className={`${styles.path} ${isNext ? styles.next : status === 'here' ? styles.here : styles.coming}`}
         stroke={!isNext && status === 'here' ? `var(--cat-${(reducer % 5) + 1})` : undefined}
         d={curveToSvgPath(curve)}
       />

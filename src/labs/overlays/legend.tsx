@@ -20,7 +20,7 @@ const drawDigits = (marks: 'prefix' | 'difference', digitBits: number, id: DhtId
 /** The legend entries for all three kinds of figure: zones, ring and tree. */
 export const overlayLegend: readonly LegendEntry[] = [
   {
-    drawing: [styles.neighbours, styles.given, styles.vacant].map((look, i) => (
+    drawing: [styles.neighbors, styles.given, styles.vacant].map((look, i) => (
       <rect key={i} className={look} x={2 + 21 * i} y={5} width={18} height={22} />
     )),
     name: 'Zones',

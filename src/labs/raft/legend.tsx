@@ -46,7 +46,7 @@ export const raftLegend: readonly LegendEntry[] = [
     meaning: 'The server deleted this entry in this step, because it conflicts with the leader’s log.',
   },
   {
-    drawing: <path className={styles.cut} d="M4 16h56" />,
+    drawing: <path className={styles.partition} d="M4 16h56" />,
     name: 'Network partition',
     meaning:
       'Messages cannot cross this line. Nodes with the same red number are in one group and can still communicate.',

@@ -50,7 +50,7 @@ export function StaticNarration({
 const MAX_SENTENCE_LENGTH = 150
 
 const classOf = (sentence: Sentence) =>
-  `${styles.voice} ${sentenceToText(sentence).length > MAX_SENTENCE_LENGTH ? styles.long : ''}`
+  `${styles.narration} ${sentenceToText(sentence).length > MAX_SENTENCE_LENGTH ? styles.long : ''}`
 
 function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Address) => NodeChipStyle }) {
   const mentioned = new Set<Address>()

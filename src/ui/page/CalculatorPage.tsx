@@ -36,7 +36,7 @@ export function CalculatorPage({
   return (
     <div className={styles.sheet} data-projected>
       <h1 className="visually-hidden">{title}</h1>
-      <div className={styles.voice}>
+      <div className={styles.narration}>
         <PageNarration sentence={parseClaim(sentence, nodes)} />
       </div>
       <div ref={box} className={styles.figure}>
@@ -56,7 +56,7 @@ export function CalculatorPage({
           Table view
         </label>
       </div>
-      {sidebar && <div className={styles.rail}>{sidebar}</div>}
+      {sidebar && <div className={styles.sidebar}>{sidebar}</div>}
       {footer && (
         <div className={styles.foot} data-aside>
           {footer}

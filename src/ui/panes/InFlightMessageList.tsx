@@ -59,7 +59,7 @@ export function InFlightMessageList() {
           {isExpanded ? 'Show fewer' : `+${inFlight.length - shown}`}
         </button>
       )}
-      <Slot name="InFlightAction" opened={opened} className={styles.futures} />
+      <Slot name="InFlightAction" opened={opened} className={styles.whatIf} />
       {menu && <MessageMenu {...menu} onClose={() => setMenu(undefined)} />}
     </span>
   )

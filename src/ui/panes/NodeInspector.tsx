@@ -50,7 +50,7 @@ export function NodeInspector({
       <header className={styles.head}>
         <NodeChip address={address} tone={tone ?? (isUp ? 'plain' : 'down')} selected={address === chosen} />
         {title && <h2>{title}</h2>}
-        {statusText && <span className={styles.words}>{statusText}</span>}
+        {statusText && <span className={styles.statusText}>{statusText}</span>}
         <span className={styles.actions}>
           {actions.map((item) => (
             <Button key={item.label} title={item.hint} disabled={item.disabled ?? false} onClick={() => item.run()}>

@@ -106,7 +106,7 @@ const Line = memo(function Line({
   const isChanged = variant !== 'own'
   return (
     <div
-      className={`${styles.place} ${tone} ${lineMutation ? styles.bendable : ''} ${isChanged ? styles.changed : ''}`}
+      className={`${styles.lineContainer} ${tone} ${lineMutation ? styles.mutable : ''} ${isChanged ? styles.changed : ''}`}
     >
       <button
         type="button"

@@ -18,7 +18,7 @@ export function ThumbnailMessages({
     const at = pointOnTravelPath(curve, rest)
     return (
       <g key={id}>
-        <path className={styles.way} d={travelPathToSvg(curve)} markerEnd="url(#head-message)" />
+        <path className={styles.path} d={travelPathToSvg(curve)} markerEnd="url(#head-message)" />
         <circle className={styles.message} cx={at.x} cy={at.y} r={6} />
       </g>
     )

@@ -91,7 +91,7 @@ function LookupPath({ path }: { path: readonly DhtId[] }) {
   const first = isTruncated ? path.slice(0, HEAD_NODES) : path
   const last = isTruncated ? path.slice(-TAIL_NODES) : []
   return (
-    <ol className={styles.way} aria-label={path.join(', ')}>
+    <ol className={styles.route} aria-label={path.join(', ')}>
       {first.map((id, i) => (
         // A path may visit a node twice, so the key is the index.
         <li key={i}>

@@ -63,7 +63,7 @@ export function HdfsPreview({ frame, config, width, height }: LabThumbnailProps<
         <rect key={name} className={styles.rack} {...box} rx={8} />
       ))}
       {messageLines.map(({ id, start, end }) => (
-        <path key={id} className={`${small.way} ${small.next}`} d={`M${start.x} ${start.y}L${end.x} ${end.y}`} />
+        <path key={id} className={`${small.path} ${small.next}`} d={`M${start.x} ${start.y}L${end.x} ${end.y}`} />
       ))}
       {[...boxes].map(([address, box]) => (
         <g

@@ -105,7 +105,7 @@ function BlockDetails({
         </InspectorField>
         <InspectorField title="Locations" name="places" wraps>
           {locations.map(({ datanode, status }) => (
-            <span key={datanode} className={styles.place} data-copy={datanode}>
+            <span key={datanode} className={styles.replica} data-copy={datanode}>
               <NodeChip address={datanode} tone={TONES[status]} />
               {status !== 'dead' && reasons.get(datanode)}
             </span>

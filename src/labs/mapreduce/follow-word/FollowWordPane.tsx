@@ -57,7 +57,7 @@ export function FollowWordPane() {
       </header>
       {word !== undefined && isMissing && <p className={styles.missing}>This word is not in the text.</p>}
       {word !== undefined && !isMissing && (
-        <ul className={styles.way}>
+        <ul className={styles.path}>
           {summarizeWordByPhase(word, events, shape).map(({ kind, count, label, detail }) => (
             <li key={kind} data-stage={kind} data-now={now.some((item) => item === kind) || undefined}>
               <b>{count?.toLocaleString('en') ?? '–'}</b>

@@ -174,7 +174,7 @@ function AgentText({ mark, area, zoom }: { mark: AgentShape; area: PixelRect; zo
         {fitText(mark.name, mark.file === undefined ? width : 31 * zoom, 19 * zoom)}
       </text>
       {mark.lines.map((line, i) => (
-        <text key={line} className={styles.words} x={x} y={first + (i + 1) * step - 6 * zoom} fontSize={14 * zoom}>
+        <text key={line} className={styles.text} x={x} y={first + (i + 1) * step - 6 * zoom} fontSize={14 * zoom}>
           {fitText(line, width, 14 * zoom)}
         </text>
       ))}

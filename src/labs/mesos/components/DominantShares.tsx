@@ -20,7 +20,7 @@ export function DominantShares({ table, box, zoom }: { table: DominantShareTable
   return (
     <g data-dominant-shares="" data-equal={isEqual} fontSize={13 * zoom}>
       {kinds.map((kind, i) => (
-        <text key={kind} className={styles.words} x={left + i * column} y={top - 7 * zoom}>
+        <text key={kind} className={styles.text} x={left + i * column} y={top - 7 * zoom}>
           {RESOURCE_LABELS[kind].replace(/^./, (letter) => letter.toUpperCase())}
         </text>
       ))}
@@ -79,7 +79,7 @@ function ShareBar({ share, fill, box, zoom }: { share: ResourceShare; fill: stri
   const fraction = box.width >= 110 * zoom ? `${held} of ${total} = ` : ''
   return (
     <>
-      <text className={isDominant ? styles.title : styles.words} x={box.x} y={track.y - 4 * zoom}>
+      <text className={isDominant ? styles.title : styles.text} x={box.x} y={track.y - 4 * zoom}>
         {`${fraction}${formatResourceShare(held / total)}`}
       </text>
       <rect className={styles.track} {...track} />

@@ -36,7 +36,7 @@ export function ExecutorBoxes({
               {estimateTextWidth(title, size) <= maxTextWidth ? title : `${executor.letters} executor`}
             </text>
             {hasTwoLines && (
-              <text className={styles.words} x={textX} y={box.y + 29.5 * zoom}>
+              <text className={styles.text} x={textX} y={box.y + 29.5 * zoom}>
                 {fitText(executor.tasks, maxTextWidth, size)}
               </text>
             )}
@@ -44,7 +44,7 @@ export function ExecutorBoxes({
         )
       })}
       {hidden > 0 && (
-        <text className={styles.words} x={area.x} y={area.y + shown.length * pitch + 14 * zoom}>
+        <text className={styles.text} x={area.x} y={area.y + shown.length * pitch + 14 * zoom}>
           {shown.length === 0 ? `${hidden} executors` : `and ${hidden} more`}
         </text>
       )}

@@ -98,7 +98,7 @@ const FrameworkBox = memo(function Framework({ mark, layout }: { mark: Framework
         </text>
       )}
       {wordy && (
-        <text className={styles.words} x={box.x + pad} y={box.y + 56 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
+        <text className={styles.text} x={box.x + pad} y={box.y + 56 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
           {fitText(mark.words, box.width - 2 * pad, 14.5 * zoom)}
         </text>
       )}

@@ -49,12 +49,12 @@ export const MesosMasterBox = memo(function MasterBox({
         />
       ))}
       {shapes.rows.length === 0 && (
-        <text className={styles.words} x={box.x + pad} y={head + 30 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
+        <text className={styles.text} x={box.x + pad} y={head + 30 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
           No frameworks have registered.
         </text>
       )}
       {shapes.moreRows > 0 && (
-        <text className={styles.words} x={box.x + pad + 62 * zoom} y={head} dy="0.34em" fontSize={13 * zoom}>
+        <text className={styles.text} x={box.x + pad + 62 * zoom} y={head} dy="0.34em" fontSize={13 * zoom}>
           +{shapes.moreRows} more
         </text>
       )}

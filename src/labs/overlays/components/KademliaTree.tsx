@@ -16,7 +16,7 @@ export function KademliaTree({
   return (
     <>
       <path className={styles.branches} d={edges.map(({ path }) => path).join('')} />
-      {key && <path className={styles.keyWay} d={key.path} />}
+      {key && <path className={styles.keyPath} d={key.path} />}
       {level >= 24 &&
         edges.map(({ path, bit, bitAt, leadsToKey }) => (
           <g key={path}>

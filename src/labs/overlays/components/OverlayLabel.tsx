@@ -18,7 +18,7 @@ export function OverlayLabel({
   children: string | number
 }) {
   return (
-    <text className={`${styles.words} ${styles[tone] ?? ''}`} x={x} y={y} dy="0.35em" textAnchor={anchor}>
+    <text className={`${styles.text} ${styles[tone] ?? ''}`} x={x} y={y} dy="0.35em" textAnchor={anchor}>
       {maxWidth === undefined
         ? children
         : fitText(String(children), maxWidth, OVERLAY_FONT_SIZE * (tone === 'plain' || tone === 'faint' ? 0.93 : 1))}

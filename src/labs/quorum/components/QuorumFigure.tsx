@@ -71,7 +71,7 @@ export const QuorumFigure = memo(function QuorumFigure({
             arrow.label !== '' && (
               <text
                 key={arrow.name}
-                className={`${styles.wayLabel} ${styles[arrow.labelTone]} ${arrow.tone === 'lost' ? styles.afterCross : ''}`}
+                className={`${styles.arrowLabel} ${styles[arrow.labelTone]} ${arrow.tone === 'lost' ? styles.afterCross : ''}`}
                 x={arrow.labelAt.x + (arrow.tone === 'lost' ? 13 * zoom : 0)}
                 y={arrow.labelAt.y}
                 fontSize={small}
@@ -119,7 +119,7 @@ function PastMessageArrow({ way, zoom }: { way: PastMessageShape; zoom: number }
   if (way.tone === 'plain') {
     return (
       <path
-        className={styles.way}
+        className={styles.arrow}
         d={curveToSvgPath(way.curve)}
         strokeWidth={1.5 * zoom}
         markerEnd="url(#head-route)"
@@ -130,7 +130,7 @@ function PastMessageArrow({ way, zoom }: { way: PastMessageShape; zoom: number }
   }
   const { labelAt, curve } = way
   return (
-    <g className={styles.lostWay} strokeWidth={1.75 * zoom} data-way={way.name} data-lost="true" data-marked={marked}>
+    <g className={styles.lostArrow} strokeWidth={1.75 * zoom} data-way={way.name} data-lost="true" data-marked={marked}>
       <path className={styles.lostLine} d={`M${formatSvgPoint(curve.from)}L${formatSvgPoint(labelAt)}`} />
       <path className={styles.lostCross} strokeWidth={2.5 * zoom} d={crossPath(labelAt, 5.5 * zoom)} />
     </g>

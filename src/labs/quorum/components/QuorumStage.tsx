@@ -147,7 +147,7 @@ function Stage({ opened }: { opened: OpenRun }) {
   )
   const reason = anomaly && !layers.table && (
     <p
-      className={hasStrip ? styles.strip : styles.trouble}
+      className={hasStrip ? styles.strip : styles.problem}
       style={hasStrip && size ? { top: drawnHeight - strip } : undefined}
       data-trouble={anomaly.kind}
     >

@@ -9,7 +9,7 @@ export function ReadQuorumHandles({ marks: { sets, layout } }: { marks: QuorumSh
   const read = sets.find(({ kind }) => kind === 'read')
   if (read === undefined) return null
   return (
-    <g className={styles.grips} data-grip="read">
+    <g className={styles.handles} data-grip="read">
       <title>Drag the read quorum to other replicas</title>
       <path d={read.path} strokeWidth={HIT_AREA_WIDTH} />
       {[read.left, read.right].map((x) => (

@@ -148,7 +148,7 @@ function OperationBar({
       onBlur={() => onPoint(undefined)}
     >
       <rect className={styles.target} x={x1} y={y} width={Math.max(24, x2 - x1)} height={HISTORY_ROW.height} />
-      <text className={styles.words} x={wordsAt + 1} y={y + HISTORY_ROW.words}>
+      <text className={styles.text} x={wordsAt + 1} y={y + HISTORY_ROW.words}>
         {label}
       </text>
       {tailTo !== undefined && tailTo > x2 && (

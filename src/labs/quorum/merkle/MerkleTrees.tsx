@@ -68,11 +68,11 @@ function MerkleTreeNode({ node: { path, at, outcome, hash }, radius }: { node: M
       <title>{`Hash of tree node ${path}: ${hash ?? 'not known yet'}`}</title>
       <circle className={styles.disc} r={outcome === 'unseen' ? radius * 0.7 : radius} />
       {outcome === 'same' && (
-        <path className={styles.sign} d={`M${-arm} 0l${arm * 0.7} ${arm * 0.75}L${arm} ${-arm * 0.8}`} />
+        <path className={styles.icon} d={`M${-arm} 0l${arm * 0.7} ${arm * 0.75}L${arm} ${-arm * 0.8}`} />
       )}
       {outcome === 'different' && (
         <path
-          className={styles.sign}
+          className={styles.icon}
           d={`M${-arm} ${-arm * 0.4}h${2 * arm}M${-arm} ${arm * 0.4}h${2 * arm}M${arm * 0.5} ${-arm}L${-arm * 0.5} ${arm}`}
         />
       )}

@@ -124,7 +124,7 @@ function Entries({
           }
           return (
             <g key={index}>
-              {!entry && !deletedEntry && <rect className={styles.place} {...box} rx={gap} />}
+              {!entry && !deletedEntry && <rect className={styles.emptySlot} {...box} rx={gap} />}
               {deletedEntry && (
                 <RaftLogEntryCell {...box} y={entry ? -1 - box.height : y} entry={deletedEntry} is="deleted" />
               )}

@@ -25,7 +25,7 @@ export function RaftStageAnnotations({ picture: { frame }, plan }: { picture: Ra
     <>
       {lines.map((y) => (
         <g key={y} data-cut>
-          <path className={styles.cut} d={`M0 ${y}${isNamed ? `H${x.heads - 6}m106 0` : ''}H${width}`} />
+          <path className={styles.partition} d={`M0 ${y}${isNamed ? `H${x.heads - 6}m106 0` : ''}H${width}`} />
           {isNamed && (
             <text className={styles.failed} x={x.heads} y={y + 4.5}>
               ✕ partition
@@ -67,7 +67,7 @@ export function RaftStageAnnotations({ picture: { frame }, plan }: { picture: Ra
         )}
         {isLabelBelow && (
           <g transform={`translate(${free} 0)`}>
-            <path className={styles.cut} d="M-102 0h19" />
+            <path className={styles.partition} d="M-102 0h19" />
             <text className={styles.failed} y={4.5} textAnchor="end">
               partition
             </text>

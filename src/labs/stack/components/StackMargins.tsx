@@ -46,7 +46,7 @@ export function StackMargins({
             {isBeside && height > 36 && (
               <text
                 y={head + Math.min(40, height - 3)}
-                className={isUndetected ? styles.failed : detectionStep && styles.mended}
+                className={isUndetected ? styles.failed : detectionStep && styles.repaired}
               >
                 {isUndetected ? 'crash undetected' : detectionStep ? `detected in ${when}` : LAYER_PURPOSES[layer]}
               </text>

@@ -108,7 +108,7 @@ function CrashEffectRow({
           Lost: {lost ? <b className={styles.lost}>{lost}</b> : 'nothing'}
           {repair && (
             <>
-              ; <b className={styles.mended}>{repair}</b>
+              ; <b className={styles.repaired}>{repair}</b>
             </>
           )}
         </p>

@@ -79,7 +79,7 @@ export function DiningPhilosophers({
                   isDead={isDead}
                 />
                 <text
-                  className={`${isDead ? styles.failed : styles.words} ${styles.onLine}`}
+                  className={`${isDead ? styles.failed : styles.text} ${styles.onLine}`}
                   dy="0.35em"
                   {...diningTablePoint(table, i + side / 2, radius)}
                 >
@@ -129,12 +129,12 @@ function TableStatus({
   return (
     <>
       {problem && (
-        <text className={styles.trouble} x={x} y={isSmall ? y + 5 : y - 2} fontSize={isSmall ? 15 : 24}>
+        <text className={styles.violation} x={x} y={isSmall ? y + 5 : y - 2} fontSize={isSmall ? 15 : 24}>
           {problem}
         </text>
       )}
       {!isSmall && (
-        <text className={styles.words} x={x} y={y + 18}>
+        <text className={styles.text} x={x} y={y + 18}>
           {survey.busy.length === 0
             ? survey.outcome && formatThreadsOutcome(survey.outcome.code)
             : `${waiting} blocked, ${survey.ready.length} ready`}

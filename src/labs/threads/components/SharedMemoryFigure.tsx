@@ -85,7 +85,7 @@ export function SharedMemoryFigure({
             {waitsAt && !isLastAccess(name, waitsAt) && (
               <Connector
                 way={threadsConnectorPath(at(name), cell(waitsAt))}
-                look={isDead ? styles.waitsForEver : styles.waitsAt}
+                look={isDead ? styles.waitsForever : styles.waitsAt}
               />
             )}
             <ThreadCard
@@ -121,7 +121,7 @@ export function SharedMemoryFigure({
             <text className={styles.strong} y={38}>
               {name}
             </text>
-            <text className={isRaced ? styles.failed : styles.words} y={55}>
+            <text className={isRaced ? styles.failed : styles.text} y={55}>
               {isRaced ? 'race' : kind === 'tally' ? 'count' : fitText(kind, spot.width + 14, 12)}
             </text>
           </g>
@@ -165,7 +165,7 @@ function ThreadCard({
       <text className={styles.name} y={-12}>
         {seen.name}
       </text>
-      <text className={styles.words} y={6}>
+      <text className={styles.text} y={6}>
         {THREAD_PHASE_LABELS[seen.phase]}
       </text>
       <text className={styles.code} y={25}>
@@ -180,7 +180,7 @@ function Connector({ way, look, words }: { way: BezierCurve; look: string | unde
     <>
       <path className={look} d={curveToSvgPath(way)} />
       {words && (
-        <text className={`${styles.words} ${styles.onLine}`} {...pointOnCurve(way, 0.78)}>
+        <text className={`${styles.text} ${styles.onLine}`} {...pointOnCurve(way, 0.78)}>
           {words}
         </text>
       )}

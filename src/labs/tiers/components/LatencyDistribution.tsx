@@ -67,7 +67,7 @@ export function LoadTestDistribution({
         })}
       {(isTiny ? [0, 1] : [0, 1 / 3, 2 / 3, 1]).map((part) => (
         <g key={part} transform={`translate(${xOf(part * span_ms)} ${axisY})`}>
-          <path className={styles.way} d="M0 0v4" />
+          <path className={styles.line} d="M0 0v4" />
           <text y={17} textAnchor="middle">
             {Math.round(part * span_ms)}
             {part === 1 && `${isTruncated ? '+' : ''} ms`}

@@ -32,7 +32,9 @@ export function ReplyTimeBars({
         )}
       </g>
       <path className={styles.rule} d={`M${xOf(0)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
-      {operation && <path className={styles.way} d={`M${xOf(elapsed_ms)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />}
+      {operation && (
+        <path className={styles.line} d={`M${xOf(elapsed_ms)} ${TIERS_HEADER_HEIGHT}V${plan.border - 6}`} />
+      )}
       {[...group(waits, ({ shard }) => shard)].map(([shard, row]) => {
         const height = Math.min(14, (plan.pitch * 0.8) / row.length)
         const end_ms = Math.max(...row.map(({ to_ms }) => to_ms))

@@ -38,7 +38,7 @@ export function TiersNodes({
     <>
       <path className={styles.rule} d={pathsOf(WIRES)} />
       <path
-        className={plan.hasRowLabels ? styles.way : styles.rule}
+        className={plan.hasRowLabels ? styles.line : styles.rule}
         d={pathsOf(sent.filter(({ endStep }) => endStep <= frame.cursor))}
       />
       {[...plan.nodeBoxes].map(([name, box]) => {

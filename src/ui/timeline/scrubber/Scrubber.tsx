@@ -82,7 +82,7 @@ export function Scrubber({
         </g>
       </svg>
       {surface}
-      <div className={styles.grip} style={{ top: rows.dragAreaTop }} data-scrubber {...drag} />
+      <div className={styles.dragArea} style={{ top: rows.dragAreaTop }} data-scrubber {...drag} />
       {milestones.map(({ step, text, labelX, labelWidth }) =>
         labelX === undefined ? null : (
           <button

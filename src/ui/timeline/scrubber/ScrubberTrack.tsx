@@ -33,7 +33,7 @@ export function ScrubberTrack({ playhead, y, sizes, milestones, violations, end,
   const top = y - sizes.height / 2
   return (
     <g>
-      <rect className={styles.rail} y={top} width={axis.width} height={sizes.height} rx={sizes.height / 2} />
+      <rect className={styles.track} y={top} width={axis.width} height={sizes.height} rx={sizes.height / 2} />
       <rect ref={fill} className={styles.filled} y={top} height={sizes.height} rx={sizes.height / 2} />
       <Violations axis={axis} y={top + sizes.height + 1.5} violations={violations} />
       {showTicks && <Ticks axis={axis} y={y + 6} />}

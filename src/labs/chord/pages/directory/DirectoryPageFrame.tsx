@@ -34,7 +34,7 @@ export function DirectoryPageFrame({
     <div className={styles.frame} data-projected>
       <h1 className="visually-hidden">Which node has the key?</h1>
       <header className={styles.top}>
-        <div className={styles.voice}>
+        <div className={styles.narration}>
           <PageNarration sentence={sentence} />
         </div>
         <nav data-aside className={styles.parts} aria-label="Sections of this page">

@@ -85,7 +85,7 @@ export function VariantColumn({
           </p>
         )}
       </header>
-      <div className={styles.voice}>
+      <div className={styles.narration}>
         <StaticNarration sentence={frameCaption(frame, protocol, opening)} toneOf={createToneLookup(frame)} />
       </div>
       <VariantRing

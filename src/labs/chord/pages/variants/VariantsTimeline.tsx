@@ -55,7 +55,7 @@ export function VariantsTimeline({
   return (
     <section className={styles.timeline} aria-label="Timeline">
       <div className={styles.left}>
-        <p className={styles.place}>
+        <p className={styles.position}>
           {/* This is the position on the shared timeline. Each run has its own step numbers. */}
           Position <b>{formatGroupedNumber(position)}</b> of {formatGroupedNumber(alignment.length)}
           <span className={styles.action}>{positionText}</span>

@@ -50,7 +50,7 @@ export function SequentialAccessPage(props: LabPageProps) {
           fileName="seek-against-scan"
           choice={{ x: percent, choose: (to) => set({ percent: to }) }}
         />
-        <table className={styles.ways} data-aside>
+        <table className={styles.methods} data-aside>
           <tbody>
             <tr data-way="seek">
               <th scope="row">Random access</th>

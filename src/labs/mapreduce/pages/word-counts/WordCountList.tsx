@@ -68,7 +68,7 @@ export function WordCountList({
     <div className={styles.frame} ref={frame} data-wide={(all[0]?.count ?? 0) >= 100_000 || undefined}>
       <p className={styles.key}>
         <span>
-          <i className={styles.standing} /> Exact spelling
+          <i className={styles.exactMatches} /> Exact spelling
         </span>
         {shown.some(({ count, exactCount }) => count > exactCount) && (
           <span>
@@ -149,7 +149,7 @@ function Row({
       <span className={styles.rank}>{rank.toLocaleString('en')}</span>
       <span className={styles.word}>{word}</span>
       <span className={styles.bar} data-longer={isLonger || undefined}>
-        {exactCount > 0 && <i className={styles.standing} style={{ width: share(exactCount) }} />}
+        {exactCount > 0 && <i className={styles.exactMatches} style={{ width: share(exactCount) }} />}
         {count > exactCount && <i className={styles.others} style={{ width: share(count - exactCount) }} />}
       </span>
       <b>{count.toLocaleString('en')}</b>

@@ -128,7 +128,7 @@ export function WordCountResults({
       </section>
       {chosen && (
         <>
-          <aside className={styles.rail} aria-label={`Details of “${chosen.word}”`} data-aside>
+          <aside className={styles.sidebar} aria-label={`Details of “${chosen.word}”`} data-aside>
             <WordDetailsPane
               word={chosen}
               mode={mode}

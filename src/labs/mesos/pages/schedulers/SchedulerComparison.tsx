@@ -35,7 +35,7 @@ export function SchedulerComparison({
     <div className={styles.page} data-projected data-computed={isReady || undefined} data-seconds={now_us / 1e6}>
       <header className={styles.top}>
         <h1 className="visually-hidden">{title}</h1>
-        <div className={styles.voice}>
+        <div className={styles.narration}>
           <PageNarration sentence={[outcomes ? narrateSchedulerRuns(outcomes, now_us) : 'Computing the runs…']} />
         </div>
         {children && <div data-aside>{children}</div>}

@@ -48,7 +48,7 @@ export function ClusterSharingPage(props: LabPageProps) {
   return (
     <div className={styles.page} data-projected data-computed={(history && done) || undefined} data-seconds={now_s}>
       <h1 className="visually-hidden">Sharing 100 nodes</h1>
-      <div className={styles.voice}>
+      <div className={styles.narration}>
         <PageNarration
           sentence={[snapshot ? narrateSharingSnapshot(snapshot, applied, now_s) : 'Computing the run…']}
           isLive={!playing}

@@ -45,7 +45,7 @@ export function CanZones({
       <rect className={styles.vacant} {...square} />
       <path className={styles.deadZones} d={outlines(tiles.filter(({ isDead }) => isDead))} />
       <path className={styles.zones} d={outlines(live)} />
-      <path className={styles.neighbours} d={outlines(live.filter(({ id }) => beside.includes(id)))} />
+      <path className={styles.neighbors} d={outlines(live.filter(({ id }) => beside.includes(id)))} />
       <rect className={styles.edge} {...square} />
       {gained && <path className={styles.changed} d={gained} data-zone="gained" />}
       {given && <path className={styles.given} d={given} data-zone="given" />}

@@ -46,14 +46,14 @@ export const DhtColumn = memo(function Column({
       <p className={styles.introduction} data-aside>
         {introduction}
       </p>
-      <div className={styles.picture} ref={frame}>
+      <div className={styles.diagram} ref={frame}>
         {size && (
           <svg {...size} role="img" aria-label={`${title}: ${describeDhtLookupStep(lookup, step)}`}>
             <DhtDiagram lookup={lookup} step={step} size={size} />
           </svg>
         )}
       </div>
-      <p className={styles.deed} data-aside={step < lookup.end || undefined}>
+      <p className={styles.action} data-aside={step < lookup.end || undefined}>
         {step >= lookup.end && <InvariantStatusIcon state={lookup.isCorrect ? 'holds' : 'violated'} />}
         {describeDhtLookupStep(lookup, step)}
       </p>

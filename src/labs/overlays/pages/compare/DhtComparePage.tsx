@@ -64,7 +64,7 @@ export function DhtComparePage(props: LabPageProps) {
         <b>Other DHTs</b> · Comparison with Chord · slide 12
       </h1>
       {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
-      <div className={styles.voice}>
+      <div className={styles.narration}>
         <PageNarration
           sentence={comparison ? narrateDhtComparison(comparison, step) : ['The routing tables are being computed.']}
         />

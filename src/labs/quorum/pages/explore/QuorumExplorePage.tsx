@@ -41,7 +41,7 @@ export function QuorumExplorePage(props: LabPageProps) {
         <QuorumExploreControls settings={settings} onChange={change} />
       </div>
       <div className={styles.result} data-choice={quorumExploreUrl.format(settings)}>
-        <p className={styles.voice} aria-live="polite">
+        <p className={styles.narration} aria-live="polite">
           {describeOverlapGuarantee(settings, staleChance)}
         </p>
         <section aria-label="Overlap">

@@ -49,7 +49,7 @@ export function HistoryCheckPage({ lab, urlState }: LabPageProps) {
           </section>
         )}
         {found === undefined && (
-          <p className={styles.voice}>
+          <p className={styles.narration}>
             Paste a history to check whether it is linearizable: could each operation have taken effect at one instant
             between its call and its return?
           </p>

@@ -58,7 +58,7 @@ export function UserHistoryResult({ own }: { own: UserHistory }) {
   }
   const { count, histories } = checkState
   const history = histories[chosen]
-  if (history === undefined) return <p className={styles.voice}>{own.name} has no operations.</p>
+  if (history === undefined) return <p className={styles.narration}>{own.name} has no operations.</p>
   return (
     <>
       <VerdictSummary name={own.name} count={count} histories={histories} />
@@ -137,7 +137,7 @@ function KeyHistoryView({ history }: { history: CheckedKeyHistory }) {
   if (selected !== undefined) listed.add(selected)
   return (
     <section aria-label={`History of ${key}`}>
-      <p className={styles.voice}>
+      <p className={styles.narration}>
         {verdict.linearizable === false
           ? explainKeyViolation(history)
           : verdict.linearizable

@@ -36,7 +36,7 @@ export function Figure8Page(props: LabPageProps) {
       sentence={narrateFigure8Panel(runs, chosen)}
       nodes={chosen.rows.map(({ name }) => name)}
       figure={() => (
-        <div className={styles.room} data-flows>
+        <div className={styles.figureArea} data-flows>
           <div className={styles.figure}>
             {panels.map((panel) => (
               <Figure8Panel

@@ -47,11 +47,11 @@ export function SoftwareStacksPage(props: LabPageProps) {
               {isRemoved ? 'Restore component' : 'Remove component'}
             </Button>
             {part.labLink && (
-              <a className={`${buttons.button} ${buttons.solid} ${styles.way}`} href={`#/${part.labLink.path}`}>
+              <a className={`${buttons.button} ${buttons.solid} ${styles.labLink}`} href={`#/${part.labLink.path}`}>
                 {part.labLink.words}
               </a>
             )}
-            <a className={`${buttons.button} ${styles.way}`} href="#/stack/stack-word-count/0">
+            <a className={`${buttons.button} ${styles.labLink}`} href="#/stack/stack-word-count/0">
               Run a whole stack
             </a>
             {without.some((item) => item !== part) && (

@@ -149,7 +149,7 @@ function CenterText({
   return lines.map((line, i) => (
     <text
       key={line}
-      className={styles.centre}
+      className={styles.center}
       dy={i === 0 ? '-0.35em' : '1.05em'}
       style={{ fontSize: `min(var(--fs-body), ${fontSize}px)` }}
     >

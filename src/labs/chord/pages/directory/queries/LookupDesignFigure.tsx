@@ -35,7 +35,7 @@ export function LookupDesignFigure({ measured, label }: { measured: LookupMeasur
           {shapes.hops.map((curve, i) => (
             <Hop key={i} curve={curve} />
           ))}
-          {shapes.pathArc && <path className={styles.way} d={shapes.pathArc} markerEnd="url(#head-message)" />}
+          {shapes.pathArc && <path className={styles.path} d={shapes.pathArc} markerEnd="url(#head-message)" />}
           <circle className={styles.from} cx={shapes.from.x} cy={shapes.from.y} r={6} />
           {shapes.to && <Diamond at={shapes.to} />}
           {shapes.crashed && <Cross at={shapes.crashed} />}
@@ -72,13 +72,13 @@ function DirectoryBox({ at, load, crashed }: { at: Point; load: number; crashed:
 /** One hop of a query. A short hop has no space for an arrowhead. */
 function Hop({ curve }: { curve: BezierCurve }) {
   const arrowhead = distance(curve.from, curve.to) > 20 ? 'url(#head-message)' : undefined
-  return <path className={styles.way} d={curveToSvgPath(curve)} markerEnd={arrowhead} />
+  return <path className={styles.path} d={curveToSvgPath(curve)} markerEnd={arrowhead} />
 }
 
 /** A symbol from the figure, for use inside the legend's text. */
 export function QueryLegendIcon({ kind }: { kind: 'from' | 'key' }) {
   return (
-    <svg className={styles.sign} width={18} height={18} role="img" aria-label={ICON_LABELS[kind]}>
+    <svg className={styles.icon} width={18} height={18} role="img" aria-label={ICON_LABELS[kind]}>
       {kind === 'from' ? <circle className={styles.from} cx={9} cy={9} r={6} /> : <Diamond at={ICON_CENTER} />}
     </svg>
   )
