@@ -35,7 +35,7 @@ export function RecordingProgress({ opened }: { opened: OpenRun }) {
   return (
     <div className={styles.progress}>
       <span role="status">Simulating…</span>
-      <span className={styles.recorded}>{formatGroupedNumber(length)} steps</span>
+      <span>{formatGroupedNumber(length)} steps</span>
       <button
         type="button"
         className={styles.cancel}

@@ -143,7 +143,7 @@ function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
   const outcomeTone = `${changed ? styles.changed : ''} ${tone === 'failed' ? styles.failedText : ''}`
   return (
     <g
-      className={`${styles.box} ${styles[tone]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
+      className={`${styles.box} ${styles[tone]}`}
       transform={`translate(${at.x} ${at.y})`}
       data-node={name}
       data-outcome={outcome}

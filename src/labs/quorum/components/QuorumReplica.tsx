@@ -20,7 +20,7 @@ export function QuorumReplica({ replica, zoom }: { replica: QuorumReplicaShape; 
   const noteAt = radius + labelSize * 1.25 + (replica.words === 'under' && word !== '' ? 34 : 19) * zoom
   return (
     <g
-      className={`${styles.replica} ${styles[look]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
+      className={`${styles.replica} ${styles[look]}`}
       transform={`translate(${at.x} ${at.y})`}
       data-node={name}
       data-look={look}
