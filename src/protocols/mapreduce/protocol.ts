@@ -127,7 +127,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
 
 /**
  * The client ignores a submission if it has no job to submit. A refused HDFS request is not skipped: the result lists
- * its outcome. See `Protocol.mapReduceSkipsAction`.
+ * its outcome. See `Protocol.script.skipsAction`.
  */
 function mapReduceSkipsAction(action: ScenarioAction, world: World<MapReduceState>): true | undefined {
   const isSubmission = action.do === 'submit' || action.do === 'resubmit'

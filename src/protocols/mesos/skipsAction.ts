@@ -7,7 +7,7 @@ import type { MesosState } from './state.ts'
 
 /**
  * Skips an accept or decline without an open offer, and the removal of a node that is not registered. See
- * `Protocol.skipsMesosAction`.
+ * `Protocol.script.skipsAction`.
  */
 export function skipsMesosAction(action: ScenarioAction, world: World<MesosState>): true | undefined {
   const mesosAction = parseMesosAction(action)

@@ -222,7 +222,7 @@ function result(world: World<RaftState>): Record<string, unknown> {
   }
 }
 
-/** A leader has no election timeout, and only a leader replicates. See `Protocol.raftSkipsAction`. */
+/** A leader has no election timeout, and only a leader replicates. See `Protocol.script.skipsAction`. */
 function raftSkipsAction({ do: verb, node }: ScenarioAction, world: World<RaftState>): true | undefined {
   const isLeader = node !== undefined && world.state(node)?.role === 'leader'
   return verb === (isLeader ? 'timeout' : 'replicate') ? true : undefined
