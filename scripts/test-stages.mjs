@@ -72,7 +72,8 @@ async function runAndCount(report, start, count) {
 export async function lint() {
   const isFormatted = await runTool('@biomejs/biome/bin/biome', ['check', '.'])
   const isClean = await runTool('oxlint/bin/oxlint', ['--type-aware', '-D', 'typescript/no-floating-promises'])
-  return asOneCheck(isFormatted && isClean)
+  const hasNoDeadExports = await runTool('knip/bin/knip.js', ['--no-progress'])
+  return asOneCheck(isFormatted && isClean && hasNoDeadExports)
 }
 
 export async function checkTypes() {
