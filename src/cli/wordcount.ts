@@ -44,7 +44,7 @@ interface Job {
 }
 
 /** The counts that the `wordcount` command prints. */
-export interface WordCountReport {
+interface WordCountReport {
   readonly bytes: number
   readonly splits: number
   readonly top: readonly (readonly [word: string, count: number])[]

@@ -198,7 +198,7 @@ export function createYieldControl({ progress, cancelled }: ExperimentControl): 
 }
 
 /** The requirement that a value fails. The page formats it differently from the command line. */
-export type ParameterRequirement =
+type ParameterRequirement =
   /** The value violates the type or the bounds of the parameter itself. */
   | { readonly kind: 'domain'; readonly parameter: ExperimentParameter }
   | { readonly kind: 'maximum'; readonly limit: string }

@@ -50,7 +50,7 @@ const formatStore = (store: Readonly<Record<string, unknown>>): string =>
     .map(([key, value]) => `key ${key} = ${formatComparedValue(value)}`)
     .join(', ') || 'none'
 
-export function formatComparedValue(value: unknown, labels?: FieldLabels, depth = 0): string {
+function formatComparedValue(value: unknown, labels?: FieldLabels, depth = 0): string {
   if (value === undefined || value === null) return 'nil'
   if (typeof value !== 'object') return String(value as string | number | boolean).slice(0, 200)
   if (depth >= MAX_DEPTH) return '…'

@@ -5,7 +5,7 @@ import { findTopic, type Topic } from '../../labs/topics.ts'
 export const MAX_THUMBNAILS = 4
 
 /** A built-in scenario or a page of a lab. */
-export interface PickerEntry {
+interface PickerEntry {
   /** The scenario's name or the page's id. */
   readonly name: string
   readonly title: string

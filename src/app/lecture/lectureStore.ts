@@ -117,7 +117,7 @@ export function stepThroughLecture(direction: -1 | 1): void {
 }
 
 /** Goes to the start of the next stop (1) or to the end of the previous stop (-1). */
-export function goToAdjacentLectureStop(direction: -1 | 1): void {
+function goToAdjacentLectureStop(direction: -1 | 1): void {
   const stop = adjacentLectureStop(direction)
   if (stop === undefined) return
   const beat = direction < 0 && stop.beats ? stop.beats.length - 1 : 0

@@ -71,7 +71,7 @@ function search<S, M, T, C>(
 /**
  * Builds a scenario that reproduces the violation found by the model checker and expects the property to be violated.
  */
-export function buildCounterexample<S, M, T, C>(
+function buildCounterexample<S, M, T, C>(
   query: ModelCheckQuery<S, M, T, C>,
   checker: ModelChecker<S, M, T, C>,
   { property }: ModelCheckResult,

@@ -36,7 +36,7 @@ export type KernelInstruction<C> =
   | MessageInstruction
 
 /** An action that a user can apply to a message in flight. */
-export type MessageInstruction =
+type MessageInstruction =
   | { readonly do: 'deliver'; readonly message: MessageId }
   | { readonly do: 'delay'; readonly message: MessageId; readonly by_us: Microseconds }
   | { readonly do: 'drop'; readonly message: MessageId }

@@ -10,7 +10,7 @@ export type LatencyDistribution =
   | { readonly kind: 'mixture'; readonly parts: readonly LatencyPart[] }
 
 /** One component of a mixture. It is chosen with a probability proportional to its weight. */
-export type LatencyPart = { readonly weight: number } & (
+type LatencyPart = { readonly weight: number } & (
   | { readonly kind: 'uniform'; readonly min: number; readonly max: number }
   | { readonly kind: 'exponential'; readonly mean: number }
   | { readonly kind: 'pareto'; readonly xm: number; readonly alpha: number }

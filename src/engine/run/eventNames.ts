@@ -12,7 +12,7 @@ export interface RunTrace {
   readonly messages: readonly TracedMessage[]
 }
 
-export type TracedEvent = Pick<StepEvent, 'kind' | 'node' | 'from' | 'input' | 'messageId'>
+type TracedEvent = Pick<StepEvent, 'kind' | 'node' | 'from' | 'input' | 'messageId'>
 
 export interface TracedMessage {
   readonly id: MessageId
@@ -77,18 +77,18 @@ function numbered(baseName: string, count: number): string {
 }
 
 /** Whether a step is the arrival of a message, either delivered or lost. */
-export function isMessageArrival({ kind }: TracedEvent): boolean {
+function isMessageArrival({ kind }: TracedEvent): boolean {
   return kind === 'message' || kind === 'lost'
 }
 
 /** Returns an event's name without its occurrence number: `join @50`, `crash @58`, `drop notify 50>`, `heal`. */
-export function baseEventName({ kind, node, from, input }: TracedEvent): string {
+function baseEventName({ kind, node, from, input }: TracedEvent): string {
   const description = kind === 'command' ? inputKindOf(input) : `${kind} ${inputKindOf(input)}`.trim()
   if (from !== null) return `${description} ${from}>${node ?? ''}`
   return node === null ? description : `${description} @${node}`
 }
 
-export function baseMessageName({ from, to, message }: TracedMessage): string {
+function baseMessageName({ from, to, message }: TracedMessage): string {
   return `${inputKindOf(message)} ${from}>${to}`
 }
 

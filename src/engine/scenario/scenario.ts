@@ -27,7 +27,7 @@ export interface ScenarioAction {
   readonly [field: string]: unknown
 }
 
-export interface PropertyExpectation {
+interface PropertyExpectation {
   readonly property: string
   readonly outcome: 'holds' | 'violated' | 'undecided'
 }
@@ -58,14 +58,14 @@ export interface ResultCheck {
   readonly equals: unknown
 }
 
-export interface ChallengeGoal {
+interface ChallengeGoal {
   /** The task, in one sentence. */
   readonly says: string
   /** The conditions that must all hold at the end of the run. */
   readonly parts: readonly GoalCondition[]
 }
 
-export interface GoalCondition {
+interface GoalCondition {
   /** A short statement of the condition. */
   readonly says: string
   readonly check: readonly ResultCheck[]

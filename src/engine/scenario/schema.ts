@@ -101,7 +101,7 @@ function isInOrder(latency: LatencyDistribution): boolean {
 /** The limit is long enough for an event name, which has two node names and a kind. */
 const nameSchema = v.pipe(v.string(), v.maxLength(300, 'at most 300 characters'))
 
-export const commonActionFields = {
+const commonActionFields = {
   at_ms: optionalField(
     'The simulated time at which the action starts. By default, it starts when the previous action has finished. If at_step is also given, the action happens after that step, and the clock first advances to this time.',
     numberSchema(0),

@@ -21,7 +21,7 @@ export const SCHEDULER_ARCHITECTURES = [
 ] as const satisfies SchedulerArchitecture[]
 
 /** A time interval during which a framework holds a machine. */
-export interface MachineInterval {
+interface MachineInterval {
   readonly machine: string
   readonly framework: string
   readonly from_us: Microseconds
@@ -34,7 +34,7 @@ export interface ScheduledTaskRun extends MachineInterval {
 }
 
 /** A task placement that failed because the machine was already taken. */
-export interface PlacementConflict {
+interface PlacementConflict {
   readonly machine: string
   readonly framework: string
   readonly at_us: Microseconds

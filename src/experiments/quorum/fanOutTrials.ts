@@ -5,7 +5,7 @@ import type { YieldControl } from '../experiment.ts'
 import { warsDelaysForFit } from './latencyFits.ts'
 
 export const SHARD_LATENCY_MODELS = ['exponential', 'SSD', 'YMMR'] as const
-export type ShardLatencyModel = (typeof SHARD_LATENCY_MODELS)[number]
+type ShardLatencyModel = (typeof SHARD_LATENCY_MODELS)[number]
 
 /** The settings for requests that go to many shards. */
 export interface FanOutModel {

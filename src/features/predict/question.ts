@@ -22,7 +22,7 @@ export interface QuizChoice {
 }
 
 /** A proposed question about the next step. It is used only if exactly one choice is correct. */
-export interface QuizQuestionDraft {
+interface QuizQuestionDraft {
   readonly kind: string
   readonly prompt: Sentence
   /** Information that the user needs for the answer and that the figure does not show. */

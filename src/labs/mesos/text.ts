@@ -90,18 +90,6 @@ export function formatShortMesosMessage(message: MesosMessage): string {
   }
 }
 
-/**
- * Returns an unused name: `stem` alone if it is free and longer than one letter, and otherwise `stem` with the first
- * free number.
- */
-export function findFreeMesosName(stem: string, world: { status(name: string): unknown }): string {
-  const isShort = stem.length > 1 && world.status(stem) === undefined
-  if (isShort) return stem
-  let number = 1
-  while (world.status(`${stem}${number}`) !== undefined) number++
-  return `${stem}${number}`
-}
-
 /** Describes the tasks on an agent: "Hadoop’s task 1", or the number of tasks. */
 export function describeRunningTasks(tasks: AgentState['tasks']): string {
   if (tasks.length === 0) return 'no tasks'

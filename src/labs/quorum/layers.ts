@@ -3,5 +3,3 @@ export const QUORUM_LAYERS = [
   { name: 'sets', label: 'Quorums', on: true },
   { name: 'ways', label: 'Past messages', on: true },
 ] as const
-
-export type QuorumLayerName = (typeof QUORUM_LAYERS)[number]['name']

@@ -14,7 +14,7 @@ export function hashNameToId(name: string, bits: number): DhtId {
 }
 
 /** Returns the name from which a virtual node's identifier is hashed: the machine's name, then "name/1", "name/2", … */
-export function nameOfVirtualNode(machine: string, number: number): string {
+function nameOfVirtualNode(machine: string, number: number): string {
   return number === 0 ? machine : `${machine}/${number}`
 }
 

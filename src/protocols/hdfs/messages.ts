@@ -150,7 +150,7 @@ export type HdfsMessage =
   | RecordAppendMessage
 
 /** The messages of record append, following figure 2 of GFS (SOSP 2003). Only `push` carries data. */
-export type RecordAppendMessage =
+type RecordAppendMessage =
   /**
    * User to namenode: requests the primary of the file's last block. `full` is the block into which the record did not
    * fit. `failed` is a datanode that failed an append while the block had this `stamp`. Answered by `primary`.

@@ -43,7 +43,7 @@ export interface NamenodeState {
  * The namenode's record of a lease. While it lasts, only the primary may choose the order of appends to the block (GFS,
  * section 3.1).
  */
-export interface PrimaryLease {
+interface PrimaryLease {
   /** The datanode that holds the lease. */
   readonly primary: string
   /** The tick from which the namenode may grant the lease to another datanode. */
@@ -160,9 +160,9 @@ export interface WriteLease {
 }
 
 /** `bytes` is the length at which the namenode closed the file. */
-export type RevokedLease = { readonly cause: 'expired'; readonly bytes: number } | { readonly cause: 'deleted' }
+type RevokedLease = { readonly cause: 'expired'; readonly bytes: number } | { readonly cause: 'deleted' }
 
-export interface TrackedDatanode {
+interface TrackedDatanode {
   readonly rack: string
   /** The disk capacity in bytes. Absent if the scenario sets no limit. */
   readonly disk?: number
@@ -291,7 +291,7 @@ export interface FileAppend {
   why: HdfsFailure | null
 }
 
-export interface FileDeletion {
+interface FileDeletion {
   readonly file: string
   tries: number
   timer: TimerId

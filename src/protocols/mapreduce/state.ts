@@ -140,7 +140,7 @@ export interface MapReduceJob {
   timer: TimerId | null
 }
 
-export interface TaskDurations {
+interface TaskDurations {
   sum: number
   count: number
 }

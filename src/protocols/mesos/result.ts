@@ -111,9 +111,7 @@ function agentRows(world: World<MesosState>, master: MesosMasterState) {
  * Returns each framework's dominant share, computed from the resources allocated to its tasks (NSDI 2011, DRF, section
  * 4.1).
  */
-export function dominantSharesOf(
-  master: MesosMasterState,
-): Record<string, { dominant: number; resource: ResourceKind }> {
+function dominantSharesOf(master: MesosMasterState): Record<string, { dominant: number; resource: ResourceKind }> {
   const total = totalClusterResources(master)
   return Object.fromEntries(
     Object.entries(master.frameworks).map(([name, { allocated }]) => [name, dominantShare(allocated, total)]),

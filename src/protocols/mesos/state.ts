@@ -40,7 +40,7 @@ export interface AgentTask extends MesosTaskAttempt, Resources {
 }
 
 /** A status update that has not been acknowledged yet. The agent repeats it in every report. */
-export interface UnacknowledgedUpdate extends MesosTaskAttempt {
+interface UnacknowledgedUpdate extends MesosTaskAttempt {
   readonly state: TerminalTaskState
   /** Number of times the update has been sent. */
   sent: number
@@ -317,7 +317,7 @@ export interface MasterRegistry {
   quotas: Record<string, RoleQuota>
 }
 
-export interface RegisteredAgent {
+interface RegisteredAgent {
   readonly session: number
   /** `lost`: the agent was marked dead, so a new master does not wait for it. */
   readonly state: 'admitted' | 'lost' | 'removed'

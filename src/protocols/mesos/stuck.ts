@@ -32,7 +32,7 @@ import {
 type Cluster = World<MesosState>
 
 /** The statement that a diagnosis makes about tasks, in a form that can be checked against the run. */
-export type StuckTaskClaim =
+type StuckTaskClaim =
   | { readonly kind: 'tasksWait'; readonly framework: string }
   | { readonly kind: 'taskWaits' | 'finishedUnnoticed'; readonly framework: string; readonly task: string }
 

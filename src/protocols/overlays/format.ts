@@ -11,7 +11,7 @@ import { getOverlayJoinOrder } from './population.ts'
 import { overlayProperties } from './properties.ts'
 import { OVERLAY_OPTIONAL_LINES } from './settings.ts'
 
-export const MAX_OVERLAY_NODES = 4096
+const MAX_OVERLAY_NODES = 4096
 /** Limited because Tapestry publishes each initial key with simulated messages before the run starts. */
 const MAX_KEYS = 1000
 

@@ -89,7 +89,7 @@ export function getQuorumOutcome(
  * Checks the whole run for linearizability, treating each key as a register. The witness includes the linearization
  * points.
  */
-export function buildLinearizabilityResult(operations: readonly UserOperation[]) {
+function buildLinearizabilityResult(operations: readonly UserOperation[]) {
   const { verdict, witness } = checkQuorumHistory(operations)
   return {
     // If no operation returned ok, there is nothing to check.

@@ -5,7 +5,7 @@ export const lastLogIndex = (s: RaftServerState): number => s.snapshot.lastInclu
 /**
  * Returns the entry at an index, counted from 1. Returns undefined after the end of the log and inside the snapshot.
  */
-export const logEntryAt = (s: RaftServerState, index: number): RaftLogEntry | undefined =>
+const logEntryAt = (s: RaftServerState, index: number): RaftLogEntry | undefined =>
   s.log[index - s.snapshot.lastIncludedIndex - 1]
 
 export const logTermAt = (s: RaftServerState, index: number): number | undefined =>

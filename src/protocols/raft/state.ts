@@ -37,7 +37,7 @@ export interface RaftStateMachine {
   readonly sessions: Readonly<Record<string, { readonly seq: number; readonly value: string | null }>>
 }
 
-export interface RaftSnapshot {
+interface RaftSnapshot {
   readonly lastIncludedIndex: number
   readonly lastIncludedTerm: number
   readonly machine: RaftStateMachine
@@ -50,7 +50,7 @@ export interface RaftSnapshot {
 /**
  * History variables for the safety properties. The protocol's rules never read them, and a crash does not erase them.
  */
-export interface RaftServerHistory {
+interface RaftServerHistory {
   readonly ledTerms: readonly number[]
   /** For each log index in order, the entry that the server first applied there, and the server's term at that time. */
   readonly applied: readonly { readonly entry: RaftLogEntry; readonly inTerm: number }[]

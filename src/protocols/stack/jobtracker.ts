@@ -16,7 +16,7 @@ import { HADOOP_FRAMEWORK, MESOS_PART } from './addresses.ts'
 import { type AnyRole, type StackContext, wrapLayerRole } from './layerRequests.ts'
 import { stackMilestones } from './milestones.ts'
 
-export interface StackJobtrackerState extends MapReduceMasterState {
+interface StackJobtrackerState extends MapReduceMasterState {
   /**
    * The Mesos tasks that reserve resources for the job's tasks, named `m0`, then `m0.1` and so on. The value is the
    * machine, or null until the launch.

@@ -23,7 +23,7 @@ import { type AnyRole, wrapLayerRole } from './layerRequests.ts'
  * The time is enough for the layers to recover from a failure, and for one machine to do all the work twice, assuming
  * that the pairs are twice the size of the input.
  */
-export function stackJobTimeout_s({
+function stackJobTimeout_s({
   input,
   costs: { task_start_s, ...rates },
 }: Pick<MapReduceConfig, 'input' | 'costs'>): number {

@@ -25,7 +25,7 @@ export const STACK_PART_PROTOCOLS = {
   quorum: quorumProtocol,
 } as unknown as Readonly<Record<StackPartName, LabProtocol<unknown, unknown, unknown, unknown>>>
 
-export const STACK_RING_BITS = 8
+const STACK_RING_BITS = 8
 
 /** Machines get fixed ring IDs, because so few hashed IDs would cluster on one side of the ring. */
 const ringIds = new Map<string, DhtId>([20, 50, 80, 110, 140, 170, 200, 230].map((id, i) => [`w${i + 1}`, id]))

@@ -60,7 +60,7 @@ export type ThreadsCommand =
 
 export type ThreadsContext = HandlerContext<ThreadsMessage, ThreadsTimer>
 
-export interface ThreadInboxMessage {
+interface ThreadInboxMessage {
   readonly from: string
   readonly value: number
 }

@@ -18,7 +18,7 @@ export interface TiersRequestRef {
 }
 
 /** A cache miss that travels through the second tier and back. */
-export interface CacheMiss extends TiersRequestRef {
+interface CacheMiss extends TiersRequestRef {
   readonly shard: number
   readonly web: Address
   /** The node that gets the row: a replica or the web server itself. */

@@ -53,7 +53,7 @@ export interface DrawnMessage<Path extends TravelPath = BezierCurve>
 }
 
 /** An area that messages avoid. With a `weight`, a capsule may cover it, at that cost per square pixel. */
-export interface MessageObstacle extends PixelRect {
+interface MessageObstacle extends PixelRect {
   readonly weight?: number
 }
 

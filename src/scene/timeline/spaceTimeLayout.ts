@@ -8,7 +8,7 @@ import { crossPath, distance, formatSvgPoint, type Point, pointBeforeEnd } from 
 import { type StepAxis, type StepWindow, sliceByKeyRange } from './stepAxis.ts'
 
 /** The status of a node, which determines how its lane is drawn. */
-export type LaneState = 'member' | 'joining' | 'down' | 'absent'
+type LaneState = 'member' | 'joining' | 'down' | 'absent'
 
 /** A period of work on a node's lane, for labs whose timeline is a Gantt chart. */
 export interface TaskBar {
@@ -81,7 +81,7 @@ export interface SpaceTimeLane {
 }
 
 /** A part of a lane on which its node is joining or down. */
-export interface LaneSegment {
+interface LaneSegment {
   readonly state: 'joining' | 'down'
   readonly from: number
   readonly to: number
@@ -90,7 +90,7 @@ export interface LaneSegment {
 }
 
 /** The symbol of an event: a dot, a clock face, an open circle, a cross, or a dashed circle (`back`, a recovery). */
-export type EventGlyph = 'dot' | 'clock' | 'ring' | 'cross' | 'back'
+type EventGlyph = 'dot' | 'clock' | 'ring' | 'cross' | 'back'
 
 /** An event on the lane of its node. */
 export interface EventMarker extends Point {
@@ -101,7 +101,7 @@ export interface EventMarker extends Point {
 }
 
 /** An event that affects the whole network, drawn across all lanes. */
-export interface NetworkEventMarker {
+interface NetworkEventMarker {
   readonly step: number
   readonly kind: 'partition' | 'heal'
   readonly x: number

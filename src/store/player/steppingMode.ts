@@ -9,7 +9,7 @@ import { keyStepStops, type SteppingMode } from './stops.ts'
 export const scenariosAlwaysInKeySteps = new Set<string | undefined>()
 
 /** The mode in which a run opens. */
-export function defaultSteppingMode(opened: OpenRun): SteppingMode {
+function defaultSteppingMode(opened: OpenRun): SteppingMode {
   const { scenario, source, length } = opened
   // A built-in scenario without key steps is a challenge, a blank scenario, or a scenario that waits for the user's
   // answers.

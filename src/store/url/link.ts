@@ -33,7 +33,7 @@ const STEPPING_MODE_SEGMENTS = { beats: 'key-steps', events: 'all-messages' } as
  * The scenario that a link opens: the lab's first scenario, a named built-in scenario, or a scenario embedded in the
  * link.
  */
-export type LinkedScenario =
+type LinkedScenario =
   | { readonly kind: 'first' }
   | { readonly kind: 'builtIn'; readonly name: string }
   | { readonly kind: 'own'; readonly scenario: Scenario }

@@ -8,7 +8,7 @@ export interface AxisScale {
   readonly ticks: readonly AxisTick[]
 }
 
-export interface AxisTick {
+interface AxisTick {
   readonly value: number
   readonly text: string
 }

@@ -49,7 +49,7 @@ export interface FigureSpace extends ElementSize {
 }
 
 /** Returns a figure's zoom, and the space that remains after the margins and the action bar. */
-export function fitFigure(size: ElementSize, presenting: boolean, pageZoom: number, sizing: FigureSizing): FigureSpace {
+function fitFigure(size: ElementSize, presenting: boolean, pageZoom: number, sizing: FigureSizing): FigureSpace {
   const isPhone = size.width < PHONE_STAGE_WIDTH
   const margin = isPhone ? 12 : size.width < WIDE_STAGE_WIDTH ? 20 : 32
   const rules = sizing({ ...size, presenting, pageZoom, isPhone, margin })

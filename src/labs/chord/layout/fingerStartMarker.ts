@@ -19,7 +19,7 @@ export interface FingerStartMarker {
 }
 
 /** The label of a finger's start: the sum with its result, or only the result if space is short. */
-export interface FingerStartLabel {
+interface FingerStartLabel {
   readonly at: Point
   /** Which end of the label is at `at`. */
   readonly anchor: 'start' | 'end'

@@ -117,7 +117,7 @@ export function layOutJoiningNode({ snapshot, layout }: RingViewport, id: DhtId)
 }
 
 /** Returns all labels that are drawn beside their nodes. */
-export function collectOuterNodeLabels({
+function collectOuterNodeLabels({
   nodes,
   names,
 }: {

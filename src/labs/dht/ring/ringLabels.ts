@@ -6,7 +6,7 @@ import { clockwiseAngle, RING_LETTER_SPACING, type RingLayout, ringDirectionOf, 
 const LABEL = { fontSize: 15, height: 17, gap: 6 } as const
 
 /** Returns the width of an identifier label in pixels. */
-export function ringLabelWidth(id: number, zoom: number): number {
+function ringLabelWidth(id: number, zoom: number): number {
   return estimateTextWidth(String(id), LABEL.fontSize * zoom)
 }
 

@@ -24,7 +24,7 @@ export function formatParameterName(name: string): string {
   return units.length === 0 ? title : `${title}, ${units.join('/')}`
 }
 
-export function formatParameterValue(value: ParameterValue | undefined): string {
+function formatParameterValue(value: ParameterValue | undefined): string {
   if (typeof value === 'number') return GROUPED.format(value)
   return value === true ? 'on' : value === false ? 'off' : (value ?? '')
 }

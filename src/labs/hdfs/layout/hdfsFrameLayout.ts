@@ -11,7 +11,7 @@ import type { HdfsLayout } from './hdfsLayout.ts'
 import { layOutFilesInSlots, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
 
 /** One row of the re-replication queue. */
-export interface ReplicationQueueRow {
+interface ReplicationQueueRow {
   readonly lack: UnderReplicatedBlock
   readonly y: number
 }

@@ -15,7 +15,7 @@ export interface DatanodeCardBox extends PixelRect {
   readonly right: number
 }
 
-export interface RackBox extends PixelRect {
+interface RackBox extends PixelRect {
   readonly name: string
 }
 

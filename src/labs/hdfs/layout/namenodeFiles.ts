@@ -11,7 +11,7 @@ import type {
 import type { ReservedBlockSlots } from '../model/reservedSlots.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 
-export interface ReplicaLocationChip extends PixelRect, BlockReplicaLocation {
+interface ReplicaLocationChip extends PixelRect, BlockReplicaLocation {
   readonly label: string
 }
 

@@ -12,7 +12,7 @@ export const FollowedWordContext = createContext<string | undefined>(undefined)
 export const FeaturedKeyContext = createContext<string | undefined>(undefined)
 
 /** Returns whether the keys of a piece of text include the followed word. */
-export function useHasFollowedWord(keys: readonly string[]): boolean {
+function useHasFollowedWord(keys: readonly string[]): boolean {
   const followed = useContext(FollowedWordContext)
   return followed !== undefined && keys.includes(followed)
 }
@@ -30,7 +30,7 @@ export function FollowableWords({
   return words.map((word, i) => <FollowableWord key={i} word={word} tone={tone} size={size} />)
 }
 
-export function FollowableWord({ word, tone, size }: { word: PositionedToken; tone: string; size: number }) {
+function FollowableWord({ word, tone, size }: { word: PositionedToken; tone: string; size: number }) {
   const { text, keys, pair, x, y, width } = word
   return (
     <FollowWordTarget keys={keys} highlightBox={{ x: x - 2, y: y - size * 0.9, width: width + 4, height: size * 1.16 }}>

@@ -11,7 +11,7 @@ import { countOccurrences } from './countOccurrences.ts'
 import { findValuesForKey } from './wordEvents.ts'
 
 /** One segment of the followed word's path through the job. */
-export interface WordPathSegment {
+interface WordPathSegment {
   /** The part of the job that the segment covers: `map 0`, `shuffle 0` or `output`. */
   readonly name: string
   /** The `d` attribute of the SVG path. */

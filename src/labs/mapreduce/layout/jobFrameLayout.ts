@@ -129,7 +129,7 @@ function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputRe
 }
 
 /** Returns a string that identifies an endpoint, for use in sets. */
-export function jobEndpointKey(place: JobEndpoint): string {
+function jobEndpointKey(place: JobEndpoint): string {
   switch (place.at) {
     case 'node':
       return `node ${place.address}`

@@ -21,7 +21,7 @@ export interface HorizontalExtent {
 export type JobSection = 'map' | 'shuffle' | 'output'
 
 /** Whether each task is drawn as a box, or as a small tile because boxes do not fit. */
-export type TaskDisplayMode = 'boxes' | 'tiles'
+type TaskDisplayMode = 'boxes' | 'tiles'
 
 /** The positions of the nodes, headings, columns and rows on the job stage. */
 export interface JobLayout {

@@ -4,7 +4,7 @@ import { type JobLayout, jobCellBox } from './jobLayout.ts'
 import { boxPadding, boxTitleBaseline, measureBoxLines } from './text/boxText.ts'
 
 /** One row of a box, with its position. */
-export interface PlacedKeyRow<T> {
+interface PlacedKeyRow<T> {
   readonly row: T
   readonly x: number
   /** The text baseline. */

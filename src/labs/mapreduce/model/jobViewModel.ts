@@ -71,7 +71,7 @@ export function findMasterJob(world: World<MapReduceState>): MapReduceJob | null
   return master?.role === 'master' ? master.job : null
 }
 
-export function findJobClient(world: World<MapReduceState>): MapReduceClientState | undefined {
+function findJobClient(world: World<MapReduceState>): MapReduceClientState | undefined {
   const client = world.state(MAPREDUCE_CLIENT)
   return client?.role === 'client' ? client : undefined
 }

@@ -59,7 +59,7 @@ export interface AgentMapLayout {
 }
 
 /** The maximum number of agents that are drawn with large bars. */
-export const MAX_LARGE_AGENTS = 6
+const MAX_LARGE_AGENTS = 6
 /** With more frameworks, their boxes are small and wrap into `MAX_FRAMEWORK_ROWS` rows. */
 const MAX_LARGE_FRAMEWORKS = 8
 const MAX_FRAMEWORK_ROWS = 2

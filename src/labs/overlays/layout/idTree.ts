@@ -4,7 +4,7 @@ import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import { formatSvgPoint, roundToTenth } from '../../../scene/graphics/geometry.ts'
 
 /** An edge of the tree. It runs up or down from a branch point, then to the right. */
-export interface IdTreeEdge {
+interface IdTreeEdge {
   readonly path: string
   readonly bit: 0 | 1
   readonly bitAt: Point

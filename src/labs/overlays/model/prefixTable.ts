@@ -10,7 +10,7 @@ import { orderLeafSet } from './routingEntries.ts'
 import type { PrefixRoutingReason } from './routingReason.ts'
 import { getPrefixRoutingReason } from './routingReason.ts'
 
-export interface PrefixTableCell {
+interface PrefixTableCell {
   /** Alternative texts for the cell, from longest to shortest. */
   readonly labels: readonly string[]
   readonly look: 'plain' | 'itself' | 'used' | 'changed'

@@ -23,7 +23,7 @@ export interface IntervalShape {
 }
 
 /** A lane, with enough rows that its intervals and their labels do not overlap. */
-export interface IntervalLane {
+interface IntervalLane {
   readonly name: string
   readonly y: number
   readonly rows: number

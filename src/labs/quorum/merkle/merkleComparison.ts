@@ -9,7 +9,7 @@ import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 export type MerkleNodeOutcome = 'same' | 'different' | 'asked' | 'unseen'
 
 /** A key in a leaf, and whether the two replicas had different values for it. */
-export interface MerkleLeafKey {
+interface MerkleLeafKey {
   readonly key: string
   readonly differs: boolean
 }

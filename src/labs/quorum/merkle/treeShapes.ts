@@ -12,7 +12,7 @@ export interface MerkleNodeShape {
   readonly hash: string | undefined
 }
 
-export interface MerkleEdgeShape {
+interface MerkleEdgeShape {
   readonly from: Point
   readonly to: Point
   /** Whether the edge leads to a node that was compared. */
@@ -20,7 +20,7 @@ export interface MerkleEdgeShape {
 }
 
 /** The label that lists a leaf's keys, drawn between the two trees. */
-export interface MerkleLeafLabel {
+interface MerkleLeafLabel {
   readonly path: string
   readonly at: Point
   readonly text: string

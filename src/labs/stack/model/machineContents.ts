@@ -8,7 +8,7 @@ import { MAPREDUCE_PART, MESOS_PART } from '../../../protocols/stack/addresses.t
 import { isStackMachineUp, storeReplicaOn } from '../../../protocols/stack/layers.ts'
 import { stackRingId } from '../../../protocols/stack/parts.ts'
 
-export interface StackTaskAttempt {
+interface StackTaskAttempt {
   /** The attempt's id. For example, `m0.1` is an attempt at the task `m0`. */
   readonly id: string
   readonly task: string

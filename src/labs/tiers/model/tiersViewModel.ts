@@ -9,7 +9,7 @@ import { getTiersCacheStats } from '../../../protocols/tiers/result.ts'
 import { frameFocus } from '../../../scene/frameFocus.ts'
 
 /** The period during which a web server waits for one reply. Times are measured from the user's request. */
-export interface ShardReplyWait {
+interface ShardReplyWait {
   readonly shard: number
   readonly target: Address
   readonly from_ms: number

@@ -27,7 +27,7 @@ export function chordNextHop(
  * Returns the first successor that is not known to be dead. If the whole list is dead, returns the nearest finger,
  * which may be too far ahead (Stoica et al. 2003, section IV-E.3).
  */
-export function firstLiveSuccessor(n: Readonly<ChordState>, dead: readonly DhtId[]): DhtId | null {
+function firstLiveSuccessor(n: Readonly<ChordState>, dead: readonly DhtId[]): DhtId | null {
   const { successor, backups, fingers } = n
   if (successor === null || dead.length === 0 || !dead.includes(successor)) return successor
   for (const backup of backups) if (!dead.includes(backup)) return backup

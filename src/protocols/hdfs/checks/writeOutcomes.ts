@@ -7,7 +7,7 @@ import type { NamenodeState } from '../state.ts'
  * closed the file. `open`: the writer still holds the lease. `failed`: the write ended without a file. `pending`: the
  * writer has no answer and holds no lease.
  */
-export type HdfsWriteOutcome = 'written' | 'refused' | 'recovered' | 'open' | 'failed' | 'pending'
+type HdfsWriteOutcome = 'written' | 'refused' | 'recovered' | 'open' | 'failed' | 'pending'
 
 export interface HdfsWriteResult {
   readonly outcome: HdfsWriteOutcome

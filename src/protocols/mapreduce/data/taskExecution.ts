@@ -52,7 +52,7 @@ export function wordCountMap(record: ByteString, mode: MapInputMode): KeyValuePa
 }
 
 /** `reduce(k2, [v2])`: adds up the values. Also serves as the combiner. */
-export function wordCountReduce(values: readonly PairValue[]): number {
+function wordCountReduce(values: readonly PairValue[]): number {
   return values.reduce<number>((sum, value) => sum + Number(value), 0)
 }
 

@@ -268,7 +268,7 @@ export function detectClusterFailures(m: MesosMasterState, ctx: MesosContext): v
 }
 
 /** Marks an agent as lost or removed, rescinds the offers that include it, and reports its tasks as lost. */
-export function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed', ctx: MesosContext): void {
+function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed', ctx: MesosContext): void {
   const entry = m.agents[agent] as AgentEntry
   for (const offer of m.offers.filter(({ parts }) => parts.some((part) => part.agent === agent)))
     rescindOffer(m, offer, ctx)

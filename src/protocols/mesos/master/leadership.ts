@@ -49,7 +49,7 @@ export function startOrRecoverMaster(m: MesosMasterState, ctx: MesosContext): vo
  * Makes this master the leader. The registry provides the agents, weights and quotas. The master learns the running
  * tasks and allocations as agents and frameworks re-register. Earlier offers and filters are discarded.
  */
-export function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
+function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
   m.leading = true
   // Each master uses its own set of epoch numbers, so two partitioned masters never choose the same epoch.
   do m.epoch++

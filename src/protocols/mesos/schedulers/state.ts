@@ -49,7 +49,7 @@ export interface GlobalSchedulerState {
  * Shared state: every framework sees all free resources and commits its placements. A conflict occurs if another
  * framework took the resources first.
  */
-export interface SharedStateScheduler {
+interface SharedStateScheduler {
   readonly kind: 'sharedState'
 }
 

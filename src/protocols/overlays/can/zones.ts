@@ -61,7 +61,7 @@ export const getZonesVolume = (zones: readonly CanZone[]): number =>
   zones.reduce((sum, { code }) => sum + 2 ** -code.length, 0)
 
 /** Two zones overlap only if one contains the other, so comparing their codes is enough. */
-export const zonesOverlap = (a: CanZone, b: CanZone): boolean => a.code.startsWith(b.code) || b.code.startsWith(a.code)
+const zonesOverlap = (a: CanZone, b: CanZone): boolean => a.code.startsWith(b.code) || b.code.startsWith(a.code)
 
 /** Whether two zones abut along one axis and overlap along all others, or overlap along every axis. */
 export function zonesTouch(a: CanZone, b: CanZone): boolean {

@@ -32,7 +32,7 @@ import {
 } from './buckets.ts'
 
 /** Returns the k closest candidates of a lookup that have not timed out. */
-export const getClosestCandidates = ({ candidates }: KademliaLookup, k: number): KademliaCandidate[] =>
+const getClosestCandidates = ({ candidates }: KademliaLookup, k: number): KademliaCandidate[] =>
   candidates.filter(({ status }) => status !== 'silent').slice(0, k)
 
 /** Whether a lookup is background maintenance, which the user does not need to watch. */

@@ -21,7 +21,7 @@ export interface PastryHop extends DhtNextHop {
 const clockwise = (from: DhtId, to: DhtId, bits: number): number => (to >= from ? to - from : to - from + 2 ** bits)
 
 /** Returns the distance between two IDs on the ring, in the shorter direction. */
-export const pastryRingDistance = (a: DhtId, b: DhtId, bits: number): number =>
+const pastryRingDistance = (a: DhtId, b: DhtId, bits: number): number =>
   Math.min(clockwise(a, b, bits), clockwise(b, a, bits))
 
 /** Returns the ID that is numerically closest to the key. A tie goes to the smaller ID. `ids` must not be empty. */

@@ -8,7 +8,7 @@ export interface AntiEntropyTraffic {
 }
 
 /** Whether the two replicas' hashes of a tree node match. A tree node whose parent matched is never compared. */
-export type MerkleNodeResult = 'same' | 'different'
+type MerkleNodeResult = 'same' | 'different'
 
 /**
  * One replica's side of an anti-entropy comparison with Merkle trees (Dynamo 2007, section 4.7). The root's path is

@@ -15,7 +15,7 @@ export interface QuorumHistoryVerdict {
   readonly witness: readonly WitnessOperation[]
 }
 
-export interface WitnessOperation {
+interface WitnessOperation {
   readonly operation: UserOperation
   /** The operation's linearization point, in microseconds. Absent if the history is not linearizable. */
   readonly at_us?: number

@@ -1,7 +1,6 @@
 import { numberMilestones } from '../../../engine/record/milestoneNames.ts'
 import type { LocatedKeyStep } from '../../../scene/keyStepClaims.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import type { OpenRun } from '../../../store/session/openRun.ts'
 import { describeStepEvent } from '../timelineText.ts'
 
@@ -12,11 +11,6 @@ export interface TrackMarker {
 }
 
 const MAX_LABEL_LENGTH = 22
-
-/** Returns a labeled marker for each key step, and a final marker at the end of a complete run. */
-export function getKeyStepMarkers(opened: OpenRun): TrackMarker[] {
-  return buildKeyStepMarkers(opened, keyStepsOfRun(opened), getSummaryStep(opened))
-}
 
 /** The step that shows the summary. A challenge has none, and neither has a run that is still being recorded. */
 export function getSummaryStep({ recording, length, scenario }: OpenRun): number | undefined {

@@ -8,7 +8,7 @@ export const LECTURE_NODES: readonly DhtId[] = [4, 8, 15, 20, 32, 35, 44, 58]
 export const LECTURE_KEY: DhtId = 14
 
 export const DIRECTORY_KEY_LIMITS = { min: 12, max: DIRECTORY_RING_SIZE, step: 4 } as const
-export const DIRECTORY_NODE_LIMITS = { min: 2, max: 16 } as const
+const DIRECTORY_NODE_LIMITS = { min: 2, max: 16 } as const
 export const MAX_DIRECTORY_SEED = 1_000_000
 /** Far more changes than a user would step through. */
 export const MAX_MEMBERSHIP_CHANGES = 60

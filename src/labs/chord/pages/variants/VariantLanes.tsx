@@ -3,7 +3,7 @@ import styles from './VariantsTimeline.module.css'
 import type { ComparedVariant, VariantComparison } from './variantComparison.ts'
 
 /** Sizes in pixels. */
-export const VARIANT_LANE_SIZES = { top: 8, lane: 17, bar: 7 } as const
+const VARIANT_LANE_SIZES = { top: 8, lane: 17, bar: 7 } as const
 
 /** Ticks that are closer than this many pixels would merge into a gray band. */
 const MIN_TICK_GAP = 4

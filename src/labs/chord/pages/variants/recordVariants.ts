@@ -12,7 +12,7 @@ import { translateUserAction } from './translateAction.ts'
 import { adaptScenarioToVariant, CHORD_VARIANTS } from './variants.ts'
 
 /** The step limit for each run. It is low because three runs are kept in memory at once. */
-export const MAX_VARIANT_STEPS = 10_000
+const MAX_VARIANT_STEPS = 10_000
 
 /**
  * The maximum number of user actions that are replayed in the other variants. Placing each action takes an extra run.

@@ -3,7 +3,7 @@ import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
 import type { AgentCell } from './cells.ts'
 
 /** The categories in which agents are counted. Each agent is in exactly one. */
-export const AGENT_CELL_STATES = ['allocated', 'offered', 'declined', 'idle', 'joining', 'down'] as const
+const AGENT_CELL_STATES = ['allocated', 'offered', 'declined', 'idle', 'joining', 'down'] as const
 export type AgentCellState = (typeof AGENT_CELL_STATES)[number]
 
 /** A registered agent with tasks always counts as allocated. An agent without tasks is offered, declined or idle. */
@@ -14,7 +14,7 @@ export function getAgentCellState({ status, held, offered, declinedBy }: AgentCe
   return declinedBy.length > 0 ? 'declined' : 'idle'
 }
 
-export function countAgentCellStates(cells: readonly AgentCell[]): Readonly<Record<AgentCellState, number>> {
+function countAgentCellStates(cells: readonly AgentCell[]): Readonly<Record<AgentCellState, number>> {
   const counts = { allocated: 0, offered: 0, declined: 0, idle: 0, joining: 0, down: 0 }
   for (const cell of cells) counts[getAgentCellState(cell)]++
   return counts

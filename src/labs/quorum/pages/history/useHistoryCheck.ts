@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import { useWorkerTask } from '../../../../ui/hooks/useWorkerTask.ts'
 import type { checkUserHistory, HistoryCheckRequest, HistoryTextResult } from './checkUserHistory.ts'
 
-export type HistoryCheckState =
+type HistoryCheckState =
   | HistoryTextResult
   | { readonly kind: 'working'; readonly share: number }
   | { readonly kind: 'cancelled' }

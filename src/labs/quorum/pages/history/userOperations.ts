@@ -150,7 +150,7 @@ export function describeUserOperation({ client, label, source }: UserHistoryOper
 }
 
 /** Formats a time as it was written. A `LongNumber` posted from a worker loses its class but keeps its text. */
-export const formatHistoryTime = (time: number | Pick<LongNumber, 'text'>) =>
+const formatHistoryTime = (time: number | Pick<LongNumber, 'text'>) =>
   typeof time === 'number' ? String(time) : time.text
 
 /** Returns the shapes of a key's history. The cursor marks the time at which linearizability was violated. */

@@ -61,7 +61,7 @@ function recordRun(scenario: Scenario, builtIn?: string): Figure8Run {
  * Returns the cursor at which a part ends. The paper shows each part just before the next part begins or its leader
  * crashes.
  */
-export function findFigure8PartEnd({ steps }: Recording<RaftState>, part: Figure8Part): number {
+function findFigure8PartEnd({ steps }: Recording<RaftState>, part: Figure8Part): number {
   const first = steps.findIndex(({ milestone }) => milestone?.id === `(${part})`)
   const next = steps.findIndex(
     ({ milestone, kind }, i) =>

@@ -4,7 +4,7 @@ import type { Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 
 /** The box of one node in the modulo hashing figure. */
-export interface ModuloNodeBox {
+interface ModuloNodeBox {
   /** The node number, from 1 to M. Higher numbers are empty slots for nodes that may join. */
   readonly node: number
   readonly x: number
@@ -22,7 +22,7 @@ export interface ModuloLayout {
 }
 
 /** The space for one key, in pixels. */
-export interface ModuloKeyCell extends ElementSize {
+interface ModuloKeyCell extends ElementSize {
   /** The font size of the key's number, or 0 to hide the number. */
   readonly font: number
 }

@@ -34,7 +34,7 @@ export interface WordOccurrence {
 }
 
 /** The occurrences of the word in one split. */
-export interface SplitOccurrences {
+interface SplitOccurrences {
   readonly count: number
   /** The first occurrences, up to `MAX_LISTED_OCCURRENCES`. */
   readonly hits: readonly WordOccurrence[]
@@ -58,7 +58,7 @@ export interface WordSearchResult {
 }
 
 /** Further occurrences in a split are counted but not listed. */
-export const MAX_LISTED_OCCURRENCES = 100
+const MAX_LISTED_OCCURRENCES = 100
 /** The number of characters that are kept on each side of the word. */
 const CONTEXT_CHARS = 160
 
@@ -66,7 +66,7 @@ const CONTEXT_CHARS = 160
 export const bytesPerTickMark = (size: number): number => Math.max(1, size / 1200)
 
 /** Returns the index of the split whose map task reads the line that starts at `start`. */
-export function findSplitOfLine(start: number, borders: readonly number[]): number {
+function findSplitOfLine(start: number, borders: readonly number[]): number {
   let [low, high] = [0, borders.length]
   while (high - low > 1) {
     const middle = (low + high) >> 1
