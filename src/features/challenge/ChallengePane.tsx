@@ -9,7 +9,7 @@ import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
 import { InFlightMessageList } from '../../ui/panes/InFlightMessageList.tsx'
-import { describeUserAction } from '../../ui/timeline/timelineText.ts'
+import { describeUserAction } from '../../ui/timeline/actionText.ts'
 import styles from './ChallengePane.module.css'
 import { type ChallengeAttempt, evaluateChallengeAttempt, listChallengeAttempts } from './evaluateAttempts.ts'
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { MessageRecord, Step } from '../../../src/engine/record/step.ts'
+import { describeUserAction } from '../../../src/ui/timeline/actionText.ts'
 import {
   describeMessageTiming,
   describeStepEvent,
-  describeUserAction,
   formatGroupedNumber,
   formatInFlightCount,
   formatSimulatedTime,

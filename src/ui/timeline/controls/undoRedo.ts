@@ -2,7 +2,7 @@ import { showInfoNotice, UNTIL_NAVIGATION } from '../../../store/notices.ts'
 import { stopPlayback } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import type { UndoEntry } from '../../../store/session/undoHistory.ts'
-import { describeUserAction } from '../timelineText.ts'
+import { describeUserAction } from '../actionText.ts'
 
 /** Describes the user action of an undo entry: `crash 58`, `change to W`. */
 export function describeUndoEntry({ change, before }: UndoEntry): string {

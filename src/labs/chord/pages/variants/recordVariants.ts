@@ -7,7 +7,7 @@ import type { AnyProtocol } from '../../../../protocols/registry.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
 import { type RunParts, splitRunByActions } from '../../../../scene/timeline/runAlignment.ts'
 import { recordInSlices } from '../../../../store/session/recordInSlices.ts'
-import { describeUserAction } from '../../../../ui/timeline/timelineText.ts'
+import { describeUserAction } from '../../../../ui/timeline/actionText.ts'
 import { translateUserAction } from './translateAction.ts'
 import { adaptScenarioToVariant, CHORD_VARIANTS } from './variants.ts'
 

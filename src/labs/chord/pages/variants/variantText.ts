@@ -1,4 +1,4 @@
-import { describeUserAction } from '../../../../ui/timeline/timelineText.ts'
+import { describeUserAction } from '../../../../ui/timeline/actionText.ts'
 import type { VariantComparison, VariantInvariantStatus } from './variantComparison.ts'
 
 /**
