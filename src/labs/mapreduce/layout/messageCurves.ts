@@ -44,7 +44,7 @@ function reversed({ from, control, control2, to }: BezierCurve): BezierCurve {
 }
 
 /** Returns the box of an endpoint. Falls back to the top left corner of the columns if the endpoint is not drawn. */
-export function endpointBox(endpoint: JobEndpoint, anchors: JobMessageAnchors): PixelRect {
+function endpointBox(endpoint: JobEndpoint, anchors: JobMessageAnchors): PixelRect {
   const { layout } = anchors
   const fallback: PixelRect = { x: layout.margin, y: layout.top, width: 0, height: 0 }
   switch (endpoint.at) {

@@ -6,7 +6,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { clientsOfStackLayer, STACK_LAYER_MASTERS } from '../model/layerNodes.ts'
 
-export interface StackNodeBox extends PixelRect {
+interface StackNodeBox extends PixelRect {
   readonly node: Address
 }
 
