@@ -16,7 +16,7 @@ import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { RouteHop } from '../../dht/ring/requestRoute.ts'
 import { clockwiseAngle, RING_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { MESSAGE_CURVE_DEPTHS, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
-import { FINGER_LABEL_SIZE, type FingerArrow } from './fingerArrows.ts'
+import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from './fingerArrows.ts'
 import type { RingNodeShape } from './nodeShapes.ts'
 import type { CurveClipper, RingViewport } from './ringViewport.ts'
 
@@ -100,6 +100,13 @@ export function layOutChordMessages(
     obstacles: [
       ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
       ...fingers.map(({ labelAt }) => rectAround(labelAt, FINGER_LABEL_SIZE.height * zoom)),
+      // A covered label is unreadable, so a capsule that must overlap something takes the edge of a node instead.
+      ...fingers
+        .filter(({ label }) => label !== '')
+        .map(({ label, labelAt }) => ({
+          ...rectAround(labelAt, fingerLabelWidth(label, zoom), FINGER_LABEL_SIZE.height * zoom),
+          weight: 5,
+        })),
     ],
     area,
     // A zoomed ring is only partly visible, so capsules need not stay inside it.
