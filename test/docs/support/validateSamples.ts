@@ -9,8 +9,9 @@ import { publicText, validationErrors } from '../../support/scenarios.ts'
 import { parseJsonValues } from './output.ts'
 import { codeOf, type Page, ROOT, type Sample, samplesOf } from './pages.ts'
 
+/** A sample with a `file` attribute belongs to an example lab, which the simulator does not include. */
 export const isScenario = ({ language, attributes, text }: Sample): boolean =>
-  language === 'json' && !('output' in attributes) && /"schema":\s*"clusterscope\/1"/.test(text)
+  language === 'json' && !('output' in attributes || 'file' in attributes) && /"schema":\s*"clusterscope\/1"/.test(text)
 
 export const isScript = ({ language }: Sample): boolean => language === 'js' || language === 'ts'
 
