@@ -10,13 +10,11 @@ import { createPaneCommands } from './commands/paneCommands.ts'
 import { type DialogName, useDialogs } from './dialogs/dialogStore.ts'
 import { AppHeader } from './header/AppHeader.tsx'
 import { useCurrentLayer } from './layer/useCurrentLayer.ts'
-import { LectureBar } from './lecture/LectureBar.tsx'
 import { useSpeakerSync } from './lecture/speaker/useSpeakerSync.ts'
 import { FileDropZone } from './routing/FileDropZone.tsx'
 import { useUrlSync } from './routing/links.ts'
 import { usePageTitle } from './routing/usePageTitle.ts'
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx'
-import { LabExtraPage } from './shell/LabExtraPage.tsx'
 import { loadLabRunPage, useLabViews, useLabWithContents } from './shell/labLoaders.ts'
 import { NoticeList } from './shell/NoticeList.tsx'
 import { UpdatePrompt } from './shell/UpdatePrompt.tsx'
@@ -46,6 +44,8 @@ const EmbeddedPage = lazy(async () => ({
   default: (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage,
 }))
 const LabPage = lazy(async () => ({ default: (await loadLabRunPage()).LabRunPage }))
+const LabExtraPage = lazy(async () => ({ default: (await loadLabRunPage()).LabExtraPage }))
+const LectureBar = lazy(async () => ({ default: (await loadLabRunPage()).LectureBar }))
 const LayerPage = lazy(async () => ({ default: (await import('./layer/LayerPage.tsx')).LayerPage }))
 
 const ExportDialog = lazy(async () => ({ default: (await import('./export/ExportDialog.tsx')).ExportDialog }))
@@ -98,10 +98,10 @@ function AppShell() {
         </Suspense>
       )}
       {page?.kind === 'lab' && lab && (
-        <>
+        <Suspense>
           <LabExtraPage key={page.id} lab={lab} page={page} />
           <LectureBar />
-        </>
+        </Suspense>
       )}
       {!isMirror && <TourOverlay />}
       <FileDropZone />

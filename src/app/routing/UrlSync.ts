@@ -10,10 +10,9 @@ import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { repairLinkPath } from '../../store/url/repairLinkPath.ts'
 import { type PageRoute, useView } from '../../store/view.ts'
 import { combineCleanups, listenToWindow } from '../../ui/dom/listenToWindow.ts'
-import { loadLabWithContents } from '../shell/labLoaders.ts'
-import { loadLinkTarget } from './linkTarget.ts'
+import { loadLabRunPage, loadLabWithContents } from '../shell/labLoaders.ts'
+import { type LinkTarget, loadLinkTarget } from './linkTarget.ts'
 import { startNavigation } from './pendingNavigation.ts'
-import { showLinkTarget } from './showLinkTarget.ts'
 
 /** Browsers limit URL updates to about 100 in 10 to 30 seconds. */
 const URL_WRITE_INTERVAL_ms = 300
@@ -125,8 +124,7 @@ export class UrlSync {
     if (page !== undefined) return this.#openPage(page, path)
     const target = await loadLinkTarget(path, this.#labs)
     if (navigationId !== this.#navigationId) return
-    const shown =
-      'title' in target ? target : await showLinkTarget(target, (show) => this.#applyIfCurrent(navigationId, show))
+    const shown = 'title' in target ? target : await this.#showTarget(target, navigationId)
     if (navigationId !== this.#navigationId) return
     this.#loading = false
     const { opened } = useSession.getState()
@@ -145,6 +143,12 @@ export class UrlSync {
     // failed. A renumbered step keeps its old URL until the user moves, because that URL still leads to it.
     if ('title' in shown || !shown.hasMoved) this.#write('replace', opened)
     else this.#replace(path)
+  }
+
+  async #showTarget(target: LinkTarget, navigationId: number) {
+    // The run page was loaded together with the target, so this makes no request.
+    const { showLinkTarget } = await loadLabRunPage()
+    return showLinkTarget(target, (show) => this.#applyIfCurrent(navigationId, show))
   }
 
   /** Applies a link's change to the session, unless a later navigation has started. Returns whether it was applied. */
@@ -180,6 +184,8 @@ export class UrlSync {
     if (path.length > MAX_LINK_LENGTH) return undefined
     const [, lab = '', id = '', ...rest] = path.split('/')
     const named = this.#labs.find((candidate) => candidate.id === lab)
+    // Every page of a lab needs the run page's chunk, so request it in parallel with the lab's contents.
+    if (named !== undefined) loadLabRunPage().catch(() => undefined)
     // Ignore a load error here. The code that loads the rest of the lab reports it.
     const contents = named && (await loadLabWithContents(named).catch(() => undefined))
     return contents?.pages.some((page) => page.id === id) ? { kind: 'lab', lab, id, rest: rest.join('/') } : undefined

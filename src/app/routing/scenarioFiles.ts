@@ -1,25 +1,8 @@
-import { type ScenarioParseResult, serializeScenario, validateScenario } from '../../engine/scenario/parse.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { formatErrorLines } from '../../engine/scenario/validationError.ts'
-import type { LabPageEntry } from '../../labs/lab.ts'
-import { LABS } from '../../labs/registry.ts'
-import { readScenario } from '../../protocols/readScenario.ts'
-import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
-import { readTextFile } from '../../store/loading/readTextFile.ts'
-import { attachScenarioFiles } from '../../store/loading/scenarioFiles.ts'
-import { showErrorNotice, showInfoNotice, UNTIL_NAVIGATION, useNotices } from '../../store/notices.ts'
-import { stopPlayback } from '../../store/player/player.ts'
-import { openLesson } from '../../store/player/steppingMode.ts'
+import { serializeScenario } from '../../engine/scenario/parse.ts'
+import { showErrorNotice, UNTIL_NAVIGATION } from '../../store/notices.ts'
 import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
 import { downloadFile } from '../../ui/dom/download.ts'
-import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
-import { openLabPage } from './links.ts'
-import { openScenario, showScenarioWarnings } from './openScenario.ts'
 import { startNavigation } from './pendingNavigation.ts'
-
-/** The size limit for any file, chosen to allow large histories. Scenarios have their own limit. */
-const MAX_FILE_BYTES = 64_000_000
 
 let fileInput: HTMLInputElement | undefined
 
@@ -39,111 +22,12 @@ export function openFilePicker(): void {
  */
 export async function openFiles(files: readonly File[]): Promise<void> {
   const [file, ...others] = files
-  if (file !== undefined) await startNavigation((isCurrent) => openFile(file, others, isCurrent))
-}
-
-async function openFile(file: File, others: readonly File[], isCurrent: () => boolean): Promise<void> {
-  // Dismiss the errors about the previous file.
-  useNotices.getState().clearPageNotices()
-  const showError = (lines: readonly string[]) =>
-    void showErrorNotice(`Could not open ${file.name}`, lines, UNTIL_NAVIGATION)
-  let text: string
-  let parsed: ScenarioParseResult | PageRoute
-  try {
-    const route = await findPageForFile(file)
-    if (route !== undefined) return isCurrent() ? openLabPage(route.lab, route.page, route.rest) : undefined
-    text = await readTextFile(file, MAX_FILE_BYTES)
-  } catch (error) {
-    return showError([
-      (error as Error).message,
-      'Choose a scenario file (such as join.json), a text file, or a history of reads and writes.',
-    ])
-  }
-  try {
-    parsed = (await findPageForText(file.name, text)) ?? (await parseScenarioOrText(file, text))
-  } catch (error) {
-    return showError([
-      error instanceof RangeError
-        ? error.message
-        : 'Could not load the lab for this file. Check your connection, then try again.',
-    ])
-  }
-  if (!isCurrent()) return
-  if ('page' in parsed) openLabPage(parsed.lab, parsed.page, parsed.rest)
-  else {
-    if (!parsed.ok) return showError(formatErrorLines(parsed.faults))
-    const attached = await attachScenarioFiles(parsed.scenario)
-    if (!isCurrent()) return
-    if (!attached.ok) return showError(attached.lines)
-    const isEdit = !isScenarioFile(file, text) && replaceInput(attached.scenario)
-    if (!isEdit && !(await openStoredScenario(attached.scenario, isCurrent))) return
-    await showScenarioWarnings(isScenarioFile(file, text) ? text : undefined)
-  }
-  if (others.length === 0) return
-  const skipped = others.map(({ name }) => name).join(', ')
-  showInfoNotice(`Opened ${file.name}`, [`You can open only one file at a time. These files were ignored: ${skipped}.`])
-}
-
-/**
- * If a run of the same lab is open, applies the dropped text as an edit, so that Undo can restore the run. Returns
- * whether the edit was applied.
- */
-function replaceInput(scenario: Scenario): boolean {
-  const { opened, edit } = useSession.getState()
-  if (opened?.scenario.lab !== scenario.lab || useView.getState().page !== undefined) return false
-  stopPlayback()
-  useView.getState().followWord(undefined)
-  return edit(() => scenario, 0, 'text').length === 0
-}
-
-/** A lab page and its URL state. */
-interface PageRoute {
-  readonly lab: string
-  readonly page: string
-  readonly rest: string
-}
-
-/** Finds the first lab page for which `urlStateOf` returns a URL state. */
-async function findPage(
-  urlStateOf: (page: LabPageEntry, lab: string) => Promise<string | undefined> | string | undefined,
-): Promise<PageRoute | undefined> {
-  for (const lab of await loadLabsWithContents(LABS)) {
-    for (const page of lab.pages) {
-      const rest = await urlStateOf(page, lab.id)
-      if (rest !== undefined) return { lab: lab.id, page: page.id, rest }
-    }
-  }
-  return undefined
-}
-
-/** Finds a lab page that reads the file directly. */
-function findPageForFile(file: File): Promise<PageRoute | undefined> {
-  const { page } = useView.getState()
-  const isShown = (lab: string, id: string) => page?.kind === 'lab' && page.lab === lab && page.id === id
-  return findPage(({ id, urlStateForFile }, lab) => urlStateForFile?.(file, isShown(lab, id)))
-}
-
-/** Finds a lab page that can show this text. Returns undefined for a scenario and for word count input. */
-const findPageForText = (name: string, text: string) => findPage((page) => page.urlStateForText?.(name, text))
-
-const hasJsonNameOrType = ({ name, type }: File) => /\.json$/i.test(name) || type === 'application/json'
-
-/** Any other text is treated as the input of a job. */
-const isScenarioFile = (file: File, text: string) => hasJsonNameOrType(file) || /^\s*\{/.test(text)
-
-function parseScenarioOrText(file: File, text: string): Promise<ScenarioParseResult> {
-  return isScenarioFile(file, text) ? readScenario(text) : createScenarioFromText(file.name, text)
-}
-
-/** Creates a scenario with the text as its input, in the lab that processes text. */
-async function createScenarioFromText(name: string, text: string): Promise<ScenarioParseResult> {
-  const lab = (await loadLabsWithContents(LABS)).find(({ readsText }) => readsText)
-  if (lab === undefined) return readScenario(text)
-  const [views] = await Promise.all([loadLabViews(lab), loadProtocol(lab.id)])
-  const { scenario: current, source } = useSession.getState().opened ?? {}
-  const isBuiltIn = source?.builtIn !== undefined
-  const created = views.createTextScenario?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
-  return created === undefined ? readScenario(text) : validateScenario(created, scenarioFormats)
+  if (file === undefined) return
+  await startNavigation(async (isCurrent) => {
+    const loaded = await import('./openFile.ts').catch(() => undefined)
+    if (loaded !== undefined) return loaded.openFile(file, others, isCurrent)
+    showErrorNotice(`Could not open ${file.name}`, ['Check your connection, then reload the page.'], UNTIL_NAVIGATION)
+  })
 }
 
 /** Downloads the scenario of the current branch, including the user's actions. Opening the file reproduces the run. */
@@ -159,24 +43,4 @@ export function formatFileName(title: string, extension = 'json'): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
   const slug = Array.from(words.join('-')).slice(0, 60).join('').replace(/-$/, '')
   return `${slug === '' ? 'scenario' : slug}.${extension}`
-}
-
-/** Opens a scenario from a file, after migrating actions saved by an earlier release. Returns whether it was opened. */
-async function openStoredScenario(written: Scenario, isCurrent: () => boolean): Promise<boolean> {
-  // If the migration cannot be loaded, the file still opens, and its skipped actions are reported.
-  const { scenario = written, lines = [] } = (await migrate(written).catch(() => undefined)) ?? {}
-  if (!isCurrent() || (await openScenario(scenario, { builtIn: undefined })) === undefined) return false
-  void openLesson()
-  if (lines.length > 0 && isCurrent()) {
-    const title = 'This file was converted from an earlier version of Clusterscope'
-    showInfoNotice(title, lines, UNTIL_NAVIGATION)
-  }
-  return true
-}
-
-async function migrate(written: Scenario): Promise<{ scenario: Scenario; lines: string[] } | undefined> {
-  if (written.actions.every(({ at_step }) => at_step === undefined)) return undefined
-  const { migrateFirstReleaseBranch, formatMigratedAction } = await import('../../protocols/migrateBranch.ts')
-  const { scenario, migrated } = await migrateFirstReleaseBranch(written)
-  return { scenario, lines: migrated.map(formatMigratedAction) }
 }

@@ -148,3 +148,8 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
     </LaneSourceContext>
   )
 }
+
+// The app shell loads these through this module, which keeps them out of the initial load without another request.
+export { LectureBar } from '../lecture/LectureBar.tsx'
+export { showLinkTarget } from '../routing/showLinkTarget.ts'
+export { LabExtraPage } from '../shell/LabExtraPage.tsx'
